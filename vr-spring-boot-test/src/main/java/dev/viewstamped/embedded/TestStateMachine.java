@@ -8,6 +8,7 @@ import dev.viewstamped.internal.handler.PayloadMapper;
 import dev.viewstamped.internal.handler.execution.Transactions;
 import dev.viewstamped.internal.map.PartitionedMaps;
 import dev.viewstamped.internal.protocol.model.Versions;
+import dev.viewstamped.internal.protocol.state.CallClassifier;
 import dev.viewstamped.internal.protocol.state.Cursor;
 import dev.viewstamped.internal.protocol.state.HandlerResult;
 import dev.viewstamped.internal.protocol.state.Invocation;
@@ -21,7 +22,7 @@ import dev.viewstamped.internal.protocol.state.WriteSetWriter;
  * Decorates the service of a group under test. Replaces the timestamps of log entries
  * with the {@link TestTime}, and adds a command that clears the state.
  */
-final class TestStateMachine implements StateMachine {
+final class TestStateMachine implements StateMachine, CallClassifier {
 
 	private static final String CLEAR_NAME = "vr.test.clear";
 
@@ -57,10 +58,8 @@ final class TestStateMachine implements StateMachine {
 		if (Arrays.equals(command, CLEAR)) {
 			return HandlerResult.of(clear());
 		}
-		return this.service.execute(new Invocation(invocation.opNumber(), timeNanos, invocation.client(),
-				invocation.session(), invocation.requestNumber(), invocation.repeated(), invocation.level(),
-				invocation.protocol(), invocation.stateQuotaBytes(), invocation.newerElsewhere(), invocation.late()),
-				command);
+		return this.service.execute(new Invocation(invocation.opNumber(), timeNanos, invocation.request(),
+				invocation.versions(), invocation.stateQuotaBytes(), invocation.newerElsewhere()), command);
 	}
 
 	private byte[] clear() {
@@ -108,31 +107,6 @@ final class TestStateMachine implements StateMachine {
 	}
 
 	@Override
-	public String kindOf(byte[] call) {
-		return this.service.kindOf(call);
-	}
-
-	@Override
-	public boolean isEssential(String kind) {
-		return this.service.isEssential(kind);
-	}
-
-	@Override
-	public boolean isUrgent(String kind) {
-		return this.service.isUrgent(kind);
-	}
-
-	@Override
-	public boolean knows(byte[] command) {
-		return Arrays.equals(command, CLEAR) || this.service.knows(command);
-	}
-
-	@Override
-	public boolean readsAll(byte[] command) {
-		return Arrays.equals(command, CLEAR) || this.service.readsAll(command);
-	}
-
-	@Override
 	public void appended(long opNumber, byte[] payload) {
 		this.appendedNumber = opNumber;
 		this.service.appended(opNumber, payload);
@@ -169,11 +143,6 @@ final class TestStateMachine implements StateMachine {
 	@Override
 	public void stopped() {
 		this.service.stopped();
-	}
-
-	@Override
-	public boolean answers(byte[] query) {
-		return this.service.answers(query);
 	}
 
 	@Override
@@ -214,6 +183,41 @@ final class TestStateMachine implements StateMachine {
 	@Override
 	public void restore(long opNumber, Snapshot snapshot) {
 		this.service.restore(opNumber, snapshot);
+	}
+
+	@Override
+	public CallClassifier calls() {
+		return this;
+	}
+
+	@Override
+	public boolean hasCommandHandler(byte[] command) {
+		return Arrays.equals(command, CLEAR) || this.service.calls().hasCommandHandler(command);
+	}
+
+	@Override
+	public boolean hasQueryHandler(byte[] query) {
+		return this.service.calls().hasQueryHandler(query);
+	}
+
+	@Override
+	public boolean canDecodeFully(byte[] command) {
+		return Arrays.equals(command, CLEAR) || this.service.calls().canDecodeFully(command);
+	}
+
+	@Override
+	public String nameOf(byte[] call) {
+		return this.service.calls().nameOf(call);
+	}
+
+	@Override
+	public boolean isEssential(String commandName) {
+		return this.service.calls().isEssential(commandName);
+	}
+
+	@Override
+	public boolean isUrgent(String commandName) {
+		return this.service.calls().isUrgent(commandName);
 	}
 
 }

@@ -26,6 +26,7 @@ import dev.viewstamped.internal.protocol.replica.port.PersistentState;
 import dev.viewstamped.internal.protocol.replica.port.RecoveryOutcome;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaOptions;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
+import dev.viewstamped.internal.protocol.replica.port.StartOptions;
 import dev.viewstamped.internal.protocol.replica.port.Status;
 import dev.viewstamped.internal.protocol.replica.port.StoredState;
 import dev.viewstamped.internal.protocol.replica.port.Time;
@@ -125,11 +126,11 @@ public final class Node {
 	 */
 	public void start() {
 		if (this.memberId != NO_MEMBER) {
-			run(this.options, Replica::start);
+			run(this.options.start(), Replica::start);
 		}
 		else if (!resume()) {
 			this.storage.close();
-			locate(this.options.processId());
+			locate(this.options.start().processId());
 		}
 	}
 
@@ -149,7 +150,7 @@ public final class Node {
 		if (!canResumeAs(former, stored.persistentState())) {
 			return false;
 		}
-		runAmong(stored.persistentState().configuration(), former, this.options.processId(), false);
+		runAmong(stored.persistentState().configuration(), former, this.options.start().processId(), false);
 		return true;
 	}
 
@@ -165,7 +166,7 @@ public final class Node {
 		}
 		decider.onDamagedDisk();
 		runAmong(new Configuration(0, remains.persistentState().configuration().members()), former,
-				this.options.processId(), false);
+				this.options.start().processId(), false);
 		return true;
 	}
 
@@ -341,7 +342,7 @@ public final class Node {
 		Replica.Retained copy = Objects.requireNonNull(this.retained);
 		UUID processId = newProcessId();
 		assumeIdentity(0, processId);
-		run(this.options.among(new Configuration(0, List.of(new Member(0, this.host.address()))), 0, processId, false),
+		run(new StartOptions(0, processId, new Configuration(0, List.of(new Member(0, this.host.address()))), false),
 				(founder) -> founder.start(copy, automatic, requester));
 	}
 
@@ -414,7 +415,7 @@ public final class Node {
 		}
 		else {
 			this.storage.open(this.memberId);
-			run(this.options.forNextIncarnation(newProcessId()), Replica::start);
+			run(this.options.start().next(newProcessId()), Replica::start);
 		}
 	}
 
@@ -448,7 +449,7 @@ public final class Node {
 				this.expectsOthers = true;
 				this.lifecycle = Lifecycle.STOPPING;
 			}
-			run(this.options.inGroup(it.successor().location(), this.memberId, newProcessId()),
+			run(this.options.start().inGroup(it.successor().location(), this.memberId, newProcessId()),
 					(founder) -> founder.start(it.successor()));
 		}
 		else if (ending instanceof Ending.Readmitted it) {
@@ -578,7 +579,7 @@ public final class Node {
 					.standbys()
 					.stream()
 					.map((standby) -> new Member(standby.memberId(), standby.address()))));
-		run(this.options.inGroup(location, id, processId), Replica::start);
+		run(this.options.start().inGroup(location, id, processId), Replica::start);
 	}
 
 	/**
@@ -588,13 +589,13 @@ public final class Node {
 	private void runAmong(Configuration members, int id, UUID processId, boolean founder) {
 		assumeIdentity(id, processId);
 		setPeers(members.members().stream());
-		run(this.options.among(members, id, processId, founder), Replica::start);
+		run(new StartOptions(id, processId, members, founder), Replica::start);
 	}
 
-	private void run(ReplicaOptions incarnation, Consumer<Replica> start) {
-		this.options = incarnation;
+	private void run(StartOptions incarnation, Consumer<Replica> start) {
+		this.options = this.options.withStart(incarnation);
 		this.hasServed = false;
-		Replica started = this.host.openReplica(incarnation, this.storage.current());
+		Replica started = this.host.openReplica(this.options, this.storage.current());
 		this.replica = started;
 		started.announce(this.lifecycle);
 		start.accept(started);

@@ -71,10 +71,10 @@ public final class ReplicaReports {
 	 * Create the report of a replica that has not been started.
 	 */
 	public static ReplicaReport beforeStart(ReplicaOptions options) {
-		int size = options.configuration().size();
-		return new ReplicaReport(Header.NO_GROUP, options.memberId(), Role.NONE, Status.RECOVERING, 0, UNKNOWN, 0, 0, 0,
-				options.configuration(), new QuorumReport(size, 1), NOT_STARTED, List.of(), ReplicaStatistics.NONE,
-				withoutGroup(options.configuration(), options));
+		int size = options.start().configuration().size();
+		return new ReplicaReport(Header.NO_GROUP, options.start().memberId(), Role.NONE, Status.RECOVERING, 0, UNKNOWN,
+				0, 0, 0, options.start().configuration(), new QuorumReport(size, 1), NOT_STARTED, List.of(),
+				ReplicaStatistics.NONE, withoutGroup(options.start().configuration(), options));
 	}
 
 	/**

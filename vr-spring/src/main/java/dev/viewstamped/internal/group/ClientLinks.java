@@ -228,7 +228,7 @@ final class ClientLinks implements ShardLinks {
 			ClientOptions options = own.client().withLocateInterval(timeoutNanos / LOCATIONS_PER_VIEW_CHANGE_TIMEOUT);
 			TransportSettings transport = own.transport()
 				.forClientOf(LinkSettings.nameOf(own.links().name(), number), seeds.peers().size());
-			this.runtime = new ClientRuntime(options, transport, seeds, PayloadMapper::kindOf, timeoutNanos,
+			this.runtime = new ClientRuntime(options, transport, seeds, PayloadMapper::nameOf, timeoutNanos,
 					ClientLinks.this.time, new SecureRandom(), ClientLinks.this.threads);
 		}
 

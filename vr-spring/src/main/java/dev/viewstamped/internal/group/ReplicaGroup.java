@@ -29,6 +29,7 @@ import dev.viewstamped.internal.runtime.ClientRuntime;
 import dev.viewstamped.internal.runtime.Departure;
 import dev.viewstamped.internal.runtime.NodeRuntime;
 import dev.viewstamped.internal.runtime.ReplicaRuntime;
+import dev.viewstamped.internal.runtime.RuntimeSettings;
 import dev.viewstamped.internal.runtime.SystemTime;
 import dev.viewstamped.internal.shard.routing.ShardLink;
 import dev.viewstamped.internal.support.StartupException;
@@ -126,9 +127,11 @@ public final class ReplicaGroup implements AutoCloseable {
 	}
 
 	private ReplicaRuntime createReplica(LocalReplica replica, ReplicaOptions options, Runnable onFatalError) {
-		ReplicaRuntime created = new ReplicaRuntime(options, this.settings.client(), this.settings.transport(),
-				this.settings.addresses(), this.timeShift.applyTo(this.service), replica.storage(), this.time,
-				new SecureRandom(), replica.join(), this.settings.discovery(), this.threads, onFatalError);
+		RuntimeSettings runtimeSettings = new RuntimeSettings(options, this.settings.client(),
+				this.settings.transport(), this.settings.addresses(), replica.storage(), replica.join(),
+				this.settings.discovery());
+		ReplicaRuntime created = new ReplicaRuntime(runtimeSettings, this.timeShift.applyTo(this.service), this.time,
+				new SecureRandom(), this.threads, onFatalError);
 		this.service.onFatalError(created::transferLeadership);
 		this.service.onFatalError(onFatalError);
 		this.threads.onFatalError(() -> {
@@ -140,7 +143,7 @@ public final class ReplicaGroup implements AutoCloseable {
 
 	private ClientRuntime createClient() {
 		return new ClientRuntime(this.settings.client(), this.settings.transport(), this.settings.addresses(),
-				PayloadMapper::kindOf, this.settings.viewChangeTimeout().toNanos(), this.time, new SecureRandom(),
+				PayloadMapper::nameOf, this.settings.viewChangeTimeout().toNanos(), this.time, new SecureRandom(),
 				this.threads);
 	}
 

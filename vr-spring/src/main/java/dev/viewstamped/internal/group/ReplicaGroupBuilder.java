@@ -8,6 +8,7 @@ import java.util.function.Consumer;
 import dev.viewstamped.internal.handler.PayloadMapper;
 import dev.viewstamped.internal.protocol.replica.port.OperatorCommands;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaOptions;
+import dev.viewstamped.internal.protocol.replica.port.StartOptions;
 import dev.viewstamped.internal.runtime.BootstrapGuard;
 import dev.viewstamped.internal.runtime.Departure;
 import dev.viewstamped.internal.template.CallValidator;
@@ -172,10 +173,11 @@ public final class ReplicaGroupBuilder {
 		if (this.settings.transport().memberId() == TransportSettings.NO_MEMBER) {
 			return options;
 		}
-		boolean refused = options.mayBootstrap() && !this.guards.stream().allMatch(BootstrapGuard::mayBootstrap);
+		boolean refused = options.start().mayBootstrap()
+				&& !this.guards.stream().allMatch(BootstrapGuard::mayBootstrap);
 		boolean delayed = this.listening && this.guards.stream().noneMatch(BootstrapGuard::isAuthoritative);
-		ReplicaOptions guarded = refused ? options.forNextIncarnation(options.processId()) : options;
-		return guarded.withBootstrapDelay(delayed ? BOOTSTRAP_DELAY.toNanos() : 0);
+		StartOptions start = refused ? options.start().next(options.start().processId()) : options.start();
+		return options.withStart(start.withBootstrapDelay(delayed ? BOOTSTRAP_DELAY.toNanos() : 0));
 	}
 
 }

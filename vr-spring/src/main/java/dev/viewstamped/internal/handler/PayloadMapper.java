@@ -176,7 +176,7 @@ public final class PayloadMapper implements ValueMappers {
 	/**
 	 * Variant of {@link #nameIn} that returns an empty string if there is no name.
 	 */
-	public static String kindOf(byte[] payload) {
+	public static String nameOf(byte[] payload) {
 		return Objects.requireNonNullElse(nameIn(payload), "");
 	}
 
@@ -213,7 +213,7 @@ public final class PayloadMapper implements ValueMappers {
 	/**
 	 * Return whether the type knows all properties and enum constants in a payload.
 	 */
-	public boolean readsAll(byte[] payload, MessageType type) {
+	public boolean canDecodeFully(byte[] payload, MessageType type) {
 		try {
 			return type.message().unknownProperties(payload, startOfJson(payload)).isEmpty();
 		}
@@ -230,7 +230,7 @@ public final class PayloadMapper implements ValueMappers {
 	public @Nullable String lossInCommand(byte[] payload, MessageType type) {
 		int start = startOfJson(payload);
 		return (type.message() instanceof JsonType json) ? json.lossIn(payload, start)
-				: readsAll(payload, type) ? null : "The handler has no parameter for a stored property";
+				: canDecodeFully(payload, type) ? null : "The handler has no parameter for a stored property";
 	}
 
 	/**

@@ -89,9 +89,9 @@ final class Discovery {
 	Discovery(DiscoverySettings settings, ReplicaOptions options, ReplicaTransport transport,
 			Supplier<NodeReport> reports, Mailbox mailbox, Timeline timeline, GroupThreads threads) {
 		this.settings = settings;
-		this.mayBootstrap = options.mayBootstrap();
+		this.mayBootstrap = options.start().mayBootstrap();
 		this.discoverer = new Discoverer(settings.options(), Objects.requireNonNull(options.autopilot()),
-				options.processId());
+				options.start().processId());
 		this.lookup = new AddressLookup(settings.lookup());
 		this.transport = transport;
 		this.probes = transport.probes();

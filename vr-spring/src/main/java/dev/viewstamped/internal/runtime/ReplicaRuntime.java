@@ -18,7 +18,6 @@ import dev.viewstamped.internal.node.DrainRule;
 import dev.viewstamped.internal.node.Node;
 import dev.viewstamped.internal.node.NodeStorage;
 import dev.viewstamped.internal.node.ReplicaReports;
-import dev.viewstamped.internal.protocol.client.ClientOptions;
 import dev.viewstamped.internal.protocol.client.VrClient;
 import dev.viewstamped.internal.protocol.message.OperatorCommand;
 import dev.viewstamped.internal.protocol.message.OperatorReply;
@@ -100,31 +99,24 @@ public final class ReplicaRuntime implements NodeRuntime, AutoCloseable {
 
 	/**
 	 * Create a runtime that has not been started.
-	 * @param options the replica options. If the transport settings have no member ID,
-	 * the runtime locates the group, and the configuration in these options represents
-	 * only this process
-	 * @param clientOptions the client options
-	 * @param transportSettings the connection settings, with the member ID, or with
-	 * {@link TransportSettings#NO_MEMBER} to request one from the group
-	 * @param addresses the member addresses of the initial configuration
+	 * @param settings the settings of the replica, its connections and its storage
 	 * @param stateMachine the service
-	 * @param storageSettings the storage settings, or {@code null} in memory mode
 	 * @param time the clocks
 	 * @param random the source of IDs and challenges, which must be unpredictable and
 	 * thread-safe
-	 * @param join how to join a running group, or {@code null} if this process never does
-	 * @param discoverySettings how to find the group, or {@code null} if its addresses
-	 * are configured
 	 * @param threads creates the threads
 	 * @param onFatalError called on the loop, possibly more than once, when the replica
 	 * has stopped for a reason that only a restart of the process fixes
 	 * @throws dev.viewstamped.internal.storage.StorageException if the data on disk
 	 * cannot be used
 	 */
-	public ReplicaRuntime(ReplicaOptions options, ClientOptions clientOptions, TransportSettings transportSettings,
-			MemberAddresses addresses, StateMachine stateMachine, @Nullable StorageSettings storageSettings, Time time,
-			RandomGenerator random, @Nullable JoinSettings join, @Nullable DiscoverySettings discoverySettings,
+	public ReplicaRuntime(RuntimeSettings settings, StateMachine stateMachine, Time time, RandomGenerator random,
 			GroupThreads threads, Runnable onFatalError) {
+		ReplicaOptions options = settings.options();
+		TransportSettings transportSettings = settings.transport();
+		MemberAddresses addresses = settings.addresses();
+		JoinSettings join = settings.join();
+		DiscoverySettings discoverySettings = settings.discovery();
 		this.onFatalError = onFatalError;
 		this.managesMembers = options.autopilot() != null;
 		this.timeline = new Timeline(time);
@@ -137,11 +129,8 @@ public final class ReplicaRuntime implements NodeRuntime, AutoCloseable {
 		CompletionThreads completions = new CompletionThreads(threads, this.mailbox::wakeIfNotEmpty,
 				time::monotonicNanos);
 		Supplier<String> address = (join != null) ? join.address() : () -> ownAddress(options, addresses);
-		boolean mayJoin = join != null || discoverySettings != null;
-		if (memberId == TransportSettings.NO_MEMBER && !mayJoin) {
-			throw new IllegalArgumentException("A replica without a member ID requires settings for joining a group");
-		}
-		this.disk = new ReplicaDisk(storageSettings, events, threads);
+
+		this.disk = new ReplicaDisk(settings.storage(), events, threads);
 		this.storage = this.disk.storageOf(memberId);
 		// Nothing below may throw, or the transport's periodic task would leak
 		this.transport = new ReplicaTransport(transportSettings, addresses, events, events.selector(), random,
@@ -162,9 +151,10 @@ public final class ReplicaRuntime implements NodeRuntime, AutoCloseable {
 		MemberAddresses seeds = (join != null) ? join.seeds() : addresses;
 		Discovery found = this.discovery;
 		ReplicaLoop handler = new ReplicaLoop(context,
-				(host) -> new Node((found != null) ? found.withInventory(options) : options, memberId, mayJoin,
-						(found != null) ? found.discoverer() : null, this.storage, host, loopTime, random),
-				clientOptions, stateMachine, completions, (found != null) ? found::ownAddress : address,
+				(host) -> new Node((found != null) ? found.withInventory(options) : options, memberId,
+						settings.mayJoin(), (found != null) ? found.discoverer() : null, this.storage, host, loopTime,
+						random),
+				settings.client(), stateMachine, completions, (found != null) ? found::ownAddress : address,
 				(discovered) -> joinTransport(transportSettings, seeds.plus(discovered), events, random, time, threads),
 				found);
 		this.loop = new EventLoop("loop", events, handler, loopTime, options.timing().viewChangeTimeoutNanos(),
@@ -188,12 +178,12 @@ public final class ReplicaRuntime implements NodeRuntime, AutoCloseable {
 
 	private static String ownAddress(ReplicaOptions options, MemberAddresses addresses) {
 		List<URI> peers = addresses.peers();
-		return (options.memberId() < peers.size()) ? MemberAddresses.hostAndPort(peers.get(options.memberId()))
-				: address(options);
+		return (options.start().memberId() < peers.size())
+				? MemberAddresses.hostAndPort(peers.get(options.start().memberId())) : address(options);
 	}
 
 	private static String address(ReplicaOptions options) {
-		Member own = options.configuration().member(options.memberId());
+		Member own = options.start().configuration().member(options.start().memberId());
 		return Objects.requireNonNull(own, "This replica is not a member").address();
 	}
 

@@ -31,13 +31,13 @@ final class RunningReplica {
 	RunningReplica(LoopContext context, ReplicaOptions options, ClientOptions clientOptions, StateMachine stateMachine,
 			Storage storage) {
 		this.stateMachine = stateMachine;
-		stateMachine.started(options.memberId());
+		stateMachine.started(options.start().memberId());
 		this.network = new ReplicaNetwork(context.transport());
 		this.background = new BackgroundThreads(context.mailbox(), context.threads());
 		this.replica = new Replica(options, this.network, context.time(), context.random(), stateMachine,
 				this.background, storage);
 		this.sessions = new ClientSessions(() -> new ClientSession(clientOptions, this.network, context.time(),
-				context.random(), new SplittableRandom(context.random().nextLong())), stateMachine::kindOf);
+				context.random(), new SplittableRandom(context.random().nextLong())), stateMachine.calls()::nameOf);
 	}
 
 	Replica replica() {

@@ -56,7 +56,7 @@ class CallEnvelopeTests {
 		assertThat(read.trace()).isEqualTo(Map.of("t", ""));
 		assertThat(PayloadMapper.nameIn(payload)).isEqualTo("put");
 		assertThat(this.mapper.decode(payload, this.type)).isEqualTo(new Put("v"));
-		assertThat(this.mapper.readsAll(payload, this.type)).isTrue();
+		assertThat(this.mapper.canDecodeFully(payload, this.type)).isTrue();
 	}
 
 	@Test

@@ -94,11 +94,11 @@ class MethodParametersTests {
 
 	@Test
 	void releaseKnowsWhetherItReadsAllOfACall() {
-		assertThat(readsAll("pay", "{\"account\":\"ann\",\"amount\":5}")).isTrue();
-		assertThat(readsAll("pay", "{\"account\":\"ann\",\"cents\":5,\"currency\":\"EUR\"}")).isFalse();
-		assertThat(readsAll("pay", "{\"account\":\"ann\"}")).isFalse();
-		assertThat(readsAll("nested", "{\"item\":{\"name\":\"a\"}}")).isTrue();
-		assertThat(readsAll("nested", "{\"item\":{\"name\":\"a\",\"size\":1}}")).isFalse();
+		assertThat(canDecodeFully("pay", "{\"account\":\"ann\",\"amount\":5}")).isTrue();
+		assertThat(canDecodeFully("pay", "{\"account\":\"ann\",\"cents\":5,\"currency\":\"EUR\"}")).isFalse();
+		assertThat(canDecodeFully("pay", "{\"account\":\"ann\"}")).isFalse();
+		assertThat(canDecodeFully("nested", "{\"item\":{\"name\":\"a\"}}")).isTrue();
+		assertThat(canDecodeFully("nested", "{\"item\":{\"name\":\"a\",\"size\":1}}")).isFalse();
 	}
 
 	@Test
@@ -159,8 +159,8 @@ class MethodParametersTests {
 		return (Object[]) this.mapper.decode(payload(json), signature(new Valid(), method).type());
 	}
 
-	private boolean readsAll(String method, String json) {
-		return this.mapper.readsAll(payload(json), signature(new Valid(), method).type());
+	private boolean canDecodeFully(String method, String json) {
+		return this.mapper.canDecodeFully(payload(json), signature(new Valid(), method).type());
 	}
 
 	private static byte[] payload(String json) {

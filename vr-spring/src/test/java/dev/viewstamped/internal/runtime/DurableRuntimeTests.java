@@ -229,8 +229,10 @@ class DurableRuntimeTests {
 		StorageSettings opener = new StorageSettings("test",
 				() -> new FragileDirectory(FileDirectory.open(this.path), this.broken, this.failsNextRead),
 				DurableOptions.defaults());
-		return new ReplicaRuntime(options, client, transport, () -> List.of(URI.create("ws://localhost:8080/vr")),
-				service, opener, new SystemTime(Clock.systemUTC()), new SecureRandom(), null, null, this.threads,
+		return new ReplicaRuntime(
+				new RuntimeSettings(options, client, transport, () -> List.of(URI.create("ws://localhost:8080/vr")),
+						opener, null, null),
+				service, new SystemTime(Clock.systemUTC()), new SecureRandom(), this.threads,
 				() -> this.onFatalError.run());
 	}
 
@@ -309,11 +311,6 @@ class DurableRuntimeTests {
 	private static class Appender implements StateMachine {
 
 		private final StringBuilder text = new StringBuilder();
-
-		@Override
-		public boolean knows(byte[] command) {
-			return true;
-		}
 
 		@Override
 		public byte[] apply(Viewstamp viewstamp, long timestampNanos, byte[] command) {

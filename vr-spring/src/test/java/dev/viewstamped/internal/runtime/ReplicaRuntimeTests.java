@@ -318,11 +318,12 @@ class ReplicaRuntimeTests {
 		ReplicaOptions options = options();
 		ClientOptions client = new ClientOptions(1000, 1000, 1 << 20, timeout.toNanos(), timeout.toNanos(),
 				timeout.toNanos());
-		TransportSettings transport = new TransportSettings("test", 0, options.processId(), 1, new SharedSecret(null),
-				new SharedSecret(null), null, 1 << 20, 1 << 20, timeout);
-		return new ReplicaRuntime(options, client, transport, () -> List.of(URI.create("ws://localhost:8080/vr")),
-				service, null, new SystemTime(Clock.systemUTC()), random, null, null, threads,
-				() -> this.onFatalError.run());
+		TransportSettings transport = new TransportSettings("test", 0, options.start().processId(), 1,
+				new SharedSecret(null), new SharedSecret(null), null, 1 << 20, 1 << 20, timeout);
+		return new ReplicaRuntime(
+				new RuntimeSettings(options, client, transport, () -> List.of(URI.create("ws://localhost:8080/vr")),
+						null, null, null),
+				service, new SystemTime(Clock.systemUTC()), random, threads, () -> this.onFatalError.run());
 	}
 
 }

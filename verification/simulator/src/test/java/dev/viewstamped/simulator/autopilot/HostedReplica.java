@@ -75,7 +75,7 @@ final class HostedReplica implements Network, ClientNetwork {
 		this.fleet = fleet;
 		this.instance = instance;
 		this.process = instance.process();
-		this.memberId = options.memberId();
+		this.memberId = options.start().memberId();
 		this.number = fleet.nextNumber();
 		this.service = new RecordingStateMachine(Ballast.NONE, false, true, random.split());
 		Features features = instance.features();

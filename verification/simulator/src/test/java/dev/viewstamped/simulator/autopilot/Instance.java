@@ -113,7 +113,7 @@ final class Instance implements SimulatedNode.Environment {
 
 	@Override
 	public Replica openReplica(ReplicaOptions options, Storage storage) {
-		this.fleet.log().note("member " + options.memberId() + " starts an incarnation at host " + this.host);
+		this.fleet.log().note("member " + options.start().memberId() + " starts an incarnation at host " + this.host);
 		this.replica = new HostedReplica(this.fleet, this, options, storage);
 		return this.replica.replica();
 	}

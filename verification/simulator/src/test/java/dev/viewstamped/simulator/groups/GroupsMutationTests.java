@@ -153,7 +153,7 @@ class GroupsMutationTests {
 					NaiveRule.replace("PartitionedMaps.hasLockOfEarlierLevel(view)", "false"),
 					"migrationWaitsForATransactionOfTheOldRelease", 0, "S20-PARTITION"),
 			new Mutation("shows handlers its own level",
-					NaiveRule.replace("return this.work.level();", "return this.invocation.level();"),
+					NaiveRule.replace("return this.work.level();", "return this.invocation.versions().level();"),
 					"commandSeesALevelOnlyWhenAllGroupsHaveIt", 0, "S20-LEVEL"),
 			new Mutation("ignores the level that a participant knows",
 					NaiveRule.replace("scope().viewOf(partition, \"level\", this)", "this"),

@@ -45,7 +45,7 @@ class ModelTests {
 			new Mutation("serves linearizable reads at the time of the last entry",
 					NaiveRule.replace("return this.stateMachine.nextExpiryNanos() <= timeNanos;", "return false;"), 1),
 			new Mutation("shows handlers a level that only its own group has",
-					NaiveRule.replace("return this.work.level();", "return this.invocation.level();"), 1));
+					NaiveRule.replace("return this.work.level();", "return this.invocation.versions().level();"), 1));
 
 	private static final int SEEDS_PER_MUTATION = 500;
 

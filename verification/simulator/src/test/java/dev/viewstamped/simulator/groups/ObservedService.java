@@ -4,6 +4,7 @@ import dev.viewstamped.Viewstamp;
 import dev.viewstamped.internal.handler.execution.Deferral;
 import dev.viewstamped.internal.handler.execution.ServiceStateMachine;
 import dev.viewstamped.internal.protocol.model.Versions;
+import dev.viewstamped.internal.protocol.state.CallClassifier;
 import dev.viewstamped.internal.protocol.state.HandlerResult;
 import dev.viewstamped.internal.protocol.state.Invocation;
 import dev.viewstamped.internal.protocol.state.Snapshot;
@@ -45,36 +46,6 @@ record ObservedService(ServiceStateMachine service, SimulatedMember member,
 			this.deployment.committed().applied(this.member.group().number(), viewstamp.opNumber(), this.service);
 		}
 		return reply;
-	}
-
-	@Override
-	public String kindOf(byte[] call) {
-		return this.service.kindOf(call);
-	}
-
-	@Override
-	public boolean isEssential(String kind) {
-		return this.service.isEssential(kind);
-	}
-
-	@Override
-	public boolean isUrgent(String kind) {
-		return this.service.isUrgent(kind);
-	}
-
-	@Override
-	public boolean knows(byte[] command) {
-		return this.service.knows(command);
-	}
-
-	@Override
-	public boolean readsAll(byte[] command) {
-		return this.service.readsAll(command);
-	}
-
-	@Override
-	public boolean answers(byte[] query) {
-		return this.service.answers(query);
 	}
 
 	@Override
@@ -135,6 +106,11 @@ record ObservedService(ServiceStateMachine service, SimulatedMember member,
 	@Override
 	public void restore(long opNumber, Snapshot snapshot) {
 		this.service.restore(opNumber, snapshot);
+	}
+
+	@Override
+	public CallClassifier calls() {
+		return this.service.calls();
 	}
 
 }

@@ -100,8 +100,8 @@ class MutationTests {
 					"NO-GAP", "AGREEMENT", "SAME-STATE", "RESULT", "HEAD")
 				.from(5),
 			Mutation.of("appends a result that arrives late", NaiveRule.replace(
-					"if (this.running == completed) { this.running = null; charge(completed.arrival.request(), completed.startNanos); if (isCurrent(completed)) {",
-					"if (this.state.isPrimary()) { this.running = null; charge(completed.arrival.request(), completed.startNanos); if (this.state.isPrimary()) {"),
+					"if (this.running == completed) { this.running = null; this.backpressure.charge(completed.arrival.request(), completed.startNanos); if (isCurrent(completed)) {",
+					"if (this.state.isPrimary()) { this.running = null; this.backpressure.charge(completed.arrival.request(), completed.startNanos); if (this.state.isPrimary()) {"),
 					"HEAD", "SAME-STATE", "EXACTLY-ONCE", "RESULT", "does not follow"),
 			Mutation.of("keeps the speculative state across a view change",
 					NaiveRule.replace("this.stateMachine.forgetAppended();", ""), "HEAD"),
@@ -160,7 +160,8 @@ class MutationTests {
 					NaiveRule.replace("request.payload().length > this.state.limits().maxCommandBytes()", "false"),
 					"S10-REFUSED"),
 			Mutation.of("accepts a command that the service does not know",
-					NaiveRule.replace("!this.applier.knows(request.payload())", "false"), "S10-REFUSED"),
+					NaiveRule.replace("!this.applier.calls().hasCommandHandler(request.payload())", "false"),
+					"S10-REFUSED"),
 			Mutation.of("serves a read as if all committed entries were applied",
 					NaiveRule.replace(
 							"long opNumber = ClientReads.this.applier.appliedNumber(); byte[] immediateResult",
@@ -181,8 +182,8 @@ class MutationTests {
 			Mutation
 				.of("exposes a level to commands that a view change may revert",
 						NaiveRule.replace("isRunning() || awaitsUpgrade() ||", "isRunning() ||")
-							.and("this.applier.appliedMembership().versions().level()",
-									"this.applier.lastMembership().versions().level()"),
+							.and("this.applier.appliedMembership().versions(), this.failureDetector.stateQuotaBytes()",
+									"this.applier.lastMembership().versions(), this.failureDetector.stateQuotaBytes()"),
 						"LEVEL-AGREED")
 				.from(18),
 			Mutation.of("reuses a request-number",

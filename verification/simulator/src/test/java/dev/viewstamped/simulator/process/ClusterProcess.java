@@ -16,6 +16,7 @@ import dev.viewstamped.internal.protocol.model.Configuration;
 import dev.viewstamped.internal.protocol.model.Member;
 import dev.viewstamped.internal.protocol.replica.Replica;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaOptions;
+import dev.viewstamped.internal.protocol.replica.port.StartOptions;
 import dev.viewstamped.internal.protocol.replica.port.Storage;
 import dev.viewstamped.simulator.SimulatedTime;
 import dev.viewstamped.simulator.check.Progress;
@@ -74,9 +75,8 @@ public final class ClusterProcess
 	void startWithoutId() {
 		this.unannounced = true;
 		ReplicaOptions usual = options(0, false);
-		this.node.startWithoutId(asItsKind(
-				usual.among(new Configuration(0, List.of(new Member(0, this.address))), 0, usual.processId(), false)),
-				null);
+		this.node.startWithoutId(asItsKind(usual.withStart(new StartOptions(0, usual.start().processId(),
+				new Configuration(0, List.of(new Member(0, this.address))), false))), null);
 	}
 
 	ReplicaOptions options(int memberId, boolean mayBootstrap) {

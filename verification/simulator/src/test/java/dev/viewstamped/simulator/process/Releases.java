@@ -94,7 +94,7 @@ public final class Releases {
 	 * an operator would do.
 	 */
 	ReplicaOptions start(ReplicaOptions options, @Nullable SimulatedMachine machine) {
-		int memberId = options.memberId();
+		int memberId = options.start().memberId();
 		if (machine != null && !of(memberId).cover(machine.versions())) {
 			this.byMember.put(memberId, NEWEST);
 		}

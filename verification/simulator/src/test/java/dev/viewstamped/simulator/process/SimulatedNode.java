@@ -88,12 +88,13 @@ public final class SimulatedNode implements NodeHost, NodeDisk, SimulatedLoop.Ho
 	 * Start a process that is configured as the member of its options.
 	 */
 	public void startAsMember(ReplicaOptions options) {
-		setPeers(options.configuration()
+		setPeers(options.start()
+			.configuration()
 			.members()
 			.stream()
-			.filter((it) -> it.memberId() != options.memberId())
+			.filter((it) -> it.memberId() != options.start().memberId())
 			.toList());
-		start(options, options.memberId(), null);
+		start(options, options.start().memberId(), null);
 	}
 
 	/**

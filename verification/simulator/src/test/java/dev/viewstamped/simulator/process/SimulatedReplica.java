@@ -114,8 +114,9 @@ public final class SimulatedReplica {
 	public void start() {
 		ClusterProcess started = new ClusterProcess(this.cluster, address(), this, this.clock, this.random,
 				this.backgroundRandom);
-		ReplicaOptions options = started.options(this.memberId, this.mayBootstrap)
-			.withBootstrapDelay((this.incarnation > 0) ? 3 * this.cluster.options().viewChangeTimeoutNanos() / 4 : 0);
+		ReplicaOptions usual = started.options(this.memberId, this.mayBootstrap);
+		ReplicaOptions options = usual.withStart(usual.start()
+			.withBootstrapDelay((this.incarnation > 0) ? 3 * this.cluster.options().viewChangeTimeoutNanos() / 4 : 0));
 		started.startAsMember(this.cluster.options().restores()
 				? options.withBackup(this.cluster.backup().source(this.memberId)) : options);
 	}
@@ -137,7 +138,7 @@ public final class SimulatedReplica {
 		this.stateMachine = new RecordingStateMachine(this.cluster.options().ballast(), this.cluster.options().leases(),
 				this.cluster.options().commandsOffTheLoop(),
 				new SplittableRandom(this.cluster.options().seed() * 41 + this.memberId * 1000L + this.incarnation));
-		GroupLocation located = options.located();
+		GroupLocation located = options.start().located();
 		this.memberState.setNeedsRecovery((located != null) ? !this.memberState.isOfIncarnationIn(located)
 				&& located.membership().configuration().contains(this.memberId) : this.incarnation > 1);
 		this.replica = new Replica(this.cluster.releases().start(options, this.machine),

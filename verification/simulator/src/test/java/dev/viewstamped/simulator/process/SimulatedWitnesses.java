@@ -122,9 +122,8 @@ public final class SimulatedWitnesses {
 		CheckpointOptions bounded = new CheckpointOptions(usual.intervalOps(), usual.intervalBytes(),
 				usual.intervalNanos(), usual.retainedEntries(), usual.retainedBytes(), this.options.maxLogBytes(),
 				usual.maxPageBytes(), usual.smallStateBytes(), usual.comparisonNanos());
-		return new ReplicaOptions(full.memberId(), full.processId(), full.configuration(), full.mayBootstrap(),
-				full.bootstrapDelayNanos(), full.located(), full.timing(), full.limits(), bounded, full.upgrades(),
-				full.advice(), full.backup(), full.kind(), false, null)
+		return new ReplicaOptions(full.start(), full.timing(), full.limits(), bounded, full.upgrades(), full.advice(),
+				full.backup(), full.kind(), false, null)
 			.withKind(kind);
 	}
 

@@ -121,8 +121,8 @@ final class Machine implements SimulatedNode.Environment {
 
 	@Override
 	public Replica openReplica(ReplicaOptions options, Storage storage) {
-		InvariantViolation.check(options.memberId() == this.memberId, "STORY", "%s has got the ID %d", name(),
-				options.memberId());
+		InvariantViolation.check(options.start().memberId() == this.memberId, "STORY", "%s has got the ID %d", name(),
+				options.start().memberId());
 		this.world.log().note(name() + " starts an incarnation");
 		this.sponsor = null;
 		Links links = new Links();

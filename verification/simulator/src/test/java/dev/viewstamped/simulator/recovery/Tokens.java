@@ -15,8 +15,6 @@ import dev.viewstamped.internal.protocol.state.WriteSet;
 import dev.viewstamped.internal.protocol.state.WriteSetWriter;
 import dev.viewstamped.simulator.check.InvariantViolation;
 
-import static dev.viewstamped.simulator.check.InvariantViolation.check;
-
 /**
  * A service that remembers each command, which is a unique token.
  */
@@ -25,11 +23,6 @@ final class Tokens implements StateMachine {
 	private static final String MAP = "tokens";
 
 	private final StateMaps maps = new StateMaps();
-
-	@Override
-	public boolean knows(byte[] command) {
-		return true;
-	}
 
 	@Override
 	public HandlerResult execute(Invocation invocation, byte[] command) {

@@ -124,7 +124,8 @@ class LostInitialMembersTests {
 
 	@Test
 	void bootstrappingWithoutListeningIsCaught() {
-		NaiveRule.replace("this.remainingNanos = state.options().bootstrapDelayNanos();", "this.remainingNanos = 0;")
+		NaiveRule
+			.replace("this.remainingNanos = state.options().start().bootstrapDelayNanos();", "this.remainingNanos = 0;")
 			.isCaughtBy(getClass(), "soleInitialMemberLearnsOfExistingGroup", "S12-ONE-GROUP");
 	}
 

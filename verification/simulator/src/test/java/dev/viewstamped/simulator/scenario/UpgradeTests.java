@@ -94,8 +94,8 @@ class UpgradeTests {
 	@Test
 	void usingUncommittedLevelIsCaught() {
 		NaiveRule.replace("isRunning() || awaitsUpgrade() ||", "isRunning() ||")
-			.and("this.applier.appliedMembership().versions().level()",
-					"this.applier.lastMembership().versions().level()")
+			.and("this.applier.appliedMembership().versions(), this.failureDetector.stateQuotaBytes()",
+					"this.applier.lastMembership().versions(), this.failureDetector.stateQuotaBytes()")
 			.isCaughtBy(getClass(), "commandDoesNotSeeUncommittedLevel", "LEVEL-AGREED");
 	}
 

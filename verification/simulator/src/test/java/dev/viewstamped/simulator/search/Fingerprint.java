@@ -60,7 +60,7 @@ final class Fingerprint {
 			"ViewChange.recorder", "StepDown.lastProgressNanos", "Durability.watch", "FailureDetector.ownObstacle",
 			"NormalCase.acknowledgedNanos", "NormalCase.acknowledgedNumber", "InFlightRequests.lastSession",
 			"InFlightRequests.last", "LogApplier.firstCommitNumber", "Peer.lifecycle",
-			"CommandSequencer.executingSinceNanos", "CommandQueue.busyUntilNanos", "CommandQueue.reviewNanos",
+			"Backpressure.executingSinceNanos", "CommandQueue.busyUntilNanos", "CommandQueue.reviewNanos",
 			"CommandQueue.arrivals", "CommandQueue.lanes", "ClientRequests.refusals", "ClientReads.refusals");
 
 	/**

@@ -260,8 +260,7 @@ final class MapProcess implements HostedService {
 		Object decoded = mapper.decode(command, mapper.typeOf(HandlerKind.COMMAND, type));
 		ReplicaReport report = this.process.replica().report();
 		Viewstamp viewstamp = new Viewstamp(report.configuration().epoch(), report.view(), invocation.opNumber());
-		Execution execution = new Execution(decoded, new Versions(invocation.protocol(), invocation.level()),
-				this.declared);
+		Execution execution = new Execution(decoded, invocation.versions(), this.declared);
 		this.run.check(report.groupId(), (checker) -> checker.executed(viewstamp, execution));
 	}
 

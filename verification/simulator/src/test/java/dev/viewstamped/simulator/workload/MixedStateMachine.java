@@ -7,6 +7,7 @@ import java.util.Set;
 import dev.viewstamped.Viewstamp;
 import dev.viewstamped.internal.protocol.model.Entry;
 import dev.viewstamped.internal.protocol.model.Versions;
+import dev.viewstamped.internal.protocol.state.CallClassifier;
 import dev.viewstamped.internal.protocol.state.HandlerResult;
 import dev.viewstamped.internal.protocol.state.Invocation;
 import dev.viewstamped.internal.protocol.state.Snapshot;
@@ -26,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * the recording service treat the production service's entries as entries without a
  * command.
  */
-public final class MixedStateMachine implements StateMachine {
+public final class MixedStateMachine implements StateMachine, CallClassifier {
 
 	private static final Set<String> RECORDED = Set.of(SimulatedHandler.VALUES, SimulatedHandler.HISTORY,
 			SimulatedHandler.BALLAST);
@@ -87,23 +88,28 @@ public final class MixedStateMachine implements StateMachine {
 	}
 
 	@Override
-	public String kindOf(byte[] call) {
-		return of(call).kindOf(call);
+	public String nameOf(byte[] call) {
+		return of(call).calls().nameOf(call);
 	}
 
 	@Override
 	public boolean isEssential(String kind) {
-		return this.service.isEssential(kind);
+		return this.service.calls().isEssential(kind);
 	}
 
 	@Override
-	public boolean knows(byte[] command) {
-		return of(command).knows(command);
+	public CallClassifier calls() {
+		return this;
 	}
 
 	@Override
-	public boolean readsAll(byte[] command) {
-		return of(command).readsAll(command);
+	public boolean hasCommandHandler(byte[] command) {
+		return of(command).calls().hasCommandHandler(command);
+	}
+
+	@Override
+	public boolean canDecodeFully(byte[] command) {
+		return of(command).calls().canDecodeFully(command);
 	}
 
 	@Override

@@ -16,6 +16,7 @@ import java.util.random.RandomGenerator;
 import dev.viewstamped.Viewstamp;
 import dev.viewstamped.internal.protocol.model.Entry;
 import dev.viewstamped.internal.protocol.model.Versions;
+import dev.viewstamped.internal.protocol.state.CallClassifier;
 import dev.viewstamped.internal.protocol.state.Cursor;
 import dev.viewstamped.internal.protocol.state.HandlerResult;
 import dev.viewstamped.internal.protocol.state.Invocation;
@@ -48,7 +49,7 @@ import org.jspecify.annotations.Nullable;
  * As in a real application, the primary executes a command and the log entry carries its
  * changes. Some commands run off the event loop.
  */
-public final class RecordingStateMachine implements StateMachine {
+public final class RecordingStateMachine implements StateMachine, CallClassifier {
 
 	private static final int OFF_LOOP_INTERVAL = 3;
 
@@ -210,7 +211,12 @@ public final class RecordingStateMachine implements StateMachine {
 	}
 
 	@Override
-	public boolean knows(byte[] command) {
+	public CallClassifier calls() {
+		return this;
+	}
+
+	@Override
+	public boolean hasCommandHandler(byte[] command) {
 		return isKnown(text(command));
 	}
 
@@ -236,7 +242,7 @@ public final class RecordingStateMachine implements StateMachine {
 	@Override
 	public HandlerResult execute(Invocation invocation, byte[] command) {
 		checkSpeculativeState();
-		this.levels.accept(invocation.level());
+		this.levels.accept(invocation.versions().level());
 		Function<String, Tree> state = this.speculativeState.snapshot();
 		SimulatedHandler handler = new SimulatedHandler(state, invocation, this.writes, this.tokens.nextLong(1L << 40),
 				this.speculativeState.size());
@@ -269,7 +275,7 @@ public final class RecordingStateMachine implements StateMachine {
 	}
 
 	@Override
-	public String kindOf(byte[] call) {
+	public String nameOf(byte[] call) {
 		return kind(call);
 	}
 
@@ -405,8 +411,9 @@ public final class RecordingStateMachine implements StateMachine {
 
 	public String call(Viewstamp viewstamp, long timestampNanos, String command) {
 		long opNumber = viewstamp.opNumber();
-		Invocation invocation = new Invocation(opNumber, timestampNanos, new UUID(0, 1), 1, opNumber, false, 0,
-				Versions.OLDEST_PROTOCOL, Long.MAX_VALUE, false, false);
+		Invocation invocation = new Invocation(opNumber, timestampNanos,
+				new Invocation.Request(new UUID(0, 1), 1, opNumber, false, false),
+				new Versions(Versions.OLDEST_PROTOCOL, 0), Long.MAX_VALUE, false);
 		byte[] payload = Objects.requireNonNull(execute(invocation, bytes(command)).result());
 		appended(opNumber, payload);
 		return SimulatedHandler.withoutToken(text(apply(viewstamp, timestampNanos, payload)));

@@ -34,8 +34,8 @@ class RecordingStateMachineTests {
 
 	@Test
 	void unknownCommandIsNotRecognized() {
-		assertThat(this.stateMachine.knows(RecordingStateMachine.bytes("nonsense a x"))).isFalse();
-		assertThat(this.stateMachine.knows(RecordingStateMachine.bytes("put a x"))).isTrue();
+		assertThat(this.stateMachine.hasCommandHandler(RecordingStateMachine.bytes("nonsense a x"))).isFalse();
+		assertThat(this.stateMachine.hasCommandHandler(RecordingStateMachine.bytes("put a x"))).isTrue();
 	}
 
 	@Test

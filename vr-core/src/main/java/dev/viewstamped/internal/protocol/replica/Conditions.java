@@ -216,7 +216,8 @@ final class Conditions {
 		boolean longEnough = this.state.nowNanos() - this.startedNanos > 3
 				* this.state.timing().viewChangeTimeoutNanos();
 		int blank = this.protocols.failureDetector.blank().size();
-		boolean formed = anyFormed || this.protocols.recovery.hasFoundGroup() || this.state.options().located() != null;
+		boolean formed = anyFormed || this.protocols.recovery.hasFoundGroup()
+				|| this.state.options().start().located() != null;
 		int needed = neededWithState(!this.protocols.recovery.lacksPrimary());
 		if (longEnough && formed && others - blank < needed) {
 			return new Condition.StateLost(this.protocols.failureDetector.blank(), needed, -1);

@@ -1,6 +1,7 @@
 package dev.viewstamped.internal.protocol.replica;
 
 import dev.viewstamped.Viewstamp;
+import dev.viewstamped.internal.protocol.state.CallClassifier;
 import dev.viewstamped.internal.protocol.state.Snapshot;
 import dev.viewstamped.internal.protocol.state.StateMachine;
 
@@ -11,8 +12,8 @@ import dev.viewstamped.internal.protocol.state.StateMachine;
 final class NoState implements StateMachine {
 
 	@Override
-	public boolean knows(byte[] command) {
-		return false;
+	public CallClassifier calls() {
+		return (command) -> false;
 	}
 
 	@Override

@@ -248,7 +248,7 @@ public final class Replica {
 		this.state.clocks().tick();
 		if (this.state.status() == Status.RECOVERING) {
 			// Bootstrap comes first: a replica that proposes a new group must not recover
-			if (this.state.options().located() == null) {
+			if (this.state.options().start().located() == null) {
 				this.protocols.bootstrap.tick();
 			}
 			if (this.state.status() == Status.RECOVERING && !this.protocols.bootstrap.isBound()) {
@@ -266,6 +266,7 @@ public final class Replica {
 		this.protocols.failureDetector.tick();
 		this.protocols.primaryLink.tick();
 		this.protocols.normalCase.tick();
+		this.protocols.backpressure.tick();
 		this.protocols.sequencer.tick();
 		this.protocols.reads.tick();
 		this.protocols.clientReads.tick();
@@ -290,7 +291,7 @@ public final class Replica {
 	 */
 	public long idleNanos() {
 		boolean idle = this.state.isNormal() && this.state.log().opNumber() == this.protocols.applier.appliedNumber()
-				&& !this.protocols.sequencer.mustQueue() && !this.protocols.stateTransfer.isActive();
+				&& !this.protocols.backpressure.mustQueueClients() && !this.protocols.stateTransfer.isActive();
 		if (!idle) {
 			return 0;
 		}
@@ -317,11 +318,11 @@ public final class Replica {
 		if (canAdvanceTime()) {
 			this.protocols.reads.advanceTime();
 		}
-		if (this.protocols.sequencer.mustWait()) {
+		if (this.protocols.backpressure.mustQueue()) {
 			// Operator requests go first, so that waiting commands cannot starve them
 			this.protocols.operators.proceed();
 		}
-		this.protocols.sequencer.resume();
+		this.protocols.backpressure.resume();
 		// Send before flushing the log, so that the backups write while the primary does
 		this.protocols.normalCase.flush();
 		if (this.state.durability().flush() || this.state.quorums().size() == 1) {
@@ -342,7 +343,7 @@ public final class Replica {
 
 		checkInvariants();
 		// After an epoch change, another call must send the new epoch's first messages
-		return more || this.protocols.sequencer.canResume() || epoch != this.state.epoch() || canAdvanceTime();
+		return more || this.protocols.backpressure.canResume() || epoch != this.state.epoch() || canAdvanceTime();
 	}
 
 	private boolean canAdvanceTime() {

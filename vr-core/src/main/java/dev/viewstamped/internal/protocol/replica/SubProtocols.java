@@ -24,6 +24,7 @@ import dev.viewstamped.internal.protocol.replica.epoch.Readmission;
 import dev.viewstamped.internal.protocol.replica.epoch.Reconfiguration;
 import dev.viewstamped.internal.protocol.replica.epoch.StandbyLifecycle;
 import dev.viewstamped.internal.protocol.replica.epoch.Upgrade;
+import dev.viewstamped.internal.protocol.replica.normal.Backpressure;
 import dev.viewstamped.internal.protocol.replica.normal.ClientRequests;
 import dev.viewstamped.internal.protocol.replica.normal.CommandSequencer;
 import dev.viewstamped.internal.protocol.replica.normal.NormalCase;
@@ -78,6 +79,8 @@ final class SubProtocols implements Transitions.Listener {
 	final StateServer stateServer;
 
 	final NormalCase normalCase;
+
+	final Backpressure backpressure;
 
 	final CommandSequencer sequencer;
 
@@ -145,8 +148,10 @@ final class SubProtocols implements Transitions.Listener {
 				new TransferSources(state, this.failureDetector), background.forShortWork(), this.transitions);
 		this.stateServer = new StateServer(state, this.checkpoints, fetching);
 		this.normalCase = new NormalCase(state, this.stateTransfer, this.applier);
+		this.backpressure = new Backpressure(state, this.applier, this.normalCase, this.checkpoints,
+				this.failureDetector, this::isSequencerBlocked);
 		this.sequencer = new CommandSequencer(state, stateMachine, this.applier, this.normalCase, this.releases,
-				this.failureDetector, background.forCommands());
+				this.failureDetector, this.backpressure, background.forCommands());
 		this.grant = new LeaseGrant(state);
 		ReadLease lease = new ReadLease(state);
 		this.reads = new Reads(state, this.applier, this.normalCase, lease, this.grant);
@@ -159,7 +164,7 @@ final class SubProtocols implements Transitions.Listener {
 		this.ineligiblePrimary = new IneligiblePrimary(state, this.failureDetector, leadershipTransfer);
 		this.slowPrimary = new SlowPrimary(state, leadershipTransfer);
 		this.requests = new ClientRequests(state, this.routes, this.applier, this.normalCase, this.sequencer,
-				leadershipTransfer::isInProgress, this.checkpoints, this.releases);
+				leadershipTransfer::isInProgress, this.backpressure, this.releases);
 		this.clientReads = new ClientReads(state, this.applier, this.routes, this.requests, this.reads, this.releases,
 				background.forQueries());
 
@@ -169,7 +174,7 @@ final class SubProtocols implements Transitions.Listener {
 				this.sequencer, this.reads, leadershipTransfer, replies);
 		this.upgrade = new Upgrade(state, this.failureDetector, this.applier, this.normalCase, this.sequencer,
 				this.requests, replies);
-		this.readmission = new Readmission(state, this.failureDetector, this.normalCase, this.sequencer,
+		this.readmission = new Readmission(state, this.failureDetector, this.normalCase, this.backpressure,
 				this.reconfiguration);
 		this.leaving = new Leaving(state, this.failureDetector);
 		this.autopilot = new Autopilot(state, this.failureDetector, this.releases, this.normalCase,
@@ -177,7 +182,7 @@ final class SubProtocols implements Transitions.Listener {
 		this.operators = new OperatorRequests(state, this.requests, this.normalCase, this.reconfiguration,
 				this.readmission, this.autopilot, this.upgrade, leadershipTransfer, replies);
 		this.joinRequests = new JoinRequests(state, this.failureDetector, this.requests, this.applier, this.normalCase,
-				this.sequencer, this.reconfiguration);
+				this.backpressure, this.reconfiguration);
 		this.standbyLifecycle = new StandbyLifecycle(state, this.transitions, this.failureDetector);
 		this.restart = new Restart(state, this.checkpoints, this.applier, this.viewChange, this.epochs,
 				this.transitions);
@@ -189,6 +194,10 @@ final class SubProtocols implements Transitions.Listener {
 				this.bootstrap, this.recovery, background);
 		this.forcedRecovery = new ForcedRecovery(state, this.failureDetector, this.checkpoints, this.epochs,
 				this.successorVoter, this::isLagging, stateMachine.layout(), background);
+	}
+
+	private boolean isSequencerBlocked() {
+		return this.sequencer.isBlocked();
 	}
 
 	private boolean isLagging() {

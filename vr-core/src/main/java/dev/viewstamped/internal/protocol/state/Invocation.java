@@ -2,6 +2,8 @@ package dev.viewstamped.internal.protocol.state;
 
 import java.util.UUID;
 
+import dev.viewstamped.internal.protocol.model.Versions;
+
 /**
  * Metadata of a command that the primary executes: the position and timestamp of its
  * future log entry, and the request that it came from.
@@ -9,22 +11,28 @@ import java.util.UUID;
  * @param opNumber the op-number of the entry
  * @param timestampNanos the primary's predicted time (VR Revisited §4.4), in nanoseconds
  * since the Unix epoch
- * @param client the client ID
- * @param session the op-number that opened the client's session
- * @param requestNumber the client's request number, which is the same for every retry
- * @param repeated whether the client sent the request before, so that an earlier
- * execution may have crashed the process that ran it
- * @param level the application level that the group has agreed on. It is never lower than
- * the level that an earlier command saw at any primary.
- * @param protocol the protocol version that the group has agreed on. A release that does
- * not support it can no longer become primary.
+ * @param request the client's request
+ * @param versions the protocol version and application level that the group has agreed
+ * on. Neither is ever lower than what an earlier command saw at any primary
  * @param stateQuotaBytes the smallest state quota among the members
  * @param newerElsewhere whether another member runs a newer release of the service and is
  * about to become the primary
- * @param late whether the command has been waiting for so long that its caller is about
- * to time out. The command should then end without an effect
  */
-public record Invocation(long opNumber, long timestampNanos, UUID client, long session, long requestNumber,
-		boolean repeated, int level, int protocol, long stateQuotaBytes, boolean newerElsewhere, boolean late) {
+public record Invocation(long opNumber, long timestampNanos, Request request, Versions versions, long stateQuotaBytes,
+		boolean newerElsewhere) {
+
+	/**
+	 * The request that carried a command.
+	 *
+	 * @param client the client ID
+	 * @param session the op-number that opened the client's session
+	 * @param number the client's request number, which is the same for every retry
+	 * @param repeated whether the client sent the request before, so that an earlier
+	 * execution may have crashed the process that ran it
+	 * @param late whether the command has been waiting for so long that its caller is
+	 * about to time out. The command should then end without an effect
+	 */
+	public record Request(UUID client, long session, long number, boolean repeated, boolean late) {
+	}
 
 }

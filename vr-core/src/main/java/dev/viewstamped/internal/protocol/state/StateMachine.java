@@ -20,55 +20,11 @@ import dev.viewstamped.internal.protocol.model.Versions;
 public interface StateMachine {
 
 	/**
-	 * Return whether the service has a handler for a command. Called before the command
-	 * is appended to the log.
-	 * @param command the command, which must not be modified
+	 * Return what the service can tell about a call without executing it. By default, it
+	 * handles every call.
 	 */
-	boolean knows(byte[] command);
-
-	/**
-	 * Return whether the service can decode every part of a known command.
-	 * @param command the command, which must not be modified
-	 * @return {@code false} if the command has properties or constants that a later
-	 * release introduced
-	 */
-	default boolean readsAll(byte[] command) {
-		return true;
-	}
-
-	/**
-	 * Return the kind of a command or query, normally its name. An overloaded replica
-	 * shares its time equally among kinds, so calls of one kind should cost about the
-	 * same.
-	 * @param call the command or query, which must not be modified
-	 */
-	default String kindOf(byte[] call) {
-		return "call";
-	}
-
-	/**
-	 * Return whether commands of the given kind release a resource, such as a lock, that
-	 * other callers wait for. Load shedding never drops such commands.
-	 */
-	default boolean isEssential(String kind) {
-		return false;
-	}
-
-	/**
-	 * Return whether every replica should apply the commands of a kind at once. Standbys
-	 * otherwise receive them with their next batch.
-	 */
-	default boolean isUrgent(String kind) {
-		return false;
-	}
-
-	/**
-	 * Return whether the service has a handler for a query.
-	 * @param query the query, which must not be modified
-	 * @return {@code false} if {@link #answer} would only report that there is no handler
-	 */
-	default boolean answers(byte[] query) {
-		return true;
+	default CallClassifier calls() {
+		return (command) -> true;
 	}
 
 	/**

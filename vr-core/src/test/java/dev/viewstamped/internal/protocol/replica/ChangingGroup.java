@@ -143,7 +143,7 @@ public final class ChangingGroup extends TickedProcesses {
 		});
 		GroupFound location = Objects.requireNonNull(latest(GroupFound.class));
 		int id = found[0].memberId();
-		start(id, options(0).inGroup(location.location(), id, processId));
+		start(id, options(0).withStart(options(0).start().inGroup(location.location(), id, processId)));
 		return id;
 	}
 
@@ -172,7 +172,7 @@ public final class ChangingGroup extends TickedProcesses {
 	 */
 	public void restart(int id, int via) {
 		UUID processId = new UUID(1, nextProcessNumber());
-		start(id, options(0).inGroup(locate(via).location(), id, processId));
+		start(id, options(0).withStart(options(0).start().inGroup(locate(via).location(), id, processId)));
 	}
 
 	public GroupFound locate(int via) {
@@ -199,7 +199,7 @@ public final class ChangingGroup extends TickedProcesses {
 	 * Start a new incarnation of a member at the given group location.
 	 */
 	public void restartIn(GroupLocation location, int id) {
-		start(id, options(0).inGroup(location, id, new UUID(1, nextProcessNumber())));
+		start(id, options(0).withStart(options(0).start().inGroup(location, id, new UUID(1, nextProcessNumber()))));
 	}
 
 	/**

@@ -199,11 +199,6 @@ public final class CheckpointedReplica implements Network, Time, BackgroundExecu
 	}
 
 	@Override
-	public boolean knows(byte[] command) {
-		return true;
-	}
-
-	@Override
 	public byte[] apply(Viewstamp viewstamp, long timestampNanos, byte[] payload) {
 		byte[] count = Entries.bytes(Long.toString(counter(Entries.text(payload)) + 1));
 		this.counters.put(payload, count);

@@ -64,14 +64,18 @@ public final class DurableReplica implements Network, Time, EchoService {
 	}
 
 	public DurableReplica(int memberId, int size, ScriptedStorage storage, long bootstrapDelayNanos) {
-		this(options(memberId, size, Checkpointing.never()).withBootstrapDelay(bootstrapDelayNanos), storage);
+		this(withDelay(options(memberId, size, Checkpointing.never()), bootstrapDelayNanos), storage);
 	}
 
 	private DurableReplica(ReplicaOptions options, ScriptedStorage storage) {
-		this.size = options.configuration().size();
+		this.size = options.start().configuration().size();
 		this.storage = storage;
 		this.replica = new Replica(options, this, this, new Random(1), this, Checkpointing.directExecutor(), storage);
 		this.replica.start();
+	}
+
+	private static ReplicaOptions withDelay(ReplicaOptions options, long delayNanos) {
+		return options.withStart(options.start().withBootstrapDelay(delayNanos));
 	}
 
 	private static ReplicaOptions options(int memberId, int size, CheckpointOptions checkpoints) {

@@ -10,11 +10,6 @@ import dev.viewstamped.internal.protocol.state.StateMachine;
 public interface EchoService extends StateMachine {
 
 	@Override
-	default boolean knows(byte[] command) {
-		return true;
-	}
-
-	@Override
 	default byte[] apply(Viewstamp viewstamp, long timestampNanos, byte[] payload) {
 		return payload;
 	}

@@ -51,7 +51,8 @@ public final class Entries {
 	 */
 	public static ReplicaOptions smallerOptions(int memberId) {
 		ReplicaOptions options = options(memberId);
-		return new ReplicaOptions(memberId, options.processId(), options.configuration(), true, options.timing(),
+		return new ReplicaOptions(memberId, options.start().processId(), options.start().configuration(), true,
+				options.timing(),
 				new ReplicaLimits(MAX_IN_FLIGHT, 100, 1 << 16, 1, 1, MAX_REPLY_BYTES, MIN_IDLE_NANOS, 1, 2_000_000_000),
 				Checkpointing.never());
 	}

@@ -19,6 +19,7 @@ import dev.viewstamped.internal.protocol.replica.core.Releases;
 import dev.viewstamped.internal.protocol.replica.core.ReplicaState;
 import dev.viewstamped.internal.protocol.replica.core.ReplyRoutes;
 import dev.viewstamped.internal.protocol.replica.core.Transitions;
+import dev.viewstamped.internal.protocol.replica.normal.Backpressure;
 import dev.viewstamped.internal.protocol.replica.normal.ClientRequests;
 import dev.viewstamped.internal.protocol.replica.normal.CommandSequencer;
 import dev.viewstamped.internal.protocol.replica.normal.NormalCase;
@@ -34,6 +35,7 @@ import dev.viewstamped.internal.protocol.replica.transfer.StateTransfer;
 import dev.viewstamped.internal.protocol.replica.transfer.TransferSources;
 import dev.viewstamped.internal.protocol.replica.view.LeadershipTransfer;
 import dev.viewstamped.internal.protocol.replica.view.ViewChange;
+import dev.viewstamped.internal.protocol.state.CallClassifier;
 import dev.viewstamped.internal.protocol.state.Snapshot;
 import dev.viewstamped.internal.protocol.state.StateMachine;
 
@@ -104,12 +106,14 @@ public final class LoneReplica implements Network, Time, StateMachine {
 		ViewChange viewChange = new ViewChange(this.state, this.transitions, failureDetector, this.normalCase,
 				this.stateTransfer, reads, grant);
 		Releases releases = new Releases(this.state, failureDetector);
+		Backpressure backpressure = new Backpressure(this.state, this.applier, this.normalCase, this.checkpoints,
+				failureDetector, () -> false);
 		CommandSequencer sequencer = new CommandSequencer(this.state, this, this.applier, this.normalCase, releases,
-				new FailureDetector(this.state), background);
+				failureDetector, backpressure, background);
 		this.requests = new ClientRequests(
 				this.state, this.routes, this.applier, this.normalCase, sequencer, new LeadershipTransfer(this.state,
 						failureDetector, releases, this.normalCase, sequencer, viewChange)::isInProgress,
-				this.checkpoints, releases);
+				backpressure, releases);
 		this.transitions.join(GROUP, 0, this.state.crashVector());
 		this.transitions.becomeNormal(0, this.state.durability()::persist);
 	}
@@ -195,8 +199,8 @@ public final class LoneReplica implements Network, Time, StateMachine {
 	}
 
 	@Override
-	public boolean knows(byte[] command) {
-		return !Entries.text(command).equals("nonsense");
+	public CallClassifier calls() {
+		return (command) -> !Entries.text(command).equals("nonsense");
 	}
 
 	@Override

@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.TreeMap;
 
 import dev.viewstamped.Viewstamp;
+import dev.viewstamped.internal.protocol.state.CallClassifier;
 import dev.viewstamped.internal.protocol.state.Cursor;
 import dev.viewstamped.internal.protocol.state.Snapshot;
 import dev.viewstamped.internal.protocol.state.StateMachine;
@@ -15,7 +16,7 @@ import dev.viewstamped.internal.protocol.state.StateMaps;
  * A service with a single map of strings and commands of the form {@code key=value}.
  * Commands with the key {@value #NEW} were introduced in release {@value #NEW_RELEASE}.
  */
-public class TextService implements StateMachine {
+public class TextService implements StateMachine, CallClassifier {
 
 	static final String NEW = "new";
 
@@ -58,13 +59,18 @@ public class TextService implements StateMachine {
 	}
 
 	@Override
-	public boolean knows(byte[] command) {
+	public CallClassifier calls() {
+		return this;
+	}
+
+	@Override
+	public boolean hasCommandHandler(byte[] command) {
 		return this.release.equals(NEW_RELEASE) || !text(command).startsWith(NEW);
 	}
 
 	@Override
-	public boolean answers(byte[] query) {
-		return knows(query);
+	public boolean hasQueryHandler(byte[] query) {
+		return hasCommandHandler(query);
 	}
 
 	@Override

@@ -28,9 +28,9 @@ public final class CallIds {
 	 * lower half mixes in the session and the request number.
 	 */
 	static UUID ofRequest(Invocation invocation) {
-		UUID client = invocation.client();
+		UUID client = invocation.request().client();
 		return uuid(client.getMostSignificantBits(), client.getLeastSignificantBits()
-				+ invocation.session() * SPREAD * SPREAD + invocation.requestNumber() * SPREAD);
+				+ invocation.request().session() * SPREAD * SPREAD + invocation.request().number() * SPREAD);
 	}
 
 	/**

@@ -40,7 +40,7 @@ record ClientRequest(Handler handler, byte[] payload, CallEnvelope envelope,
 
 	@Override
 	public boolean isSuspicious() {
-		return this.invocation.repeated();
+		return this.invocation.request().repeated();
 	}
 
 	@Override

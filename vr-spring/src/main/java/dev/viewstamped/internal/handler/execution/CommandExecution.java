@@ -16,7 +16,6 @@ import dev.viewstamped.internal.handler.failure.FailureTranslator;
 import dev.viewstamped.internal.map.Scope;
 import dev.viewstamped.internal.map.UnitOfWork;
 import dev.viewstamped.internal.protocol.model.Entry;
-import dev.viewstamped.internal.protocol.model.Versions;
 import dev.viewstamped.internal.protocol.state.Invocation;
 import dev.viewstamped.internal.protocol.state.SpeculativeState;
 import dev.viewstamped.internal.protocol.state.StateQuota;
@@ -84,7 +83,7 @@ final class CommandExecution {
 		this.inline = environment.mayRunInline(this.handler) && !origin.isSuspicious()
 				&& (transaction == null || !transaction.mayFetch());
 		UnitOfWork work = new UnitOfWork(this.inline ? head::entries : head.snapshot(), invocation.timestampNanos(),
-				new Versions(invocation.protocol(), invocation.level()));
+				invocation.versions());
 		this.work = work;
 		this.context = new CallContext(origin, invocation, work, quota, transaction, environment);
 		if (this.handler.type().kind() == HandlerKind.QUERY) {

@@ -40,7 +40,7 @@ record QueryDispatcher(HandlerRegistry registry, ReplicatedMaps maps, ChangeFeed
 	/** How long a query waits for a lock before its caller has to send it again. */
 	private static final long LOCK_WAIT_MILLIS = 1000;
 
-	boolean answers(byte[] query) {
+	boolean hasHandler(byte[] query) {
 		String name = PayloadMapper.nameIn(query);
 		return this.registry.query(name) != null || LocalSnapshots.QUERY.equals(name)
 				|| this.environment.plugins().transactions().handles(name);

@@ -22,6 +22,7 @@ import dev.viewstamped.internal.map.Reservations;
 import dev.viewstamped.internal.map.Scope;
 import dev.viewstamped.internal.map.StateView;
 import dev.viewstamped.internal.protocol.model.Versions;
+import dev.viewstamped.internal.protocol.state.CallClassifier;
 import dev.viewstamped.internal.protocol.state.HandlerResult;
 import dev.viewstamped.internal.protocol.state.Invocation;
 import dev.viewstamped.internal.protocol.state.Snapshot;
@@ -33,7 +34,6 @@ import dev.viewstamped.internal.protocol.state.StateQuota;
 import dev.viewstamped.internal.protocol.state.Tree;
 import dev.viewstamped.internal.protocol.state.WriteSet;
 import dev.viewstamped.internal.protocol.state.WriteSetWriter;
-import dev.viewstamped.internal.support.Urgent;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -71,6 +71,8 @@ public final class ServiceStateMachine implements StateMachine {
 	private final LocalSnapshots snapshots;
 
 	private final QueryDispatcher queries;
+
+	private final HandlerClassifier calls;
 
 	private volatile int memberId;
 
@@ -111,6 +113,7 @@ public final class ServiceStateMachine implements StateMachine {
 		this.watchdog = new CommandWatchdog(failures);
 		this.snapshots = new LocalSnapshots(this::view, maps.handlers());
 		this.queries = new QueryDispatcher(registry, maps, this.changes, this.snapshots, this::view, this.environment);
+		this.calls = new HandlerClassifier(registry, mapper, this.plugins, this.queries);
 		Runnable listed = () -> maps.onPartitionedMaps(this.applied.entries(PartitionedMaps.TREE));
 		this.changes.watch(PartitionedMaps.TREE, (key) -> listed.run());
 		this.changes.onReplaced(listed);
@@ -131,6 +134,11 @@ public final class ServiceStateMachine implements StateMachine {
 	 */
 	public long quotaRefusals() {
 		return this.refusals.get();
+	}
+
+	@Override
+	public CallClassifier calls() {
+		return this.calls;
 	}
 
 	@Override
@@ -267,57 +275,6 @@ public final class ServiceStateMachine implements StateMachine {
 		this.changes.restored(opNumber);
 	}
 
-	@Override
-	public boolean knows(byte[] command) {
-		String name = PayloadMapper.nameIn(command);
-		return handlerOf(name, command) != null || isPluggedIn(name);
-	}
-
-	@Override
-	public String kindOf(byte[] call) {
-		return PayloadMapper.kindOf(call);
-	}
-
-	@Override
-	public boolean isEssential(String kind) {
-		Handler handler = this.registry.command(kind);
-		return (handler != null) ? handler.isEssential() : this.plugins.transactions().isEssential(kind);
-	}
-
-	@Override
-	public boolean isUrgent(String kind) {
-		Handler handler = this.registry.command(kind);
-		return handler != null && Urgent.class.isAssignableFrom(handler.type().messageClass());
-	}
-
-	private boolean isPluggedIn(@Nullable String name) {
-		return this.plugins.isTrigger(name) || this.plugins.transactions().handles(name);
-	}
-
-	/**
-	 * Return the handler of a command, or of a query that was sent as a command.
-	 */
-	private @Nullable Handler handlerOf(@Nullable String name, byte[] command) {
-		return CallEnvelope.isRoutedQuery(command) ? this.registry.query(name) : this.registry.command(name);
-	}
-
-	@Override
-	public boolean readsAll(byte[] command) {
-		String name = PayloadMapper.nameIn(command);
-		Handler handler = handlerOf(name, command);
-		if (handler == null) {
-			return isPluggedIn(name);
-		}
-		CallEnvelope envelope = CallEnvelope.in(command);
-		boolean ignoresKey = handler.type().key() == null && envelope != null && envelope.hasKey();
-		return !ignoresKey && this.mapper.readsAll(command, handler.type());
-	}
-
-	@Override
-	public boolean answers(byte[] query) {
-		return this.queries.answers(query);
-	}
-
 	/**
 	 * {@inheritDoc} Command types that are known to be fast run on the calling thread,
 	 * and all others on another thread. So does every command that may have caused an
@@ -330,14 +287,14 @@ public final class ServiceStateMachine implements StateMachine {
 		String name = PayloadMapper.nameIn(command);
 		StateQuota quota = new StateQuota(invocation.stateQuotaBytes(), layout(),
 				Reservations.addedTo(this.speculative));
-		Handler handler = handlerOf(name, command);
+		Handler handler = this.calls.handlerOf(name, command);
 		if (handler != null) {
 			CallEnvelope envelope = CallEnvelope.in(command);
 			return (envelope != null)
 					? execute(new ClientRequest(handler, command, envelope, invocation), invocation, quota)
 					: withoutChanges(handler.name(), this.mapper.encodeUnreadableEnvelope(HandlerKind.COMMAND));
 		}
-		if (name == null || !isPluggedIn(name)) {
+		if (name == null || !this.calls.isPluggedIn(name)) {
 			throw new IllegalStateException("No @ReplicatedCommand method handles the command '%s'".formatted(name));
 		}
 		if (this.plugins.isTrigger(name)) {
@@ -370,7 +327,7 @@ public final class ServiceStateMachine implements StateMachine {
 		}
 		Transactions.Claim claim = new Transactions.Claim(origin.claimKey(), origin.handler().name(), footprint,
 				origin.envelope().routing().groupId(), origin.firstRequest().sinceNanos(), invocation.timestampNanos(),
-				invocation.late() && !origin.isScheduled());
+				invocation.request().late() && !origin.isScheduled());
 		return this.plugins.transactions().admit(claim, this.speculative);
 	}
 

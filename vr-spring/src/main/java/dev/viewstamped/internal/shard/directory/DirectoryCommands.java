@@ -69,7 +69,7 @@ public final class DirectoryCommands {
 			return command.defer(obstacle);
 		}
 		ShardEntry own = new ShardEntry(0, this.context.groupId(), this.context.local().addresses(),
-				command.invocation().level(), false);
+				command.invocation().versions().level(), false);
 		Directory directory = Objects.requireNonNullElseGet(command.head().directory(),
 				() -> new Directory(0, List.of(own), null));
 		if (!directory.lists(0, own.id())) {

@@ -5,7 +5,6 @@ import dev.viewstamped.internal.handler.execution.Transactions;
 import dev.viewstamped.internal.map.PendingTrees;
 import dev.viewstamped.internal.map.UnitOfWork;
 import dev.viewstamped.internal.map.key.KeyRange;
-import dev.viewstamped.internal.protocol.model.Versions;
 import dev.viewstamped.internal.protocol.state.HandlerResult;
 import dev.viewstamped.internal.protocol.state.Invocation;
 import dev.viewstamped.internal.protocol.state.StateQuota;
@@ -35,8 +34,7 @@ public final class ShardCommand {
 		this.invocation = invocation;
 		this.head = head;
 		this.quota = quota;
-		this.work = new UnitOfWork(head::tree, invocation.timestampNanos(),
-				new Versions(invocation.protocol(), invocation.level()));
+		this.work = new UnitOfWork(head::tree, invocation.timestampNanos(), invocation.versions());
 	}
 
 	public Invocation invocation() {

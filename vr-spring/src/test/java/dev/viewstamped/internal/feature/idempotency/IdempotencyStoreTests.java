@@ -238,8 +238,10 @@ class IdempotencyStoreTests {
 	@Test
 	void releaseWithoutTheAnnotationDoesNotRunACallWithAKey() {
 		CallEnvelope keyed = CallEnvelope.EMPTY.withKey();
-		assertThat(this.replica.service().readsAll(payload("PayTwiceLater", keyed, new PayTwiceLater("a")))).isFalse();
-		assertThat(this.replica.service().readsAll(payload("Pay", keyed, new Pay("a", 1)))).isTrue();
+		assertThat(
+				this.replica.service().calls().canDecodeFully(payload("PayTwiceLater", keyed, new PayTwiceLater("a"))))
+			.isFalse();
+		assertThat(this.replica.service().calls().canDecodeFully(payload("Pay", keyed, new Pay("a", 1)))).isTrue();
 		assertRejected(Reason.UNKNOWN_COMMAND, () -> send("PayTwiceLater", keyed, new PayTwiceLater("a")));
 		assertRejected(Reason.UNKNOWN_COMMAND, () -> send("Pay", keyed, new Pay(null, 1)));
 	}

@@ -76,11 +76,12 @@ class ReleaseTests {
 		byte[] newProperty = later.payload(new LaterSpeaker.Say("hello", LaterSpeaker.Tone.LOUD, "Ann"));
 		byte[] newConstant = later.payload(new LaterSpeaker.Whisper(LaterSpeaker.Tone.SOFT));
 		byte[] nothingNew = later.payload(new LaterSpeaker.Whisper(LaterSpeaker.Tone.LOUD));
-		assertThat(old.service().readsAll(newProperty)).isFalse();
-		assertThat(old.service().readsAll(newConstant)).isFalse();
-		assertThat(old.service().readsAll(nothingNew)).isTrue();
-		assertThat(later.service().readsAll(newProperty)).isTrue();
-		assertThat(later.service().readsAll(old.payload(new Speaker.Say("hello", Speaker.Tone.LOUD)))).isTrue();
+		assertThat(old.service().calls().canDecodeFully(newProperty)).isFalse();
+		assertThat(old.service().calls().canDecodeFully(newConstant)).isFalse();
+		assertThat(old.service().calls().canDecodeFully(nothingNew)).isTrue();
+		assertThat(later.service().calls().canDecodeFully(newProperty)).isTrue();
+		assertThat(later.service().calls().canDecodeFully(old.payload(new Speaker.Say("hello", Speaker.Tone.LOUD))))
+			.isTrue();
 	}
 
 	record Put(String key, String value) implements Command<Void> {

@@ -229,16 +229,16 @@ public final class ServiceReplica {
 
 	public byte[] execute(long opNumber, byte[] command) {
 		byte[] payload = result(this.service.execute(new Invocation(opNumber, opNumber * 1000 + this.clockOffsetNanos,
-				CLIENT, 1, opNumber, false, 3, Versions.NEWEST_PROTOCOL, this.quotaBytes, this.newerElsewhere, false),
-				command));
+				new Invocation.Request(CLIENT, 1, opNumber, false, false), new Versions(Versions.NEWEST_PROTOCOL, 3),
+				this.quotaBytes, this.newerElsewhere), command));
 		this.service.appended(opNumber, payload);
 		return payload;
 	}
 
 	public static Invocation invocation(long opNumber, boolean repeated) {
 
-		return new Invocation(opNumber, opNumber * 1000, CLIENT, 1, opNumber, repeated, 3, Versions.NEWEST_PROTOCOL,
-				Long.MAX_VALUE, false, false);
+		return new Invocation(opNumber, opNumber * 1000, new Invocation.Request(CLIENT, 1, opNumber, repeated, false),
+				new Versions(Versions.NEWEST_PROTOCOL, 3), Long.MAX_VALUE, false);
 	}
 
 	/**

@@ -53,7 +53,7 @@ class ServiceStateMachineTests {
 	void commandIsResolvedBySimpleClassName() {
 		PayloadMapper mapper = new PayloadMapper();
 		byte[] payload = mapper.encode("Put", mapper.typeOf(HandlerKind.COMMAND, Put.class), new Put("a", "1"));
-		assertThat(this.replica.service().knows(payload)).isTrue();
+		assertThat(this.replica.service().calls().hasCommandHandler(payload)).isTrue();
 		this.replica.apply(1, this.replica.execute(1, payload));
 		assertThat(this.replica.query(new All())).isEqualTo(Map.of("a", "1"));
 	}
@@ -104,7 +104,7 @@ class ServiceStateMachineTests {
 	void commandThatCannotBeReadFails() {
 		byte[] payload = this.replica.payload(new Put("a", "1"));
 		payload[payload.length - 1] = 'x';
-		assertThat(this.replica.service().knows(payload)).isTrue();
+		assertThat(this.replica.service().calls().hasCommandHandler(payload)).isTrue();
 		byte[] reply = this.replica.apply(1, this.replica.execute(1, payload));
 		assertThatExceptionOfType(CommandFailedException.class)
 			.isThrownBy(() -> this.replica.decode(new Put("a", "1"), reply))
@@ -114,8 +114,9 @@ class ServiceStateMachineTests {
 
 	@Test
 	void unknownCommandIsNotKnown() {
-		assertThat(this.replica.service().knows(new byte[] { 0, 0, 2, 'n', 'o', '{', '}' })).isFalse();
-		assertThat(this.replica.service().knows(new byte[0])).isFalse();
+		assertThat(this.replica.service().calls().hasCommandHandler(new byte[] { 0, 0, 2, 'n', 'o', '{', '}' }))
+			.isFalse();
+		assertThat(this.replica.service().calls().hasCommandHandler(new byte[0])).isFalse();
 	}
 
 	@Test

@@ -30,7 +30,7 @@ public final class BootstrapConsent {
 
 	BootstrapConsent(ReplicaState state) {
 		this.state = state;
-		this.remainingNanos = state.options().bootstrapDelayNanos();
+		this.remainingNanos = state.options().start().bootstrapDelayNanos();
 		this.tickedNanos = state.nowNanos();
 	}
 
@@ -39,7 +39,7 @@ public final class BootstrapConsent {
 	 * if this member lost its previous state, or if an existing group was discovered.
 	 */
 	public boolean isAllowed() {
-		return this.state.options().mayBootstrap() && !this.knowsOfGroup
+		return this.state.options().start().mayBootstrap() && !this.knowsOfGroup
 				&& this.state.durability().whyStateLost() == null;
 	}
 
@@ -86,7 +86,7 @@ public final class BootstrapConsent {
 		}
 		askUnknownPeers();
 		this.remainingNanos = Math.max(this.state.timing().viewChangeTimeoutNanos(),
-				this.state.options().bootstrapDelayNanos());
+				this.state.options().start().bootstrapDelayNanos());
 	}
 
 	public boolean hasListened() {

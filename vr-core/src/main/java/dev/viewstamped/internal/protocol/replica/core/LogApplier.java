@@ -19,6 +19,7 @@ import dev.viewstamped.internal.protocol.replica.session.CachedReply;
 import dev.viewstamped.internal.protocol.replica.session.ClientTable;
 import dev.viewstamped.internal.protocol.replica.session.ClientTableEntry;
 import dev.viewstamped.internal.protocol.replica.session.ClientTableSnapshot;
+import dev.viewstamped.internal.protocol.state.CallClassifier;
 import dev.viewstamped.internal.protocol.state.HandlerResult;
 import dev.viewstamped.internal.protocol.state.StateMachine;
 import dev.viewstamped.internal.protocol.state.StateQuota;
@@ -89,6 +90,10 @@ public final class LogApplier {
 
 	public ClientTable clientTable() {
 		return this.clientTable;
+	}
+
+	public CallClassifier calls() {
+		return this.stateMachine.calls();
 	}
 
 	public InFlightRequests inFlight() {
@@ -176,28 +181,6 @@ public final class LogApplier {
 
 	public StateQuota quota(long quotaBytes) {
 		return this.stateMachine.quota(quotaBytes);
-	}
-
-	public boolean knows(byte[] command) {
-		return this.stateMachine.knows(command);
-	}
-
-	public String kindOf(byte[] call) {
-		return this.stateMachine.kindOf(call);
-	}
-
-	/**
-	 * Return whether the service can decode every part of a known command.
-	 */
-	public boolean readsAll(byte[] command) {
-		return this.stateMachine.readsAll(command);
-	}
-
-	/**
-	 * Return whether the service has a handler for a query.
-	 */
-	public boolean answers(byte[] query) {
-		return this.stateMachine.answers(query);
 	}
 
 	private void applyCommitted(Entry entry) {

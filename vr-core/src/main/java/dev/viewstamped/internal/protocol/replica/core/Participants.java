@@ -67,7 +67,7 @@ public final class Participants {
 		this.initialMembership = epochStart;
 		this.appliedMembership = epochStart;
 		this.current = epochStart;
-		this.exchanged = (state.options().located() != null) ? List.of() : others();
+		this.exchanged = (state.options().start().located() != null) ? List.of() : others();
 	}
 
 	/**

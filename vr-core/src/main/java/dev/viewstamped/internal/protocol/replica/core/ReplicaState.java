@@ -92,10 +92,10 @@ public final class ReplicaState {
 		this.time = time;
 		this.random = random;
 		this.nowNanos = time.monotonicNanos();
-		this.self = options.memberId();
+		this.self = options.start().memberId();
 
-		this.configuration = options.configuration();
-		GroupLocation located = options.located();
+		this.configuration = options.start().configuration();
+		GroupLocation located = options.start().located();
 		this.participants = new Participants(this,
 				(located != null) ? located.membership() : Membership.first(this.configuration));
 		this.quorums = new Quorums(this.configuration);

@@ -15,7 +15,7 @@ import dev.viewstamped.internal.protocol.replica.core.LogApplier;
 import dev.viewstamped.internal.protocol.replica.core.MembershipPayload;
 import dev.viewstamped.internal.protocol.replica.core.ReplicaState;
 import dev.viewstamped.internal.protocol.replica.normal.ClientRequests;
-import dev.viewstamped.internal.protocol.replica.normal.CommandSequencer;
+import dev.viewstamped.internal.protocol.replica.normal.Backpressure;
 import dev.viewstamped.internal.protocol.replica.normal.NormalCase;
 import dev.viewstamped.internal.protocol.replica.port.Status;
 import org.jspecify.annotations.Nullable;
@@ -41,18 +41,18 @@ public final class JoinRequests {
 
 	private final NormalCase normalCase;
 
-	private final CommandSequencer sequencer;
+	private final Backpressure backpressure;
 
 	private final Reconfiguration reconfiguration;
 
 	public JoinRequests(ReplicaState state, FailureDetector failureDetector, ClientRequests requests,
-			LogApplier applier, NormalCase normalCase, CommandSequencer sequencer, Reconfiguration reconfiguration) {
+			LogApplier applier, NormalCase normalCase, Backpressure backpressure, Reconfiguration reconfiguration) {
 		this.state = state;
 		this.failureDetector = failureDetector;
 		this.requests = requests;
 		this.applier = applier;
 		this.normalCase = normalCase;
-		this.sequencer = sequencer;
+		this.backpressure = backpressure;
 		this.reconfiguration = reconfiguration;
 	}
 
@@ -81,12 +81,12 @@ public final class JoinRequests {
 			this.requests.reply(origin, new GroupFound(message.client(), location()));
 		}
 		else if (this.state.isPrimary()) {
-			if (!this.sequencer.mustWait()) {
+			if (!this.backpressure.mustQueue()) {
 				admit(origin, message);
 			}
 			else {
 				// If the queue is full, the request is dropped and the process retries
-				this.sequencer.await(message.processId(), () -> on(origin, message));
+				this.backpressure.enqueue(message.processId(), () -> on(origin, message));
 			}
 		}
 		else if (this.requests.canForward(origin)) {

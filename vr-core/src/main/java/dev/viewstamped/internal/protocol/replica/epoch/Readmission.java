@@ -11,7 +11,7 @@ import dev.viewstamped.internal.protocol.model.Standby;
 import dev.viewstamped.internal.protocol.replica.core.FailureDetector;
 import dev.viewstamped.internal.protocol.replica.core.MembershipPayload;
 import dev.viewstamped.internal.protocol.replica.core.ReplicaState;
-import dev.viewstamped.internal.protocol.replica.normal.CommandSequencer;
+import dev.viewstamped.internal.protocol.replica.normal.Backpressure;
 import dev.viewstamped.internal.protocol.replica.normal.NormalCase;
 import dev.viewstamped.internal.protocol.replica.port.MemberHealth;
 
@@ -29,16 +29,16 @@ public final class Readmission {
 
 	private final NormalCase normalCase;
 
-	private final CommandSequencer sequencer;
+	private final Backpressure backpressure;
 
 	private final Reconfiguration reconfiguration;
 
 	public Readmission(ReplicaState state, FailureDetector failureDetector, NormalCase normalCase,
-			CommandSequencer sequencer, Reconfiguration reconfiguration) {
+			Backpressure backpressure, Reconfiguration reconfiguration) {
 		this.state = state;
 		this.failureDetector = failureDetector;
 		this.normalCase = normalCase;
-		this.sequencer = sequencer;
+		this.backpressure = backpressure;
 		this.reconfiguration = reconfiguration;
 	}
 
@@ -53,8 +53,8 @@ public final class Readmission {
 			this.state.network()
 				.ignored(request, "this replica is not the primary of a group that waits for the sender");
 		}
-		else if (this.sequencer.mustWait()) {
-			this.sequencer.await(request.processId(), () -> on(request));
+		else if (this.backpressure.mustQueue()) {
+			this.backpressure.enqueue(request.processId(), () -> on(request));
 		}
 		else if (this.reconfiguration.isIdle()) {
 			Standby listed = membership.standby(memberId);

@@ -43,7 +43,7 @@ public final class StandbyLifecycle {
 	 * Start following the group if this replica was created as a standby.
 	 */
 	public void start() {
-		GroupLocation located = this.state.options().located();
+		GroupLocation located = this.state.options().start().located();
 		Standby self = (located != null) ? located.membership().standby(this.state.self()) : null;
 		if (located != null && self != null) {
 			this.transitions.startAsStandby(located.groupId(), self.incarnation(), located.membership().crashVector());

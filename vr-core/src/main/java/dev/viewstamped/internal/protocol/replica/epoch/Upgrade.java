@@ -111,7 +111,7 @@ public final class Upgrade {
 		this.pendingInitialVersions = null;
 		if (this.state.isPrimary() && this.state.log().opNumber() == 0 && initialVersions != null) {
 			this.pendingInitialVersions = initialVersions;
-			this.sequencer.awaitUpgrade(1);
+			this.sequencer.blockUntilApplied(1);
 		}
 	}
 
@@ -128,7 +128,7 @@ public final class Upgrade {
 
 	private void append(Versions versions) {
 		this.normalCase.propose(Operation.UPGRADE, new MembershipPayload.NewVersions(versions).encode());
-		this.sequencer.awaitUpgrade(this.state.log().opNumber());
+		this.sequencer.blockUntilApplied(this.state.log().opNumber());
 	}
 
 	/**

@@ -9,9 +9,7 @@ import dev.viewstamped.internal.protocol.message.Forward;
 import dev.viewstamped.internal.protocol.message.Refused;
 import dev.viewstamped.internal.protocol.message.Refused.Reason;
 import dev.viewstamped.internal.protocol.message.Request;
-import dev.viewstamped.internal.protocol.model.HeapSize;
 import dev.viewstamped.internal.protocol.model.Operation;
-import dev.viewstamped.internal.protocol.replica.checkpoint.Checkpoints;
 import dev.viewstamped.internal.protocol.replica.core.LogApplier;
 import dev.viewstamped.internal.protocol.replica.core.Releases;
 import dev.viewstamped.internal.protocol.replica.core.ReplicaState;
@@ -41,7 +39,7 @@ public final class ClientRequests {
 
 	private final BooleanSupplier isTransferringLeadership;
 
-	private final Checkpoints checkpoints;
+	private final Backpressure backpressure;
 
 	private final Releases releases;
 
@@ -49,7 +47,7 @@ public final class ClientRequests {
 	private long refusals;
 
 	public ClientRequests(ReplicaState state, ReplyRoutes routes, LogApplier applier, NormalCase normalCase,
-			CommandSequencer sequencer, BooleanSupplier isTransferringLeadership, Checkpoints checkpoints,
+			CommandSequencer sequencer, BooleanSupplier isTransferringLeadership, Backpressure backpressure,
 			Releases releases) {
 		this.state = state;
 		this.routes = routes;
@@ -57,15 +55,15 @@ public final class ClientRequests {
 		this.normalCase = normalCase;
 		this.sequencer = sequencer;
 		this.isTransferringLeadership = isTransferringLeadership;
-		this.checkpoints = checkpoints;
+		this.backpressure = backpressure;
 		this.releases = releases;
 	}
 
 	public void on(long origin, Request request) {
-		on(new CommandSequencer.Arrival(origin, request, false, this.state.nowNanos(), false));
+		on(new Arrival(origin, request, false, this.state.nowNanos(), false));
 	}
 
-	private void on(CommandSequencer.Arrival arrival) {
+	private void on(Arrival arrival) {
 		long origin = arrival.origin();
 		Request request = arrival.request();
 		if (this.state.kind().isWitness()) {
@@ -93,7 +91,7 @@ public final class ClientRequests {
 	 * entry
 	 */
 	public void onForwarded(long origin, Request request, boolean backupReplies) {
-		on(new CommandSequencer.Arrival(origin, request, backupReplies, this.state.nowNanos(), false));
+		on(new Arrival(origin, request, backupReplies, this.state.nowNanos(), false));
 	}
 
 	private void forwardRequest(long origin, Request request) {
@@ -163,7 +161,7 @@ public final class ClientRequests {
 	 * @return the reason for refusing the request, or {@code null} if it was answered,
 	 * was already in the log, or was accepted
 	 */
-	private @Nullable Reason admitOrReply(CommandSequencer.Arrival arrival) {
+	private @Nullable Reason admitOrReply(Arrival arrival) {
 		long origin = arrival.origin();
 		Request request = arrival.request();
 		if (this.normalCase.isSilent()) {
@@ -200,7 +198,7 @@ public final class ClientRequests {
 				this.applier.inFlight().reclaimReply(request.session(), request.requestNumber());
 				return null;
 			}
-			if (this.sequencer.isRunning(arrival) || this.sequencer.isParked(arrival)) {
+			if (this.sequencer.isRunning(arrival) || this.backpressure.isParked(arrival)) {
 				return null;
 			}
 			if (session.isBeyondWindow(this.state.limits().clientWindow(), request.requestNumber(),
@@ -210,25 +208,25 @@ public final class ClientRequests {
 			if (request.payload().length > this.state.limits().maxCommandBytes()) {
 				return Reason.TOO_LARGE;
 			}
-			if (!this.applier.knows(request.payload())) {
+			if (!this.applier.calls().hasCommandHandler(request.payload())) {
 				// The client retries until a member with a newer release is the primary
 				return this.releases.mayBeNewerElsewhere() ? Reason.NO_PRIMARY : Reason.UNKNOWN_COMMAND;
 			}
-			if (this.releases.isNewerElsewhere() && !this.applier.readsAll(request.payload())) {
+			if (this.releases.isNewerElsewhere() && !this.applier.calls().canDecodeFully(request.payload())) {
 				// Executing the command here would lose data that a newer release put in
 				// it
 				return Reason.NO_PRIMARY;
 			}
 			if (ReplyRoutes.isMember(arrival.origin())
 					&& this.releases.isNewerButStarting(ReplyRoutes.member(arrival.origin()))
-					&& !this.applier.readsAll(request.payload())) {
+					&& !this.applier.calls().canDecodeFully(request.payload())) {
 				return Reason.UNKNOWN_COMMAND;
 			}
 		}
 		return append(arrival);
 	}
 
-	private @Nullable Reason register(CommandSequencer.Arrival arrival) {
+	private @Nullable Reason register(Arrival arrival) {
 		Request request = arrival.request();
 		ClientTableEntry session = this.applier.clientTable().find(request.client());
 		if (session != null) {
@@ -238,43 +236,30 @@ public final class ClientRequests {
 		return this.applier.inFlight().isRegistering(request.client()) ? null : append(arrival);
 	}
 
-	private @Nullable Reason append(CommandSequencer.Arrival arrival) {
+	private @Nullable Reason append(Arrival arrival) {
 		if (!acceptsEntries()) {
 			return Reason.NO_PRIMARY;
 		}
-		long maxUncommittedBytes = Math.min(this.state.options().maxUncommittedBytes(),
-				this.state.witnesses().maxUncommittedBytes());
-		if (!this.normalCase.hasCapacity() || this.checkpoints.isLogFull()
-				|| this.applier.inFlight().payloadBytes() > maxUncommittedBytes) {
-			return Reason.BUSY;
-		}
-		int bytes = Math.toIntExact(HeapSize.ofArray(arrival.request().payload().length));
-		if (bytes >= CommandSequencer.LARGE_COMMAND_BYTES && !this.sequencer.isWaiting(arrival) && this.sequencer
-			.refusesLarge(bytes, this.checkpoints.isLogFull(CommandSequencer.LARGE_COMMANDS_FRACTION))) {
-			return Reason.BUSY;
-		}
-		if (this.sequencer.refusesFlood(arrival.request(), bytes,
-				this.checkpoints.isLogFull(CommandSequencer.LARGE_COMMANDS_FRACTION))) {
-			return Reason.BUSY;
-		}
-		if (this.sequencer.mustQueue()) {
-			return this.sequencer.await(queued(arrival, bytes));
-		}
-		ChangeSignal signal = this.sequencer.append(arrival);
-		return (signal == null || this.sequencer.park(arrival, queued(arrival.parked(), bytes), signal)) ? null
-				: Reason.BUSY;
+		return switch (this.backpressure.decide(arrival)) {
+			case RUN -> run(arrival);
+			case QUEUE -> this.backpressure.enqueue(arrival, this::on, this::refuseQueued);
+			case REFUSE -> Reason.BUSY;
+		};
 	}
 
-	private QueuedRequest queued(CommandSequencer.Arrival arrival, int bytes) {
-		return this.sequencer.describe(arrival, bytes, () -> on(arrival), (reason) -> {
-			// Count only overload: other refusals concern superseded transmissions
-			this.refusals += (reason == Reason.OVERLOADED) ? 1 : 0;
-			refuse(arrival.origin(), arrival.request(), reason);
-		});
+	private @Nullable Reason run(Arrival arrival) {
+		ChangeSignal signal = this.sequencer.append(arrival);
+		return (signal != null) ? this.backpressure.park(arrival, signal, this::on, this::refuseQueued) : null;
+	}
+
+	private void refuseQueued(Arrival arrival, Reason reason) {
+		// Count only overload: other refusals concern superseded transmissions
+		this.refusals += (reason == Reason.OVERLOADED) ? 1 : 0;
+		refuse(arrival.origin(), arrival.request(), reason);
 	}
 
 	public QueueReport report() {
-		return this.sequencer.report(this.refusals);
+		return this.backpressure.report(this.refusals);
 	}
 
 	private void refuse(long origin, Request request, Reason reason) {

@@ -125,7 +125,7 @@ final class CommandQueue {
 		if (known != null) {
 			return known.replace(request);
 		}
-		Lane lane = lane(request.kind());
+		Lane lane = lane(request.commandName());
 		lane.cost.expire(now);
 		long timeoutNanos = request.timeoutNanos();
 		Slot slot = new Slot(request, this.arrivals++, timeoutNanos,
@@ -133,7 +133,7 @@ final class CommandQueue {
 		if (isFull(lane, slot)) {
 			return Reason.BUSY;
 		}
-		if (lane.size() == 0 && this.parked.applyAsInt(lane.kind) == 0) {
+		if (lane.size() == 0 && this.parked.applyAsInt(lane.commandName) == 0) {
 			lane.endBacklog();
 		}
 		// After requests of this kind were shed, limit the wait to half of the timeout.
@@ -154,12 +154,12 @@ final class CommandQueue {
 	 * @param lateNanos its deadline, by which resumed requests are ordered
 	 */
 	void resume(QueuedRequest request, long lateNanos, long now) {
-		Lane lane = lane(request.kind());
+		Lane lane = lane(request.commandName());
 		enter(lane, lane.resumed, new Slot(request, Long.MIN_VALUE + this.arrivals++, 0, lateNanos, now));
 	}
 
-	private Lane lane(String kind) {
-		return this.lanes.computeIfAbsent(kind, Lane::new);
+	private Lane lane(String commandName) {
+		return this.lanes.computeIfAbsent(commandName, Lane::new);
 	}
 
 	private boolean isFull(Lane lane, Slot slot) {
@@ -183,7 +183,7 @@ final class CommandQueue {
 		if (own.executions <= CommandCost.RENEWING_SAMPLES) {
 			return 0;
 		}
-		long ownNanos = own.workNanos(position + 1 + this.parked.applyAsInt(own.kind));
+		long ownNanos = own.workNanos(position + 1 + this.parked.applyAsInt(own.commandName));
 		long nanos = Math.max(0, this.busyUntilNanos - now) + ownNanos;
 		for (Lane other : this.active) {
 			if (other != own) {
@@ -253,16 +253,16 @@ final class CommandQueue {
 	/**
 	 * Record that a command has started on another thread.
 	 */
-	void started(String kind, long now) {
-		this.busyUntilNanos = now + lane(kind).cost.typicalNanos();
+	void started(String commandName, long now) {
+		this.busyUntilNanos = now + lane(commandName).cost.typicalNanos();
 	}
 
 	/**
 	 * Add a command's execution time to the time that its kind has used. The first
 	 * execution of a kind is not charged, because it mostly loads classes.
 	 */
-	void executed(String kind, long nanos, long now) {
-		Lane lane = lane(kind);
+	void executed(String commandName, long nanos, long now) {
+		Lane lane = lane(commandName);
 		this.virtualNanos = Math.max(this.virtualNanos, lane.usedNanos);
 		lane.usedNanos = Math.max(lane.usedNanos, (lane.size() == 0) ? this.virtualNanos : 0)
 				+ (lane.cost.hasSamples() ? nanos : 0);
@@ -317,7 +317,7 @@ final class CommandQueue {
 	 */
 	private static final class Lane {
 
-		private final String kind;
+		private final String commandName;
 
 		private final CommandCost cost = new CommandCost();
 
@@ -336,8 +336,8 @@ final class CommandQueue {
 		/** The longest timeout of a request that was shed during the current backlog. */
 		private long shedTimeoutNanos;
 
-		private Lane(String kind) {
-			this.kind = kind;
+		private Lane(String commandName) {
+			this.commandName = commandName;
 		}
 
 		private void endBacklog() {

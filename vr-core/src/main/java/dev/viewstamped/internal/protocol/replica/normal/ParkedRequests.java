@@ -41,8 +41,8 @@ final class ParkedRequests {
 		return this.parked.all().contains(key);
 	}
 
-	int count(String kind) {
-		return this.counts.getOrDefault(kind, 0);
+	int count(String commandName) {
+		return this.counts.getOrDefault(commandName, 0);
 	}
 
 	/**
@@ -57,7 +57,7 @@ final class ParkedRequests {
 		}
 		this.parked.add(request.key(), request, signal);
 		this.bytes += request.bytes();
-		this.counts.merge(request.kind(), 1, Integer::sum);
+		this.counts.merge(request.commandName(), 1, Integer::sum);
 		if (maxNanos > 0 && maxNanos != Long.MAX_VALUE) {
 			this.lateNanos.put(request.key(), now + maxNanos);
 		}
@@ -83,7 +83,7 @@ final class ParkedRequests {
 		while (hasSignalled()) {
 			QueuedRequest request = this.parked.remove(this.parked.due().iterator().next());
 			this.bytes -= request.bytes();
-			this.counts.merge(request.kind(), -1, Integer::sum);
+			this.counts.merge(request.commandName(), -1, Integer::sum);
 			queue.resume(request, Objects.requireNonNullElse(this.lateNanos.remove(request.key()), now), now);
 		}
 	}

@@ -9,13 +9,13 @@ import dev.viewstamped.internal.protocol.message.Refused.Reason;
  *
  * @param key identifies the request, and is the same for all of its transmissions
  * @param attempt the number of the transmission
- * @param kind the kind of the command, or an empty string for any other request
+ * @param commandName the kind of the command, or an empty string for any other request
  * @param bytes the memory that the request uses
  * @param timeoutNanos how much longer its caller waits, or 0 if it must not be shed
  * @param retry processes the request again when its turn comes
  * @param refuse tells the client that this transmission will not be processed
  */
-record QueuedRequest(Object key, int attempt, String kind, int bytes, long timeoutNanos, Runnable retry,
+record QueuedRequest(Object key, int attempt, String commandName, int bytes, long timeoutNanos, Runnable retry,
 		Consumer<Reason> refuse) {
 
 }

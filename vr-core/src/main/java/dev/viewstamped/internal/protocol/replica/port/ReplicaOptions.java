@@ -3,25 +3,13 @@ package dev.viewstamped.internal.protocol.replica.port;
 import java.util.UUID;
 
 import dev.viewstamped.internal.protocol.model.Configuration;
-import dev.viewstamped.internal.protocol.model.GroupLocation;
 import dev.viewstamped.internal.protocol.model.MemberKind;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The settings of a replica.
  *
- * @param memberId the member ID
- * @param processId the process ID, a random 128-bit value that changes with each start
- * @param configuration the initial configuration, which is either the first one or that
- * of the located group
- * @param mayBootstrap whether the replica may bootstrap a new group if no member has
- * state
- * @param bootstrapDelayNanos how long the replica listens for peers that know of an
- * existing group before it bootstraps. Must exceed the time that those peers need to
- * connect.
- * @param located the group location discovered before this incarnation started. The
- * replica recovers as a member of that group or follows it as a standby. If {@code null},
- * it bootstraps or recovers with the members of the first configuration.
+ * @param start how this incarnation of the replica starts
  * @param timing the intervals and timeouts
  * @param limits the limits
  * @param checkpoints the settings for checkpoints and log retention
@@ -35,8 +23,7 @@ import org.jspecify.annotations.Nullable;
  * @param autopilot how the group manages its own members, or {@code null} if an operator
  * does
  */
-public record ReplicaOptions(int memberId, UUID processId, Configuration configuration, boolean mayBootstrap,
-		long bootstrapDelayNanos, @Nullable GroupLocation located, ReplicaTiming timing, ReplicaLimits limits,
+public record ReplicaOptions(StartOptions start, ReplicaTiming timing, ReplicaLimits limits,
 		CheckpointOptions checkpoints, UpgradeOptions upgrades, Advice advice, @Nullable BackupSource backup,
 		MemberKind kind, boolean continuesOnStateLoss, @Nullable AutopilotOptions autopilot) {
 
@@ -47,15 +34,13 @@ public record ReplicaOptions(int memberId, UUID processId, Configuration configu
 	private static final int UNCOMMITTED_LOG_DIVISOR = 4;
 
 	public ReplicaOptions {
-		boolean standby = located != null && located.membership().standby(memberId) != null;
-		if (!standby && !configuration.contains(memberId)) {
-			throw new IllegalArgumentException("Member " + memberId + " is not in " + configuration.members());
-		}
+		Configuration configuration = start.configuration();
 		if (kind.isWitness()) {
 			// A process that has yet to join a group lists only itself
-			if (configuration.epoch() == 0 && configuration.size() > 1 && configuration.primary(0) == memberId) {
-				throw new IllegalArgumentException(
-						"Member " + memberId + " bootstraps the group as its first member, so it cannot be a witness");
+			if (configuration.epoch() == 0 && configuration.size() > 1
+					&& configuration.primary(0) == start.memberId()) {
+				throw new IllegalArgumentException("Member " + start.memberId()
+						+ " bootstraps the group as its first member, so it cannot be a witness");
 			}
 			upgrades = new UpgradeOptions(upgrades.build().ofWitness(), upgrades.soakNanos(),
 					upgrades.recordsFirstVersions());
@@ -68,59 +53,23 @@ public record ReplicaOptions(int memberId, UUID processId, Configuration configu
 	 */
 	public ReplicaOptions(int memberId, UUID processId, Configuration configuration, boolean mayBootstrap,
 			ReplicaTiming timing, ReplicaLimits limits, CheckpointOptions checkpoints) {
-		this(memberId, processId, configuration, mayBootstrap, 0, null, timing, limits, checkpoints,
+		this(new StartOptions(memberId, processId, configuration, mayBootstrap), timing, limits, checkpoints,
 				UpgradeOptions.OLDEST, Advice.GENERIC, null, MemberKind.FULL, false, null);
 	}
 
-	/**
-	 * Return settings for an incarnation in a located group. That incarnation never
-	 * bootstraps a new group.
-	 * @param location the location of the group
-	 * @param id the ID of the member or standby in that group
-	 * @param newProcessId the process ID of the new incarnation
-	 */
-	public ReplicaOptions inGroup(GroupLocation location, int id, UUID newProcessId) {
-		return new ReplicaOptions(id, newProcessId, location.membership().configuration(), false,
-				this.bootstrapDelayNanos, location, this.timing, this.limits, this.checkpoints, this.upgrades,
-				this.advice, this.backup, this.kind, this.continuesOnStateLoss, this.autopilot);
-	}
-
-	/**
-	 * Return settings for an incarnation that either founds a group with the given
-	 * members or resumes from the state on its disk.
-	 */
-	public ReplicaOptions among(Configuration members, int id, UUID newProcessId, boolean founder) {
-		return new ReplicaOptions(id, newProcessId, members, founder, 0, null, this.timing, this.limits,
-				this.checkpoints, this.upgrades, this.advice, this.backup, this.kind, this.continuesOnStateLoss,
-				this.autopilot);
-	}
-
-	/**
-	 * Return settings for the next incarnation of this replica in the same process, after
-	 * it has discarded its state. That incarnation never bootstraps a new group.
-	 */
-	public ReplicaOptions forNextIncarnation(UUID newProcessId) {
-		return new ReplicaOptions(this.memberId, newProcessId, this.configuration, false, this.bootstrapDelayNanos,
-				this.located, this.timing, this.limits, this.checkpoints, this.upgrades, this.advice, this.backup,
-				this.kind, this.continuesOnStateLoss, this.autopilot);
-	}
-
-	public ReplicaOptions withBootstrapDelay(long delayNanos) {
-		return new ReplicaOptions(this.memberId, this.processId, this.configuration, this.mayBootstrap, delayNanos,
-				this.located, this.timing, this.limits, this.checkpoints, this.upgrades, this.advice, this.backup,
-				this.kind, this.continuesOnStateLoss, this.autopilot);
+	public ReplicaOptions withStart(StartOptions newStart) {
+		return new ReplicaOptions(newStart, this.timing, this.limits, this.checkpoints, this.upgrades, this.advice,
+				this.backup, this.kind, this.continuesOnStateLoss, this.autopilot);
 	}
 
 	public ReplicaOptions withUpgrades(UpgradeOptions newUpgrades) {
-		return new ReplicaOptions(this.memberId, this.processId, this.configuration, this.mayBootstrap,
-				this.bootstrapDelayNanos, this.located, this.timing, this.limits, this.checkpoints, newUpgrades,
-				this.advice, this.backup, this.kind, this.continuesOnStateLoss, this.autopilot);
+		return new ReplicaOptions(this.start, this.timing, this.limits, this.checkpoints, newUpgrades, this.advice,
+				this.backup, this.kind, this.continuesOnStateLoss, this.autopilot);
 	}
 
 	public ReplicaOptions withAdvice(Advice newAdvice) {
-		return new ReplicaOptions(this.memberId, this.processId, this.configuration, this.mayBootstrap,
-				this.bootstrapDelayNanos, this.located, this.timing, this.limits, this.checkpoints, this.upgrades,
-				newAdvice, this.backup, this.kind, this.continuesOnStateLoss, this.autopilot);
+		return new ReplicaOptions(this.start, this.timing, this.limits, this.checkpoints, this.upgrades, newAdvice,
+				this.backup, this.kind, this.continuesOnStateLoss, this.autopilot);
 	}
 
 	/**
@@ -128,15 +77,13 @@ public record ReplicaOptions(int memberId, UUID processId, Configuration configu
 	 * @param source the backup, or {@code null} if a new group starts empty
 	 */
 	public ReplicaOptions withBackup(@Nullable BackupSource source) {
-		return new ReplicaOptions(this.memberId, this.processId, this.configuration, this.mayBootstrap,
-				this.bootstrapDelayNanos, this.located, this.timing, this.limits, this.checkpoints, this.upgrades,
-				this.advice, source, this.kind, this.continuesOnStateLoss, this.autopilot);
+		return new ReplicaOptions(this.start, this.timing, this.limits, this.checkpoints, this.upgrades, this.advice,
+				source, this.kind, this.continuesOnStateLoss, this.autopilot);
 	}
 
 	public ReplicaOptions withKind(MemberKind newKind) {
-		return new ReplicaOptions(this.memberId, this.processId, this.configuration, this.mayBootstrap,
-				this.bootstrapDelayNanos, this.located, this.timing, this.limits, this.checkpoints, this.upgrades,
-				this.advice, this.backup, newKind, this.continuesOnStateLoss, this.autopilot);
+		return new ReplicaOptions(this.start, this.timing, this.limits, this.checkpoints, this.upgrades, this.advice,
+				this.backup, newKind, this.continuesOnStateLoss, this.autopilot);
 	}
 
 	/**
@@ -144,9 +91,8 @@ public record ReplicaOptions(int memberId, UUID processId, Configuration configu
 	 * by itself.
 	 */
 	public ReplicaOptions withContinuationOnStateLoss(boolean continues) {
-		return new ReplicaOptions(this.memberId, this.processId, this.configuration, this.mayBootstrap,
-				this.bootstrapDelayNanos, this.located, this.timing, this.limits, this.checkpoints, this.upgrades,
-				this.advice, this.backup, this.kind, continues, this.autopilot);
+		return new ReplicaOptions(this.start, this.timing, this.limits, this.checkpoints, this.upgrades, this.advice,
+				this.backup, this.kind, continues, this.autopilot);
 	}
 
 	/**
@@ -154,9 +100,8 @@ public record ReplicaOptions(int memberId, UUID processId, Configuration configu
 	 * members.
 	 */
 	public ReplicaOptions withAutopilot(@Nullable AutopilotOptions newAutopilot) {
-		return new ReplicaOptions(this.memberId, this.processId, this.configuration, this.mayBootstrap,
-				this.bootstrapDelayNanos, this.located, this.timing, this.limits, this.checkpoints, this.upgrades,
-				this.advice, this.backup, this.kind, this.continuesOnStateLoss, newAutopilot);
+		return new ReplicaOptions(this.start, this.timing, this.limits, this.checkpoints, this.upgrades, this.advice,
+				this.backup, this.kind, this.continuesOnStateLoss, newAutopilot);
 	}
 
 	/**

@@ -100,7 +100,7 @@ public final class ClientReads {
 	}
 
 	private SlowQueries queueFor(QueryRequest request) {
-		return this.slowQueries.computeIfAbsent(this.applier.kindOf(request.payload()),
+		return this.slowQueries.computeIfAbsent(this.applier.calls().nameOf(request.payload()),
 				(kind) -> new SlowQueries(this.state, this.routes, this.background));
 	}
 
@@ -162,7 +162,7 @@ public final class ClientReads {
 
 		@Override
 		public void answer() {
-			if (!ClientReads.this.applier.answers(this.request.payload())
+			if (!ClientReads.this.applier.calls().hasQueryHandler(this.request.payload())
 					&& ClientReads.this.releases.mayBeNewerElsewhere()) {
 				refuse(Reason.NO_PRIMARY);
 				return;

@@ -242,7 +242,8 @@ public final class Bootstrap {
 		for (Member member : this.state.configuration().members()) {
 			int memberId = member.memberId();
 			if (memberId != this.state.self() && !this.responses.containsKey(memberId)) {
-				this.state.send(memberId, new Hello(this.state.header(), this.state.options().processId(), this.nonce));
+				this.state.send(memberId,
+						new Hello(this.state.header(), this.state.options().start().processId(), this.nonce));
 			}
 		}
 	}
@@ -252,7 +253,7 @@ public final class Bootstrap {
 		this.formingNanos.computeIfPresent(from,
 				(id, nanos) -> this.founders.contains(message.processId()) ? this.state.nowNanos() : null);
 		this.state.send(from,
-				new HelloResponse(header(groupOrPending()), message.nonce(), this.state.options().processId(),
+				new HelloResponse(header(groupOrPending()), message.nonce(), this.state.options().start().processId(),
 						(from == this.coordinator) ? token(message.nonce()) : this.state.randomId(), bootstrapStatus(),
 						this.state.bootstrapConsent().isAllowed(), supported(), this.restore.status()));
 	}
@@ -306,7 +307,7 @@ public final class Bootstrap {
 			int index = indexOf(this.state.self());
 			boolean namesThisProcess = message.processIds().size() == this.state.configuration().size()
 					&& message.tokens().size() == this.state.configuration().size()
-					&& message.processIds().get(index).equals(this.state.options().processId())
+					&& message.processIds().get(index).equals(this.state.options().start().processId())
 					&& this.tokenGiven != null && message.tokens().get(index).equals(forFounders(this.tokenGiven));
 			boolean allResponded = this.latest.size() == this.state.configuration().size() - 1;
 			if (!namesThisProcess || !allResponded) {
@@ -374,7 +375,7 @@ public final class Bootstrap {
 		List<UUID> tokens = new ArrayList<>();
 		for (Member member : this.state.configuration().members()) {
 			HelloResponse response = this.responses.get(member.memberId());
-			processIds.add((response != null) ? response.processId() : this.state.options().processId());
+			processIds.add((response != null) ? response.processId() : this.state.options().start().processId());
 			tokens.add((response != null) ? forFounders(response.token()) : Header.NO_GROUP);
 		}
 		this.proposed = this.responses.values()

@@ -154,7 +154,7 @@ public final class CrashRecovery {
 			return;
 		}
 		UUID group = message.header().groupId();
-		GroupLocation located = this.state.options().located();
+		GroupLocation located = this.state.options().start().located();
 		if (located != null && !located.groupId().equals(group)) {
 			this.state.network().ignored(message, "it belongs to another group");
 			return;

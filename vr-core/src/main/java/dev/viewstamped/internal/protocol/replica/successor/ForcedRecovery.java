@@ -542,11 +542,12 @@ public final class ForcedRecovery {
 
 	private String ownAddress() {
 		ReplicaOptions options = this.state.options();
-		Member member = (this.state.isMember() ? this.state.configuration() : options.configuration())
+		Member member = (this.state.isMember() ? this.state.configuration() : options.start().configuration())
 			.member(this.state.self());
 		return (member != null) ? member.address()
 				: Objects
-					.requireNonNull(Objects.requireNonNull(options.located()).membership().standby(this.state.self()))
+					.requireNonNull(
+							Objects.requireNonNull(options.start().located()).membership().standby(this.state.self()))
 					.address();
 	}
 

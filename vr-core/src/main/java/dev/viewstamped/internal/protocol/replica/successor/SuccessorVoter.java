@@ -176,7 +176,7 @@ public final class SuccessorVoter {
 			return VoterState.INACTIVE;
 		}
 		boolean hasListened = this.state.nowNanos() - this.startedNanos >= RECOVERY_TIMEOUTS * timeoutNanos
-				&& (this.state.options().located() != null || this.state.bootstrapConsent().hasListened());
+				&& (this.state.options().start().located() != null || this.state.bootstrapConsent().hasListened());
 		if (this.bootstrap.isBound() || (automatic && !hasListened) || !hasReadDisk()) {
 			return VoterState.BUSY;
 		}
@@ -215,7 +215,7 @@ public final class SuccessorVoter {
 	 */
 	public boolean isFromSuccessor(StartEpoch message) {
 		GroupAncestry ancestry = message.membership().ancestry();
-		GroupLocation located = this.state.options().located();
+		GroupLocation located = this.state.options().start().located();
 		UUID own = (this.state.hasGroup() || located == null) ? this.state.groupId() : located.groupId();
 		return ancestry.predecessors().contains(own)
 				|| (this.state.status() == Status.RECOVERING && ancestry.isAbsent(this.state.self()));
@@ -237,7 +237,7 @@ public final class SuccessorVoter {
 		this.state.bootstrapConsent().groupFound();
 		this.leaving = hasState();
 		Standby listed = message.membership().standby(this.state.self());
-		UUID processId = this.state.options().processId();
+		UUID processId = this.state.options().start().processId();
 		if (!ancestry.isAbsent(this.state.self())) {
 			this.relocation = location;
 		}

@@ -260,8 +260,8 @@ class ClusterClockTests {
 	private ReplicaState state(int memberId, int size) {
 		ReplicaOptions usual = Entries.options(memberId);
 		List<Member> members = IntStream.range(0, size).mapToObj((id) -> new Member(id, "member" + id)).toList();
-		ReplicaOptions options = new ReplicaOptions(memberId, usual.processId(), new Configuration(0, members), true,
-				new ReplicaTiming(TIMEOUT / 10, TIMEOUT, false), usual.limits(), Checkpointing.never());
+		ReplicaOptions options = new ReplicaOptions(memberId, usual.start().processId(), new Configuration(0, members),
+				true, new ReplicaTiming(TIMEOUT / 10, TIMEOUT, false), usual.limits(), Checkpointing.never());
 		return new ReplicaState(options, new LoneReplica(memberId), this.machine, new Random(1), Storage.NONE);
 	}
 

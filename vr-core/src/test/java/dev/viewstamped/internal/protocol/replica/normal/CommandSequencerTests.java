@@ -29,6 +29,7 @@ import dev.viewstamped.internal.protocol.replica.port.ReplicaOptions;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaTiming;
 import dev.viewstamped.internal.protocol.replica.port.Storage;
 import dev.viewstamped.internal.protocol.replica.port.Time;
+import dev.viewstamped.internal.protocol.state.CallClassifier;
 import dev.viewstamped.internal.protocol.state.ChangeSignal;
 import dev.viewstamped.internal.protocol.state.HandlerResult;
 import dev.viewstamped.internal.protocol.state.Invocation;
@@ -40,7 +41,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Tests for {@link CommandSequencer} with commands queued behind one that runs on another
  * thread.
  */
-class CommandSequencerTests implements Network, Time, EchoService, BackgroundExecutor {
+class CommandSequencerTests implements Network, Time, EchoService, CallClassifier, BackgroundExecutor {
 
 	private static final UUID CLIENT = new UUID(0, 1);
 
@@ -197,7 +198,17 @@ class CommandSequencerTests implements Network, Time, EchoService, BackgroundExe
 	}
 
 	@Override
-	public String kindOf(byte[] call) {
+	public CallClassifier calls() {
+		return this;
+	}
+
+	@Override
+	public boolean hasCommandHandler(byte[] command) {
+		return true;
+	}
+
+	@Override
+	public String nameOf(byte[] call) {
 		return Entries.text(call);
 	}
 
@@ -233,7 +244,7 @@ class CommandSequencerTests implements Network, Time, EchoService, BackgroundExe
 		if (Entries.text(command).equals("slow")) {
 			return HandlerResult.deferred(() -> command);
 		}
-		if (Entries.text(command).equals("locked") && !invocation.late()) {
+		if (Entries.text(command).equals("locked") && !invocation.request().late()) {
 			return HandlerResult.parked(new ChangeSignal() {
 
 				@Override

@@ -29,6 +29,7 @@ import dev.viewstamped.internal.protocol.replica.port.ReplicaOptions;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaTiming;
 import dev.viewstamped.internal.protocol.replica.port.Storage;
 import dev.viewstamped.internal.protocol.replica.port.Time;
+import dev.viewstamped.internal.protocol.state.CallClassifier;
 import dev.viewstamped.internal.protocol.state.HandlerResult;
 import org.junit.jupiter.api.Test;
 
@@ -37,7 +38,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Tests for {@link SlowQueries} with a single thread and queries that take 20 ms each.
  */
-class SlowQueriesTests implements Network, Time, EchoService, BackgroundExecutor {
+class SlowQueriesTests implements CallClassifier, Network, Time, EchoService, BackgroundExecutor {
 
 	private static final UUID CLIENT = new UUID(0, 1);
 
@@ -179,7 +180,17 @@ class SlowQueriesTests implements Network, Time, EchoService, BackgroundExecutor
 	}
 
 	@Override
-	public String kindOf(byte[] call) {
+	public CallClassifier calls() {
+		return this;
+	}
+
+	@Override
+	public boolean hasCommandHandler(byte[] command) {
+		return true;
+	}
+
+	@Override
+	public String nameOf(byte[] call) {
 		return call.length + " bytes";
 	}
 
