@@ -1,6 +1,6 @@
 package dev.viewstamped;
 
-import dev.viewstamped.internal.thread.NonBlockingLog;
+import dev.viewstamped.internal.spi.log.NonBlockingLog;
 import org.junit.jupiter.api.extension.Extension;
 
 /**

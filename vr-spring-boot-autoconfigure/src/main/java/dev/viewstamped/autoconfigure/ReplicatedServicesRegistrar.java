@@ -3,7 +3,7 @@ package dev.viewstamped.autoconfigure;
 import java.util.stream.Stream;
 
 import dev.viewstamped.internal.proxy.ServiceProxyFactoryBean;
-import dev.viewstamped.internal.support.StartupException;
+import dev.viewstamped.internal.spi.StartupException;
 
 import org.springframework.beans.factory.FactoryBean;
 import org.springframework.beans.factory.support.AbstractBeanDefinition;

@@ -9,9 +9,9 @@ import com.github.benmanes.caffeine.cache.CaffeineSpec;
 import dev.viewstamped.internal.boot.diagnostics.DisplacedCacheFailureAnalyzer;
 import dev.viewstamped.internal.feature.cache.CacheExtension;
 import dev.viewstamped.internal.feature.cache.CacheSettings;
-import dev.viewstamped.internal.group.GroupExtension;
 import dev.viewstamped.internal.group.ReplicaGroup;
-import dev.viewstamped.internal.support.StartupException;
+import dev.viewstamped.internal.spi.GroupExtension;
+import dev.viewstamped.internal.spi.StartupException;
 import org.apache.commons.logging.LogFactory;
 
 import org.springframework.beans.factory.ObjectProvider;

@@ -2,8 +2,8 @@ package dev.viewstamped.autoconfigure;
 
 import dev.viewstamped.internal.boot.actuate.ConsoleUrls;
 import dev.viewstamped.internal.feature.activity.Activity;
-import dev.viewstamped.internal.group.GroupExtension;
 import dev.viewstamped.internal.group.ReplicaGroup;
+import dev.viewstamped.internal.spi.GroupExtension;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 

@@ -12,7 +12,7 @@ import dev.viewstamped.internal.feature.activity.Activity;
 import dev.viewstamped.internal.feature.backup.BackupExtension;
 import dev.viewstamped.internal.group.ReplicaGroup;
 import dev.viewstamped.internal.runtime.VrNode;
-import dev.viewstamped.internal.status.GroupControllers;
+import dev.viewstamped.internal.spi.platform.GroupControllers;
 import tools.jackson.databind.json.JsonMapper;
 
 import org.springframework.beans.factory.ObjectProvider;

@@ -12,8 +12,8 @@ import dev.viewstamped.internal.boot.actuate.VrHealthIndicator;
 import dev.viewstamped.internal.boot.context.GroupReadyPublisher;
 import dev.viewstamped.internal.group.ReplicaGroup;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
-import dev.viewstamped.internal.runtime.BootstrapGuard;
 import dev.viewstamped.internal.runtime.VrNode;
+import dev.viewstamped.internal.spi.platform.BootstrapGuard;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.beans.factory.ObjectProvider;

@@ -4,12 +4,12 @@ import java.util.List;
 
 import dev.viewstamped.internal.boot.actuate.CommandTimers;
 import dev.viewstamped.internal.boot.actuate.FeatureMeters;
-import dev.viewstamped.internal.boot.actuate.MapMeters;
 import dev.viewstamped.internal.boot.actuate.VrMeterBinder;
+import dev.viewstamped.internal.boot.feature.MapMeters;
 import dev.viewstamped.internal.feature.layout.StandardLayout;
 import dev.viewstamped.internal.group.ReplicaGroup;
 import dev.viewstamped.internal.runtime.VrNode;
-import dev.viewstamped.internal.status.GroupControllers;
+import dev.viewstamped.internal.spi.platform.GroupControllers;
 import io.micrometer.core.instrument.MeterRegistry;
 
 import org.springframework.beans.factory.ObjectProvider;

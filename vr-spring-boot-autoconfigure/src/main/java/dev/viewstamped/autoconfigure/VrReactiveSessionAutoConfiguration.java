@@ -11,7 +11,7 @@ import dev.viewstamped.internal.feature.session.JavaSerialization;
 import dev.viewstamped.internal.feature.session.SessionStore;
 import dev.viewstamped.internal.feature.session.WebSessionCookies;
 import dev.viewstamped.internal.feature.session.WebSessionFilter;
-import dev.viewstamped.internal.group.GroupExtension;
+import dev.viewstamped.internal.spi.GroupExtension;
 import dev.viewstamped.session.ReactiveReplicatedSessionRepository;
 import dev.viewstamped.session.ReplicatedSession;
 import reactor.core.publisher.Mono;

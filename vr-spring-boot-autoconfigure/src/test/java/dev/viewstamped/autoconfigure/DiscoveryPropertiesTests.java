@@ -3,7 +3,7 @@ package dev.viewstamped.autoconfigure;
 import java.time.Duration;
 
 import dev.viewstamped.GroupMonitor;
-import dev.viewstamped.internal.support.StartupException;
+import dev.viewstamped.internal.spi.StartupException;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;

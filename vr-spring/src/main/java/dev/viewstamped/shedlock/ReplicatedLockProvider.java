@@ -7,7 +7,7 @@ import java.util.Optional;
 import dev.viewstamped.HeldLock;
 import dev.viewstamped.ReplicatedLocks;
 import dev.viewstamped.VrException;
-import dev.viewstamped.internal.thread.NonBlockingLog;
+import dev.viewstamped.internal.spi.log.NonBlockingLog;
 import net.javacrumbs.shedlock.core.AbstractSimpleLock;
 import net.javacrumbs.shedlock.core.ClockProvider;
 import net.javacrumbs.shedlock.core.ExtensibleLockProvider;

@@ -14,7 +14,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import dev.viewstamped.FreePorts;
 import dev.viewstamped.autoconfigure.VrConnectionDetails;
 import dev.viewstamped.internal.embedded.EmbeddedReplicas;
-import dev.viewstamped.internal.support.StartupException;
+import dev.viewstamped.internal.spi.StartupException;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

@@ -4,10 +4,10 @@ import java.io.DataInputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 
-import dev.viewstamped.internal.protocol.codec.MalformedDataException;
 import dev.viewstamped.internal.protocol.model.CheckpointId;
 import dev.viewstamped.internal.protocol.model.Digest;
 import dev.viewstamped.internal.protocol.state.Checkpoint;
+import dev.viewstamped.internal.spi.codec.MalformedDataException;
 import org.jspecify.annotations.Nullable;
 
 /**

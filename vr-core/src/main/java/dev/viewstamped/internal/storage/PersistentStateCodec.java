@@ -1,11 +1,11 @@
 package dev.viewstamped.internal.storage;
 
-import dev.viewstamped.internal.protocol.codec.ByteReader;
-import dev.viewstamped.internal.protocol.codec.ByteWriter;
-import dev.viewstamped.internal.protocol.codec.MalformedDataException;
 import dev.viewstamped.internal.protocol.codec.ModelCodec;
 import dev.viewstamped.internal.protocol.codec.VersionedBytes;
 import dev.viewstamped.internal.protocol.replica.port.PersistentState;
+import dev.viewstamped.internal.spi.codec.ByteReader;
+import dev.viewstamped.internal.spi.codec.ByteWriter;
+import dev.viewstamped.internal.spi.codec.MalformedDataException;
 
 /**
  * Encodes and decodes the journal record that holds the persistent protocol state, such

@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.zip.CRC32C;
 
-import dev.viewstamped.internal.protocol.codec.ByteWriter;
+import dev.viewstamped.internal.spi.codec.ByteWriter;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -3,7 +3,7 @@ package dev.viewstamped.internal.storage;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 
-import dev.viewstamped.internal.protocol.codec.ByteReader;
+import dev.viewstamped.internal.spi.codec.ByteReader;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -4,8 +4,6 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.UUID;
 
-import dev.viewstamped.internal.protocol.codec.ByteReader;
-import dev.viewstamped.internal.protocol.codec.ByteWriter;
 import dev.viewstamped.internal.protocol.codec.ModelCodec;
 import dev.viewstamped.internal.protocol.model.Configuration;
 import dev.viewstamped.internal.protocol.model.CrashVector;
@@ -14,6 +12,8 @@ import dev.viewstamped.internal.protocol.model.Member;
 import dev.viewstamped.internal.protocol.model.Operation;
 import dev.viewstamped.internal.protocol.model.Versions;
 import dev.viewstamped.internal.protocol.replica.port.PersistentState;
+import dev.viewstamped.internal.spi.codec.ByteReader;
+import dev.viewstamped.internal.spi.codec.ByteWriter;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

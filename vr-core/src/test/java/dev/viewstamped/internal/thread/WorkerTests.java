@@ -5,6 +5,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
+import dev.viewstamped.internal.spi.thread.Worker;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 

@@ -8,7 +8,7 @@ import dev.viewstamped.autoconfigure.VrConnectionDetails;
 import dev.viewstamped.internal.boot.config.TransportPort;
 import dev.viewstamped.internal.boot.config.WebStack;
 import dev.viewstamped.internal.boot.web.OwnPort;
-import dev.viewstamped.internal.runtime.BootstrapGuard;
+import dev.viewstamped.internal.spi.platform.BootstrapGuard;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.beans.factory.config.BeanPostProcessor;
@@ -24,10 +24,10 @@ import org.springframework.context.ApplicationListener;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.core.Ordered;
 import org.springframework.core.env.ConfigurableEnvironment;
-import org.springframework.http.client.ReactorResourceFactory;
 import org.springframework.core.env.MapPropertySource;
 import org.springframework.core.env.MutablePropertySources;
 import org.springframework.core.env.PropertySource;
+import org.springframework.http.client.ReactorResourceFactory;
 
 /**
  * Turns an application context into a member of an embedded group by assigning its member

@@ -6,7 +6,7 @@ import java.util.stream.IntStream;
 
 import dev.viewstamped.internal.boot.config.OnFullReplicaCondition;
 import dev.viewstamped.internal.boot.config.VrPropertiesCheck;
-import dev.viewstamped.internal.support.StartupException;
+import dev.viewstamped.internal.spi.StartupException;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 

@@ -13,10 +13,10 @@ import dev.viewstamped.CallerPrincipal;
 import dev.viewstamped.CallerPrincipal.Authority;
 import dev.viewstamped.CallerPrincipal.Kind;
 import dev.viewstamped.CommandRejectedException.Reason;
-import dev.viewstamped.internal.protocol.codec.ByteReader;
-import dev.viewstamped.internal.protocol.codec.ByteWriter;
-import dev.viewstamped.internal.protocol.codec.MalformedDataException;
-import dev.viewstamped.internal.support.HandlerRefusal;
+import dev.viewstamped.internal.spi.HandlerRefusal;
+import dev.viewstamped.internal.spi.codec.ByteReader;
+import dev.viewstamped.internal.spi.codec.ByteWriter;
+import dev.viewstamped.internal.spi.codec.MalformedDataException;
 import org.jspecify.annotations.Nullable;
 
 /**

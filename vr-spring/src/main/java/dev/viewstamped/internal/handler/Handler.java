@@ -6,10 +6,11 @@ import java.lang.invoke.MethodType;
 
 import dev.viewstamped.CommandContext;
 import dev.viewstamped.internal.json.mapper.SingletonDeserializer;
-import dev.viewstamped.internal.support.Essential;
+import dev.viewstamped.internal.spi.CandidateBean;
+import dev.viewstamped.internal.spi.Essential;
+import dev.viewstamped.internal.spi.LongPoll;
+import dev.viewstamped.internal.spi.StartupException;
 import dev.viewstamped.internal.support.LibraryNames;
-import dev.viewstamped.internal.support.LongPoll;
-import dev.viewstamped.internal.support.StartupException;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -8,9 +8,9 @@ import dev.viewstamped.internal.handler.failure.FailureCode;
 import dev.viewstamped.internal.handler.failure.FailureTranslator;
 import dev.viewstamped.internal.json.UnreadableJsonException;
 import dev.viewstamped.internal.protocol.model.Entry;
-import dev.viewstamped.internal.support.HandlerRefusal;
+import dev.viewstamped.internal.spi.HandlerRefusal;
+import dev.viewstamped.internal.spi.log.NonBlockingLog;
 import dev.viewstamped.internal.support.OversizedChangesException;
-import dev.viewstamped.internal.thread.NonBlockingLog;
 import org.apache.commons.logging.Log;
 import org.jspecify.annotations.Nullable;
 

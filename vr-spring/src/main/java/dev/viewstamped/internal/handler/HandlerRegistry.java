@@ -7,8 +7,9 @@ import java.util.stream.Stream;
 
 import dev.viewstamped.CommandRejectedException;
 import dev.viewstamped.internal.handler.failure.AllowedExceptions;
+import dev.viewstamped.internal.spi.CandidateBean;
+import dev.viewstamped.internal.spi.StartupException;
 import dev.viewstamped.internal.support.LibraryNames;
-import dev.viewstamped.internal.support.StartupException;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -1,6 +1,6 @@
 package dev.viewstamped.internal.handler;
 
-import dev.viewstamped.internal.support.StartupException;
+import dev.viewstamped.internal.spi.StartupException;
 
 /**
  * Thrown when an idempotency key or partition key annotation is on an element that does

@@ -4,7 +4,8 @@ import java.lang.reflect.Constructor;
 import java.util.Set;
 
 import dev.viewstamped.internal.json.check.RoundTripCheck.Purpose;
-import dev.viewstamped.internal.protocol.codec.ByteReader;
+import dev.viewstamped.internal.spi.BinaryValue;
+import dev.viewstamped.internal.spi.codec.ByteReader;
 
 import org.springframework.util.ReflectionUtils;
 

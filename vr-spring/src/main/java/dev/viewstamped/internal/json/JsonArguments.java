@@ -18,7 +18,7 @@ import dev.viewstamped.internal.json.direct.JsonInput;
 import dev.viewstamped.internal.json.direct.JsonOutput;
 import dev.viewstamped.internal.json.direct.JsonStrings;
 import dev.viewstamped.internal.json.mapper.NotDirectException;
-import dev.viewstamped.internal.protocol.codec.ByteWriter;
+import dev.viewstamped.internal.spi.codec.ByteWriter;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonParser;

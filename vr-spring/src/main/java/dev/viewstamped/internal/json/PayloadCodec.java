@@ -3,6 +3,7 @@ package dev.viewstamped.internal.json;
 import java.util.Set;
 
 import dev.viewstamped.internal.json.check.RoundTripCheck;
+import dev.viewstamped.internal.spi.BinaryValue;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JavaType;
 import tools.jackson.databind.json.JsonMapper;

@@ -5,6 +5,7 @@ import java.lang.reflect.Type;
 import dev.viewstamped.internal.json.check.RoundTripCheck.Purpose;
 import dev.viewstamped.internal.json.mapper.UnknownProperties;
 import dev.viewstamped.internal.protocol.state.RangeDecoder;
+import dev.viewstamped.internal.spi.BinaryValue;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JavaType;
 import tools.jackson.databind.json.JsonMapper;

@@ -9,7 +9,7 @@ import java.util.stream.Stream;
 
 import dev.viewstamped.internal.map.key.EnumNames;
 import dev.viewstamped.internal.map.key.KeyCodec;
-import dev.viewstamped.internal.support.StartupException;
+import dev.viewstamped.internal.spi.StartupException;
 
 /**
  * Validates the indexes and migrations that beans declare, and rejects any declaration

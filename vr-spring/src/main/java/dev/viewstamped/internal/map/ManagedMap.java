@@ -17,7 +17,7 @@ import dev.viewstamped.internal.map.key.KeyRange;
 import dev.viewstamped.internal.protocol.state.Cursor;
 import dev.viewstamped.internal.protocol.state.Tree;
 import dev.viewstamped.internal.protocol.state.WriteSetWriter;
-import dev.viewstamped.internal.support.HandlerRefusal;
+import dev.viewstamped.internal.spi.HandlerRefusal;
 import org.jspecify.annotations.Nullable;
 
 /**

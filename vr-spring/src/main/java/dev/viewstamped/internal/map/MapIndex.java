@@ -18,7 +18,7 @@ import dev.viewstamped.internal.map.MapStatus.Phase;
 import dev.viewstamped.internal.map.key.KeyCodec;
 import dev.viewstamped.internal.map.key.KeyRange;
 import dev.viewstamped.internal.map.key.Partition;
-import dev.viewstamped.internal.support.HandlerRefusal;
+import dev.viewstamped.internal.spi.HandlerRefusal;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.util.Assert;

@@ -21,8 +21,8 @@ import dev.viewstamped.internal.json.ValueCodec;
 import dev.viewstamped.internal.map.key.EnumNames;
 import dev.viewstamped.internal.map.key.KeyCodec;
 import dev.viewstamped.internal.protocol.state.Tree;
+import dev.viewstamped.internal.spi.StartupException;
 import dev.viewstamped.internal.support.LibraryNames;
-import dev.viewstamped.internal.support.StartupException;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.core.ResolvableType;

@@ -19,8 +19,8 @@ import dev.viewstamped.internal.json.ValueCodec;
 import dev.viewstamped.internal.map.key.KeyCodec;
 import dev.viewstamped.internal.map.key.KeyRange;
 import dev.viewstamped.internal.map.key.Partition;
+import dev.viewstamped.internal.spi.HandlerRefusal;
 import dev.viewstamped.internal.support.LibraryNames;
-import dev.viewstamped.internal.support.HandlerRefusal;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.util.Assert;

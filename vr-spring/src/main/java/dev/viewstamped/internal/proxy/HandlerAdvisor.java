@@ -7,9 +7,9 @@ import java.util.function.Supplier;
 import dev.viewstamped.CommandContext;
 import dev.viewstamped.internal.group.ReplicaGroup;
 import dev.viewstamped.internal.handler.BeanMethod;
-import dev.viewstamped.internal.handler.CandidateBean;
 import dev.viewstamped.internal.handler.HandlerSignature;
-import dev.viewstamped.internal.support.StartupException;
+import dev.viewstamped.internal.spi.CandidateBean;
+import dev.viewstamped.internal.spi.StartupException;
 
 import org.springframework.aop.Advisor;
 import org.springframework.aop.framework.Advised;

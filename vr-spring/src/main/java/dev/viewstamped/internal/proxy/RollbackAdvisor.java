@@ -5,11 +5,11 @@ import java.util.Set;
 
 import dev.viewstamped.ReplicatedCommand;
 import dev.viewstamped.internal.handler.BeanMethod;
-import dev.viewstamped.internal.handler.CandidateBean;
 import dev.viewstamped.internal.handler.execution.CallContext;
 import dev.viewstamped.internal.handler.execution.RollbackScope;
 import dev.viewstamped.internal.map.CurrentHandler;
-import dev.viewstamped.internal.support.StartupException;
+import dev.viewstamped.internal.spi.CandidateBean;
+import dev.viewstamped.internal.spi.StartupException;
 import org.aopalliance.intercept.MethodInterceptor;
 
 import org.springframework.aop.framework.Advised;

@@ -8,9 +8,9 @@ import java.util.Map;
 
 import dev.viewstamped.internal.group.ReplicaGroup;
 import dev.viewstamped.internal.handler.BeanMethod;
-import dev.viewstamped.internal.handler.CandidateBean;
 import dev.viewstamped.internal.handler.HandlerSignature;
-import dev.viewstamped.internal.support.StartupException;
+import dev.viewstamped.internal.spi.CandidateBean;
+import dev.viewstamped.internal.spi.StartupException;
 import dev.viewstamped.internal.template.VrTemplate;
 import org.aopalliance.intercept.MethodInterceptor;
 import org.aopalliance.intercept.MethodInvocation;

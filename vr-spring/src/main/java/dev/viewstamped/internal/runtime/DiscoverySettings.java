@@ -5,6 +5,8 @@ import java.util.concurrent.Callable;
 import java.util.function.Predicate;
 
 import dev.viewstamped.internal.protocol.discovery.DiscoveryOptions;
+import dev.viewstamped.internal.spi.platform.BootstrapGuard;
+import dev.viewstamped.internal.spi.platform.Platform;
 import dev.viewstamped.internal.transport.DnsLookup;
 import org.jspecify.annotations.Nullable;
 

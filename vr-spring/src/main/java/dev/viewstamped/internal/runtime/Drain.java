@@ -10,9 +10,9 @@ import java.util.function.Supplier;
 import dev.viewstamped.internal.node.DrainRule;
 import dev.viewstamped.internal.node.DrainRule.Kind;
 import dev.viewstamped.internal.node.DrainRule.Step;
+import dev.viewstamped.internal.spi.log.NonBlockingLog;
 import dev.viewstamped.internal.status.NodeReport;
 import dev.viewstamped.internal.status.NodeWatch;
-import dev.viewstamped.internal.thread.NonBlockingLog;
 import org.apache.commons.logging.Log;
 
 /**

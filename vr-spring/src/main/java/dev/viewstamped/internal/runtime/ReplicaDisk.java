@@ -9,6 +9,7 @@ import dev.viewstamped.internal.node.NodeDisk;
 import dev.viewstamped.internal.node.NodeStorage;
 import dev.viewstamped.internal.protocol.replica.port.CapturedState;
 import dev.viewstamped.internal.protocol.replica.port.Storage;
+import dev.viewstamped.internal.spi.log.NonBlockingLog;
 import dev.viewstamped.internal.storage.DurableStorage;
 import dev.viewstamped.internal.storage.StorageDirectory;
 import dev.viewstamped.internal.storage.StorageException;
@@ -17,7 +18,6 @@ import dev.viewstamped.internal.storage.StorageListener;
 import dev.viewstamped.internal.storage.StorageReport;
 import dev.viewstamped.internal.storage.StorageThreads;
 import dev.viewstamped.internal.thread.GroupThreads;
-import dev.viewstamped.internal.thread.NonBlockingLog;
 import org.apache.commons.logging.Log;
 import org.jspecify.annotations.Nullable;
 

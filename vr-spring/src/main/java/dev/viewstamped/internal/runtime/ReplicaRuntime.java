@@ -32,6 +32,7 @@ import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
 import dev.viewstamped.internal.protocol.replica.port.Status;
 import dev.viewstamped.internal.protocol.replica.port.Time;
 import dev.viewstamped.internal.protocol.state.StateMachine;
+import dev.viewstamped.internal.spi.platform.Departure;
 import dev.viewstamped.internal.status.Diagnosis;
 import dev.viewstamped.internal.status.NodeReport;
 import dev.viewstamped.internal.status.StatusPublisher;

@@ -20,7 +20,6 @@ import dev.viewstamped.internal.map.Ownership;
 import dev.viewstamped.internal.map.StateView;
 import dev.viewstamped.internal.map.key.KeyRange;
 import dev.viewstamped.internal.map.key.Partition;
-import dev.viewstamped.internal.protocol.codec.MalformedDataException;
 import dev.viewstamped.internal.protocol.state.HandlerResult;
 import dev.viewstamped.internal.protocol.state.Invocation;
 import dev.viewstamped.internal.protocol.state.SpeculativeState;
@@ -62,7 +61,8 @@ import dev.viewstamped.internal.shard.transaction.LockQueue;
 import dev.viewstamped.internal.shard.transaction.LockResolver;
 import dev.viewstamped.internal.shard.transaction.Participant;
 import dev.viewstamped.internal.shard.transaction.QueryGate;
-import dev.viewstamped.internal.thread.NonBlockingLog;
+import dev.viewstamped.internal.spi.codec.MalformedDataException;
+import dev.viewstamped.internal.spi.log.NonBlockingLog;
 import org.apache.commons.logging.Log;
 import org.jspecify.annotations.Nullable;
 

@@ -17,7 +17,7 @@ import dev.viewstamped.VrException;
 import dev.viewstamped.internal.handler.HandlerKind;
 import dev.viewstamped.internal.handler.context.CallScope;
 import dev.viewstamped.internal.handler.failure.Violations;
-import dev.viewstamped.internal.thread.NonBlockingLog;
+import dev.viewstamped.internal.spi.log.NonBlockingLog;
 import org.apache.commons.logging.Log;
 
 /**

@@ -43,9 +43,9 @@ import dev.viewstamped.internal.map.Footprint;
 import dev.viewstamped.internal.map.key.Partition;
 import dev.viewstamped.internal.protocol.message.QueryReply;
 import dev.viewstamped.internal.protocol.message.Reply;
+import dev.viewstamped.internal.spi.LocalQuery;
+import dev.viewstamped.internal.spi.NonBlockingThreads;
 import dev.viewstamped.internal.support.LibraryNames;
-import dev.viewstamped.internal.support.LocalQuery;
-import dev.viewstamped.internal.support.NonBlockingThreads;
 import org.jspecify.annotations.NullUnmarked;
 import org.jspecify.annotations.Nullable;
 

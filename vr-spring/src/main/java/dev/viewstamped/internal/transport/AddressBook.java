@@ -10,7 +10,7 @@ import java.util.UUID;
 import java.util.stream.IntStream;
 
 import dev.viewstamped.internal.protocol.model.Member;
-import dev.viewstamped.internal.thread.NonBlockingLog;
+import dev.viewstamped.internal.spi.log.NonBlockingLog;
 import org.apache.commons.logging.Log;
 import org.jspecify.annotations.Nullable;
 

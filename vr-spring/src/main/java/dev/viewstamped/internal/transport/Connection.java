@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.Objects;
 import java.util.function.Predicate;
 
-import dev.viewstamped.internal.protocol.codec.MalformedDataException;
 import dev.viewstamped.internal.protocol.message.Message;
+import dev.viewstamped.internal.spi.codec.MalformedDataException;
 import dev.viewstamped.internal.transport.websocket.FrameAssembler;
 import dev.viewstamped.internal.transport.websocket.FrameSocket;
 import org.jspecify.annotations.Nullable;

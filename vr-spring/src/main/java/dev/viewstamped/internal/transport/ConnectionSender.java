@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.util.Queue;
 
 import dev.viewstamped.internal.protocol.message.Message;
-import dev.viewstamped.internal.thread.NonBlockingLog;
+import dev.viewstamped.internal.spi.log.NonBlockingLog;
 import dev.viewstamped.internal.transport.websocket.FrameSocket;
 import dev.viewstamped.internal.wire.MessageCodec;
 import org.apache.commons.logging.Log;

@@ -3,7 +3,7 @@ package dev.viewstamped.internal.transport;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 
-import dev.viewstamped.internal.protocol.codec.MalformedDataException;
+import dev.viewstamped.internal.spi.codec.MalformedDataException;
 import dev.viewstamped.internal.transport.HandshakeFrames.Challenge;
 import dev.viewstamped.internal.transport.HandshakeFrames.Hello;
 import dev.viewstamped.internal.transport.HandshakeFrames.Introduction;

@@ -7,13 +7,13 @@ import java.time.Duration;
 import java.util.Base64;
 import java.util.function.Function;
 
-import dev.viewstamped.internal.protocol.codec.ByteReader;
-import dev.viewstamped.internal.protocol.codec.ByteWriter;
-import dev.viewstamped.internal.protocol.codec.MalformedDataException;
 import dev.viewstamped.internal.protocol.codec.ModelCodec;
 import dev.viewstamped.internal.protocol.discovery.Probe;
 import dev.viewstamped.internal.protocol.discovery.ProbeResult;
 import dev.viewstamped.internal.protocol.discovery.ProbeResult.Unknown.Cause;
+import dev.viewstamped.internal.spi.codec.ByteReader;
+import dev.viewstamped.internal.spi.codec.ByteWriter;
+import dev.viewstamped.internal.spi.codec.MalformedDataException;
 import dev.viewstamped.internal.transport.http.Exchange;
 import dev.viewstamped.internal.transport.http.HttpHead;
 import dev.viewstamped.internal.transport.websocket.ByteSocket;

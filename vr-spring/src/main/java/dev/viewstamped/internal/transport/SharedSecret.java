@@ -9,7 +9,7 @@ import java.util.stream.Stream;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
-import dev.viewstamped.internal.protocol.codec.ByteWriter;
+import dev.viewstamped.internal.spi.codec.ByteWriter;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.util.StringUtils;

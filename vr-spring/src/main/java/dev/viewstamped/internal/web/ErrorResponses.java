@@ -12,7 +12,8 @@ import dev.viewstamped.UniqueIndexViolationException;
 import dev.viewstamped.VrException;
 import dev.viewstamped.internal.handler.failure.RemoteStatusException;
 import dev.viewstamped.internal.handler.failure.Violations;
-import dev.viewstamped.internal.thread.NonBlockingLog;
+import dev.viewstamped.internal.spi.log.NonBlockingLog;
+import dev.viewstamped.internal.spi.web.Problem;
 import org.apache.commons.logging.Log;
 import org.jspecify.annotations.Nullable;
 

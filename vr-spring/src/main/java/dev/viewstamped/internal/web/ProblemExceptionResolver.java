@@ -4,7 +4,9 @@ import java.io.IOException;
 import java.util.function.Supplier;
 
 import dev.viewstamped.internal.handler.failure.Denial;
-import dev.viewstamped.internal.thread.NonBlockingLog;
+import dev.viewstamped.internal.spi.log.NonBlockingLog;
+import dev.viewstamped.internal.spi.web.Problem;
+import dev.viewstamped.internal.spi.web.SessionFailures;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import org.apache.commons.logging.Log;

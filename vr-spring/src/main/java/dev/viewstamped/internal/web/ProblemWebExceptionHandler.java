@@ -6,6 +6,8 @@ import java.util.function.Supplier;
 import dev.viewstamped.CommandFailedException;
 import dev.viewstamped.VrException;
 import dev.viewstamped.internal.handler.failure.Denial;
+import dev.viewstamped.internal.spi.web.Problem;
+import dev.viewstamped.internal.spi.web.SessionFailures;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Mono;
 

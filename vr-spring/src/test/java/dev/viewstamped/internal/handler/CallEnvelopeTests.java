@@ -12,7 +12,7 @@ import dev.viewstamped.CallerPrincipal;
 import dev.viewstamped.CallerPrincipal.Authority;
 import dev.viewstamped.CallerPrincipal.Kind;
 import dev.viewstamped.Command;
-import dev.viewstamped.internal.support.HandlerRefusal;
+import dev.viewstamped.internal.spi.HandlerRefusal;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;

@@ -8,7 +8,8 @@ import dev.viewstamped.CommandContext;
 import dev.viewstamped.Query;
 import dev.viewstamped.ReplicatedCommand;
 import dev.viewstamped.ReplicatedQuery;
-import dev.viewstamped.internal.support.StartupException;
+import dev.viewstamped.internal.spi.CandidateBean;
+import dev.viewstamped.internal.spi.StartupException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 

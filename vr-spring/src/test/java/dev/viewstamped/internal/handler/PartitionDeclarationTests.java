@@ -7,7 +7,7 @@ import dev.viewstamped.Command;
 import dev.viewstamped.PartitionKey;
 import dev.viewstamped.ReplicatedCommand;
 import dev.viewstamped.internal.handler.execution.ServiceReplica;
-import dev.viewstamped.internal.support.StartupException;
+import dev.viewstamped.internal.spi.StartupException;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;

@@ -4,12 +4,12 @@ import java.util.List;
 
 import dev.viewstamped.Command;
 import dev.viewstamped.ReplicatedCommand;
-import dev.viewstamped.internal.handler.CandidateBean;
 import dev.viewstamped.internal.handler.HandlerKind;
 import dev.viewstamped.internal.handler.HandlerRegistry;
 import dev.viewstamped.internal.handler.PayloadMapper;
 import dev.viewstamped.internal.json.ValueCodec;
-import dev.viewstamped.internal.support.StartupException;
+import dev.viewstamped.internal.spi.CandidateBean;
+import dev.viewstamped.internal.spi.StartupException;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.PropertyNamingStrategies;

@@ -10,6 +10,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import dev.viewstamped.internal.node.DrainRule;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
 import dev.viewstamped.internal.protocol.replica.port.Status;
+import dev.viewstamped.internal.spi.platform.Departure;
 import dev.viewstamped.internal.status.DiagnosisTests;
 import dev.viewstamped.internal.status.NodeReport;
 import dev.viewstamped.internal.transport.TransportCounters;

@@ -28,7 +28,7 @@ import dev.viewstamped.internal.protocol.message.Reply;
 import dev.viewstamped.internal.protocol.model.Versions;
 import dev.viewstamped.internal.protocol.state.HandlerResult;
 import dev.viewstamped.internal.protocol.state.Snapshot;
-import dev.viewstamped.internal.support.LocalQuery;
+import dev.viewstamped.internal.spi.LocalQuery;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.util.Assert;

@@ -7,10 +7,10 @@ import java.nio.channels.Channels;
 import java.util.Arrays;
 import java.util.List;
 
-import dev.viewstamped.internal.protocol.codec.ByteReader;
-import dev.viewstamped.internal.protocol.codec.ByteWriter;
 import dev.viewstamped.internal.protocol.message.ClientMessage;
 import dev.viewstamped.internal.protocol.message.PeerMessage;
+import dev.viewstamped.internal.spi.codec.ByteReader;
+import dev.viewstamped.internal.spi.codec.ByteWriter;
 import dev.viewstamped.internal.transport.http.HttpHead;
 import dev.viewstamped.internal.transport.websocket.WebSocketInput;
 import dev.viewstamped.internal.wire.ClientMessageCodec;

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.SplittableRandom;
 import java.util.UUID;
 
-import dev.viewstamped.internal.protocol.codec.MalformedDataException;
+import dev.viewstamped.internal.spi.codec.MalformedDataException;
 import dev.viewstamped.internal.transport.HandshakeFrames.Challenge;
 import dev.viewstamped.internal.transport.HandshakeFrames.Hello;
 import dev.viewstamped.internal.transport.HandshakeFrames.Introduction;

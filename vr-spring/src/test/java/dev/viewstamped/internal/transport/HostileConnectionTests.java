@@ -18,13 +18,13 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 
-import dev.viewstamped.internal.protocol.codec.ByteWriter;
 import dev.viewstamped.internal.protocol.message.ClientMessage;
 import dev.viewstamped.internal.protocol.message.Forward;
 import dev.viewstamped.internal.protocol.message.Header;
 import dev.viewstamped.internal.protocol.message.PeerMessage;
 import dev.viewstamped.internal.protocol.message.Request;
 import dev.viewstamped.internal.protocol.model.Operation;
+import dev.viewstamped.internal.spi.codec.ByteWriter;
 import dev.viewstamped.internal.thread.GroupThreads;
 import dev.viewstamped.internal.transport.tomcat.TomcatSocketTakeover;
 import dev.viewstamped.internal.wire.ClientMessageCodec;

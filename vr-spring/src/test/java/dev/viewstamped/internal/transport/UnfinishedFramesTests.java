@@ -12,9 +12,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 
 import dev.viewstamped.ReadOptions.Consistency;
-import dev.viewstamped.internal.protocol.codec.ByteWriter;
 import dev.viewstamped.internal.protocol.message.ClientMessage;
 import dev.viewstamped.internal.protocol.message.QueryRequest;
+import dev.viewstamped.internal.spi.codec.ByteWriter;
 import dev.viewstamped.internal.thread.GroupThreads;
 import dev.viewstamped.internal.transport.websocket.FrameSocket;
 import dev.viewstamped.internal.wire.ClientMessageCodec;

@@ -8,10 +8,10 @@ import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.UnaryOperator;
 
-import dev.viewstamped.internal.protocol.codec.MalformedDataException;
 import dev.viewstamped.internal.protocol.message.ClientMessage;
 import dev.viewstamped.internal.protocol.message.PeerMessage;
 import dev.viewstamped.internal.protocol.model.Versions;
+import dev.viewstamped.internal.spi.codec.MalformedDataException;
 import dev.viewstamped.internal.thread.GroupThreads;
 import dev.viewstamped.internal.transport.HandshakeFrames.Challenge;
 import dev.viewstamped.internal.transport.HandshakeFrames.Hello;

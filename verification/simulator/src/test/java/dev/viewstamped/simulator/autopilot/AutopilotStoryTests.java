@@ -5,7 +5,6 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 
 import dev.viewstamped.ReadOptions.Consistency;
-import dev.viewstamped.internal.protocol.codec.ByteWriter;
 import dev.viewstamped.internal.protocol.discovery.Decision;
 import dev.viewstamped.internal.protocol.message.Commit;
 import dev.viewstamped.internal.protocol.message.PeerMessage;
@@ -21,6 +20,7 @@ import dev.viewstamped.internal.protocol.model.Lifecycle;
 import dev.viewstamped.internal.protocol.model.Member;
 import dev.viewstamped.internal.protocol.replica.ReplicaInternals;
 import dev.viewstamped.internal.protocol.replica.port.Role;
+import dev.viewstamped.internal.spi.codec.ByteWriter;
 import dev.viewstamped.internal.wire.MessageCodec;
 import dev.viewstamped.internal.wire.PeerMessageCodec;
 import dev.viewstamped.simulator.network.PacketOptions;

@@ -23,7 +23,6 @@ import dev.viewstamped.internal.feature.maintenance.MaintenanceCommands.RunBatch
 import dev.viewstamped.internal.feature.maintenance.PendingJob;
 import dev.viewstamped.internal.feature.timer.TimerDispatcher;
 import dev.viewstamped.internal.feature.timer.Timers;
-import dev.viewstamped.internal.handler.CandidateBean;
 import dev.viewstamped.internal.handler.HandlerKind;
 import dev.viewstamped.internal.handler.HandlerRegistry;
 import dev.viewstamped.internal.handler.MessageType;
@@ -41,6 +40,7 @@ import dev.viewstamped.internal.shard.model.ShardCodec;
 import dev.viewstamped.internal.shard.routing.Router;
 import dev.viewstamped.internal.shard.routing.ShardAdmin;
 import dev.viewstamped.internal.shard.routing.Topology;
+import dev.viewstamped.internal.spi.CandidateBean;
 import dev.viewstamped.internal.template.CallRouter;
 import dev.viewstamped.internal.template.CallValidator;
 import dev.viewstamped.internal.template.VrTemplate;

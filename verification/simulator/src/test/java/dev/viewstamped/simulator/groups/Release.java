@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.function.Function;
 
 import dev.viewstamped.ReplicatedState;
-import dev.viewstamped.internal.handler.CandidateBean;
+import dev.viewstamped.internal.spi.CandidateBean;
 
 /**
  * What the members of a group run besides the {@link Ledger}.

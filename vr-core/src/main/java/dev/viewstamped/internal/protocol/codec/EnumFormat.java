@@ -3,6 +3,10 @@ package dev.viewstamped.internal.protocol.codec;
 import java.util.EnumSet;
 import java.util.List;
 
+import dev.viewstamped.internal.spi.codec.ByteReader;
+import dev.viewstamped.internal.spi.codec.ByteWriter;
+import dev.viewstamped.internal.spi.codec.MalformedDataException;
+
 /**
  * Wire format of an enum: the ordinal of the constant, in one byte. New constants must
  * therefore be added last, and must {@linkplain #since declare} the protocol version that

@@ -1,5 +1,7 @@
 package dev.viewstamped.internal.protocol.codec;
 
+import dev.viewstamped.internal.spi.codec.ByteWriter;
+
 /**
  * Thrown when a value does not fit within the size limit of a {@link ByteWriter}.
  */

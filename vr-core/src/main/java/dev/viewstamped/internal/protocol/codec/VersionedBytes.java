@@ -1,6 +1,9 @@
 package dev.viewstamped.internal.protocol.codec;
 
 import dev.viewstamped.internal.protocol.model.Versions;
+import dev.viewstamped.internal.spi.codec.ByteReader;
+import dev.viewstamped.internal.spi.codec.ByteWriter;
+import dev.viewstamped.internal.spi.codec.MalformedDataException;
 
 /**
  * Reads and writes data that starts with its protocol version, such as the payload of a

@@ -15,9 +15,9 @@ import java.util.zip.CRC32C;
 import java.util.zip.CheckedOutputStream;
 
 import dev.viewstamped.Viewstamp;
-import dev.viewstamped.internal.protocol.codec.MalformedDataException;
 import dev.viewstamped.internal.protocol.model.Digest;
 import dev.viewstamped.internal.protocol.model.Versions;
+import dev.viewstamped.internal.spi.codec.MalformedDataException;
 
 /**
  * A backup of a group, and its format. Numbers are big-endian.

@@ -13,8 +13,8 @@ import java.util.TreeMap;
 import java.util.function.IntConsumer;
 
 import dev.viewstamped.Viewstamp;
-import dev.viewstamped.internal.protocol.codec.MalformedDataException;
 import dev.viewstamped.internal.protocol.model.Digest;
+import dev.viewstamped.internal.spi.codec.MalformedDataException;
 import org.jspecify.annotations.Nullable;
 
 /**

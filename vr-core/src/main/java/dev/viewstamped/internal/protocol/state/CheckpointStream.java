@@ -9,8 +9,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 
-import dev.viewstamped.internal.protocol.codec.MalformedDataException;
 import dev.viewstamped.internal.protocol.model.Digest;
+import dev.viewstamped.internal.spi.codec.MalformedDataException;
 
 /**
  * Writes a checkpoint to a byte stream, and reads it back while verifying its digests.

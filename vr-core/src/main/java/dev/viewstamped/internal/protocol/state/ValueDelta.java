@@ -2,7 +2,7 @@ package dev.viewstamped.internal.protocol.state;
 
 import java.util.Arrays;
 
-import dev.viewstamped.internal.protocol.codec.MalformedDataException;
+import dev.viewstamped.internal.spi.codec.MalformedDataException;
 import org.jspecify.annotations.Nullable;
 
 /**

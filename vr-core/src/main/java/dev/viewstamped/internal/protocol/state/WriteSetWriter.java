@@ -3,7 +3,7 @@ package dev.viewstamped.internal.protocol.state;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
-import dev.viewstamped.internal.protocol.codec.ByteWriter;
+import dev.viewstamped.internal.spi.codec.ByteWriter;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -3,6 +3,9 @@ package dev.viewstamped.internal.boot.actuate;
 import java.util.Objects;
 
 import dev.viewstamped.internal.feature.activity.Activity;
+import dev.viewstamped.internal.spi.actuate.EndpointPart;
+import dev.viewstamped.internal.spi.actuate.JsonObject;
+import dev.viewstamped.internal.spi.actuate.ReadRequest;
 
 import org.springframework.boot.actuate.endpoint.OperationResponseBody;
 import org.springframework.boot.actuate.endpoint.web.WebEndpointResponse;
@@ -23,7 +26,7 @@ final class ActivityPart implements EndpointPart {
 	public WebEndpointResponse<OperationResponseBody> read(ReadRequest request) {
 		String from = Objects.requireNonNullElse(request.from(), "0");
 		if (!from.matches("\\d{1,18}")) {
-			return GroupOperations.messageResponse(WebEndpointResponse.STATUS_BAD_REQUEST,
+			return EndpointPart.messageResponse(WebEndpointResponse.STATUS_BAD_REQUEST,
 					"'from' must be a time in milliseconds since the epoch, but is '" + from + "'");
 		}
 		return new WebEndpointResponse<>(new JsonObject().with("samples",

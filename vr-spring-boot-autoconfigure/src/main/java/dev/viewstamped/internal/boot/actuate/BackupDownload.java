@@ -14,7 +14,7 @@ import dev.viewstamped.internal.feature.backup.BackupRefusedException;
 import dev.viewstamped.internal.feature.backup.Backups;
 import dev.viewstamped.internal.protocol.state.BackupFile;
 import dev.viewstamped.internal.protocol.state.BackupHeader;
-import dev.viewstamped.internal.thread.NonBlockingLog;
+import dev.viewstamped.internal.spi.log.NonBlockingLog;
 import dev.viewstamped.internal.transport.http.Exchange;
 import org.apache.commons.logging.Log;
 import org.jspecify.annotations.Nullable;
@@ -52,7 +52,7 @@ final class BackupDownload {
 		List<String> values = this.exchange.parameters("consistency");
 		String consistency = values.isEmpty() ? LINEARIZABLE : String.join(",", values);
 		if (!LINEARIZABLE.equalsIgnoreCase(consistency) && !STALE.equalsIgnoreCase(consistency)) {
-			return GroupOperations.messageResponse(WebEndpointResponse.STATUS_BAD_REQUEST,
+			return EndpointPart.messageResponse(WebEndpointResponse.STATUS_BAD_REQUEST,
 					"consistency must be 'linearizable' or 'stale', but was '%s'"
 						.formatted(GroupOperations.truncate(consistency)));
 		}
@@ -63,11 +63,11 @@ final class BackupDownload {
 					BackupFile.sizeBytes(header), recipient()));
 		}
 		catch (BackupBusyException | BackupRefusedException ex) {
-			return GroupOperations.messageResponse(GroupOperations.CONFLICT, String.valueOf(ex.getMessage()));
+			return EndpointPart.messageResponse(GroupOperations.CONFLICT, String.valueOf(ex.getMessage()));
 		}
 		catch (IOException | VrException ex) {
 			if (this.body == null) {
-				return GroupOperations.messageResponse(WebEndpointResponse.STATUS_SERVICE_UNAVAILABLE,
+				return EndpointPart.messageResponse(WebEndpointResponse.STATUS_SERVICE_UNAVAILABLE,
 						String.valueOf(ex.getMessage()));
 			}
 			logger.warn("The backup that %s was downloading is incomplete: %s".formatted(recipient(), ex.getMessage()));

@@ -12,6 +12,9 @@ import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
 import dev.viewstamped.internal.protocol.state.BackupFile;
 import dev.viewstamped.internal.protocol.state.BackupHeader;
 import dev.viewstamped.internal.runtime.VrNode;
+import dev.viewstamped.internal.spi.actuate.EndpointPart;
+import dev.viewstamped.internal.spi.actuate.JsonObject;
+import dev.viewstamped.internal.spi.actuate.ReadRequest;
 import dev.viewstamped.internal.transport.http.Exchange;
 import org.jspecify.annotations.Nullable;
 
@@ -49,7 +52,7 @@ final class BackupsPart implements EndpointPart {
 			return withoutState();
 		}
 		if (this.extension == null) {
-			return GroupOperations.messageResponse(GroupOperations.CONFLICT,
+			return EndpointPart.messageResponse(GroupOperations.CONFLICT,
 					"This application is only a client of the group and has no state to back up. Ask a replica");
 		}
 		return (request != null) ? new BackupDownload(request).send(this.extension.backups()) : GroupOperations
@@ -76,7 +79,7 @@ final class BackupsPart implements EndpointPart {
 	}
 
 	private static WebEndpointResponse<OperationResponseBody> withoutState() {
-		return GroupOperations.messageResponse(GroupOperations.CONFLICT,
+		return EndpointPart.messageResponse(GroupOperations.CONFLICT,
 				"This member is a witness that keeps only the log, so it has no state to back up. Ask a full member, "
 						+ "or restart the witness with 'vr.witness.keep=state' and an empty directory");
 	}

@@ -2,6 +2,8 @@ package dev.viewstamped.internal.boot.actuate;
 
 import java.util.concurrent.TimeUnit;
 
+import dev.viewstamped.internal.boot.feature.BackupMeters;
+import dev.viewstamped.internal.boot.feature.PartitionMeters;
 import dev.viewstamped.internal.feature.backup.BackupExtension;
 import dev.viewstamped.internal.feature.cache.CacheExtension;
 import dev.viewstamped.internal.feature.certificate.CertificateWatch;
@@ -15,6 +17,7 @@ import dev.viewstamped.internal.feature.timer.TimerOperations.TimerCounts;
 import dev.viewstamped.internal.feature.timer.Timers;
 import dev.viewstamped.internal.group.ReplicaGroup;
 import dev.viewstamped.internal.handler.execution.ServiceStateMachine;
+import dev.viewstamped.internal.spi.actuate.Meters;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.binder.BaseUnits;
 import io.micrometer.core.instrument.binder.MeterBinder;

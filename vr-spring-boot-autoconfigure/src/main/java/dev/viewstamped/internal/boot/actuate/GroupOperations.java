@@ -22,6 +22,7 @@ import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
 import dev.viewstamped.internal.protocol.replica.port.Role;
 import dev.viewstamped.internal.runtime.RepairResult;
 import dev.viewstamped.internal.runtime.VrNode;
+import dev.viewstamped.internal.spi.actuate.JsonObject;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.boot.actuate.endpoint.OperationResponseBody;
@@ -32,13 +33,13 @@ import org.springframework.boot.actuate.endpoint.web.WebEndpointResponse;
  * operations by forwarding them to the primary. Unlike the rest of the endpoint, these
  * operations wait for a response.
  */
-final class GroupOperations {
+public final class GroupOperations {
 
-	static final int ACCEPTED = 202;
+	public static final int ACCEPTED = 202;
 
-	static final int CONFLICT = 409;
+	public static final int CONFLICT = 409;
 
-	static final int UNPROCESSABLE = 422;
+	public static final int UNPROCESSABLE = 422;
 
 	private static final Duration RECONFIGURATION_TIMEOUT = Duration.ofSeconds(60);
 
@@ -71,7 +72,7 @@ final class GroupOperations {
 			@Nullable List<String> members, @Nullable String replicationQuorumMax) {
 		String validationError = validationError(expectedEpoch, members, replicationQuorumMax);
 		if (validationError != null || expectedEpoch == null) {
-			return messageResponse(UNPROCESSABLE, String.valueOf(validationError));
+			return EndpointPart.messageResponse(UNPROCESSABLE, String.valueOf(validationError));
 		}
 		List<String> addresses = (members != null) ? members.stream().map(String::strip).toList() : List.of();
 		OperatorReply reply;
@@ -80,7 +81,7 @@ final class GroupOperations {
 					parseLimit(replicationQuorumMax), RECONFIGURATION_TIMEOUT);
 		}
 		catch (VrException ex) {
-			return messageResponse(WebEndpointResponse.STATUS_SERVICE_UNAVAILABLE, ex.getMessage()
+			return EndpointPart.messageResponse(WebEndpointResponse.STATUS_SERVICE_UNAVAILABLE, ex.getMessage()
 					+ ". The reconfiguration may still be in progress. Check GET …/reconfiguration; it is safe to "
 					+ "repeat the same request");
 		}
@@ -89,9 +90,9 @@ final class GroupOperations {
 					new JsonObject().with("opNumber", reply.opNumber())
 						.with("members", (members != null) ? configured(reply.change(), addresses) : currentMembers()),
 					ACCEPTED);
-			case CONFLICT -> messageResponse(CONFLICT, reply.message());
-			case INVALID -> messageResponse(UNPROCESSABLE, reply.message());
-			case NO_PRIMARY -> messageResponse(WebEndpointResponse.STATUS_SERVICE_UNAVAILABLE, reply.message());
+			case CONFLICT -> EndpointPart.messageResponse(CONFLICT, reply.message());
+			case INVALID -> EndpointPart.messageResponse(UNPROCESSABLE, reply.message());
+			case NO_PRIMARY -> EndpointPart.messageResponse(WebEndpointResponse.STATUS_SERVICE_UNAVAILABLE, reply.message());
 		};
 	}
 
@@ -139,7 +140,7 @@ final class GroupOperations {
 		return value.strip().equals(NO_LIMIT) ? Configuration.MAJORITIES : Integer.parseInt(value.strip());
 	}
 
-	static String truncate(String value) {
+	public static String truncate(String value) {
 		return (value.length() > 50) ? value.substring(0, 50) + "…" : value;
 	}
 
@@ -179,13 +180,13 @@ final class GroupOperations {
 			reply = send(command, 0, List.of(), OperatorRequest.INHERIT, SHORT_TIMEOUT);
 		}
 		catch (VrException ex) {
-			return messageResponse(WebEndpointResponse.STATUS_SERVICE_UNAVAILABLE, String.valueOf(ex.getMessage()));
+			return EndpointPart.messageResponse(WebEndpointResponse.STATUS_SERVICE_UNAVAILABLE, String.valueOf(ex.getMessage()));
 		}
 		return switch (reply.outcome()) {
-			case ACCEPTED -> messageResponse(ACCEPTED, reply.message());
+			case ACCEPTED -> EndpointPart.messageResponse(ACCEPTED, reply.message());
 			case CONFLICT, INVALID -> new WebEndpointResponse<>(new JsonObject().with("message", reply.message())
 				.with("retryable", reply.outcome() == OperatorReply.Outcome.CONFLICT), CONFLICT);
-			case NO_PRIMARY -> messageResponse(WebEndpointResponse.STATUS_SERVICE_UNAVAILABLE, reply.message());
+			case NO_PRIMARY -> EndpointPart.messageResponse(WebEndpointResponse.STATUS_SERVICE_UNAVAILABLE, reply.message());
 		};
 	}
 
@@ -212,7 +213,7 @@ final class GroupOperations {
 			failureMessage = String.valueOf(ex.getMessage());
 		}
 		return (local != null) ? new WebEndpointResponse<>(describe(local))
-				: messageResponse(WebEndpointResponse.STATUS_SERVICE_UNAVAILABLE, failureMessage);
+				: EndpointPart.messageResponse(WebEndpointResponse.STATUS_SERVICE_UNAVAILABLE, failureMessage);
 	}
 
 	private static JsonObject describe(GroupChange change) {
@@ -248,10 +249,6 @@ final class GroupOperations {
 			}
 			throw new IllegalStateException("An operator request failed", ex.getCause());
 		}
-	}
-
-	static WebEndpointResponse<OperationResponseBody> messageResponse(int status, String message) {
-		return new WebEndpointResponse<>(new JsonObject().with("message", message), status);
 	}
 
 }

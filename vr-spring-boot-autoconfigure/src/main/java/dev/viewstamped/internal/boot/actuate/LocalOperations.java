@@ -41,7 +41,7 @@ public final class LocalOperations {
 			case "backup" -> this.backups.download(exchange);
 			case RecoveryOperation.NAME -> this.recovery.perform(texts(arguments.get(RecoveryOperation.GONE)));
 			case "repair" -> this.operations.repair();
-			default -> GroupOperations.messageResponse(WebEndpointResponse.STATUS_NOT_FOUND,
+			default -> EndpointPart.messageResponse(WebEndpointResponse.STATUS_NOT_FOUND,
 					"There is no operation '%s'. Use 'backup', 'recovery' or 'repair'"
 						.formatted(GroupOperations.truncate(operation)));
 		};

@@ -10,6 +10,7 @@ import dev.viewstamped.internal.protocol.replica.port.ClockReport.MemberClock;
 import dev.viewstamped.internal.protocol.replica.port.PeerReport;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
 import dev.viewstamped.internal.runtime.VrNode;
+import dev.viewstamped.internal.spi.actuate.Meters;
 import dev.viewstamped.internal.status.NodeReport;
 import dev.viewstamped.internal.transport.ConnectionReport;
 import io.micrometer.core.instrument.MultiGauge;

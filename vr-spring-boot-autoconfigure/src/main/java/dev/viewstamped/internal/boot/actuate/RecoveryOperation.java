@@ -18,6 +18,7 @@ import dev.viewstamped.internal.protocol.replica.port.RecoveryReport;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
 import dev.viewstamped.internal.protocol.replica.port.Status;
 import dev.viewstamped.internal.runtime.VrNode;
+import dev.viewstamped.internal.spi.actuate.JsonObject;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.boot.actuate.endpoint.OperationResponseBody;
@@ -53,7 +54,7 @@ final class RecoveryOperation {
 	WebEndpointResponse<OperationResponseBody> perform(List<String> gone) {
 		for (String memberId : gone) {
 			if (!memberId.strip().matches("\\d{1,5}")) {
-				return GroupOperations.messageResponse(GroupOperations.UNPROCESSABLE,
+				return EndpointPart.messageResponse(GroupOperations.UNPROCESSABLE,
 						"gone contains '%s', which is not a member ID. Use a body such as {\"gone\":[1,2]}"
 							.formatted(GroupOperations.truncate(memberId)));
 			}
@@ -98,7 +99,7 @@ final class RecoveryOperation {
 	}
 
 	private static WebEndpointResponse<OperationResponseBody> unconfirmed() {
-		return GroupOperations.messageResponse(WebEndpointResponse.STATUS_SERVICE_UNAVAILABLE,
+		return EndpointPart.messageResponse(WebEndpointResponse.STATUS_SERVICE_UNAVAILABLE,
 				"The recovery is not confirmed, and may still take effect. Check the groupId and the condition in GET /actuator/vr");
 	}
 

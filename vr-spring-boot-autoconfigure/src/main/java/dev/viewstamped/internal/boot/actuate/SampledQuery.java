@@ -10,8 +10,8 @@ import dev.viewstamped.QueryResult;
 import dev.viewstamped.ReadOptions;
 import dev.viewstamped.VrException;
 import dev.viewstamped.internal.group.ReplicaGroup;
-import dev.viewstamped.internal.group.Stage;
-import dev.viewstamped.internal.thread.NonBlockingLog;
+import dev.viewstamped.internal.spi.Stage;
+import dev.viewstamped.internal.spi.log.NonBlockingLog;
 import org.apache.commons.logging.Log;
 import org.jspecify.annotations.Nullable;
 

@@ -2,6 +2,9 @@ package dev.viewstamped.internal.boot.actuate;
 
 import dev.viewstamped.internal.protocol.replica.port.ViewChangeReport;
 import dev.viewstamped.internal.runtime.VrNode;
+import dev.viewstamped.internal.spi.actuate.EndpointPart;
+import dev.viewstamped.internal.spi.actuate.JsonObject;
+import dev.viewstamped.internal.spi.actuate.ReadRequest;
 import dev.viewstamped.internal.status.TimelineEvent;
 
 import org.springframework.boot.actuate.endpoint.OperationResponseBody;

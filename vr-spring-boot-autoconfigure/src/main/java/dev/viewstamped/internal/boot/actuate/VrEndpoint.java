@@ -13,13 +13,23 @@ import java.util.function.Supplier;
 
 import dev.viewstamped.VrException;
 import dev.viewstamped.VrOperations;
+import dev.viewstamped.internal.boot.feature.EventsPart;
+import dev.viewstamped.internal.boot.feature.IndexesPart;
+import dev.viewstamped.internal.boot.feature.LockOperations;
+import dev.viewstamped.internal.boot.feature.MapsPart;
+import dev.viewstamped.internal.boot.feature.MigrationsPart;
+import dev.viewstamped.internal.boot.feature.ShardsPart;
+import dev.viewstamped.internal.boot.feature.TimersPart;
 import dev.viewstamped.internal.feature.activity.Activity;
 import dev.viewstamped.internal.feature.backup.BackupExtension;
 import dev.viewstamped.internal.group.ReplicaGroup;
 import dev.viewstamped.internal.map.ReplicatedMaps;
 import dev.viewstamped.internal.protocol.message.OperatorCommand;
 import dev.viewstamped.internal.runtime.VrNode;
-import dev.viewstamped.internal.status.GroupControllers;
+import dev.viewstamped.internal.spi.actuate.EndpointPart;
+import dev.viewstamped.internal.spi.actuate.JsonObject;
+import dev.viewstamped.internal.spi.actuate.ReadRequest;
+import dev.viewstamped.internal.spi.platform.GroupControllers;
 import dev.viewstamped.internal.transport.http.Exchange;
 import dev.viewstamped.internal.web.ServletExchange;
 import org.jspecify.annotations.Nullable;
@@ -227,14 +237,14 @@ public class VrEndpoint {
 	private WebEndpointResponse<OperationResponseBody> call(String part,
 			Function<EndpointPart, WebEndpointResponse<OperationResponseBody>> operation) {
 		if (SERVICE_PARTS.contains(part) && this.node.report().kind().isWitness()) {
-			return GroupOperations.messageResponse(GroupOperations.CONFLICT,
+			return EndpointPart.messageResponse(GroupOperations.CONFLICT,
 					"This member is a witness, which does not know the group's " + part + ". Ask a full member");
 		}
 		try {
 			return operation.apply(this.parts.getOrDefault(part, UNKNOWN));
 		}
 		catch (VrException ex) {
-			return GroupOperations.messageResponse(WebEndpointResponse.STATUS_SERVICE_UNAVAILABLE,
+			return EndpointPart.messageResponse(WebEndpointResponse.STATUS_SERVICE_UNAVAILABLE,
 					String.valueOf(ex.getMessage()));
 		}
 	}

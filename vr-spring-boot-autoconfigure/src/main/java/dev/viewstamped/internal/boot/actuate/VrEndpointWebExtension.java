@@ -2,6 +2,7 @@ package dev.viewstamped.internal.boot.actuate;
 
 import java.util.Set;
 
+import dev.viewstamped.internal.spi.actuate.ReadRequest;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.boot.actuate.endpoint.OperationResponseBody;

@@ -6,6 +6,7 @@ import java.util.stream.Stream;
 import dev.viewstamped.internal.protocol.model.MemberKind;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
 import dev.viewstamped.internal.protocol.replica.port.WitnessReport;
+import dev.viewstamped.internal.spi.actuate.JsonObject;
 import org.jspecify.annotations.Nullable;
 
 /**

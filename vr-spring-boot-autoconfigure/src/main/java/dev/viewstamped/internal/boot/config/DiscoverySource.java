@@ -13,7 +13,7 @@ import dev.viewstamped.autoconfigure.VrDiscovery;
 import dev.viewstamped.autoconfigure.VrProperties;
 import dev.viewstamped.internal.protocol.discovery.DiscoveryOptions;
 import dev.viewstamped.internal.runtime.DiscoverySettings;
-import dev.viewstamped.internal.support.StartupException;
+import dev.viewstamped.internal.spi.StartupException;
 import dev.viewstamped.internal.transport.DnsLookup;
 import org.jspecify.annotations.Nullable;
 

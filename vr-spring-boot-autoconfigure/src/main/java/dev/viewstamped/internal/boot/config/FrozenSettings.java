@@ -3,7 +3,7 @@ package dev.viewstamped.internal.boot.config;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-import dev.viewstamped.internal.support.StartupException;
+import dev.viewstamped.internal.spi.StartupException;
 
 import org.springframework.beans.factory.config.BeanFactoryPostProcessor;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;

@@ -17,7 +17,7 @@ import dev.viewstamped.internal.protocol.replica.port.ReplicaOptions;
 import dev.viewstamped.internal.runtime.DiscoverySettings;
 import dev.viewstamped.internal.runtime.HeapBudget;
 import dev.viewstamped.internal.runtime.JoinSettings;
-import dev.viewstamped.internal.support.StartupException;
+import dev.viewstamped.internal.spi.StartupException;
 import dev.viewstamped.internal.transport.MemberAddresses;
 import dev.viewstamped.internal.transport.TransportSettings;
 import org.apache.commons.logging.Log;

@@ -4,8 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 
-import dev.viewstamped.internal.feature.kubernetes.PodName;
-import dev.viewstamped.internal.support.StartupException;
+import dev.viewstamped.internal.spi.StartupException;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.core.env.Environment;

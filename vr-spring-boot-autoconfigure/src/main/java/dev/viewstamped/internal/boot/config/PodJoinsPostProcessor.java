@@ -3,7 +3,6 @@ package dev.viewstamped.internal.boot.config;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-import dev.viewstamped.internal.feature.kubernetes.PodAddresses;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.boot.EnvironmentPostProcessor;

@@ -3,7 +3,7 @@ package dev.viewstamped.internal.boot.config;
 import java.util.List;
 
 import dev.viewstamped.autoconfigure.VrProperties.Transport;
-import dev.viewstamped.internal.support.StartupException;
+import dev.viewstamped.internal.spi.StartupException;
 
 /**
  * Fails startup if a member is on another machine and neither a shared secret nor a

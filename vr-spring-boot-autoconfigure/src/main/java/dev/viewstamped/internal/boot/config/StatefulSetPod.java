@@ -2,8 +2,6 @@ package dev.viewstamped.internal.boot.config;
 
 import java.util.List;
 
-import dev.viewstamped.internal.feature.kubernetes.PodAddresses;
-import dev.viewstamped.internal.feature.kubernetes.PodName;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.boot.cloud.CloudPlatform;

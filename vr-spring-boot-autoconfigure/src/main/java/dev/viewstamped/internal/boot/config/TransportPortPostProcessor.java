@@ -5,7 +5,7 @@ import java.util.stream.Stream;
 
 import dev.viewstamped.autoconfigure.VrConnectionDetails;
 import dev.viewstamped.autoconfigure.VrDiscovery;
-import dev.viewstamped.internal.support.StartupException;
+import dev.viewstamped.internal.spi.StartupException;
 
 import org.springframework.beans.factory.config.BeanFactoryPostProcessor;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;

@@ -2,7 +2,7 @@ package dev.viewstamped.internal.boot.console;
 
 import java.util.Set;
 
-import dev.viewstamped.internal.thread.NonBlockingLog;
+import dev.viewstamped.internal.spi.log.NonBlockingLog;
 import org.apache.commons.logging.Log;
 
 import org.springframework.beans.factory.BeanFactoryUtils;

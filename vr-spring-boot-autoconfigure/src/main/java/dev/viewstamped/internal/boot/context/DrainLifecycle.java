@@ -1,8 +1,8 @@
 package dev.viewstamped.internal.boot.context;
 
 import dev.viewstamped.internal.group.ReplicaGroup;
-import dev.viewstamped.internal.group.Stage;
 import dev.viewstamped.internal.runtime.ReplicaRuntime;
+import dev.viewstamped.internal.spi.Stage;
 import dev.viewstamped.internal.web.ConnectionDrain;
 import org.jspecify.annotations.Nullable;
 

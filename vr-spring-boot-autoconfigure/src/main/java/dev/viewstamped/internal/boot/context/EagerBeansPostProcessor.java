@@ -7,7 +7,7 @@ import java.util.Arrays;
 
 import dev.viewstamped.ReplicatedState;
 import dev.viewstamped.autoconfigure.VrProperties;
-import dev.viewstamped.internal.thread.NonBlockingLog;
+import dev.viewstamped.internal.spi.log.NonBlockingLog;
 import org.apache.commons.logging.Log;
 import org.jspecify.annotations.Nullable;
 

@@ -7,12 +7,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
 import dev.viewstamped.internal.boot.actuate.ReadinessCheck;
-import dev.viewstamped.internal.group.GroupExtension;
-import dev.viewstamped.internal.group.Stage;
 import dev.viewstamped.internal.runtime.ReplicaRuntime;
+import dev.viewstamped.internal.spi.GroupExtension;
+import dev.viewstamped.internal.spi.Stage;
+import dev.viewstamped.internal.spi.log.NonBlockingLog;
+import dev.viewstamped.internal.spi.thread.Worker;
 import dev.viewstamped.internal.thread.GroupThreads;
-import dev.viewstamped.internal.thread.NonBlockingLog;
-import dev.viewstamped.internal.thread.Worker;
 import org.apache.commons.logging.Log;
 import org.jspecify.annotations.Nullable;
 

@@ -1,7 +1,7 @@
 package dev.viewstamped.internal.boot.context;
 
 import dev.viewstamped.internal.group.ReplicaGroup;
-import dev.viewstamped.internal.group.Stage;
+import dev.viewstamped.internal.spi.Stage;
 
 import org.springframework.boot.web.server.context.WebServerApplicationContext;
 import org.springframework.context.SmartLifecycle;

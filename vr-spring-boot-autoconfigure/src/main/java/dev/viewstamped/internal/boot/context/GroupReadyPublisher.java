@@ -11,12 +11,12 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import dev.viewstamped.CommandRejectedException;
 import dev.viewstamped.GroupInitializer;
 import dev.viewstamped.GroupReadyEvent;
-import dev.viewstamped.internal.group.GroupExtension;
 import dev.viewstamped.internal.group.ReplicaGroup;
-import dev.viewstamped.internal.group.Stage;
-import dev.viewstamped.internal.handler.CandidateBean;
-import dev.viewstamped.internal.thread.NonBlockingLog;
-import dev.viewstamped.internal.thread.Worker;
+import dev.viewstamped.internal.spi.CandidateBean;
+import dev.viewstamped.internal.spi.GroupExtension;
+import dev.viewstamped.internal.spi.Stage;
+import dev.viewstamped.internal.spi.log.NonBlockingLog;
+import dev.viewstamped.internal.spi.thread.Worker;
 import org.apache.commons.logging.Log;
 import org.jspecify.annotations.Nullable;
 

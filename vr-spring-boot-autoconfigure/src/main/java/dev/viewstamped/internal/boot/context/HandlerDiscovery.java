@@ -3,11 +3,11 @@ package dev.viewstamped.internal.boot.context;
 import java.util.List;
 
 import dev.viewstamped.internal.group.ReplicaGroup;
-import dev.viewstamped.internal.handler.CandidateBean;
 import dev.viewstamped.internal.proxy.HandlerAdvisor;
 import dev.viewstamped.internal.proxy.RollbackAdvisor;
 import dev.viewstamped.internal.proxy.ServiceProxyFactoryBean;
-import dev.viewstamped.internal.thread.NonBlockingLog;
+import dev.viewstamped.internal.spi.CandidateBean;
+import dev.viewstamped.internal.spi.log.NonBlockingLog;
 import org.apache.commons.logging.Log;
 
 import org.springframework.beans.factory.SmartInitializingSingleton;

@@ -1,6 +1,6 @@
 package dev.viewstamped.internal.boot.diagnostics;
 
-import dev.viewstamped.internal.support.StartupException;
+import dev.viewstamped.internal.spi.StartupException;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.beans.factory.NoSuchBeanDefinitionException;

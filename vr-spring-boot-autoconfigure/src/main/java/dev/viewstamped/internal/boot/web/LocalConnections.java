@@ -7,7 +7,7 @@ import java.util.regex.Pattern;
 
 import dev.viewstamped.internal.boot.config.LocalHosts;
 import dev.viewstamped.internal.boot.config.SecretCheck;
-import dev.viewstamped.internal.thread.NonBlockingLog;
+import dev.viewstamped.internal.spi.log.NonBlockingLog;
 import dev.viewstamped.internal.transport.http.Exchange;
 import org.apache.commons.logging.Log;
 

@@ -5,7 +5,7 @@ import java.util.Map;
 import java.util.function.Supplier;
 
 import dev.viewstamped.internal.boot.actuate.LocalOperations;
-import dev.viewstamped.internal.thread.NonBlockingLog;
+import dev.viewstamped.internal.spi.log.NonBlockingLog;
 import dev.viewstamped.internal.transport.http.Exchange;
 import org.apache.commons.logging.Log;
 import org.jspecify.annotations.Nullable;

@@ -8,9 +8,9 @@ import java.util.List;
 
 import dev.viewstamped.internal.boot.config.PortTls;
 import dev.viewstamped.internal.boot.config.TransportPort;
-import dev.viewstamped.internal.support.StartupException;
+import dev.viewstamped.internal.spi.StartupException;
+import dev.viewstamped.internal.spi.log.NonBlockingLog;
 import dev.viewstamped.internal.thread.GroupThreads;
-import dev.viewstamped.internal.thread.NonBlockingLog;
 import dev.viewstamped.internal.transport.http.Exchange;
 import dev.viewstamped.internal.transport.http.PortListener;
 import dev.viewstamped.internal.transport.http.SocketExchange;

@@ -6,7 +6,7 @@ import java.util.Objects;
 import dev.viewstamped.autoconfigure.VrProperties.Transport;
 import dev.viewstamped.internal.boot.config.SecretCheck;
 import dev.viewstamped.internal.runtime.ReplicaRuntime;
-import dev.viewstamped.internal.thread.NonBlockingLog;
+import dev.viewstamped.internal.spi.log.NonBlockingLog;
 import dev.viewstamped.internal.transport.Probes;
 import dev.viewstamped.internal.transport.ReplicaTransport;
 import dev.viewstamped.internal.transport.http.Exchange;

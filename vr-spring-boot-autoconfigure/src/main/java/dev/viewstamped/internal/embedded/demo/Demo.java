@@ -20,8 +20,8 @@ import dev.viewstamped.internal.protocol.model.Configuration;
 import dev.viewstamped.internal.protocol.model.Member;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
 import dev.viewstamped.internal.runtime.VrNode;
+import dev.viewstamped.internal.spi.log.NonBlockingLog;
 import dev.viewstamped.internal.status.NodeReport;
-import dev.viewstamped.internal.thread.NonBlockingLog;
 import org.apache.commons.logging.Log;
 import org.jspecify.annotations.Nullable;
 

@@ -11,7 +11,7 @@ import java.util.function.Supplier;
 
 import dev.viewstamped.VrOperations;
 import dev.viewstamped.internal.feature.activity.DemoWrites;
-import dev.viewstamped.internal.thread.NonBlockingLog;
+import dev.viewstamped.internal.spi.log.NonBlockingLog;
 import org.apache.commons.logging.Log;
 import org.jspecify.annotations.Nullable;
 

@@ -7,7 +7,7 @@ import java.util.Map;
 import dev.viewstamped.internal.protocol.replica.port.ClockReport;
 import dev.viewstamped.internal.protocol.replica.port.Condition;
 import dev.viewstamped.internal.protocol.replica.port.Role;
-import dev.viewstamped.internal.runtime.BootstrapGuard;
+import dev.viewstamped.internal.spi.platform.BootstrapGuard;
 import dev.viewstamped.internal.status.NodeReport;
 import dev.viewstamped.internal.transport.ConnectionReport;
 import org.jspecify.annotations.Nullable;

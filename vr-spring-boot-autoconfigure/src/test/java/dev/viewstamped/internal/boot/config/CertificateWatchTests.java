@@ -5,8 +5,8 @@ import java.time.Duration;
 import java.time.Instant;
 
 import dev.viewstamped.internal.feature.certificate.CertificateWatch;
+import dev.viewstamped.internal.spi.log.LogQueue;
 import dev.viewstamped.internal.thread.GroupThreads;
-import dev.viewstamped.internal.thread.LogQueue;
 import dev.viewstamped.internal.transport.KeyStores;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;

@@ -6,7 +6,7 @@ import java.util.Objects;
 import dev.viewstamped.autoconfigure.VrProperties;
 import dev.viewstamped.internal.group.GroupSettings;
 import dev.viewstamped.internal.runtime.HeapBudget;
-import dev.viewstamped.internal.support.StartupException;
+import dev.viewstamped.internal.spi.StartupException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

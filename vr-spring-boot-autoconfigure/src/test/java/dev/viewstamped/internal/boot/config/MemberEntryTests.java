@@ -2,7 +2,7 @@ package dev.viewstamped.internal.boot.config;
 
 import java.util.List;
 
-import dev.viewstamped.internal.support.StartupException;
+import dev.viewstamped.internal.spi.StartupException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

@@ -1,6 +1,6 @@
 package dev.viewstamped.internal.boot.config;
 
-import dev.viewstamped.internal.support.StartupException;
+import dev.viewstamped.internal.spi.StartupException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

@@ -5,7 +5,7 @@ import java.util.Arrays;
 import java.util.List;
 
 import dev.viewstamped.autoconfigure.VrAutoConfiguration;
-import dev.viewstamped.internal.support.StartupException;
+import dev.viewstamped.internal.spi.StartupException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;

@@ -7,7 +7,7 @@ import java.util.stream.Stream;
 import dev.viewstamped.ReplicatedState;
 import dev.viewstamped.internal.handler.PayloadMapper;
 import dev.viewstamped.internal.map.ReplicatedMaps;
-import dev.viewstamped.internal.support.StartupException;
+import dev.viewstamped.internal.spi.StartupException;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;

@@ -1,7 +1,7 @@
 package dev.viewstamped.internal.boot.web;
 
 import dev.viewstamped.autoconfigure.VrAutoConfiguration;
-import dev.viewstamped.internal.support.StartupException;
+import dev.viewstamped.internal.spi.StartupException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;

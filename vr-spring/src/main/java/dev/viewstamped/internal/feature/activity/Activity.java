@@ -10,13 +10,13 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 import dev.viewstamped.GroupCondition.Code;
-import dev.viewstamped.internal.group.GroupExtension;
 import dev.viewstamped.internal.handler.HandlerRegistry;
 import dev.viewstamped.internal.protocol.replica.port.Condition;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
 import dev.viewstamped.internal.protocol.replica.port.Role;
 import dev.viewstamped.internal.protocol.replica.port.Time;
 import dev.viewstamped.internal.runtime.VrNode;
+import dev.viewstamped.internal.spi.GroupExtension;
 import dev.viewstamped.internal.support.LibraryNames;
 import dev.viewstamped.internal.template.CommandObserver;
 import dev.viewstamped.internal.thread.GroupThreads;

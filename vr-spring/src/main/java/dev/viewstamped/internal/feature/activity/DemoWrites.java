@@ -6,8 +6,8 @@ import java.util.List;
 import dev.viewstamped.Command;
 import dev.viewstamped.ReplicatedCommand;
 import dev.viewstamped.ReplicatedMap;
-import dev.viewstamped.internal.group.GroupExtension;
 import dev.viewstamped.internal.map.ReplicatedMaps;
+import dev.viewstamped.internal.spi.GroupExtension;
 
 /**
  * Handles the commands of the {@code DemoLoad}. They write to a bounded map of their own,

@@ -7,16 +7,16 @@ import java.time.Instant;
 
 import dev.viewstamped.GroupMonitor;
 import dev.viewstamped.GroupStatus;
-import dev.viewstamped.internal.group.GroupExtension;
 import dev.viewstamped.internal.group.GroupSettings;
 import dev.viewstamped.internal.group.Partitioning;
-import dev.viewstamped.internal.group.Stage;
 import dev.viewstamped.internal.protocol.replica.port.Time;
 import dev.viewstamped.internal.protocol.state.BackupHeader;
-import dev.viewstamped.internal.support.StartupException;
+import dev.viewstamped.internal.spi.GroupExtension;
+import dev.viewstamped.internal.spi.Stage;
+import dev.viewstamped.internal.spi.StartupException;
+import dev.viewstamped.internal.spi.log.NonBlockingLog;
+import dev.viewstamped.internal.spi.thread.Worker;
 import dev.viewstamped.internal.thread.GroupThreads;
-import dev.viewstamped.internal.thread.NonBlockingLog;
-import dev.viewstamped.internal.thread.Worker;
 import org.apache.commons.logging.Log;
 import org.jspecify.annotations.Nullable;
 

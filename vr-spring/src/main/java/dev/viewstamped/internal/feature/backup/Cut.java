@@ -24,7 +24,7 @@ import dev.viewstamped.internal.protocol.state.BackupHeader;
 import dev.viewstamped.internal.shard.model.Directory;
 import dev.viewstamped.internal.shard.model.ShardEntry;
 import dev.viewstamped.internal.shard.routing.ShardAdmin;
-import dev.viewstamped.internal.thread.NonBlockingLog;
+import dev.viewstamped.internal.spi.log.NonBlockingLog;
 import org.apache.commons.logging.Log;
 import org.jspecify.annotations.Nullable;
 

@@ -14,8 +14,8 @@ import dev.viewstamped.VrException;
 import dev.viewstamped.internal.protocol.replica.port.CapturedState;
 import dev.viewstamped.internal.protocol.replica.port.Time;
 import dev.viewstamped.internal.shard.routing.ShardAdmin;
+import dev.viewstamped.internal.spi.log.NonBlockingLog;
 import dev.viewstamped.internal.thread.GroupThreads;
-import dev.viewstamped.internal.thread.NonBlockingLog;
 import org.apache.commons.logging.Log;
 import org.jspecify.annotations.Nullable;
 

@@ -4,10 +4,10 @@ import java.util.UUID;
 import java.util.function.Supplier;
 
 import dev.viewstamped.VrOperations;
-import dev.viewstamped.internal.group.GroupExtension;
 import dev.viewstamped.internal.protocol.replica.port.Time;
+import dev.viewstamped.internal.spi.GroupExtension;
+import dev.viewstamped.internal.spi.thread.Worker;
 import dev.viewstamped.internal.thread.GroupThreads;
-import dev.viewstamped.internal.thread.Worker;
 
 import org.springframework.cache.interceptor.CacheErrorHandler;
 

@@ -6,7 +6,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
 import dev.viewstamped.internal.feature.cache.LocalCache.Key;
-import dev.viewstamped.internal.support.NonBlockingThreads;
+import dev.viewstamped.internal.spi.NonBlockingThreads;
 import org.jspecify.annotations.NullUnmarked;
 import org.jspecify.annotations.Nullable;
 

@@ -14,10 +14,10 @@ import dev.viewstamped.ReplicatedState;
 import dev.viewstamped.ReplicatedValue;
 import dev.viewstamped.UsesGlobalState;
 import dev.viewstamped.internal.group.FeatureLayout.Maps;
-import dev.viewstamped.internal.group.GroupExtension;
-import dev.viewstamped.internal.support.Essential;
-import dev.viewstamped.internal.support.LongPoll;
-import dev.viewstamped.internal.support.Urgent;
+import dev.viewstamped.internal.spi.Essential;
+import dev.viewstamped.internal.spi.GroupExtension;
+import dev.viewstamped.internal.spi.LongPoll;
+import dev.viewstamped.internal.spi.Urgent;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -21,8 +21,8 @@ import dev.viewstamped.internal.feature.cache.InvalidationLog.Announce;
 import dev.viewstamped.internal.feature.cache.InvalidationLog.Invalidation;
 import dev.viewstamped.internal.feature.cache.InvalidationLog.Page;
 import dev.viewstamped.internal.feature.cache.InvalidationLog.Poll;
-import dev.viewstamped.internal.support.NonBlockingThreads;
-import dev.viewstamped.internal.thread.NonBlockingLog;
+import dev.viewstamped.internal.spi.NonBlockingThreads;
+import dev.viewstamped.internal.spi.log.NonBlockingLog;
 import org.apache.commons.logging.Log;
 import org.jspecify.annotations.Nullable;
 

@@ -8,9 +8,9 @@ import java.util.List;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-import dev.viewstamped.internal.group.GroupExtension;
+import dev.viewstamped.internal.spi.GroupExtension;
+import dev.viewstamped.internal.spi.log.NonBlockingLog;
 import dev.viewstamped.internal.thread.GroupThreads;
-import dev.viewstamped.internal.thread.NonBlockingLog;
 import org.apache.commons.logging.Log;
 
 /**

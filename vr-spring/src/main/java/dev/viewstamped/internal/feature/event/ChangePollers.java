@@ -9,8 +9,8 @@ import dev.viewstamped.VrOperations;
 import dev.viewstamped.internal.group.GroupCalls;
 import dev.viewstamped.internal.map.ReplicatedMaps;
 import dev.viewstamped.internal.shard.model.ShardEntry;
+import dev.viewstamped.internal.spi.thread.Worker;
 import dev.viewstamped.internal.thread.GroupThreads;
-import dev.viewstamped.internal.thread.Worker;
 import org.jspecify.annotations.Nullable;
 
 /**

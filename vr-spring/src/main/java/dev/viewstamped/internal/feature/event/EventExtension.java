@@ -13,9 +13,7 @@ import dev.viewstamped.ReplicatedEventListener;
 import dev.viewstamped.ReplicatedLocks;
 import dev.viewstamped.internal.group.FeatureLayout.Maps;
 import dev.viewstamped.internal.group.GroupCalls;
-import dev.viewstamped.internal.group.GroupExtension;
 import dev.viewstamped.internal.group.GroupSettings;
-import dev.viewstamped.internal.handler.CandidateBean;
 import dev.viewstamped.internal.handler.execution.ChangeFeed;
 import dev.viewstamped.internal.handler.execution.ServiceStateMachine;
 import dev.viewstamped.internal.map.ReplicatedMaps;
@@ -25,6 +23,8 @@ import dev.viewstamped.internal.protocol.replica.port.Status;
 import dev.viewstamped.internal.protocol.state.StateArea;
 import dev.viewstamped.internal.protocol.state.StateArea.Reserve;
 import dev.viewstamped.internal.runtime.NodeRuntime;
+import dev.viewstamped.internal.spi.CandidateBean;
+import dev.viewstamped.internal.spi.GroupExtension;
 import dev.viewstamped.internal.thread.GroupThreads;
 import org.jspecify.annotations.Nullable;
 

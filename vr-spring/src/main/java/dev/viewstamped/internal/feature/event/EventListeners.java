@@ -19,13 +19,13 @@ import dev.viewstamped.VrOperations;
 import dev.viewstamped.internal.feature.event.OutboxOperations.CountEvents;
 import dev.viewstamped.internal.feature.event.OutboxOperations.EventCounts;
 import dev.viewstamped.internal.handler.BeanMethod;
-import dev.viewstamped.internal.handler.CandidateBean;
 import dev.viewstamped.internal.handler.execution.ChangeListener;
 import dev.viewstamped.internal.handler.execution.ServiceStateMachine;
 import dev.viewstamped.internal.map.ReplicatedMaps;
-import dev.viewstamped.internal.support.StartupException;
+import dev.viewstamped.internal.spi.CandidateBean;
+import dev.viewstamped.internal.spi.StartupException;
+import dev.viewstamped.internal.spi.log.NonBlockingLog;
 import dev.viewstamped.internal.thread.GroupThreads;
-import dev.viewstamped.internal.thread.NonBlockingLog;
 import org.apache.commons.logging.Log;
 import org.jspecify.annotations.Nullable;
 

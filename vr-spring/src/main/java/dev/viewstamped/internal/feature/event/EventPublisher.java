@@ -10,6 +10,7 @@ import java.util.function.Consumer;
 
 import dev.viewstamped.CommandContext;
 import dev.viewstamped.internal.feature.event.Publication.Event;
+import dev.viewstamped.internal.handler.PayloadMapper;
 import dev.viewstamped.internal.handler.execution.CallContext;
 import dev.viewstamped.internal.handler.execution.CallIds;
 import dev.viewstamped.internal.handler.execution.Publisher;
@@ -18,7 +19,7 @@ import dev.viewstamped.internal.json.ValueCodec;
 import dev.viewstamped.internal.json.check.RoundTripCheck;
 import dev.viewstamped.internal.map.ReplicatedMaps;
 import dev.viewstamped.internal.map.TypedMap;
-import dev.viewstamped.internal.handler.PayloadMapper;
+import dev.viewstamped.internal.spi.LibraryEvent;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.util.Assert;

@@ -3,7 +3,7 @@ package dev.viewstamped.internal.feature.event;
 import java.util.List;
 
 import dev.viewstamped.internal.handler.execution.EncodedChange;
-import dev.viewstamped.internal.support.LongPoll;
+import dev.viewstamped.internal.spi.LongPoll;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -15,8 +15,8 @@ import dev.viewstamped.ReplicatedEventListener;
 import dev.viewstamped.ReplicatedEventListener.Delivery;
 import dev.viewstamped.internal.feature.event.ChangeRecord.Published;
 import dev.viewstamped.internal.handler.BeanMethod;
-import dev.viewstamped.internal.support.StartupException;
-import dev.viewstamped.internal.thread.NonBlockingLog;
+import dev.viewstamped.internal.spi.StartupException;
+import dev.viewstamped.internal.spi.log.NonBlockingLog;
 import org.apache.commons.logging.Log;
 import org.jspecify.annotations.Nullable;
 

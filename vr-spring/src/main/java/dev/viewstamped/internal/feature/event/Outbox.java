@@ -16,9 +16,9 @@ import dev.viewstamped.ReplicatedCommand;
 import dev.viewstamped.ReplicatedMap;
 import dev.viewstamped.ReplicatedQuery;
 import dev.viewstamped.ReplicatedState;
-import dev.viewstamped.internal.handler.execution.InternalCommandContext;
+import dev.viewstamped.internal.spi.InternalCommandContext;
+import dev.viewstamped.internal.spi.LocalQuery;
 import dev.viewstamped.internal.support.FailedAttempt;
-import dev.viewstamped.internal.support.LocalQuery;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.util.Assert;

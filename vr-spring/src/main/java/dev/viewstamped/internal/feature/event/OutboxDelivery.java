@@ -27,8 +27,8 @@ import dev.viewstamped.internal.feature.event.Outbox.Next;
 import dev.viewstamped.internal.feature.event.Outbox.StoredEvent;
 import dev.viewstamped.internal.handler.context.CallScope;
 import dev.viewstamped.internal.handler.context.ContextPropagation;
+import dev.viewstamped.internal.spi.log.NonBlockingLog;
 import dev.viewstamped.internal.support.FailedAttempt;
-import dev.viewstamped.internal.thread.NonBlockingLog;
 import org.apache.commons.logging.Log;
 import org.jspecify.annotations.Nullable;
 

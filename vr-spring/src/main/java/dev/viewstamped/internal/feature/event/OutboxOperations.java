@@ -17,10 +17,10 @@ import dev.viewstamped.ReplicatedQuery;
 import dev.viewstamped.internal.feature.event.Outbox.Attempts;
 import dev.viewstamped.internal.feature.event.Outbox.Key;
 import dev.viewstamped.internal.feature.event.Outbox.StoredEvent;
-import dev.viewstamped.internal.handler.execution.InternalCommandContext;
+import dev.viewstamped.internal.spi.InternalCommandContext;
+import dev.viewstamped.internal.spi.LocalQuery;
 import dev.viewstamped.internal.support.FailedAttempt;
 import dev.viewstamped.internal.support.Listing;
-import dev.viewstamped.internal.support.LocalQuery;
 import dev.viewstamped.internal.support.OperatorOutcome;
 import org.jspecify.annotations.Nullable;
 

@@ -19,7 +19,7 @@ import dev.viewstamped.internal.feature.event.RemoteSubscriptions.Subscribe;
 import dev.viewstamped.internal.handler.execution.ChangeListener.Change;
 import dev.viewstamped.internal.handler.execution.EncodedChange;
 import dev.viewstamped.internal.map.ReplicatedMaps;
-import dev.viewstamped.internal.thread.NonBlockingLog;
+import dev.viewstamped.internal.spi.log.NonBlockingLog;
 import org.apache.commons.logging.Log;
 import org.jspecify.annotations.Nullable;
 

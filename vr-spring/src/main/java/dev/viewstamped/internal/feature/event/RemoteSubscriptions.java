@@ -9,7 +9,7 @@ import dev.viewstamped.ReplicatedMap;
 import dev.viewstamped.ReplicatedState;
 import dev.viewstamped.internal.handler.execution.ChangeFeed;
 import dev.viewstamped.internal.handler.execution.ChangeListener;
-import dev.viewstamped.internal.handler.execution.InternalCommandContext;
+import dev.viewstamped.internal.spi.InternalCommandContext;
 
 /**
  * Replicated list of the maps that client-only applications listen to. Every replica

@@ -12,7 +12,7 @@ import java.util.function.LongSupplier;
 import dev.viewstamped.EventsMissed;
 import dev.viewstamped.internal.feature.event.ChangeRecord.Published;
 import dev.viewstamped.internal.shard.model.Directory;
-import dev.viewstamped.internal.thread.NonBlockingLog;
+import dev.viewstamped.internal.spi.log.NonBlockingLog;
 import org.apache.commons.logging.Log;
 import org.jspecify.annotations.Nullable;
 

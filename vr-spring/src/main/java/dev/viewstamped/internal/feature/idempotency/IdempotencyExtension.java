@@ -1,7 +1,7 @@
 package dev.viewstamped.internal.feature.idempotency;
 
-import dev.viewstamped.internal.group.GroupExtension;
 import dev.viewstamped.internal.handler.execution.ServiceStateMachine;
+import dev.viewstamped.internal.spi.GroupExtension;
 
 /**
  * Adds idempotency keys to a group.

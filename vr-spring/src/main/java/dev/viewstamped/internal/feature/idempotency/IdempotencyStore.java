@@ -32,8 +32,8 @@ import dev.viewstamped.internal.map.TypedMap;
 import dev.viewstamped.internal.map.UnitOfWork;
 import dev.viewstamped.internal.map.key.Partition;
 import dev.viewstamped.internal.protocol.state.Tree;
-import dev.viewstamped.internal.support.HandlerRefusal;
-import dev.viewstamped.internal.thread.NonBlockingLog;
+import dev.viewstamped.internal.spi.HandlerRefusal;
+import dev.viewstamped.internal.spi.log.NonBlockingLog;
 import org.apache.commons.logging.Log;
 import org.jspecify.annotations.Nullable;
 

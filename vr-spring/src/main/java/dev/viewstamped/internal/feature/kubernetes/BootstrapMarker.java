@@ -7,10 +7,10 @@ import dev.viewstamped.internal.feature.kubernetes.Marker.State;
 import dev.viewstamped.internal.protocol.message.Header;
 import dev.viewstamped.internal.protocol.replica.port.Condition;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
-import dev.viewstamped.internal.runtime.BootstrapGuard;
-import dev.viewstamped.internal.status.ControllerReport;
+import dev.viewstamped.internal.spi.log.NonBlockingLog;
+import dev.viewstamped.internal.spi.platform.BootstrapGuard;
+import dev.viewstamped.internal.spi.platform.ControllerReport;
 import dev.viewstamped.internal.status.NodeReport;
-import dev.viewstamped.internal.thread.NonBlockingLog;
 import org.apache.commons.logging.Log;
 import org.jspecify.annotations.Nullable;
 

@@ -5,13 +5,14 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongSupplier;
 
+import dev.viewstamped.internal.boot.config.PodAddresses;
 import dev.viewstamped.internal.protocol.message.OperatorCommand;
 import dev.viewstamped.internal.protocol.message.OperatorReply;
 import dev.viewstamped.internal.protocol.message.OperatorReply.Outcome;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
 import dev.viewstamped.internal.runtime.VrNode;
-import dev.viewstamped.internal.status.ControllerReport;
-import dev.viewstamped.internal.status.GroupControllers;
+import dev.viewstamped.internal.spi.platform.ControllerReport;
+import dev.viewstamped.internal.spi.platform.GroupControllers;
 import dev.viewstamped.internal.status.NodeReport;
 import org.jspecify.annotations.Nullable;
 

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Set;
 
 import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
-import dev.viewstamped.internal.runtime.Platform;
+import dev.viewstamped.internal.spi.platform.Platform;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodIP;
 import io.fabric8.kubernetes.api.model.Service;

@@ -3,12 +3,13 @@ package dev.viewstamped.internal.feature.kubernetes;
 import java.time.Duration;
 import java.util.List;
 
-import dev.viewstamped.internal.group.GroupExtension;
-import dev.viewstamped.internal.group.Stage;
+import dev.viewstamped.internal.boot.config.PodAddresses;
 import dev.viewstamped.internal.runtime.VrNode;
-import dev.viewstamped.internal.status.GroupControllers;
+import dev.viewstamped.internal.spi.GroupExtension;
+import dev.viewstamped.internal.spi.Stage;
+import dev.viewstamped.internal.spi.platform.GroupControllers;
+import dev.viewstamped.internal.spi.thread.Worker;
 import dev.viewstamped.internal.thread.GroupThreads;
-import dev.viewstamped.internal.thread.Worker;
 
 /**
  * Runs the {@link ClusterReconciliation} of a group once a second. It stops before the

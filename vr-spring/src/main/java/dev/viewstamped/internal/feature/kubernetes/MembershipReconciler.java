@@ -3,6 +3,7 @@ package dev.viewstamped.internal.feature.kubernetes;
 import java.util.ArrayList;
 import java.util.List;
 
+import dev.viewstamped.internal.boot.config.PodAddresses;
 import dev.viewstamped.internal.protocol.model.Member;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
 import org.jspecify.annotations.Nullable;

@@ -1,5 +1,7 @@
 package dev.viewstamped.internal.feature.kubernetes;
 
+import dev.viewstamped.internal.boot.config.PodName;
+
 /**
  * A pod, as read from Kubernetes.
  *

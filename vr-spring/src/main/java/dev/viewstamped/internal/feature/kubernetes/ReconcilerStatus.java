@@ -1,8 +1,8 @@
 package dev.viewstamped.internal.feature.kubernetes;
 
-import dev.viewstamped.internal.status.ControllerReport;
-import dev.viewstamped.internal.status.ControllerReport.Blocked;
-import dev.viewstamped.internal.thread.NonBlockingLog;
+import dev.viewstamped.internal.spi.log.NonBlockingLog;
+import dev.viewstamped.internal.spi.platform.ControllerReport;
+import dev.viewstamped.internal.spi.platform.ControllerReport.Blocked;
 import org.apache.commons.logging.Log;
 import org.jspecify.annotations.Nullable;
 

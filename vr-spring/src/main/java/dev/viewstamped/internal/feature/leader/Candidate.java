@@ -13,7 +13,7 @@ import java.util.concurrent.TimeUnit;
 import dev.viewstamped.HeldLock;
 import dev.viewstamped.LeaderLifecycle;
 import dev.viewstamped.ReplicatedLocks;
-import dev.viewstamped.internal.thread.NonBlockingLog;
+import dev.viewstamped.internal.spi.log.NonBlockingLog;
 import org.apache.commons.logging.Log;
 import org.jspecify.annotations.Nullable;
 

@@ -15,10 +15,10 @@ import java.util.function.Supplier;
 
 import dev.viewstamped.LeaderLifecycle;
 import dev.viewstamped.ReplicatedLocks;
-import dev.viewstamped.internal.group.GroupExtension;
-import dev.viewstamped.internal.group.Stage;
+import dev.viewstamped.internal.spi.GroupExtension;
+import dev.viewstamped.internal.spi.Stage;
+import dev.viewstamped.internal.spi.log.NonBlockingLog;
 import dev.viewstamped.internal.thread.GroupThreads;
-import dev.viewstamped.internal.thread.NonBlockingLog;
 import org.apache.commons.logging.Log;
 
 /**

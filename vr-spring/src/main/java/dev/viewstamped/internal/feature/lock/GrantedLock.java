@@ -7,7 +7,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 
 import dev.viewstamped.HeldLock;
-import dev.viewstamped.internal.support.NonBlockingThreads;
+import dev.viewstamped.internal.spi.NonBlockingThreads;
 
 /**
  * {@link HeldLock} implementation: the client-side handle for one acquisition of a

@@ -17,7 +17,7 @@ import dev.viewstamped.internal.feature.lock.LockCommands.ListedLease;
 import dev.viewstamped.internal.handler.execution.ChangeFeed;
 import dev.viewstamped.internal.handler.execution.ChangeListener;
 import dev.viewstamped.internal.protocol.replica.port.Time;
-import dev.viewstamped.internal.thread.NonBlockingLog;
+import dev.viewstamped.internal.spi.log.NonBlockingLog;
 import org.apache.commons.logging.Log;
 
 /**

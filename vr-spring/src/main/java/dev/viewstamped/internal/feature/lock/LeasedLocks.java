@@ -19,8 +19,8 @@ import dev.viewstamped.internal.feature.lock.LockCommands.ClaimLock;
 import dev.viewstamped.internal.feature.lock.LockCommands.FindClaim;
 import dev.viewstamped.internal.feature.lock.LockResponse.Outcome;
 import dev.viewstamped.internal.protocol.replica.port.Time;
-import dev.viewstamped.internal.support.NonBlockingThreads;
-import dev.viewstamped.internal.thread.NonBlockingLog;
+import dev.viewstamped.internal.spi.NonBlockingThreads;
+import dev.viewstamped.internal.spi.log.NonBlockingLog;
 import org.apache.commons.logging.Log;
 import org.jspecify.annotations.Nullable;
 

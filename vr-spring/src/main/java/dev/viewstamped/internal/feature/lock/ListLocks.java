@@ -5,7 +5,7 @@ import java.util.List;
 
 import dev.viewstamped.Query;
 import dev.viewstamped.UsesGlobalState;
-import dev.viewstamped.internal.support.LocalQuery;
+import dev.viewstamped.internal.spi.LocalQuery;
 
 /**
  * Query for a page of the distributed locks that are currently held, ordered by name.

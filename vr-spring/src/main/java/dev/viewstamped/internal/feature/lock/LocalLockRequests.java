@@ -21,8 +21,8 @@ import dev.viewstamped.internal.feature.lock.LockCommands.UseLock;
 import dev.viewstamped.internal.feature.lock.LockResponse.Outcome;
 import dev.viewstamped.internal.handler.execution.ChangeFeed;
 import dev.viewstamped.internal.protocol.replica.port.Time;
-import dev.viewstamped.internal.support.NonBlockingThreads;
-import dev.viewstamped.internal.thread.NonBlockingLog;
+import dev.viewstamped.internal.spi.NonBlockingThreads;
+import dev.viewstamped.internal.spi.log.NonBlockingLog;
 import org.apache.commons.logging.Log;
 import org.jspecify.annotations.Nullable;
 

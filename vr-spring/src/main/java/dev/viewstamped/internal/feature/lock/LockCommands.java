@@ -6,8 +6,8 @@ import java.util.UUID;
 import dev.viewstamped.Command;
 import dev.viewstamped.Query;
 import dev.viewstamped.UsesGlobalState;
-import dev.viewstamped.internal.support.Essential;
-import dev.viewstamped.internal.support.LongPoll;
+import dev.viewstamped.internal.spi.Essential;
+import dev.viewstamped.internal.spi.LongPoll;
 
 /**
  * The commands and queries of the distributed lock protocol. All of them are safe to

@@ -11,11 +11,11 @@ import java.util.function.Function;
 import dev.viewstamped.ReplicatedLocks;
 import dev.viewstamped.VrOperations;
 import dev.viewstamped.internal.group.GroupCalls;
-import dev.viewstamped.internal.group.GroupExtension;
 import dev.viewstamped.internal.group.TimeShift;
 import dev.viewstamped.internal.handler.execution.ServiceStateMachine;
 import dev.viewstamped.internal.protocol.replica.port.Time;
 import dev.viewstamped.internal.runtime.ReplicaRuntime;
+import dev.viewstamped.internal.spi.GroupExtension;
 import dev.viewstamped.internal.thread.GroupThreads;
 import org.jspecify.annotations.Nullable;
 

@@ -9,7 +9,7 @@ import dev.viewstamped.VrOperations;
 import dev.viewstamped.internal.feature.lock.LockCommands.EndLease;
 import dev.viewstamped.internal.feature.lock.LockCommands.RenewSession;
 import dev.viewstamped.internal.protocol.replica.port.Time;
-import dev.viewstamped.internal.thread.NonBlockingLog;
+import dev.viewstamped.internal.spi.log.NonBlockingLog;
 import org.apache.commons.logging.Log;
 
 /**

@@ -31,10 +31,10 @@ import dev.viewstamped.internal.feature.lock.LockCommands.UseLock;
 import dev.viewstamped.internal.feature.lock.LockResponse.Outcome;
 import dev.viewstamped.internal.group.FeatureLayout.Maps;
 import dev.viewstamped.internal.group.TimeShift;
-import dev.viewstamped.internal.handler.execution.InternalCommandContext;
 import dev.viewstamped.internal.protocol.state.StateArea;
 import dev.viewstamped.internal.protocol.state.StateArea.Reserve;
 import dev.viewstamped.internal.protocol.state.StateLayout;
+import dev.viewstamped.internal.spi.InternalCommandContext;
 import org.jspecify.annotations.Nullable;
 
 /**

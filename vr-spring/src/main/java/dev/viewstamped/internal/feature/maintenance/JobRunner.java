@@ -13,7 +13,7 @@ import dev.viewstamped.VrException;
 import dev.viewstamped.VrOperations;
 import dev.viewstamped.internal.feature.maintenance.MaintenanceCommands.RecordFailure;
 import dev.viewstamped.internal.feature.maintenance.MaintenanceCommands.RunBatch;
-import dev.viewstamped.internal.thread.NonBlockingLog;
+import dev.viewstamped.internal.spi.log.NonBlockingLog;
 import org.apache.commons.logging.Log;
 import org.jspecify.annotations.Nullable;
 

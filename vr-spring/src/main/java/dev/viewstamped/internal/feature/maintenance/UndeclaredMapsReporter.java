@@ -4,12 +4,12 @@ import dev.viewstamped.GroupMonitor;
 import dev.viewstamped.ReadOptions;
 import dev.viewstamped.VrException;
 import dev.viewstamped.VrOperations;
-import dev.viewstamped.internal.group.GroupExtension;
 import dev.viewstamped.internal.map.MapStatus;
 import dev.viewstamped.internal.map.ReplicatedMaps;
+import dev.viewstamped.internal.spi.GroupExtension;
+import dev.viewstamped.internal.spi.log.NonBlockingLog;
+import dev.viewstamped.internal.spi.thread.Worker;
 import dev.viewstamped.internal.thread.GroupThreads;
-import dev.viewstamped.internal.thread.NonBlockingLog;
-import dev.viewstamped.internal.thread.Worker;
 import org.apache.commons.logging.Log;
 
 /**

@@ -6,7 +6,7 @@ import java.security.NoSuchAlgorithmException;
 import java.util.List;
 import java.util.UUID;
 
-import dev.viewstamped.internal.protocol.codec.ByteWriter;
+import dev.viewstamped.internal.spi.codec.ByteWriter;
 
 /** Hashes strings into short keys that do not reveal them. */
 public final class Digests {

@@ -5,7 +5,7 @@ import java.util.UUID;
 
 import dev.viewstamped.Command;
 import dev.viewstamped.UsesGlobalState;
-import dev.viewstamped.internal.support.LocalQuery;
+import dev.viewstamped.internal.spi.LocalQuery;
 import org.jspecify.annotations.Nullable;
 
 /** The commands and queries for the parts of a login that are outside its session. */

@@ -10,7 +10,7 @@ import dev.viewstamped.ReplicatedMap;
 import dev.viewstamped.ReplicatedState;
 import dev.viewstamped.internal.feature.session.LoginCommands.IssueOneTimeToken;
 import dev.viewstamped.internal.feature.session.LoginCommands.IssuedToken;
-import dev.viewstamped.internal.support.HandlerRefusal;
+import dev.viewstamped.internal.spi.HandlerRefusal;
 import org.jspecify.annotations.Nullable;
 
 /**

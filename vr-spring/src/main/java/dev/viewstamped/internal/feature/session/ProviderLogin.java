@@ -3,9 +3,9 @@ package dev.viewstamped.internal.feature.session;
 import java.util.List;
 import java.util.UUID;
 
-import dev.viewstamped.internal.protocol.codec.ByteReader;
-import dev.viewstamped.internal.protocol.codec.ByteWriter;
-import dev.viewstamped.internal.protocol.codec.MalformedDataException;
+import dev.viewstamped.internal.spi.codec.ByteReader;
+import dev.viewstamped.internal.spi.codec.ByteWriter;
+import dev.viewstamped.internal.spi.codec.MalformedDataException;
 
 /**
  * The identifiers by which an identity provider can end a session. It is set as a session

@@ -1,8 +1,8 @@
 package dev.viewstamped.internal.feature.session;
 
-import dev.viewstamped.internal.feature.event.LibraryEvent;
 import dev.viewstamped.internal.feature.session.SessionCommands.FoundSession;
 import dev.viewstamped.internal.json.BinaryType;
+import dev.viewstamped.internal.spi.LibraryEvent;
 
 /**
  * Replicated event that notifies every instance that an HTTP session was created, was

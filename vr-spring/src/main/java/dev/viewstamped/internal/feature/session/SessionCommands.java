@@ -7,11 +7,11 @@ import java.util.UUID;
 
 import dev.viewstamped.Command;
 import dev.viewstamped.UsesGlobalState;
-import dev.viewstamped.internal.json.BinaryValue;
-import dev.viewstamped.internal.protocol.codec.ByteReader;
-import dev.viewstamped.internal.protocol.codec.ByteWriter;
-import dev.viewstamped.internal.protocol.codec.MalformedDataException;
-import dev.viewstamped.internal.support.LocalQuery;
+import dev.viewstamped.internal.spi.BinaryValue;
+import dev.viewstamped.internal.spi.LocalQuery;
+import dev.viewstamped.internal.spi.codec.ByteReader;
+import dev.viewstamped.internal.spi.codec.ByteWriter;
+import dev.viewstamped.internal.spi.codec.MalformedDataException;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -1,7 +1,7 @@
 package dev.viewstamped.internal.feature.session;
 
 import dev.viewstamped.VrException;
-import dev.viewstamped.internal.web.Problem;
+import dev.viewstamped.internal.spi.web.Problem;
 
 import org.springframework.http.HttpStatus;
 

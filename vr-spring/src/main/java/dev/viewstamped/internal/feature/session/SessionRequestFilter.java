@@ -4,10 +4,10 @@ import java.io.IOException;
 import java.util.function.Supplier;
 
 import dev.viewstamped.VrException;
-import dev.viewstamped.internal.thread.NonBlockingLog;
-import dev.viewstamped.internal.web.Problem;
-import dev.viewstamped.internal.web.SessionFailures;
 import dev.viewstamped.internal.feature.session.SessionRequest.Caller;
+import dev.viewstamped.internal.spi.log.NonBlockingLog;
+import dev.viewstamped.internal.spi.web.Problem;
+import dev.viewstamped.internal.spi.web.SessionFailures;
 import jakarta.servlet.AsyncEvent;
 import jakarta.servlet.AsyncListener;
 import jakarta.servlet.DispatcherType;

@@ -5,10 +5,10 @@ import java.time.Instant;
 import java.util.Objects;
 
 import dev.viewstamped.internal.feature.session.SessionCommands.SaveSession;
-import dev.viewstamped.internal.json.BinaryValue;
-import dev.viewstamped.internal.protocol.codec.ByteReader;
-import dev.viewstamped.internal.protocol.codec.ByteWriter;
-import dev.viewstamped.internal.protocol.codec.MalformedDataException;
+import dev.viewstamped.internal.spi.BinaryValue;
+import dev.viewstamped.internal.spi.codec.ByteReader;
+import dev.viewstamped.internal.spi.codec.ByteWriter;
+import dev.viewstamped.internal.spi.codec.MalformedDataException;
 import org.jspecify.annotations.Nullable;
 
 /**

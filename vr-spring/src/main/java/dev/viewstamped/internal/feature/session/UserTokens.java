@@ -10,11 +10,11 @@ import java.util.UUID;
 import dev.viewstamped.ReplicatedMap;
 import dev.viewstamped.ReplicatedState;
 import dev.viewstamped.internal.feature.session.LoginCommands.SaveTokens;
-import dev.viewstamped.internal.json.BinaryValue;
-import dev.viewstamped.internal.protocol.codec.ByteReader;
-import dev.viewstamped.internal.protocol.codec.ByteWriter;
-import dev.viewstamped.internal.protocol.codec.MalformedDataException;
 import dev.viewstamped.internal.protocol.state.StateSize;
+import dev.viewstamped.internal.spi.BinaryValue;
+import dev.viewstamped.internal.spi.codec.ByteReader;
+import dev.viewstamped.internal.spi.codec.ByteWriter;
+import dev.viewstamped.internal.spi.codec.MalformedDataException;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -1,6 +1,6 @@
 package dev.viewstamped.internal.feature.session;
 
-import dev.viewstamped.internal.thread.NonBlockingLog;
+import dev.viewstamped.internal.spi.log.NonBlockingLog;
 import org.apache.commons.logging.Log;
 import reactor.core.publisher.Mono;
 

@@ -4,14 +4,14 @@ import java.time.Duration;
 import java.util.List;
 import java.util.function.LongSupplier;
 
-import dev.viewstamped.internal.group.GroupExtension;
 import dev.viewstamped.internal.group.GroupSettings;
-import dev.viewstamped.internal.handler.CandidateBean;
 import dev.viewstamped.internal.handler.execution.ServiceStateMachine;
 import dev.viewstamped.internal.runtime.NodeRuntime;
+import dev.viewstamped.internal.spi.CandidateBean;
+import dev.viewstamped.internal.spi.GroupExtension;
+import dev.viewstamped.internal.spi.log.NonBlockingLog;
+import dev.viewstamped.internal.spi.thread.Worker;
 import dev.viewstamped.internal.thread.GroupThreads;
-import dev.viewstamped.internal.thread.NonBlockingLog;
-import dev.viewstamped.internal.thread.Worker;
 import org.apache.commons.logging.Log;
 import org.jspecify.annotations.Nullable;
 

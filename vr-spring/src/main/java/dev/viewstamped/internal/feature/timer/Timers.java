@@ -11,6 +11,7 @@ import dev.viewstamped.internal.group.FeatureLayout.Maps;
 import dev.viewstamped.internal.handler.CallEnvelope;
 import dev.viewstamped.internal.handler.CallRouting;
 import dev.viewstamped.internal.handler.Handler;
+import dev.viewstamped.internal.handler.PayloadMapper;
 import dev.viewstamped.internal.handler.context.CallScope;
 import dev.viewstamped.internal.handler.context.ContextPropagation;
 import dev.viewstamped.internal.handler.execution.Admission;
@@ -20,7 +21,6 @@ import dev.viewstamped.internal.handler.execution.CommandScheduler;
 import dev.viewstamped.internal.handler.execution.ServiceStateMachine;
 import dev.viewstamped.internal.json.UnreadableJsonException;
 import dev.viewstamped.internal.map.Footprint;
-import dev.viewstamped.internal.handler.PayloadMapper;
 import dev.viewstamped.internal.protocol.state.HandlerResult;
 import dev.viewstamped.internal.protocol.state.Invocation;
 import dev.viewstamped.internal.protocol.state.StateArea;
@@ -28,7 +28,7 @@ import dev.viewstamped.internal.protocol.state.StateArea.Reserve;
 import dev.viewstamped.internal.protocol.state.StateQuota;
 import dev.viewstamped.internal.protocol.state.WriteSet;
 import dev.viewstamped.internal.protocol.state.WriteSetWriter;
-import dev.viewstamped.internal.support.StartupException;
+import dev.viewstamped.internal.spi.StartupException;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -10,8 +10,8 @@ import dev.viewstamped.CallInterceptor;
 import dev.viewstamped.CallerPrincipal;
 import dev.viewstamped.internal.handler.CallEnvelope;
 import dev.viewstamped.internal.handler.HandlerKind;
+import dev.viewstamped.internal.spi.log.NonBlockingLog;
 import dev.viewstamped.internal.support.LibraryNames;
-import dev.viewstamped.internal.thread.NonBlockingLog;
 import org.apache.commons.logging.Log;
 import org.jspecify.annotations.Nullable;
 

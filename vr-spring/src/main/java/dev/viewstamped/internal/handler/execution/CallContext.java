@@ -16,6 +16,7 @@ import dev.viewstamped.internal.protocol.state.Invocation;
 import dev.viewstamped.internal.protocol.state.StateGrowth;
 import dev.viewstamped.internal.protocol.state.StateQuota;
 import dev.viewstamped.internal.protocol.state.WriteSetWriter;
+import dev.viewstamped.internal.spi.InternalCommandContext;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.util.Assert;

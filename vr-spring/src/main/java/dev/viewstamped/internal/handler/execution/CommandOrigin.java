@@ -8,7 +8,7 @@ import dev.viewstamped.internal.handler.context.ContextPropagation;
 import dev.viewstamped.internal.map.Footprint;
 import dev.viewstamped.internal.protocol.state.HandlerResult;
 import dev.viewstamped.internal.protocol.state.WriteSetWriter;
-import dev.viewstamped.internal.support.HandlerRefusal;
+import dev.viewstamped.internal.spi.HandlerRefusal;
 import org.jspecify.annotations.Nullable;
 
 /**

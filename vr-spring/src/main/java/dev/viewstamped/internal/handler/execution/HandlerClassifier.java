@@ -5,7 +5,7 @@ import dev.viewstamped.internal.handler.Handler;
 import dev.viewstamped.internal.handler.HandlerRegistry;
 import dev.viewstamped.internal.handler.PayloadMapper;
 import dev.viewstamped.internal.protocol.state.CallClassifier;
-import dev.viewstamped.internal.support.Urgent;
+import dev.viewstamped.internal.spi.Urgent;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -18,8 +18,8 @@ import dev.viewstamped.internal.map.SlotPage;
 import dev.viewstamped.internal.map.StateView;
 import dev.viewstamped.internal.protocol.state.ChangeSignal;
 import dev.viewstamped.internal.protocol.state.HandlerResult;
-import dev.viewstamped.internal.support.HandlerRefusal;
-import dev.viewstamped.internal.support.LongPoll;
+import dev.viewstamped.internal.spi.HandlerRefusal;
+import dev.viewstamped.internal.spi.LongPoll;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -12,7 +12,7 @@ import dev.viewstamped.internal.map.CurrentHandler;
 import dev.viewstamped.internal.map.StateView;
 import dev.viewstamped.internal.protocol.state.ChangeSignal;
 import dev.viewstamped.internal.protocol.state.HandlerResult;
-import dev.viewstamped.internal.support.LongPoll;
+import dev.viewstamped.internal.spi.LongPoll;
 import org.jspecify.annotations.Nullable;
 
 /**

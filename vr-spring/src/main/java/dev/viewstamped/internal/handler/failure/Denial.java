@@ -1,5 +1,6 @@
 package dev.viewstamped.internal.handler.failure;
 
+import dev.viewstamped.internal.spi.Causes;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.util.ClassUtils;

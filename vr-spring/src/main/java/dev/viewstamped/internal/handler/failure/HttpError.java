@@ -1,5 +1,7 @@
 package dev.viewstamped.internal.handler.failure;
 
+import dev.viewstamped.internal.spi.Causes;
+
 import org.springframework.util.ClassUtils;
 
 /**

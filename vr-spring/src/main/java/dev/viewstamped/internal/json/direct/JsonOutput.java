@@ -3,8 +3,8 @@ package dev.viewstamped.internal.json.direct;
 import java.nio.charset.StandardCharsets;
 
 import dev.viewstamped.internal.json.mapper.NotDirectException;
-import dev.viewstamped.internal.protocol.codec.ByteWriter;
 import dev.viewstamped.internal.protocol.model.Versions;
+import dev.viewstamped.internal.spi.codec.ByteWriter;
 
 /**
  * Buffer into which a {@link DirectCodec} writes one JSON document.

@@ -6,7 +6,7 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.UUID;
 
-import dev.viewstamped.internal.protocol.codec.ByteWriter;
+import dev.viewstamped.internal.spi.codec.ByteWriter;
 
 /**
  * Reads the components of a replicated map's key from the order-preserving binary

@@ -5,7 +5,7 @@ import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
 import java.util.UUID;
 
-import dev.viewstamped.internal.protocol.codec.ByteWriter;
+import dev.viewstamped.internal.spi.codec.ByteWriter;
 
 /**
  * Writes the components of a replicated map's key in a self-delimiting binary encoding

@@ -20,7 +20,7 @@ import dev.viewstamped.internal.shard.model.ShardMessage.Retire;
 import dev.viewstamped.internal.shard.model.ShardMessage.Store;
 import dev.viewstamped.internal.shard.model.ShardState;
 import dev.viewstamped.internal.shard.routing.ShardLink;
-import dev.viewstamped.internal.thread.NonBlockingLog;
+import dev.viewstamped.internal.spi.log.NonBlockingLog;
 import org.apache.commons.logging.Log;
 import org.jspecify.annotations.Nullable;
 

@@ -22,7 +22,7 @@ import dev.viewstamped.internal.shard.model.ShardMessage.Release;
 import dev.viewstamped.internal.shard.model.ShardMessage.Resolve;
 import dev.viewstamped.internal.shard.routing.ShardLink;
 import dev.viewstamped.internal.shard.routing.ShardLinks;
-import dev.viewstamped.internal.thread.NonBlockingLog;
+import dev.viewstamped.internal.spi.log.NonBlockingLog;
 import org.apache.commons.logging.Log;
 import org.jspecify.annotations.Nullable;
 

@@ -15,12 +15,12 @@ import dev.viewstamped.internal.handler.execution.Deferral;
 import dev.viewstamped.internal.handler.execution.Transactions;
 import dev.viewstamped.internal.handler.failure.Failure;
 import dev.viewstamped.internal.map.key.KeyRange;
-import dev.viewstamped.internal.protocol.codec.ByteReader;
-import dev.viewstamped.internal.protocol.codec.ByteWriter;
-import dev.viewstamped.internal.protocol.codec.MalformedDataException;
 import dev.viewstamped.internal.shard.model.ShardMessage.Chunk;
 import dev.viewstamped.internal.shard.model.ShardMessage.Describe;
 import dev.viewstamped.internal.shard.model.ShardMessage.Fetch;
+import dev.viewstamped.internal.spi.codec.ByteReader;
+import dev.viewstamped.internal.spi.codec.ByteWriter;
+import dev.viewstamped.internal.spi.codec.MalformedDataException;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.core.ResolvableType;

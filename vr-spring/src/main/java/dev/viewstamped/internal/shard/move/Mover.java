@@ -19,7 +19,7 @@ import dev.viewstamped.internal.shard.model.Directory;
 import dev.viewstamped.internal.shard.model.ShardEntry;
 import dev.viewstamped.internal.shard.model.ShardMessage.Advance;
 import dev.viewstamped.internal.shard.model.ShardState;
-import dev.viewstamped.internal.thread.NonBlockingLog;
+import dev.viewstamped.internal.spi.log.NonBlockingLog;
 import org.apache.commons.logging.Log;
 import org.jspecify.annotations.Nullable;
 

@@ -26,7 +26,7 @@ import dev.viewstamped.internal.shard.model.ShardCodec;
 import dev.viewstamped.internal.shard.model.ShardDescription;
 import dev.viewstamped.internal.shard.model.ShardEntry;
 import dev.viewstamped.internal.shard.model.ShardMessage.Describe;
-import dev.viewstamped.internal.thread.NonBlockingLog;
+import dev.viewstamped.internal.spi.log.NonBlockingLog;
 import org.apache.commons.logging.Log;
 import org.jspecify.annotations.Nullable;
 

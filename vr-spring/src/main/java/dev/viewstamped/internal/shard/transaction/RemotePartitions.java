@@ -39,7 +39,7 @@ import dev.viewstamped.internal.shard.model.ShardMessage.Grant;
 import dev.viewstamped.internal.shard.model.ShardMessage.Lock;
 import dev.viewstamped.internal.shard.model.ShardState;
 import dev.viewstamped.internal.shard.model.ShardState.Decision;
-import dev.viewstamped.internal.support.HandlerRefusal;
+import dev.viewstamped.internal.spi.HandlerRefusal;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -15,8 +15,8 @@ import java.util.function.Supplier;
 
 import javax.net.ssl.SSLEngine;
 
+import dev.viewstamped.internal.spi.log.NonBlockingLog;
 import dev.viewstamped.internal.thread.GroupThreads;
-import dev.viewstamped.internal.thread.NonBlockingLog;
 import org.apache.commons.logging.Log;
 import org.jspecify.annotations.Nullable;
 

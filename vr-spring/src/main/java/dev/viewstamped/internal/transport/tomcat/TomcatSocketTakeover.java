@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 
-import dev.viewstamped.internal.thread.NonBlockingLog;
+import dev.viewstamped.internal.spi.log.NonBlockingLog;
 import dev.viewstamped.internal.transport.websocket.ByteSocket;
 import dev.viewstamped.internal.transport.websocket.SocketTakeover;
 import jakarta.servlet.ServletException;

@@ -9,12 +9,12 @@ import dev.viewstamped.MapChange;
 import dev.viewstamped.ReplicatedEventListener;
 import dev.viewstamped.ReplicatedMap;
 import dev.viewstamped.internal.handler.BeanMethod;
-import dev.viewstamped.internal.handler.CandidateBean;
 import dev.viewstamped.internal.handler.PayloadMapper;
 import dev.viewstamped.internal.handler.execution.ChangeListener.Change;
 import dev.viewstamped.internal.handler.execution.EncodedChange;
 import dev.viewstamped.internal.handler.execution.ServiceReplica;
 import dev.viewstamped.internal.map.ReplicatedMaps;
+import dev.viewstamped.internal.spi.CandidateBean;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;

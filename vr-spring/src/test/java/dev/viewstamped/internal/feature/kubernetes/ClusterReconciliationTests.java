@@ -14,7 +14,7 @@ import dev.viewstamped.internal.protocol.message.OperatorRequest;
 import dev.viewstamped.internal.protocol.model.GroupChange;
 import dev.viewstamped.internal.protocol.model.GroupChange.Phase;
 import dev.viewstamped.internal.runtime.VrNode;
-import dev.viewstamped.internal.status.ControllerReport;
+import dev.viewstamped.internal.spi.platform.ControllerReport;
 import dev.viewstamped.internal.status.NodeReport;
 import org.junit.jupiter.api.Test;
 

@@ -1,5 +1,6 @@
 package dev.viewstamped.internal.feature.kubernetes;
 
+import dev.viewstamped.internal.boot.config.PodName;
 import dev.viewstamped.internal.protocol.model.Build;
 import dev.viewstamped.internal.protocol.model.GroupChange.Phase;
 import dev.viewstamped.internal.protocol.model.Versions;

@@ -39,7 +39,7 @@ import dev.viewstamped.internal.protocol.state.BackupFile;
 import dev.viewstamped.internal.protocol.state.Checkpoint;
 import dev.viewstamped.internal.protocol.state.Snapshot;
 import dev.viewstamped.internal.protocol.state.StateLayout;
-import dev.viewstamped.internal.support.LongPoll;
+import dev.viewstamped.internal.spi.LongPoll;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -15,7 +15,7 @@ import dev.viewstamped.ReplicatedState;
 import dev.viewstamped.internal.handler.PayloadMapper;
 import dev.viewstamped.internal.map.ReplicatedMaps;
 import dev.viewstamped.internal.map.key.Partition;
-import dev.viewstamped.internal.support.StartupException;
+import dev.viewstamped.internal.spi.StartupException;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

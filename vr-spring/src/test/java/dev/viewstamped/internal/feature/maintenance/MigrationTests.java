@@ -18,7 +18,7 @@ import dev.viewstamped.ReplicatedMap;
 import dev.viewstamped.ReplicatedState;
 import dev.viewstamped.internal.map.MapStatus;
 import dev.viewstamped.internal.protocol.state.Cursor;
-import dev.viewstamped.internal.support.HandlerRefusal;
+import dev.viewstamped.internal.spi.HandlerRefusal;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -25,6 +25,7 @@ import dev.viewstamped.VrOperations;
 import dev.viewstamped.autoconfigure.VrAutoConfiguration;
 import dev.viewstamped.autoconfigure.VrEndpointAutoConfiguration;
 import dev.viewstamped.embedded.EmbeddedVrCluster;
+import dev.viewstamped.internal.boot.feature.MapMeters;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import org.awaitility.Awaitility;

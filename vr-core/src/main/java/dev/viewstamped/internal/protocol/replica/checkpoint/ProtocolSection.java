@@ -2,9 +2,6 @@ package dev.viewstamped.internal.protocol.replica.checkpoint;
 
 import java.util.List;
 
-import dev.viewstamped.internal.protocol.codec.ByteReader;
-import dev.viewstamped.internal.protocol.codec.ByteWriter;
-import dev.viewstamped.internal.protocol.codec.MalformedDataException;
 import dev.viewstamped.internal.protocol.codec.ModelCodec;
 import dev.viewstamped.internal.protocol.codec.VersionedBytes;
 import dev.viewstamped.internal.protocol.model.Configuration;
@@ -14,6 +11,9 @@ import dev.viewstamped.internal.protocol.model.Membership;
 import dev.viewstamped.internal.protocol.model.Versions;
 import dev.viewstamped.internal.protocol.replica.log.LogBase;
 import dev.viewstamped.internal.protocol.replica.session.ClientTableSnapshot;
+import dev.viewstamped.internal.spi.codec.ByteReader;
+import dev.viewstamped.internal.spi.codec.ByteWriter;
+import dev.viewstamped.internal.spi.codec.MalformedDataException;
 
 /**
  * The protocol's own part of a checkpoint, stored alongside the service's state: the

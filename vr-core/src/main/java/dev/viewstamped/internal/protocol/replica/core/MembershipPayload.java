@@ -6,10 +6,7 @@ import java.util.List;
 import java.util.UUID;
 
 import dev.viewstamped.Viewstamp;
-import dev.viewstamped.internal.protocol.codec.ByteReader;
-import dev.viewstamped.internal.protocol.codec.ByteWriter;
 import dev.viewstamped.internal.protocol.codec.EnumFormat;
-import dev.viewstamped.internal.protocol.codec.MalformedDataException;
 import dev.viewstamped.internal.protocol.codec.ModelCodec;
 import dev.viewstamped.internal.protocol.codec.VersionedBytes;
 import dev.viewstamped.internal.protocol.message.Header;
@@ -20,6 +17,9 @@ import dev.viewstamped.internal.protocol.model.MembershipDecision;
 import dev.viewstamped.internal.protocol.model.MembershipDecision.Reason;
 import dev.viewstamped.internal.protocol.model.Standby;
 import dev.viewstamped.internal.protocol.model.Versions;
+import dev.viewstamped.internal.spi.codec.ByteReader;
+import dev.viewstamped.internal.spi.codec.ByteWriter;
+import dev.viewstamped.internal.spi.codec.MalformedDataException;
 
 /**
  * Payloads of the log entries that change the membership (§7), and their effect when they

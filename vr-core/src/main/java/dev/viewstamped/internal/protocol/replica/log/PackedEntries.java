@@ -2,12 +2,12 @@ package dev.viewstamped.internal.protocol.replica.log;
 
 import java.util.Objects;
 
-import dev.viewstamped.internal.protocol.codec.ByteReader;
-import dev.viewstamped.internal.protocol.codec.ByteWriter;
-import dev.viewstamped.internal.protocol.codec.MalformedDataException;
 import dev.viewstamped.internal.protocol.codec.ModelCodec;
 import dev.viewstamped.internal.protocol.model.Entry;
 import dev.viewstamped.internal.protocol.model.Versions;
+import dev.viewstamped.internal.spi.codec.ByteReader;
+import dev.viewstamped.internal.spi.codec.ByteWriter;
+import dev.viewstamped.internal.spi.codec.MalformedDataException;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -4,12 +4,12 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 
-import dev.viewstamped.internal.protocol.codec.ByteReader;
-import dev.viewstamped.internal.protocol.codec.ByteWriter;
 import dev.viewstamped.internal.protocol.codec.EnumFormat;
-import dev.viewstamped.internal.protocol.codec.MalformedDataException;
 import dev.viewstamped.internal.protocol.codec.ModelCodec;
 import dev.viewstamped.internal.protocol.message.Reply.Outcome;
+import dev.viewstamped.internal.spi.codec.ByteReader;
+import dev.viewstamped.internal.spi.codec.ByteWriter;
+import dev.viewstamped.internal.spi.codec.MalformedDataException;
 
 /**
  * A snapshot of the client table, as stored in checkpoints. Without it, a replica that

@@ -1,0 +1,75 @@
+package dev.viewstamped.internal.spi;
+
+import java.util.List;
+
+import dev.viewstamped.internal.group.ReplicaGroup;
+
+/**
+ * A feature that is built on a {@link ReplicaGroup}, such as locks or timers. An
+ * extension declares its maps and subscribes to changes in its constructor, which runs
+ * before the group starts. The group then calls the methods below.
+ */
+public interface GroupExtension {
+
+	/**
+	 * Return the objects whose annotated methods handle this extension's commands and
+	 * queries.
+	 * @return the objects, by default none
+	 */
+	default List<Object> handlers() {
+		return List.of();
+	}
+
+	/**
+	 * Search the application's beans for methods that this extension calls. Called once,
+	 * before the group starts.
+	 */
+	default void register(List<CandidateBean> beans) {
+	}
+
+	/**
+	 * Return the stage with which this extension starts and stops.
+	 * @return the stage, by default {@link Stage#SERVICE}
+	 */
+	default Stage stage() {
+		return Stage.SERVICE;
+	}
+
+	/**
+	 * Start the extension. The group accepts calls by now, but may not have a quorum yet.
+	 * An extension of {@link Stage#APPLICATION} may be started again after it was
+	 * stopped.
+	 */
+	default void start() {
+	}
+
+	/**
+	 * Stop the extension, while the group still accepts calls. The method may block for a
+	 * bounded time to let work finish. It is also called if the stage failed to start.
+	 */
+	default void stop() {
+	}
+
+	/**
+	 * Abandon all work without waiting, because the group was
+	 * {@linkplain ReplicaGroup#kill() killed}. A call to {@link #stop()} follows.
+	 */
+	default void kill() {
+	}
+
+	/**
+	 * Creates an extension while its group is built.
+	 */
+	@FunctionalInterface
+	interface Factory {
+
+		/**
+		 * Create the extension.
+		 * @param group the group, which already has the extensions that were added before
+		 * this one
+		 */
+		GroupExtension create(ReplicaGroup group);
+
+	}
+
+}

@@ -1,0 +1,26 @@
+package dev.viewstamped.internal.spi;
+
+import dev.viewstamped.internal.group.ReplicaGroup;
+
+/**
+ * The stages of a running {@link ReplicaGroup}. They start in this order and stop in the
+ * reverse order. An application starts and stops its own components, such as its web
+ * server, between them.
+ */
+public enum Stage {
+
+	/**
+	 * The replica or client is running, along with the features that callers depend on.
+	 */
+	SERVICE,
+
+	/**
+	 * The other members may rely on the local replica. Stopping this stage drains the
+	 * replica.
+	 */
+	TRAFFIC,
+
+	/** The whole application is running, so extensions may act on its behalf. */
+	APPLICATION
+
+}
