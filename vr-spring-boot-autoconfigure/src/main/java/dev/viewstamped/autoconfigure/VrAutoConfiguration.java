@@ -1,6 +1,5 @@
 package dev.viewstamped.autoconfigure;
 
-import java.time.Instant;
 import java.util.function.Consumer;
 
 import dev.viewstamped.GroupMonitor;
@@ -10,9 +9,7 @@ import dev.viewstamped.VrOperations;
 import dev.viewstamped.internal.boot.config.GroupSettingsFactory;
 import dev.viewstamped.internal.boot.config.LocalHosts;
 import dev.viewstamped.internal.boot.config.OnReplicaCondition;
-import dev.viewstamped.internal.boot.config.OwnCertificates;
 import dev.viewstamped.internal.boot.config.PropertiesVrConnectionDetails;
-import dev.viewstamped.internal.boot.config.TransportPort;
 import dev.viewstamped.internal.boot.config.TransportPortPostProcessor;
 import dev.viewstamped.internal.boot.config.VrPropertiesCheck;
 import dev.viewstamped.internal.boot.config.WebStack;
@@ -20,14 +17,20 @@ import dev.viewstamped.internal.boot.context.DrainLifecycle;
 import dev.viewstamped.internal.boot.context.EagerBeansPostProcessor;
 import dev.viewstamped.internal.boot.context.ExecutorPhasePostProcessor;
 import dev.viewstamped.internal.boot.context.GroupEventPublisher;
-import dev.viewstamped.internal.boot.context.GroupFeatures;
 import dev.viewstamped.internal.boot.context.GroupLifecycle;
 import dev.viewstamped.internal.boot.context.HandlerDiscovery;
 import dev.viewstamped.internal.boot.context.HiddenMethods;
 import dev.viewstamped.internal.boot.context.LivenessReporter;
+import dev.viewstamped.internal.boot.feature.BackupConfiguration;
+import dev.viewstamped.internal.boot.feature.CertificateConfiguration;
+import dev.viewstamped.internal.boot.feature.EventConfiguration;
+import dev.viewstamped.internal.boot.feature.IdempotencyConfiguration;
+import dev.viewstamped.internal.boot.feature.MapConfiguration;
+import dev.viewstamped.internal.boot.feature.PartitionConfiguration;
+import dev.viewstamped.internal.boot.feature.ReadinessConfiguration;
+import dev.viewstamped.internal.boot.feature.TimerConfiguration;
 import dev.viewstamped.internal.boot.web.WebFluxCheck;
-import dev.viewstamped.internal.feature.certificate.CertificateWatch;
-import dev.viewstamped.internal.feature.lock.LockExtension;
+import dev.viewstamped.internal.group.BuiltInFeature;
 import dev.viewstamped.internal.group.GroupSettings;
 import dev.viewstamped.internal.group.ReplicaGroup;
 import dev.viewstamped.internal.group.ReplicaGroupBuilder;
@@ -44,6 +47,7 @@ import dev.viewstamped.internal.spi.platform.Departure;
 import dev.viewstamped.internal.template.CallValidator;
 import dev.viewstamped.internal.template.CommandObserver;
 import dev.viewstamped.internal.web.ConnectionDrain;
+import net.javacrumbs.shedlock.core.LockConfiguration;
 import tools.jackson.databind.json.JsonMapper;
 
 import org.springframework.beans.factory.ObjectProvider;
@@ -84,7 +88,9 @@ import org.springframework.web.socket.WebSocketHandler;
 @ConditionalOnBooleanProperty(name = "vr.enabled", matchIfMissing = true)
 @EnableConfigurationProperties(VrProperties.class)
 @Import({ ErrorHandlingConfiguration.class, ContextPropagationConfiguration.class, ReactorConfiguration.class,
-		HandlerProxyRegistrar.class })
+		HandlerProxyRegistrar.class, BackupConfiguration.class, CertificateConfiguration.class,
+		EventConfiguration.class, IdempotencyConfiguration.class, LockConfiguration.class, MapConfiguration.class,
+		PartitionConfiguration.class, ReadinessConfiguration.class, TimerConfiguration.class })
 public final class VrAutoConfiguration {
 
 	/** The default size of the request thread pool in both Tomcat and Jetty. */
@@ -164,30 +170,26 @@ public final class VrAutoConfiguration {
 	ReplicaGroup vrReplicaGroup(VrConnectionDetails connectionDetails, LivenessReporter liveness,
 			ObjectProvider<SslBundles> sslBundles, ObjectProvider<BuildProperties> buildProperties,
 			ObjectProvider<HeapBudget> heap, ObjectProvider<BootstrapGuard> guards, ObjectProvider<Departure> departure,
-			ObjectProvider<CommandObserver> observers, ObjectProvider<GroupExtension.Factory> extensions) {
+			ObjectProvider<CommandObserver> observers, ObjectProvider<BuiltInFeature> features,
+			ObjectProvider<GroupExtension.Factory> extensions) {
 		GroupSettings settings = new GroupSettingsFactory(this.properties, connectionDetails,
 				this.context.getEnvironment(), sslBundles.getIfAvailable(), buildProperties.getIfUnique(),
 				heap.getIfAvailable(() -> HeapBudget.sharedBy(1)))
 			.create(this.context);
-		boolean listening = settings.replica() != null && (TransportPort.of(this.context.getEnvironment()).own()
-				|| WebStack.of(this.context) == WebStack.SERVLET);
-		OwnCertificates certificates = new OwnCertificates(this.properties.transport().sslBundle(), listening,
-				this.context.getEnvironment(), sslBundles.getIfAvailable());
 		ReplicaGroupBuilder builder = ReplicaGroup.builder(settings)
-			.listening(listening)
-			.extension((group) -> new CertificateWatch(certificates,
-					() -> Instant.ofEpochSecond(0, group.time().wallClockNanos()), group.threads()))
+			.listening(settings.replica() != null && WebStack.acceptsConnections(this.context))
 			.guards(guards.orderedStream().toList())
 			.observers(observers.orderedStream().toList())
 			.jsonCustomizers(this.context.getBeanProvider(VrJsonMapperCustomizer.class)
 				.orderedStream().<Consumer<JsonMapper.Builder>>map((customizer) -> customizer::customize).toList())
 			.onFatalError(liveness::report);
-		new GroupFeatures(this.properties, this.context).addTo(builder, settings);
+
 		departure.ifAvailable(builder::departure);
 		this.context.getBeanProvider(OperatorCommands.class).ifAvailable(builder::operatorCommands);
 		this.context.getBeanProvider(CallValidator.Factory.class).ifAvailable(builder::validator);
 		this.context.getBeanProvider(TimeShift.class).ifAvailable(builder::timeShift);
-		extensions.orderedStream().forEach(builder::extension);
+		features.orderedStream().forEach(builder::extension);
+		extensions.orderedStream().forEach((factory) -> builder.extension(factory::create));
 		return builder.build();
 	}
 
@@ -200,12 +202,6 @@ public final class VrAutoConfiguration {
 	@ConditionalOnMissingBean
 	VrOperations vrTemplate(ReplicaGroup group) {
 		return group.operations();
-	}
-
-	@Bean
-	@ConditionalOnMissingBean
-	ReplicatedLocks vrLocks(ReplicaGroup group) {
-		return group.extension(LockExtension.class).orElseThrow().locks();
 	}
 
 	@Bean

@@ -9,9 +9,11 @@ import com.github.benmanes.caffeine.cache.CaffeineSpec;
 import dev.viewstamped.internal.boot.diagnostics.DisplacedCacheFailureAnalyzer;
 import dev.viewstamped.internal.feature.cache.CacheExtension;
 import dev.viewstamped.internal.feature.cache.CacheSettings;
-import dev.viewstamped.internal.group.ReplicaGroup;
+import dev.viewstamped.internal.spi.GroupContext;
 import dev.viewstamped.internal.spi.GroupExtension;
 import dev.viewstamped.internal.spi.StartupException;
+import dev.viewstamped.internal.spi.actuate.MeterContributor;
+import dev.viewstamped.internal.spi.actuate.Meters;
 import org.apache.commons.logging.LogFactory;
 
 import org.springframework.beans.factory.ObjectProvider;
@@ -48,12 +50,12 @@ import org.springframework.util.StringUtils;
 @AutoConfiguration(after = VrAutoConfiguration.class,
 		beforeName = "org.springframework.boot.cache.autoconfigure.CacheAutoConfiguration")
 @ConditionalOnBooleanProperty("vr.cache.enabled")
-@ConditionalOnBean(ReplicaGroup.class)
+@ConditionalOnBean(GroupContext.class)
 @EnableConfigurationProperties(VrCacheProperties.class)
 public final class VrCacheAutoConfiguration {
 
 	@Bean
-	SmartInitializingSingleton vrUnusedCacheWarning(ReplicaGroup group) {
+	SmartInitializingSingleton vrUnusedCacheWarning(GroupContext group) {
 		return () -> {
 			if (group.extension(CacheExtension.class).isEmpty()) {
 				LogFactory.getLog(VrCacheAutoConfiguration.class)
@@ -89,8 +91,25 @@ public final class VrCacheAutoConfiguration {
 			}
 			CacheSettings settings = new CacheSettings(checked("vr.cache.time-to-live", properties.timeToLive()),
 					properties.maxEntries(), checked("vr.cache.max-staleness", properties.maxStaleness()));
-			return (group) -> new CacheExtension(settings, () -> errorHandler(context), group.operations(),
-					group.settings().isWitness(), group.time(), group.threads());
+			return (group) -> new CacheExtension(settings, () -> errorHandler(context), group);
+		}
+
+		@Bean
+		MeterContributor vrCacheMeters(GroupContext group) {
+			return (meters) -> group.extension(CacheExtension.class)
+				.filter((caches) -> !group.isWitness())
+				.ifPresent((caches) -> bindCaches(meters, caches));
+		}
+
+		private static void bindCaches(Meters meters, CacheExtension caches) {
+			meters.gauge("vr.cache.entries", "Entries in the caches of this instance",
+					() -> caches.statistics().entries());
+			meters.gauge("vr.cache.bypassed", "Whether the caches are bypassed, because the group does not respond",
+					() -> caches.statistics().bypassed() ? 1 : 0);
+			meters.counter("vr.cache.hits", "Lookups that found a value", caches, (it) -> it.statistics().hits());
+			meters.counter("vr.cache.misses", "Lookups that found no value", caches, (it) -> it.statistics().misses());
+			meters.counter("vr.cache.failures", "Invalidations that could not be replicated", caches,
+					(it) -> it.statistics().failedInvalidations());
 		}
 
 		private static Duration checked(String property, Duration value) {
@@ -118,7 +137,7 @@ public final class VrCacheAutoConfiguration {
 
 			/** Configure the manager as Spring Boot configures its own for Caffeine. */
 			@Bean
-			CaffeineCacheManager cacheManager(ReplicaGroup group, CacheProperties boot,
+			CaffeineCacheManager cacheManager(GroupContext group, CacheProperties boot,
 					ObjectProvider<Caffeine<Object, Object>> caffeine, ObjectProvider<CaffeineSpec> spec,
 					ObjectProvider<CacheLoader<Object, Object>> loader,
 					ObjectProvider<CacheManagerCustomizer<?>> customizers) {

@@ -1,9 +1,13 @@
 package dev.viewstamped.autoconfigure;
 
+import java.util.Map;
+
+import dev.viewstamped.internal.boot.actuate.ActivityPart;
 import dev.viewstamped.internal.boot.actuate.ConsoleUrls;
 import dev.viewstamped.internal.feature.activity.Activity;
+import dev.viewstamped.internal.group.BuiltInFeature;
 import dev.viewstamped.internal.group.ReplicaGroup;
-import dev.viewstamped.internal.spi.GroupExtension;
+import dev.viewstamped.internal.spi.actuate.EndpointContributor;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 
@@ -48,8 +52,13 @@ public final class VrConsoleAutoConfiguration {
 	}
 
 	@Bean
-	GroupExtension.Factory vrConsoleActivitySampler(Activity activity) {
+	BuiltInFeature vrConsoleActivitySampler(Activity activity) {
 		return (group) -> activity.sampler(group.node(), group.handlers(), group.time(), group.threads());
+	}
+
+	@Bean
+	EndpointContributor vrConsoleEndpointParts(Activity activity) {
+		return () -> Map.of("activity", new ActivityPart(activity));
 	}
 
 	@Bean

@@ -2,16 +2,14 @@ package dev.viewstamped.autoconfigure;
 
 import java.util.List;
 
-import dev.viewstamped.VrOperations;
 import dev.viewstamped.internal.boot.actuate.ConsoleUrls;
 import dev.viewstamped.internal.boot.actuate.ReconfigurationBodyAdvice;
 import dev.viewstamped.internal.boot.actuate.VrEndpoint;
 import dev.viewstamped.internal.boot.actuate.VrEndpointWebExtension;
 import dev.viewstamped.internal.boot.actuate.WriteAuthorization;
-import dev.viewstamped.internal.feature.activity.Activity;
-import dev.viewstamped.internal.feature.backup.BackupExtension;
 import dev.viewstamped.internal.group.ReplicaGroup;
 import dev.viewstamped.internal.runtime.VrNode;
+import dev.viewstamped.internal.spi.actuate.EndpointContributor;
 import dev.viewstamped.internal.spi.platform.GroupControllers;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -41,18 +39,15 @@ public final class VrEndpointAutoConfiguration {
 
 	@Bean
 	VrEndpoint vrEndpoint(VrNode node, ObjectProvider<VrConnectionDetails> connectionDetails,
-			ObjectProvider<GroupControllers> controllers, ObjectProvider<VrOperations> operations,
-			ObjectProvider<ReplicaGroup> groups, VrEndpointProperties properties, ObjectProvider<Activity> activity,
+			ObjectProvider<GroupControllers> controllers, ObjectProvider<EndpointContributor> features,
+			ObjectProvider<ReplicaGroup> groups, VrEndpointProperties properties,
 			ObjectProvider<ConsoleUrls> consoleUrls) {
 		VrConnectionDetails details = connectionDetails.getIfAvailable();
 		ReplicaGroup group = groups.getIfAvailable();
-		VrEndpoint endpoint = new VrEndpoint(node, (details != null) ? details::getMembers : List::of,
-				controllers.getIfAvailable(() -> List::of), operations.getIfAvailable(),
-				(group != null) ? group.maps() : null, properties.showValues(),
-				(group != null) ? group.extension(BackupExtension.class).orElse(null) : null);
-		groups.ifAvailable(endpoint::addGroups);
-		consoleUrls.ifAvailable((urls) -> endpoint.addConsole(activity.getObject(), urls));
-		return endpoint;
+		return new VrEndpoint(node, (details != null) ? details::getMembers : List::of,
+				controllers.getIfAvailable(() -> List::of), features.orderedStream().toList(), properties.showValues(),
+				() -> (group != null && group.partitioning().isActive()) ? group.settings().links().number() : null,
+				consoleUrls.getIfAvailable());
 	}
 
 	@Bean

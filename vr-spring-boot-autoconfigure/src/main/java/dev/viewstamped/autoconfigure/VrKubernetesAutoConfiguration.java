@@ -13,7 +13,7 @@ import dev.viewstamped.internal.feature.kubernetes.KubernetesCluster;
 import dev.viewstamped.internal.feature.kubernetes.KubernetesExtension;
 import dev.viewstamped.internal.feature.kubernetes.PodDeparture;
 import dev.viewstamped.internal.group.LinkSettings;
-import dev.viewstamped.internal.group.ReplicaGroup;
+import dev.viewstamped.internal.spi.GroupContext;
 import dev.viewstamped.internal.spi.GroupExtension;
 import dev.viewstamped.internal.spi.platform.Departure;
 import dev.viewstamped.internal.spi.platform.GroupControllers;
@@ -48,7 +48,7 @@ import org.springframework.util.StringUtils;
 @ConditionalOnClass(KubernetesClient.class)
 @ConditionalOnCloudPlatform(CloudPlatform.KUBERNETES)
 @ConditionalOnBooleanProperty(name = "vr.kubernetes.enabled", matchIfMissing = true)
-@ConditionalOnBean(ReplicaGroup.class)
+@ConditionalOnBean(GroupContext.class)
 @Conditional({ OnFullReplicaCondition.class, VrKubernetesAutoConfiguration.OnWorkload.class })
 @EnableConfigurationProperties(VrKubernetesProperties.class)
 public final class VrKubernetesAutoConfiguration {
@@ -91,12 +91,11 @@ public final class VrKubernetesAutoConfiguration {
 	@Conditional(OnStatefulSetCondition.class)
 	GroupExtension.Factory vrKubernetesExtension(KubernetesCluster cluster, BootstrapMarker marker,
 			Environment environment) {
-		return (group) -> new KubernetesExtension(group.node(), group.threads(), cluster, marker,
-				addresses(environment));
+		return (group) -> new KubernetesExtension(group, cluster, marker, addresses(environment));
 	}
 
 	@Bean
-	GroupControllers vrKubernetesControllers(ReplicaGroup group) {
+	GroupControllers vrKubernetesControllers(GroupContext group) {
 		return group.extension(KubernetesExtension.class).orElseThrow().controllers();
 	}
 
@@ -117,7 +116,7 @@ public final class VrKubernetesAutoConfiguration {
 	@Bean
 	@Conditional(OnDeploymentCondition.class)
 	GroupExtension.Factory vrDeploymentExtension(DeploymentPods pods) {
-		return (group) -> new KubernetesExtension(group.node(), group.threads(), pods);
+		return (group) -> new KubernetesExtension(group, pods);
 	}
 
 	private static StatefulSetPod pod(Environment environment) {

@@ -3,8 +3,7 @@ package dev.viewstamped.autoconfigure;
 import java.util.List;
 
 import dev.viewstamped.internal.boot.diagnostics.LocalLoginStores;
-import dev.viewstamped.internal.group.GroupSettings;
-import dev.viewstamped.internal.group.ReplicaGroup;
+import dev.viewstamped.internal.spi.GroupContext;
 
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.SmartInitializingSingleton;
@@ -26,22 +25,17 @@ import org.springframework.security.web.server.SecurityWebFilterChain;
  */
 @AutoConfiguration(after = VrAutoConfiguration.class)
 @ConditionalOnClass(name = "org.springframework.security.web.server.SecurityWebFilterChain")
-@ConditionalOnBean(ReplicaGroup.class)
+@ConditionalOnBean(GroupContext.class)
 public final class VrLoginStoresAutoConfiguration {
-
-	private static boolean isAlone(ReplicaGroup group) {
-		GroupSettings settings = group.settings();
-		return settings.replica() != null && settings.discovery() == null && settings.addresses().peers().size() == 1;
-	}
 
 	@Configuration(proxyBeanMethods = false)
 	@ConditionalOnWebApplication(type = Type.SERVLET)
 	static class ServletConfiguration {
 
 		@Bean
-		SmartInitializingSingleton vrLocalLoginStoresWarning(ApplicationContext context, ReplicaGroup group,
+		SmartInitializingSingleton vrLocalLoginStoresWarning(ApplicationContext context, GroupContext group,
 				ObjectProvider<SecurityFilterChain> chains) {
-			return () -> LocalLoginStores.report(context, isAlone(group) ? List.of()
+			return () -> LocalLoginStores.report(context, group.isOnlyReplica() ? List.of()
 					: chains.stream().flatMap((chain) -> chain.getFilters().stream()).toList(), false);
 		}
 
@@ -52,9 +46,9 @@ public final class VrLoginStoresAutoConfiguration {
 	static class ReactiveConfiguration {
 
 		@Bean
-		SmartInitializingSingleton vrLocalLoginStoresWarning(ApplicationContext context, ReplicaGroup group,
+		SmartInitializingSingleton vrLocalLoginStoresWarning(ApplicationContext context, GroupContext group,
 				ObjectProvider<SecurityWebFilterChain> chains) {
-			return () -> LocalLoginStores.report(context, isAlone(group) ? List.of()
+			return () -> LocalLoginStores.report(context, group.isOnlyReplica() ? List.of()
 					: chains.stream().flatMap((chain) -> chain.getWebFilters().toStream()).toList(), true);
 		}
 

@@ -3,14 +3,16 @@ package dev.viewstamped.autoconfigure;
 import java.util.List;
 
 import dev.viewstamped.internal.boot.actuate.CommandTimers;
-import dev.viewstamped.internal.boot.actuate.FeatureMeters;
 import dev.viewstamped.internal.boot.actuate.VrMeterBinder;
-import dev.viewstamped.internal.boot.feature.MapMeters;
 import dev.viewstamped.internal.feature.layout.StandardLayout;
 import dev.viewstamped.internal.group.ReplicaGroup;
+import dev.viewstamped.internal.handler.execution.ServiceStateMachine;
 import dev.viewstamped.internal.runtime.VrNode;
+import dev.viewstamped.internal.spi.actuate.MeterContributor;
+import dev.viewstamped.internal.spi.actuate.Meters;
 import dev.viewstamped.internal.spi.platform.GroupControllers;
 import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.binder.MeterBinder;
 
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
@@ -43,15 +45,29 @@ public final class VrMetricsAutoConfiguration {
 	}
 
 	@Bean
-	@ConditionalOnBean(ReplicaGroup.class)
-	FeatureMeters vrFeatureMeters(ReplicaGroup group) {
-		return new FeatureMeters(group);
+	MeterBinder vrFeatureMeters(List<MeterContributor> features) {
+		return (registry) -> features.forEach((feature) -> feature.bindTo(new Meters(registry)));
 	}
 
 	@Bean
 	@ConditionalOnBean(ReplicaGroup.class)
-	MapMeters vrMapMeters(ReplicaGroup group) {
-		return new MapMeters(group);
+	MeterContributor vrCommandMeters(ReplicaGroup group) {
+		return (meters) -> {
+			if (group.hasFullReplica()) {
+				bind(meters, group.service());
+			}
+		};
+	}
+
+	private static void bind(Meters meters, ServiceStateMachine service) {
+		for (String command : service.registry().commandNames()) {
+			meters.in("seconds")
+				.tagged("command", command)
+				.counter("vr.command.time", "Time for which this replica has executed the command as the primary",
+						service, (it) -> it.registry().executedNanos(command) / 1e9);
+		}
+		meters.counter("vr.state.refusals", "Commands that the state quota rejected while this replica was the primary",
+				service, ServiceStateMachine::quotaRefusals);
 	}
 
 }

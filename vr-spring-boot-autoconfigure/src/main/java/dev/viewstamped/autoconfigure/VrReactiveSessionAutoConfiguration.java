@@ -8,10 +8,8 @@ import dev.viewstamped.internal.feature.login.ReactiveSharedAuthorizedClients;
 import dev.viewstamped.internal.feature.login.ReactiveSharedOidcSessions;
 import dev.viewstamped.internal.feature.login.ReactiveSharedOneTimeTokens;
 import dev.viewstamped.internal.feature.session.JavaSerialization;
-import dev.viewstamped.internal.feature.session.SessionStore;
 import dev.viewstamped.internal.feature.session.WebSessionCookies;
 import dev.viewstamped.internal.feature.session.WebSessionFilter;
-import dev.viewstamped.internal.spi.GroupExtension;
 import dev.viewstamped.session.ReactiveReplicatedSessionRepository;
 import dev.viewstamped.session.ReplicatedSession;
 import reactor.core.publisher.Mono;
@@ -33,6 +31,7 @@ import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Import;
 import org.springframework.core.convert.ConversionService;
 import org.springframework.security.authentication.ott.reactive.ReactiveOneTimeTokenService;
 import org.springframework.security.core.session.ReactiveSessionRegistry;
@@ -66,12 +65,8 @@ import org.springframework.web.server.session.WebSessionManager;
 @ConditionalOnBean(VrOperations.class)
 @ConditionalOnMissingBean(name = WebHttpHandlerBuilder.WEB_SESSION_MANAGER_BEAN_NAME)
 @Conditional(VrReactiveSessionAutoConfiguration.OnOwnRepositoryCondition.class)
+@Import(SessionStoreConfiguration.class)
 public final class VrReactiveSessionAutoConfiguration {
-
-	@Bean
-	GroupExtension.Factory vrSessionExtension() {
-		return (group) -> new SessionStore(group.maps(), group.service().maxCommandBytes());
-	}
 
 	/**
 	 * Create the session repository.

@@ -10,9 +10,7 @@ import dev.viewstamped.internal.feature.login.SharedOneTimeTokens;
 import dev.viewstamped.internal.feature.session.JavaSerialization;
 import dev.viewstamped.internal.feature.session.SessionRequest;
 import dev.viewstamped.internal.feature.session.SessionRequestFilter;
-import dev.viewstamped.internal.feature.session.SessionStore;
-import dev.viewstamped.internal.group.ReplicaGroup;
-import dev.viewstamped.internal.spi.GroupExtension;
+import dev.viewstamped.internal.spi.GroupContext;
 import dev.viewstamped.session.ReplicatedSession;
 import dev.viewstamped.session.ReplicatedSessionRepository;
 import jakarta.servlet.DispatcherType;
@@ -71,13 +69,8 @@ import org.springframework.util.function.SingletonSupplier;
 @ConditionalOnBean(VrOperations.class)
 @Conditional(VrSessionAutoConfiguration.OnOwnRepositoryCondition.class)
 @EnableConfigurationProperties(SessionProperties.class)
-@Import(SpringHttpSessionConfiguration.class)
+@Import({ SpringHttpSessionConfiguration.class, SessionStoreConfiguration.class })
 public final class VrSessionAutoConfiguration {
-
-	@Bean
-	GroupExtension.Factory vrSessionExtension() {
-		return (group) -> new SessionStore(group.maps(), group.service().maxCommandBytes());
-	}
 
 	/**
 	 * Create the session repository.
@@ -104,11 +97,11 @@ public final class VrSessionAutoConfiguration {
 	@Bean
 	FilterRegistrationBean<SessionRequestFilter> vrSessionRequestFilter(
 			ObjectProvider<SessionRepositoryFilter<?>> sessionFilter, SessionProperties properties,
-			ObjectProvider<ReplicaGroup> group) {
+			ObjectProvider<GroupContext> group) {
 
 		FilterRegistrationBean<SessionRequestFilter> registration = new FilterRegistrationBean<>(
 				new SessionRequestFilter(SingletonSupplier.of(sessionFilter::getObject),
-						() -> group.getObject().service().propagation().traceId()));
+						() -> group.getObject().traceId()));
 		registration.setDispatcherTypes(DispatcherType.REQUEST, DispatcherType.ASYNC, DispatcherType.ERROR);
 		registration.setOrder(Math.max(properties.getServlet().getFilterOrder(), Integer.MIN_VALUE + 1) - 1);
 		return registration;

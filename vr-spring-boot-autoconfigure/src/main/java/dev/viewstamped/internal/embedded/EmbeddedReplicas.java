@@ -15,9 +15,9 @@ import dev.viewstamped.VrOperations;
 import dev.viewstamped.internal.embedded.demo.Demo;
 import dev.viewstamped.internal.embedded.demo.LocalReplicas;
 import dev.viewstamped.internal.feature.activity.DemoWrites;
+import dev.viewstamped.internal.group.BuiltInFeature;
 import dev.viewstamped.internal.group.ReplicaGroup;
 import dev.viewstamped.internal.runtime.VrNode;
-import dev.viewstamped.internal.spi.GroupExtension;
 import dev.viewstamped.internal.thread.GroupThreads;
 import org.jspecify.annotations.Nullable;
 
@@ -85,7 +85,7 @@ public final class EmbeddedReplicas
 		if (this.demo != null) {
 			context.getBeanFactory().registerSingleton("vrDemo", this.demo);
 			context.getBeanFactory()
-				.registerSingleton("vrDemoWrites", (GroupExtension.Factory) (group) -> new DemoWrites(group.maps()));
+				.registerSingleton("vrDemoWrites", (BuiltInFeature) (group) -> new DemoWrites(group.maps()));
 		}
 	}
 

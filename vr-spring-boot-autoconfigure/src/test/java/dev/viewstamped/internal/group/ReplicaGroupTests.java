@@ -285,7 +285,7 @@ class ReplicaGroupTests {
 		Awaitility.await().atMost(TIMEOUT).until(() -> group.monitor().status().isPrimary());
 	}
 
-	private GroupExtension.Factory recorder(String name, Stage stage) {
+	private BuiltInFeature recorder(String name, Stage stage) {
 		return (group) -> new Recorder(name, stage, group, this.calls);
 	}
 

@@ -31,12 +31,14 @@ import dev.viewstamped.internal.runtime.RuntimeSettings;
 import dev.viewstamped.internal.runtime.SystemTime;
 import dev.viewstamped.internal.shard.routing.ShardLink;
 import dev.viewstamped.internal.spi.CandidateBean;
+import dev.viewstamped.internal.spi.GroupContext;
 import dev.viewstamped.internal.spi.GroupExtension;
 import dev.viewstamped.internal.spi.Stage;
 import dev.viewstamped.internal.spi.StartupException;
 import dev.viewstamped.internal.spi.log.LogQueue;
 import dev.viewstamped.internal.spi.log.NonBlockingLog;
 import dev.viewstamped.internal.spi.platform.Departure;
+import dev.viewstamped.internal.spi.thread.Worker;
 import dev.viewstamped.internal.template.CallRouter;
 import dev.viewstamped.internal.template.CallValidator;
 import dev.viewstamped.internal.template.CommandObserver;
@@ -64,7 +66,7 @@ import org.springframework.util.Assert;
  * group, and never the group itself. One thread at a time may control the lifecycle, and
  * a group that was stopped cannot start again.
  */
-public final class ReplicaGroup implements AutoCloseable {
+public final class ReplicaGroup implements GroupContext, AutoCloseable {
 
 	private static final Log logger = NonBlockingLog.of(ReplicaGroup.class);
 
@@ -171,8 +173,11 @@ public final class ReplicaGroup implements AutoCloseable {
 		return new ReplicaGroupBuilder(settings);
 	}
 
-	void add(GroupExtension.Factory factory) {
-		this.extensions.add(factory.create(this));
+	void add(BuiltInFeature feature) {
+		GroupExtension extension = feature.create(this);
+		if (extension != null) {
+			this.extensions.add(extension);
+		}
 	}
 
 	/**
@@ -336,14 +341,6 @@ public final class ReplicaGroup implements AutoCloseable {
 	}
 
 	/**
-	 * Return whether this process has a replica that runs the application.
-	 * @return {@code false} for a client and for a witness
-	 */
-	public boolean hasFullReplica() {
-		return hasReplica() && !this.settings.isWitness();
-	}
-
-	/**
 	 * Return the runtime of the local replica.
 	 * @throws IllegalStateException in client mode
 	 */
@@ -352,19 +349,46 @@ public final class ReplicaGroup implements AutoCloseable {
 		return (ReplicaRuntime) this.runtime;
 	}
 
-	/**
-	 * Find an extension by its class.
-	 * @param <E> the type of the extension
-	 * @param type the class of the extension
-	 */
+	@Override
 	public <E extends GroupExtension> Optional<E> extension(Class<E> type) {
 		return this.extensions.stream().filter(type::isInstance).map(type::cast).findFirst();
+	}
+
+	@Override
+	public boolean hasFullReplica() {
+		return hasReplica() && !this.settings.isWitness();
+	}
+
+	@Override
+	public boolean isWitness() {
+		return this.settings.isWitness();
+	}
+
+	@Override
+	public boolean isOnlyReplica() {
+		return hasReplica() && this.settings.discovery() == null && this.settings.addresses().peers().size() == 1;
+	}
+
+	@Override
+	public int maxCommandBytes() {
+		return this.service.maxCommandBytes();
+	}
+
+	@Override
+	public Worker newWorker(String name) {
+		return new Worker(this.threads, name);
+	}
+
+	@Override
+	public @Nullable String traceId() {
+		return this.service.propagation().traceId();
 	}
 
 	public GroupSettings settings() {
 		return this.settings;
 	}
 
+	@Override
 	public ReplicatedMaps maps() {
 		return this.maps;
 	}
@@ -381,6 +405,7 @@ public final class ReplicaGroup implements AutoCloseable {
 		return this.calls.routed();
 	}
 
+	@Override
 	public VrOperations operations() {
 		return this.calls.routed();
 	}
@@ -393,10 +418,12 @@ public final class ReplicaGroup implements AutoCloseable {
 		return this.partitioning;
 	}
 
+	@Override
 	public NodeRuntime node() {
 		return this.runtime;
 	}
 
+	@Override
 	public GroupMonitor monitor() {
 		return this.runtime.monitor();
 	}

@@ -9,7 +9,6 @@ import dev.viewstamped.internal.handler.PayloadMapper;
 import dev.viewstamped.internal.protocol.replica.port.OperatorCommands;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaOptions;
 import dev.viewstamped.internal.protocol.replica.port.StartOptions;
-import dev.viewstamped.internal.spi.GroupExtension;
 import dev.viewstamped.internal.spi.platform.BootstrapGuard;
 import dev.viewstamped.internal.spi.platform.Departure;
 import dev.viewstamped.internal.template.CallValidator;
@@ -29,7 +28,7 @@ public final class ReplicaGroupBuilder {
 
 	private final GroupSettings settings;
 
-	private final List<GroupExtension.Factory> extensions = new ArrayList<>();
+	private final List<BuiltInFeature> extensions = new ArrayList<>();
 
 	private List<BootstrapGuard> guards = List.of();
 
@@ -60,7 +59,7 @@ public final class ReplicaGroupBuilder {
 	 * added.
 	 * @param factory creates the extension
 	 */
-	public ReplicaGroupBuilder extension(GroupExtension.Factory factory) {
+	public ReplicaGroupBuilder extension(BuiltInFeature factory) {
 		this.extensions.add(factory);
 		return this;
 	}

@@ -2,12 +2,12 @@ package dev.viewstamped.internal.spi;
 
 import java.util.List;
 
-import dev.viewstamped.internal.group.ReplicaGroup;
+import org.jspecify.annotations.Nullable;
 
 /**
- * A feature that is built on a {@link ReplicaGroup}, such as locks or timers. An
- * extension declares its maps and subscribes to changes in its constructor, which runs
- * before the group starts. The group then calls the methods below.
+ * A feature that is built on a replica group, such as locks or timers. An extension
+ * declares its maps and subscribes to changes in its constructor, which runs before the
+ * group starts. The group then calls the methods below.
  */
 public interface GroupExtension {
 
@@ -51,24 +51,24 @@ public interface GroupExtension {
 	}
 
 	/**
-	 * Abandon all work without waiting, because the group was
-	 * {@linkplain ReplicaGroup#kill() killed}. A call to {@link #stop()} follows.
+	 * Abandon all work without waiting, because the group was killed. A call to
+	 * {@link #stop()} follows.
 	 */
 	default void kill() {
 	}
 
 	/**
-	 * Creates an extension while its group is built.
+	 * Creates an extension while its group is built. An integration declares one as a
+	 * bean.
 	 */
 	@FunctionalInterface
 	interface Factory {
 
 		/**
 		 * Create the extension.
-		 * @param group the group, which already has the extensions that were added before
-		 * this one
+		 * @return the extension, or {@code null} if this process has no use for it
 		 */
-		GroupExtension create(ReplicaGroup group);
+		@Nullable GroupExtension create(GroupContext group);
 
 	}
 

@@ -2,7 +2,7 @@ package dev.viewstamped.internal.spi;
 
 import dev.viewstamped.CommandContext;
 import dev.viewstamped.internal.map.key.Partition;
-import dev.viewstamped.internal.protocol.state.StateQuota;
+import dev.viewstamped.internal.protocol.state.StateSize;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -10,6 +10,9 @@ import org.jspecify.annotations.Nullable;
  * applications.
  */
 public interface InternalCommandContext extends CommandContext {
+
+	/** The bytes that the state quota counts for an entry besides its key and value. */
+	int ENTRY_OVERHEAD_BYTES = StateSize.ENTRY_OVERHEAD_BYTES;
 
 	/**
 	 * Return whether this command was scheduled.
@@ -30,8 +33,10 @@ public interface InternalCommandContext extends CommandContext {
 	 */
 	void exemptFromQuota();
 
-	/** Return the quota, with the size of the state before this command. */
-	StateQuota quota();
+	/**
+	 * Return the size of the share of the state quota to which a map belongs.
+	 */
+	long shareBytes(String map);
 
 	/**
 	 * Allow this command to use the reserve of the state quota.

@@ -1,11 +1,9 @@
 package dev.viewstamped.internal.spi;
 
-import dev.viewstamped.internal.group.ReplicaGroup;
-
 /**
- * The stages of a running {@link ReplicaGroup}. They start in this order and stop in the
- * reverse order. An application starts and stops its own components, such as its web
- * server, between them.
+ * The stages of a running group. They start in this order and stop in the reverse order.
+ * An application starts and stops its own components, such as its web server, between
+ * them.
  */
 public enum Stage {
 

@@ -5,9 +5,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 import dev.viewstamped.internal.protocol.codec.NotInVersionException;
-import dev.viewstamped.internal.protocol.codec.SizeLimitException;
 import dev.viewstamped.internal.protocol.message.Message;
 import dev.viewstamped.internal.spi.codec.ByteWriter;
+import dev.viewstamped.internal.spi.codec.SizeLimitException;
 import dev.viewstamped.internal.spi.log.NonBlockingLog;
 import dev.viewstamped.internal.transport.websocket.BufferSize;
 import dev.viewstamped.internal.transport.websocket.FrameSocket;

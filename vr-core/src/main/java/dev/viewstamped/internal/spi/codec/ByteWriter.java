@@ -10,7 +10,6 @@ import java.util.List;
 import java.util.UUID;
 import java.util.function.BiConsumer;
 
-import dev.viewstamped.internal.protocol.codec.SizeLimitException;
 import dev.viewstamped.internal.protocol.model.Versions;
 import org.jspecify.annotations.Nullable;
 

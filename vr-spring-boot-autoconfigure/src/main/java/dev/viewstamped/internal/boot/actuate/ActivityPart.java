@@ -14,12 +14,17 @@ import org.springframework.boot.actuate.endpoint.web.WebEndpointResponse;
  * The {@code activity} part of the endpoint: the throughput and latency of the last
  * minutes.
  */
-final class ActivityPart implements EndpointPart {
+public final class ActivityPart implements EndpointPart {
 
 	private final Activity activity;
 
-	ActivityPart(Activity activity) {
+	public ActivityPart(Activity activity) {
 		this.activity = activity;
+	}
+
+	@Override
+	public boolean worksOnWitness() {
+		return true;
 	}
 
 	@Override

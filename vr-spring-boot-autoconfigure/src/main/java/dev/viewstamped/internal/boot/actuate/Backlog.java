@@ -44,7 +44,7 @@ public final class Backlog {
 	/**
 	 * Return a statistic of the timers, or {@code NaN} if it is unknown.
 	 */
-	double timers(ToDoubleFunction<TimerCounts> figure) {
+	public double timers(ToDoubleFunction<TimerCounts> figure) {
 		TimerCounts counts = this.timers.get();
 		return (counts != null) ? figure.applyAsDouble(counts) : Double.NaN;
 	}
@@ -52,7 +52,7 @@ public final class Backlog {
 	/**
 	 * Return a statistic of a listener's outbox events, or {@code NaN} if it is unknown.
 	 */
-	double events(String listener, ToDoubleFunction<EventCounts> figure) {
+	public double events(String listener, ToDoubleFunction<EventCounts> figure) {
 		List<EventCounts> all = this.events.get();
 		if (all == null) {
 			return Double.NaN;
@@ -64,7 +64,7 @@ public final class Backlog {
 	 * Return how long ago a moment was by the group's clock.
 	 * @return the duration, which is zero if the moment is in the future or {@code null}
 	 */
-	Duration since(@Nullable Instant moment) {
+	public Duration since(@Nullable Instant moment) {
 		Instant now = Instant.ofEpochSecond(0, this.group.groupTimeNanos());
 		return (moment != null && moment.isBefore(now)) ? Duration.between(moment, now) : Duration.ZERO;
 	}

@@ -14,6 +14,7 @@ import dev.viewstamped.internal.feature.backup.BackupRefusedException;
 import dev.viewstamped.internal.feature.backup.Backups;
 import dev.viewstamped.internal.protocol.state.BackupFile;
 import dev.viewstamped.internal.protocol.state.BackupHeader;
+import dev.viewstamped.internal.spi.actuate.EndpointPart;
 import dev.viewstamped.internal.spi.log.NonBlockingLog;
 import dev.viewstamped.internal.transport.http.Exchange;
 import org.apache.commons.logging.Log;

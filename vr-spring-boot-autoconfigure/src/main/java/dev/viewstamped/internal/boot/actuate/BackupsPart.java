@@ -16,15 +16,18 @@ import dev.viewstamped.internal.spi.actuate.EndpointPart;
 import dev.viewstamped.internal.spi.actuate.JsonObject;
 import dev.viewstamped.internal.spi.actuate.ReadRequest;
 import dev.viewstamped.internal.transport.http.Exchange;
+import dev.viewstamped.internal.web.ServletExchange;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.boot.actuate.endpoint.OperationResponseBody;
 import org.springframework.boot.actuate.endpoint.web.WebEndpointResponse;
+import org.springframework.web.context.request.RequestAttributes;
+import org.springframework.web.context.request.RequestContextHolder;
 
 /**
  * Implements {@code /actuator/vr/backups} and the {@link VrEndpoint}'s backup download.
  */
-final class BackupsPart implements EndpointPart {
+public final class BackupsPart implements EndpointPart {
 
 	private static final int MAX_FILES = 1000;
 
@@ -38,9 +41,29 @@ final class BackupsPart implements EndpointPart {
 	 * @param extension the backups of the local replica, or {@code null} if this process
 	 * keeps no state
 	 */
-	BackupsPart(VrNode node, @Nullable BackupExtension extension) {
+	public BackupsPart(VrNode node, @Nullable BackupExtension extension) {
 		this.node = node;
 		this.extension = extension;
+	}
+
+	/**
+	 * Return the action {@code backup}, which responds with a backup.
+	 */
+	public EndpointPart downloadAction() {
+		return new EndpointPart() {
+
+			@Override
+			public WebEndpointResponse<OperationResponseBody> write() {
+				RequestAttributes attributes = RequestContextHolder.getRequestAttributes();
+				return download((attributes != null) ? ServletExchange.of(attributes) : null);
+			}
+
+			@Override
+			public boolean worksOnWitness() {
+				return true;
+			}
+
+		};
 	}
 
 	/**
@@ -55,8 +78,13 @@ final class BackupsPart implements EndpointPart {
 			return EndpointPart.messageResponse(GroupOperations.CONFLICT,
 					"This application is only a client of the group and has no state to back up. Ask a replica");
 		}
-		return (request != null) ? new BackupDownload(request).send(this.extension.backups()) : GroupOperations
+		return (request != null) ? new BackupDownload(request).send(this.extension.backups()) : EndpointPart
 			.messageResponse(WebEndpointResponse.STATUS_BAD_REQUEST, "A backup can be downloaded only over HTTP");
+	}
+
+	@Override
+	public boolean worksOnWitness() {
+		return true;
 	}
 
 	@Override

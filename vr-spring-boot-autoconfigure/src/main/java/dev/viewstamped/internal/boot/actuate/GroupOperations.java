@@ -22,6 +22,7 @@ import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
 import dev.viewstamped.internal.protocol.replica.port.Role;
 import dev.viewstamped.internal.runtime.RepairResult;
 import dev.viewstamped.internal.runtime.VrNode;
+import dev.viewstamped.internal.spi.actuate.EndpointPart;
 import dev.viewstamped.internal.spi.actuate.JsonObject;
 import org.jspecify.annotations.Nullable;
 
@@ -92,7 +93,8 @@ public final class GroupOperations {
 					ACCEPTED);
 			case CONFLICT -> EndpointPart.messageResponse(CONFLICT, reply.message());
 			case INVALID -> EndpointPart.messageResponse(UNPROCESSABLE, reply.message());
-			case NO_PRIMARY -> EndpointPart.messageResponse(WebEndpointResponse.STATUS_SERVICE_UNAVAILABLE, reply.message());
+			case NO_PRIMARY ->
+				EndpointPart.messageResponse(WebEndpointResponse.STATUS_SERVICE_UNAVAILABLE, reply.message());
 		};
 	}
 
@@ -180,13 +182,15 @@ public final class GroupOperations {
 			reply = send(command, 0, List.of(), OperatorRequest.INHERIT, SHORT_TIMEOUT);
 		}
 		catch (VrException ex) {
-			return EndpointPart.messageResponse(WebEndpointResponse.STATUS_SERVICE_UNAVAILABLE, String.valueOf(ex.getMessage()));
+			return EndpointPart.messageResponse(WebEndpointResponse.STATUS_SERVICE_UNAVAILABLE,
+					String.valueOf(ex.getMessage()));
 		}
 		return switch (reply.outcome()) {
 			case ACCEPTED -> EndpointPart.messageResponse(ACCEPTED, reply.message());
 			case CONFLICT, INVALID -> new WebEndpointResponse<>(new JsonObject().with("message", reply.message())
 				.with("retryable", reply.outcome() == OperatorReply.Outcome.CONFLICT), CONFLICT);
-			case NO_PRIMARY -> EndpointPart.messageResponse(WebEndpointResponse.STATUS_SERVICE_UNAVAILABLE, reply.message());
+			case NO_PRIMARY ->
+				EndpointPart.messageResponse(WebEndpointResponse.STATUS_SERVICE_UNAVAILABLE, reply.message());
 		};
 	}
 

@@ -7,6 +7,7 @@ import java.util.stream.Stream;
 
 import dev.viewstamped.internal.feature.backup.BackupExtension;
 import dev.viewstamped.internal.group.ReplicaGroup;
+import dev.viewstamped.internal.spi.actuate.EndpointPart;
 import dev.viewstamped.internal.transport.http.Exchange;
 import org.jspecify.annotations.Nullable;
 

@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Renders the status report of a replica or client as JSON for the Actuator endpoint.
  */
-final class NodeDescription {
+public final class NodeDescription {
 
 	/** The digest reported for the empty state before the first command. */
 	static final String EMPTY_DIGEST = "0".repeat(64);
@@ -46,7 +46,7 @@ final class NodeDescription {
 
 	private final @Nullable ConsoleUrls consoleUrls;
 
-	NodeDescription(NodeReport report, List<String> knownAddresses, @Nullable ConsoleUrls consoleUrls) {
+	public NodeDescription(NodeReport report, List<String> knownAddresses, @Nullable ConsoleUrls consoleUrls) {
 		this.consoleUrls = consoleUrls;
 		this.report = report;
 		if (report.replica() != null) {
@@ -146,7 +146,7 @@ final class NodeDescription {
 					this::members);
 	}
 
-	@Nullable JsonObject primary() {
+	public @Nullable JsonObject primary() {
 		return (this.report.primary() >= 0) ? member(this.report.primary()) : null;
 	}
 

@@ -18,6 +18,7 @@ import dev.viewstamped.internal.protocol.replica.port.RecoveryReport;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
 import dev.viewstamped.internal.protocol.replica.port.Status;
 import dev.viewstamped.internal.runtime.VrNode;
+import dev.viewstamped.internal.spi.actuate.EndpointPart;
 import dev.viewstamped.internal.spi.actuate.JsonObject;
 import org.jspecify.annotations.Nullable;
 

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param <R> the type of the result
  */
-final class SampledQuery<R> {
+public final class SampledQuery<R> {
 
 	/** How long a result is reused, and how long callers wait for a new one. */
 	private static final long INTERVAL_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
@@ -38,7 +38,7 @@ final class SampledQuery<R> {
 
 	private @Nullable R latest;
 
-	SampledQuery(ReplicaGroup group, Query<R> query) {
+	public SampledQuery(ReplicaGroup group, Query<R> query) {
 		this.group = group;
 		this.query = query;
 	}
@@ -48,7 +48,7 @@ final class SampledQuery<R> {
 	 * @return the result, which is the previous one if the replica is slow to respond, or
 	 * {@code null} if the replica cannot be read
 	 */
-	synchronized @Nullable R get() {
+	public synchronized @Nullable R get() {
 		if (!this.group.isRunning(Stage.SERVICE)) {
 			return null;
 		}

@@ -23,6 +23,11 @@ final class TimelinePart implements EndpointPart {
 	}
 
 	@Override
+	public boolean worksOnWitness() {
+		return true;
+	}
+
+	@Override
 	public WebEndpointResponse<OperationResponseBody> read(ReadRequest request) {
 		return new WebEndpointResponse<>(
 				new JsonObject().with("events", this.node.timeline().stream().map(TimelinePart::describe).toList()));

@@ -1,37 +1,22 @@
 package dev.viewstamped.internal.boot.actuate;
 
-import java.time.Clock;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
 import dev.viewstamped.VrException;
-import dev.viewstamped.VrOperations;
-import dev.viewstamped.internal.boot.feature.EventsPart;
-import dev.viewstamped.internal.boot.feature.IndexesPart;
-import dev.viewstamped.internal.boot.feature.LockOperations;
-import dev.viewstamped.internal.boot.feature.MapsPart;
-import dev.viewstamped.internal.boot.feature.MigrationsPart;
-import dev.viewstamped.internal.boot.feature.ShardsPart;
-import dev.viewstamped.internal.boot.feature.TimersPart;
-import dev.viewstamped.internal.feature.activity.Activity;
-import dev.viewstamped.internal.feature.backup.BackupExtension;
-import dev.viewstamped.internal.group.ReplicaGroup;
-import dev.viewstamped.internal.map.ReplicatedMaps;
 import dev.viewstamped.internal.protocol.message.OperatorCommand;
 import dev.viewstamped.internal.runtime.VrNode;
+import dev.viewstamped.internal.spi.actuate.EndpointContributor;
 import dev.viewstamped.internal.spi.actuate.EndpointPart;
 import dev.viewstamped.internal.spi.actuate.JsonObject;
 import dev.viewstamped.internal.spi.actuate.ReadRequest;
 import dev.viewstamped.internal.spi.platform.GroupControllers;
-import dev.viewstamped.internal.transport.http.Exchange;
-import dev.viewstamped.internal.web.ServletExchange;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.boot.actuate.endpoint.Access;
@@ -43,9 +28,8 @@ import org.springframework.boot.actuate.endpoint.annotation.ReadOperation;
 import org.springframework.boot.actuate.endpoint.annotation.Selector;
 import org.springframework.boot.actuate.endpoint.annotation.WriteOperation;
 import org.springframework.boot.actuate.endpoint.web.WebEndpointResponse;
+import org.springframework.util.Assert;
 import org.springframework.util.MimeTypeUtils;
-import org.springframework.web.context.request.RequestAttributes;
-import org.springframework.web.context.request.RequestContextHolder;
 
 /**
  * Actuator {@link Endpoint @Endpoint} that shows the status of this node and its group,
@@ -56,14 +40,6 @@ import org.springframework.web.context.request.RequestContextHolder;
 public class VrEndpoint {
 
 	static final String RECONFIGURATION = "reconfiguration";
-
-	private static final String LOCKS = "locks";
-
-	private static final String GROUPS = "groups";
-
-	/** The parts that need the application's handlers and types. */
-	private static final Set<String> SERVICE_PARTS = Set.of(LOCKS, "timers", "events", "maps", "indexes", "migrations",
-			GROUPS);
 
 	private static final EndpointPart UNKNOWN = new EndpointPart() {
 	};
@@ -76,17 +52,13 @@ public class VrEndpoint {
 
 	private final GroupControllers controllers;
 
-	private final @Nullable LockOperations locks;
-
 	private final Map<String, EndpointPart> parts = new HashMap<>();
 
 	private final Show showValues;
 
-	private final BackupsPart backups;
+	private final Supplier<@Nullable Integer> groupNumber;
 
-	private @Nullable ShardsPart groups;
-
-	private @Nullable ConsoleUrls consoleUrls;
+	private final @Nullable ConsoleUrls consoleUrls;
 
 	/**
 	 * Create a new endpoint.
@@ -94,57 +66,30 @@ public class VrEndpoint {
 	 * @param addresses the known addresses of the members, indexed by member ID; used
 	 * where the node does not know the port
 	 * @param controllers the controllers that change the group automatically
-	 * @param operations the client for the replicated state, or {@code null} if there is
-	 * none
-	 * @param maps the maps that this instance declares, or {@code null} if there is no
-	 * replicated state
+	 * @param features the features that have parts in this endpoint
 	 * @param showValues when to show the application's data
-	 * @param backups the backups of the local replica, or {@code null} if this process
-	 * keeps no state
+	 * @param groupNumber supplies the number of this process's group, or {@code null} if
+	 * the process does not use partitions
+	 * @param consoleUrls derives the URLs of the members' consoles, or {@code null} if
+	 * the console is off
 	 */
 	public VrEndpoint(VrNode node, Supplier<List<String>> addresses, GroupControllers controllers,
-			@Nullable VrOperations operations, @Nullable ReplicatedMaps maps, Show showValues,
-			@Nullable BackupExtension backups) {
+			List<EndpointContributor> features, Show showValues, Supplier<@Nullable Integer> groupNumber,
+			@Nullable ConsoleUrls consoleUrls) {
 		this.node = node;
 		this.group = new GroupOperations(node);
 		this.addresses = addresses;
 		this.controllers = controllers;
-		this.locks = (operations != null) ? new LockOperations(operations, Clock.systemUTC()) : null;
 		this.showValues = showValues;
-		this.backups = new BackupsPart(node, backups);
-		this.parts.put("backups", this.backups);
+		this.groupNumber = groupNumber;
+		this.consoleUrls = consoleUrls;
 		this.parts.put("timeline", new TimelinePart(node));
-		if (this.locks != null) {
-			this.parts.put(LOCKS, this.locks);
-		}
-		if (operations != null) {
-			this.parts.put("timers", new TimersPart(operations));
-			this.parts.put("events", new EventsPart(operations));
-		}
-		if (operations != null && maps != null) {
-			this.parts.put("maps", new MapsPart(operations, maps));
-			this.parts.put("indexes", new IndexesPart(operations, maps));
-			this.parts.put("migrations", new MigrationsPart(operations));
-		}
+		features.forEach((feature) -> feature.parts().forEach(this::add));
 	}
 
-	/**
-	 * Add {@code /actuator/vr/groups}. Call this before the endpoint is in use.
-	 * @param own the group of this process
-	 */
-	public void addGroups(ReplicaGroup own) {
-		this.groups = new ShardsPart(own, Clock.systemUTC());
-		this.parts.put(GROUPS, this.groups);
-	}
-
-	/**
-	 * Add the data that only the console needs. Call this before the endpoint is in use.
-	 * @param activity the samples for the charts
-	 * @param urls derives the URLs of the members' consoles
-	 */
-	public void addConsole(Activity activity, ConsoleUrls urls) {
-		this.parts.put("activity", new ActivityPart(activity));
-		this.consoleUrls = urls;
+	private void add(String name, EndpointPart part) {
+		Assert.state(this.parts.putIfAbsent(name, part) == null,
+				() -> "Two features have the part '%s' of the endpoint. Rename one of them".formatted(name));
 	}
 
 	/**
@@ -236,12 +181,16 @@ public class VrEndpoint {
 
 	private WebEndpointResponse<OperationResponseBody> call(String part,
 			Function<EndpointPart, WebEndpointResponse<OperationResponseBody>> operation) {
-		if (SERVICE_PARTS.contains(part) && this.node.report().kind().isWitness()) {
+		EndpointPart named = this.parts.get(part);
+		if (named == null) {
+			return EndpointPart.notFound();
+		}
+		if (!named.worksOnWitness() && this.node.report().kind().isWitness()) {
 			return EndpointPart.messageResponse(GroupOperations.CONFLICT,
 					"This member is a witness, which does not know the group's " + part + ". Ask a full member");
 		}
 		try {
-			return operation.apply(this.parts.getOrDefault(part, UNKNOWN));
+			return operation.apply(named);
 		}
 		catch (VrException ex) {
 			return EndpointPart.messageResponse(WebEndpointResponse.STATUS_SERVICE_UNAVAILABLE,
@@ -261,9 +210,8 @@ public class VrEndpoint {
 	@DeleteOperation
 	public WebEndpointResponse<OperationResponseBody> forceRelease(@Selector String part, @Nullable String name,
 			long fencingToken) {
-		LockOperations operations = this.locks;
-		return (LOCKS.equals(part) && operations != null)
-				? call(part, (named) -> operations.forceRelease(name, fencingToken)) : EndpointPart.notFound();
+		return (this.parts.get(part) instanceof LockRelease locks)
+				? call(part, (named) -> locks.forceRelease(name, fencingToken)) : EndpointPart.notFound();
 	}
 
 	/**
@@ -304,22 +252,17 @@ public class VrEndpoint {
 		return switch (action) {
 			case "repair" -> this.group.repair();
 			case RecoveryOperation.NAME -> recover(Objects.requireNonNullElse(gone, List.of()));
-			case "backup" -> this.backups.download(servletRequest());
+
 			case RECONFIGURATION -> this.group.reconfigure(expectedEpoch, members, replicationQuorumMax);
 			case "leadership-transfer" -> this.group.perform(OperatorCommand.TRANSFER_LEADERSHIP);
 			case "upgrade" -> this.group.perform(OperatorCommand.UPGRADE);
-			default -> EndpointPart.notFound();
+			default -> this.parts.getOrDefault(action, UNKNOWN).write();
 		};
 	}
 
-	private static @Nullable Exchange servletRequest() {
-		RequestAttributes attributes = RequestContextHolder.getRequestAttributes();
-		return (attributes != null) ? ServletExchange.of(attributes) : null;
-	}
-
 	private WebEndpointResponse<OperationResponseBody> recover(List<String> gone) {
-		Integer groupNumber = (this.groups != null) ? this.groups.ownNumber() : null;
-		return new RecoveryOperation(this.node, Objects.requireNonNullElse(groupNumber, 0)).perform(gone);
+
+		return new RecoveryOperation(this.node, Objects.requireNonNullElse(this.groupNumber.get(), 0)).perform(gone);
 	}
 
 	private NodeDescription description() {
@@ -327,8 +270,7 @@ public class VrEndpoint {
 	}
 
 	private JsonObject describe() {
-		return description().describe(this.controllers.reports())
-			.with("groupNumber", this.groups, ShardsPart::ownNumber);
+		return description().describe(this.controllers.reports()).with("groupNumber", this.groupNumber.get());
 	}
 
 }

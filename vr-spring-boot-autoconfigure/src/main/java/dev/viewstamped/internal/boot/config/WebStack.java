@@ -43,4 +43,12 @@ public enum WebStack {
 		return NONE;
 	}
 
+	/**
+	 * Return whether an application has a port on which other members can connect to its
+	 * replica.
+	 */
+	public static boolean acceptsConnections(ApplicationContext context) {
+		return TransportPort.of(context.getEnvironment()).own() || of(context) == SERVLET;
+	}
+
 }

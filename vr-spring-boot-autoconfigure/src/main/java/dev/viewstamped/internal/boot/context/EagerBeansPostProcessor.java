@@ -6,7 +6,7 @@ import java.lang.reflect.Type;
 import java.util.Arrays;
 
 import dev.viewstamped.ReplicatedState;
-import dev.viewstamped.autoconfigure.VrProperties;
+import dev.viewstamped.VrOperations;
 import dev.viewstamped.internal.spi.log.NonBlockingLog;
 import org.apache.commons.logging.Log;
 import org.jspecify.annotations.Nullable;
@@ -54,7 +54,7 @@ public final class EagerBeansPostProcessor implements BeanFactoryPostProcessor {
 
 	private static boolean isOwn(String name, Method factory) {
 		return name.startsWith("vr")
-				&& factory.getDeclaringClass().getPackageName().equals(VrProperties.class.getPackageName());
+				&& factory.getDeclaringClass().getPackageName().startsWith(VrOperations.class.getPackageName() + ".");
 	}
 
 	private static boolean refersToState(@Nullable Class<?> type) {

@@ -46,7 +46,7 @@ public final class HandlerDiscovery implements SmartInitializingSingleton {
 			.stream()
 			.filter((bean) -> !ServiceProxyFactoryBean.isProxy(bean))
 			.toList();
-		if (!this.group.settings().isWitness()) {
+		if (!this.group.isWitness()) {
 			beans = beans.stream().map((bean) -> this.hidden.reveal(bean, packages)).toList();
 			this.hidden.allowOnly(beans);
 		}

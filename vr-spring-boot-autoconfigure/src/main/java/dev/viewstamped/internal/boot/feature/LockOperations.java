@@ -10,6 +10,7 @@ import dev.viewstamped.ReadOptions;
 import dev.viewstamped.VrException;
 import dev.viewstamped.VrOperations;
 import dev.viewstamped.internal.boot.actuate.GroupOperations;
+import dev.viewstamped.internal.boot.actuate.LockRelease;
 import dev.viewstamped.internal.feature.lock.BreakLock;
 import dev.viewstamped.internal.feature.lock.ListLocks;
 import dev.viewstamped.internal.feature.lock.ListLocks.ListedLock;
@@ -25,7 +26,7 @@ import org.springframework.boot.actuate.endpoint.web.WebEndpointResponse;
  * Implements the Actuator endpoint's operations to list and force-release distributed
  * locks.
  */
-final class LockOperations implements EndpointPart {
+final class LockOperations implements EndpointPart, LockRelease {
 
 	private static final int PAGE_SIZE = 1000;
 
@@ -87,7 +88,8 @@ final class LockOperations implements EndpointPart {
 		}
 	}
 
-	WebEndpointResponse<OperationResponseBody> forceRelease(@Nullable String name, long fencingToken) {
+	@Override
+	public WebEndpointResponse<OperationResponseBody> forceRelease(@Nullable String name, long fencingToken) {
 		String holder = ((name != null) ? "'" + name + "'" : "the lock") + " from the holder with fencing token "
 				+ fencingToken;
 		try {

@@ -13,32 +13,30 @@ import dev.viewstamped.internal.feature.maintenance.Inventory.MigrationState;
 import dev.viewstamped.internal.feature.maintenance.MapQueries.TakeInventory;
 import dev.viewstamped.internal.group.ReplicaGroup;
 import dev.viewstamped.internal.map.TypedMap;
+import dev.viewstamped.internal.spi.actuate.MeterContributor;
 import dev.viewstamped.internal.spi.actuate.Meters;
-import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.binder.BaseUnits;
-import io.micrometer.core.instrument.binder.MeterBinder;
 
 /**
  * Binds the meters of maps, indexes and migrations. Only the maps and indexes that this
  * release declares are used as tags, so the number of meters is fixed.
  */
-public final class MapMeters implements MeterBinder {
+final class MapMeters implements MeterContributor {
 
 	private final ReplicaGroup group;
 
 	private final SampledQuery<Inventory> inventory;
 
-	public MapMeters(ReplicaGroup group) {
+	MapMeters(ReplicaGroup group) {
 		this.group = group;
 		this.inventory = new SampledQuery<>(group, new TakeInventory());
 	}
 
 	@Override
-	public void bindTo(MeterRegistry registry) {
+	public void bindTo(Meters meters) {
 		if (!this.group.hasFullReplica()) {
 			return;
 		}
-		Meters meters = new Meters(registry);
 		for (TypedMap<?, ?> map : this.group.maps().all()) {
 			bindMap(meters, map.name());
 			map.indexes().forEach((index) -> bindIndex(meters, map.name(), index.name()));

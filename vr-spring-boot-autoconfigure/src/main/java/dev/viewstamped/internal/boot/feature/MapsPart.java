@@ -112,7 +112,7 @@ final class MapsPart implements EndpointPart {
 						"The map '%s' was dropped only in part, because the new primary declares it".formatted(map));
 			}
 		}
-		return (outcome == DropOutcome.DECLARED) ? refuse(map, "the primary declares it") : GroupOperations
+		return (outcome == DropOutcome.DECLARED) ? refuse(map, "the primary declares it") : EndpointPart
 			.messageResponse(WebEndpointResponse.STATUS_OK, "The map '%s' was dropped".formatted(map));
 	}
 

@@ -16,7 +16,6 @@ import dev.viewstamped.internal.spi.actuate.EndpointPart;
 import dev.viewstamped.internal.spi.actuate.ReadRequest;
 import dev.viewstamped.internal.spi.log.NonBlockingLog;
 import org.apache.commons.logging.Log;
-import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 
 import org.springframework.boot.actuate.endpoint.OperationResponseBody;
@@ -44,14 +43,6 @@ final class ShardsPart implements EndpointPart {
 	ShardsPart(ReplicaGroup group, Clock clock) {
 		this.group = group;
 		this.clock = clock;
-	}
-
-	/**
-	 * Return the number of this process's group.
-	 * @return the number, or {@code null} if the process does not use partitions
-	 */
-	@Nullable Integer ownNumber() {
-		return this.group.partitioning().isActive() ? this.group.settings().links().number() : null;
 	}
 
 	@Override

@@ -2,9 +2,9 @@ package dev.viewstamped.internal.spi.actuate;
 
 import java.lang.reflect.RecordComponent;
 import java.util.LinkedHashMap;
+import java.util.Locale;
 import java.util.function.Function;
 
-import dev.viewstamped.internal.boot.actuate.NodeDescription;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.boot.actuate.endpoint.OperationResponseBody;

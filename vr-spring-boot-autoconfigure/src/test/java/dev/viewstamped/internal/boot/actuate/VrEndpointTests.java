@@ -35,7 +35,7 @@ class VrEndpointTests {
 			new ControllerReport("rollout", "evicted pod vr-2", null));
 
 	private static VrEndpoint endpoint(VrNode node) {
-		return new VrEndpoint(node, List::of, List::of, null, null, Show.NEVER, null);
+		return new VrEndpoint(node, List::of, List::of, List.of(), Show.NEVER, () -> null, null);
 	}
 
 	private static void assertJson(@Nullable Object body, String expected) {
@@ -58,8 +58,8 @@ class VrEndpointTests {
 
 	@Test
 	void memberOfALaterEpoch() {
-		VrEndpoint endpoint = new VrEndpoint(Reports::reconfigured, List::of, () -> CONTROLLERS, null, null, Show.NEVER,
-				null);
+		VrEndpoint endpoint = new VrEndpoint(Reports::reconfigured, List::of, () -> CONTROLLERS, List.of(), Show.NEVER,
+				() -> null, null);
 		assertJson(endpoint.node(),
 				"""
 						{"group":"config","groupId":"00112233445566778899aabbccddeeff","memberId":0,"role":"primary",
@@ -157,7 +157,7 @@ class VrEndpointTests {
 		NodeReport report = new NodeReport("config", null, 2, null, connections, new TransportCounters(0, 0, 0, 0),
 				null);
 		VrEndpoint endpoint = new VrEndpoint(() -> report, () -> List.of("host:9401", "host:9402", "x:1"), List::of,
-				null, null, Show.NEVER, null);
+				List.of(), Show.NEVER, () -> null, null);
 		assertJson(endpoint.node(), """
 				{"group":"config","primary":{"memberId":2,"address":"host:9402"},
 				"peers":[{"memberId":2,"address":"host:9402","connected":true},

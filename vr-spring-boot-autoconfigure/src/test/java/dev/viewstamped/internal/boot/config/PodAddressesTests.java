@@ -3,7 +3,6 @@ package dev.viewstamped.internal.boot.config;
 import java.util.List;
 import java.util.Objects;
 
-import dev.viewstamped.internal.feature.kubernetes.Groups;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -29,7 +28,7 @@ class PodAddressesTests {
 
 	@Test
 	void ofOrdersByNumber() {
-		List<String> eleven = Groups.addresses(11);
+		List<String> eleven = Objects.requireNonNull(PodAddresses.of(FIRST)).first(11);
 		assertThat(eleven.get(10)).isEqualTo("vr-10.vr-peers:8080");
 		assertThat(PodAddresses.of(eleven)).isNotNull();
 		assertThat(PodAddresses.of(eleven.stream().sorted().toList())).isNull();
@@ -46,14 +45,14 @@ class PodAddressesTests {
 
 	@Test
 	void ofAcceptsOneWitnessAfterThePods() {
-		String witness = Groups.WITNESS;
+		String witness = "vr-witness-0.vr-peers:8080";
 		PodAddresses addresses = Objects.requireNonNull(PodAddresses.of(List.of(FIRST.get(0), FIRST.get(1), witness)));
 		assertThat(addresses.isWitness(witness)).isTrue();
 		assertThat(addresses.ordinal(witness)).isEqualTo(-1);
 		assertThat(addresses.first(3)).isEqualTo(FIRST).noneMatch(addresses::isWitness);
 		assertThat(PodAddresses.of(List.of(FIRST.get(0), witness, FIRST.get(1)))).isNull();
 		assertThat(PodAddresses.of(List.of(FIRST.get(0), FIRST.get(1), witness, "other:8080"))).isNull();
-		assertThat(PodAddresses.of(List.of(FIRST.get(0), FIRST.get(1), Groups.address(3)))).isNull();
+		assertThat(PodAddresses.of(List.of(FIRST.get(0), FIRST.get(1), "vr-3.vr-peers:8080"))).isNull();
 	}
 
 	@Test

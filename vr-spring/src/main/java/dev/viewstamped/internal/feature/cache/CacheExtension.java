@@ -3,11 +3,9 @@ package dev.viewstamped.internal.feature.cache;
 import java.util.UUID;
 import java.util.function.Supplier;
 
-import dev.viewstamped.VrOperations;
-import dev.viewstamped.internal.protocol.replica.port.Time;
+import dev.viewstamped.internal.spi.GroupContext;
 import dev.viewstamped.internal.spi.GroupExtension;
 import dev.viewstamped.internal.spi.thread.Worker;
-import dev.viewstamped.internal.thread.GroupThreads;
 
 import org.springframework.cache.interceptor.CacheErrorHandler;
 
@@ -23,11 +21,11 @@ public final class CacheExtension implements GroupExtension {
 
 	private final boolean witness;
 
-	public CacheExtension(CacheSettings settings, Supplier<CacheErrorHandler> errorHandler, VrOperations operations,
-			boolean witness, Time time, GroupThreads threads) {
-		this.caches = new ReplicatedCaches(operations, settings, time::monotonicNanos, UUID.randomUUID(), errorHandler);
-		this.worker = new Worker(threads, "cache");
-		this.witness = witness;
+	public CacheExtension(CacheSettings settings, Supplier<CacheErrorHandler> errorHandler, GroupContext group) {
+		this.caches = new ReplicatedCaches(group.operations(), settings, System::nanoTime, UUID.randomUUID(),
+				errorHandler);
+		this.worker = group.newWorker("cache");
+		this.witness = group.isWitness();
 	}
 
 	public ReplicatedCaches caches() {

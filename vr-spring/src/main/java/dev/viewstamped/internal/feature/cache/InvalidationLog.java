@@ -13,7 +13,6 @@ import dev.viewstamped.ReplicatedQuery;
 import dev.viewstamped.ReplicatedState;
 import dev.viewstamped.ReplicatedValue;
 import dev.viewstamped.UsesGlobalState;
-import dev.viewstamped.internal.group.FeatureLayout.Maps;
 import dev.viewstamped.internal.spi.Essential;
 import dev.viewstamped.internal.spi.GroupExtension;
 import dev.viewstamped.internal.spi.LongPoll;
@@ -50,13 +49,6 @@ public final class InvalidationLog implements GroupExtension {
 		this.ring = state.map(MAP, Long.class, Invalidation.class);
 		this.count = state.value("vr.cache.count", Long.class, 0L);
 		this.names = state.map(NAMES, String.class, Boolean.class);
-	}
-
-	/**
-	 * Declare the maps. Their size is bounded, so the quota ignores them.
-	 */
-	public static List<Maps> maps() {
-		return List.of(new Maps("vr.cache.", null, false));
 	}
 
 	@Override

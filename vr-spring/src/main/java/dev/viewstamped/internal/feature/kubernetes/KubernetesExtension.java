@@ -4,12 +4,11 @@ import java.time.Duration;
 import java.util.List;
 
 import dev.viewstamped.internal.boot.config.PodAddresses;
-import dev.viewstamped.internal.runtime.VrNode;
+import dev.viewstamped.internal.spi.GroupContext;
 import dev.viewstamped.internal.spi.GroupExtension;
 import dev.viewstamped.internal.spi.Stage;
 import dev.viewstamped.internal.spi.platform.GroupControllers;
 import dev.viewstamped.internal.spi.thread.Worker;
-import dev.viewstamped.internal.thread.GroupThreads;
 
 /**
  * Runs the {@link ClusterReconciliation} of a group once a second. It stops before the
@@ -29,28 +28,26 @@ public final class KubernetesExtension implements GroupExtension {
 
 	/**
 	 * Create the extension for a StatefulSet.
-	 * @param node the local replica
 	 * @param cluster the StatefulSet and its pods
 	 * @param marker records that the group was bootstrapped
 	 * @param addresses the addresses of the pods
 	 */
-	public KubernetesExtension(VrNode node, GroupThreads threads, Cluster cluster, BootstrapMarker marker,
-			PodAddresses addresses) {
-		ClusterReconciliation reconciliation = new ClusterReconciliation(node, cluster, marker, addresses,
+	public KubernetesExtension(GroupContext group, Cluster cluster, BootstrapMarker marker, PodAddresses addresses) {
+		ClusterReconciliation reconciliation = new ClusterReconciliation(group.node(), cluster, marker, addresses,
 				GRACE_PERIOD.toNanos(), System::nanoTime);
 		this.pass = reconciliation::reconcile;
 		this.controllers = reconciliation;
-		this.worker = new Worker(threads, "kubernetes");
+		this.worker = group.newWorker("kubernetes");
 	}
 
 	/**
 	 * Create the extension for a Deployment. Such a group manages its own members, so the
 	 * extension only maintains the bootstrap marker.
 	 */
-	public KubernetesExtension(VrNode node, GroupThreads threads, DeploymentPods pods) {
-		this.pass = () -> pods.marker().reconcile(node.report());
+	public KubernetesExtension(GroupContext group, DeploymentPods pods) {
+		this.pass = () -> pods.marker().reconcile(group.node().report());
 		this.controllers = () -> List.of(pods.marker().report());
-		this.worker = new Worker(threads, "kubernetes");
+		this.worker = group.newWorker("kubernetes");
 	}
 
 	public GroupControllers controllers() {

@@ -3,21 +3,26 @@ package dev.viewstamped.internal.feature.layout;
 import java.util.List;
 import java.util.stream.Stream;
 
-import dev.viewstamped.internal.feature.cache.InvalidationLog;
 import dev.viewstamped.internal.feature.event.EventExtension;
 import dev.viewstamped.internal.feature.lock.FencingTokens;
 import dev.viewstamped.internal.feature.lock.LockTable;
-import dev.viewstamped.internal.feature.session.SessionStore;
 import dev.viewstamped.internal.feature.timer.Timers;
 import dev.viewstamped.internal.group.FeatureLayout;
+import dev.viewstamped.internal.group.FeatureLayout.Maps;
+import dev.viewstamped.internal.protocol.state.StateArea;
+import dev.viewstamped.internal.protocol.state.StateArea.Reserve;
 import dev.viewstamped.internal.protocol.state.StateLayout;
 
 /**
  * The {@link StateLayout} of every group. It limits the library's features to shares of
- * the quota, so that none of them can crowd out the application. It covers all features,
- * whichever extensions this process has.
+ * the quota, so that none of them can crowd out the application. It also declares the
+ * maps of integrations, because every member must compute the same quota, whichever
+ * modules it has.
  */
 public final class StandardLayout {
+
+	/** The invalidations of caches. Their size is bounded, so the quota ignores them. */
+	private static final Maps CACHE = new Maps("vr.cache.", null, false);
 
 	/** The layout with the default shares. */
 	public static final StateLayout DEFAULT = of(75, 10, 15);
@@ -27,10 +32,18 @@ public final class StandardLayout {
 
 	public static StateLayout of(int sessionsPercent, int outboxPercent, int timersPercent) {
 		return new FeatureLayout(Stream
-			.of(SessionStore.maps(sessionsPercent), EventExtension.maps(outboxPercent), Timers.maps(timersPercent),
-					LockTable.maps(), InvalidationLog.maps())
+			.of(sessionMaps(sessionsPercent), EventExtension.maps(outboxPercent), Timers.maps(timersPercent),
+					LockTable.maps(), List.of(CACHE))
 			.flatMap(List::stream)
 			.toList(), new FencingTokens.Stored());
+	}
+
+	private static List<Maps> sessionMaps(int percent) {
+		return List.of(new Maps("vr.session",
+				new StateArea(1, "sessions", percent, Reserve.ALWAYS, false,
+						"anonymous sessions are evicted, and new sessions are rejected if there are none to evict",
+						"Store less data in sessions, shorten their timeout", true),
+				true, true));
 	}
 
 }

@@ -9,8 +9,7 @@ import dev.viewstamped.internal.feature.session.Digests;
 import dev.viewstamped.internal.feature.session.LoginCommands.FindTokens;
 import dev.viewstamped.internal.feature.session.LoginCommands.SaveTokens;
 import dev.viewstamped.internal.feature.session.PackedAttribute;
-import dev.viewstamped.internal.json.ValueCodec;
-import dev.viewstamped.internal.json.mapper.ExactJson;
+import dev.viewstamped.internal.spi.json.LibraryJson;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.security.oauth2.client.OAuth2AuthorizedClient;
@@ -32,7 +31,7 @@ record StoredTokens(String principal, String type, String accessToken, @Nullable
 	private static final Set<AuthorizationGrantType> LOCAL_GRANTS = Set.of(AuthorizationGrantType.CLIENT_CREDENTIALS,
 			AuthorizationGrantType.JWT_BEARER, AuthorizationGrantType.TOKEN_EXCHANGE);
 
-	private static final ValueCodec<StoredTokens> CODEC = ValueCodec.of(StoredTokens.class, ExactJson.mapper());
+	private static final LibraryJson<StoredTokens> CODEC = new LibraryJson<>(StoredTokens.class);
 
 	static boolean isLocal(ClientRegistration registration) {
 		return LOCAL_GRANTS.contains(registration.getAuthorizationGrantType());

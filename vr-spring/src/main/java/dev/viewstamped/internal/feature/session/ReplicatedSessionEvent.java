@@ -1,8 +1,9 @@
 package dev.viewstamped.internal.feature.session;
 
 import dev.viewstamped.internal.feature.session.SessionCommands.FoundSession;
-import dev.viewstamped.internal.json.BinaryType;
 import dev.viewstamped.internal.spi.LibraryEvent;
+import dev.viewstamped.internal.spi.codec.ByteReader;
+import dev.viewstamped.internal.spi.codec.MalformedDataException;
 
 /**
  * Replicated event that notifies every instance that an HTTP session was created, was
@@ -15,14 +16,17 @@ import dev.viewstamped.internal.spi.LibraryEvent;
  */
 public record ReplicatedSessionEvent(Kind kind, String id, byte[] snapshot) implements LibraryEvent {
 
-	private static final BinaryType<FoundSession> SNAPSHOTS = new BinaryType<>(FoundSession.class);
-
 	static ReplicatedSessionEvent of(Kind kind, String id, FoundSession session) {
-		return new ReplicatedSessionEvent(kind, id, SNAPSHOTS.encode(session));
+		return new ReplicatedSessionEvent(kind, id, session.toBytes(new byte[0]));
 	}
 
 	public FoundSession session() {
-		return SNAPSHOTS.decode(this.snapshot);
+		try {
+			return new FoundSession(new ByteReader(this.snapshot));
+		}
+		catch (MalformedDataException ex) {
+			throw new IllegalStateException("The session of an event cannot be read", ex);
+		}
 	}
 
 	/**

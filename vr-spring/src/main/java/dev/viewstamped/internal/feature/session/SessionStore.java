@@ -35,10 +35,6 @@ import dev.viewstamped.internal.feature.session.SessionCommands.Loaded;
 import dev.viewstamped.internal.feature.session.SessionCommands.SaveResult;
 import dev.viewstamped.internal.feature.session.SessionCommands.SaveResult.Outcome;
 import dev.viewstamped.internal.feature.session.SessionCommands.SaveSession;
-import dev.viewstamped.internal.group.FeatureLayout.Maps;
-import dev.viewstamped.internal.protocol.state.StateArea;
-import dev.viewstamped.internal.protocol.state.StateArea.Reserve;
-import dev.viewstamped.internal.protocol.state.StateQuota;
 import dev.viewstamped.internal.spi.BinaryValue;
 import dev.viewstamped.internal.spi.GroupExtension;
 import dev.viewstamped.internal.spi.HandlerRefusal;
@@ -113,17 +109,6 @@ public final class SessionStore implements GroupExtension {
 		this.tokens = new UserTokens(state);
 		this.oneTimeTokens = new OneTimeTokens(state);
 		this.maxChangeBytes = maxChangeBytes;
-	}
-
-	/**
-	 * Declare the maps of sessions, with their share of the quota.
-	 */
-	public static List<Maps> maps(int percent) {
-		return List.of(new Maps("vr.session",
-				new StateArea(1, "sessions", percent, Reserve.ALWAYS, false,
-						"anonymous sessions are evicted, and new sessions are rejected if there are none to evict",
-						"Store less data in sessions, shorten their timeout", true),
-				true, true));
 	}
 
 	/**
@@ -221,7 +206,7 @@ public final class SessionStore implements GroupExtension {
 	 */
 	private void makeRoom(UUID key, @Nullable StoredSession before, StoredSession after,
 			InternalCommandContext context) {
-		long anonymousLimit = shareBytes(context) / SHARE_PER_ANONYMOUS_SHARE;
+		long anonymousLimit = context.shareBytes(SESSIONS) / SHARE_PER_ANONYMOUS_SHARE;
 		// An excess that existed before does not count against this command
 		long excessBytes = Math.min(this.anonymous.bytes() - anonymousLimit,
 				after.anonymousBytes() - ((before != null) ? before.anonymousBytes() : 0));
@@ -239,11 +224,6 @@ public final class SessionStore implements GroupExtension {
 		if (!evicted.isEmpty() && context.quotaExcessBytes() == 0) {
 			this.evictions.addAndGet(evicted.size());
 		}
-	}
-
-	private static long shareBytes(InternalCommandContext context) {
-		StateQuota quota = context.quota();
-		return quota.limitBytes(Objects.requireNonNull(quota.layout().areaOf(SESSIONS)));
 	}
 
 	/**
@@ -371,7 +351,7 @@ public final class SessionStore implements GroupExtension {
 	@ReplicatedCommand("vr.session.issue-token")
 	IssuedToken issue(IssueOneTimeToken command, CommandContext context) {
 		InternalCommandContext internal = InternalCommandContext.of(context);
-		IssuedToken token = this.oneTimeTokens.issue(command, context.time(), shareBytes(internal));
+		IssuedToken token = this.oneTimeTokens.issue(command, context.time(), internal.shareBytes(SESSIONS));
 		fitIntoQuota("", (bytes) -> false, internal);
 		// Use the reserve, because one-time tokens may not evict anonymous sessions
 		internal.useQuotaReserve();

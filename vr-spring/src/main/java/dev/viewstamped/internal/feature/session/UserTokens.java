@@ -10,8 +10,8 @@ import java.util.UUID;
 import dev.viewstamped.ReplicatedMap;
 import dev.viewstamped.ReplicatedState;
 import dev.viewstamped.internal.feature.session.LoginCommands.SaveTokens;
-import dev.viewstamped.internal.protocol.state.StateSize;
 import dev.viewstamped.internal.spi.BinaryValue;
+import dev.viewstamped.internal.spi.InternalCommandContext;
 import dev.viewstamped.internal.spi.codec.ByteReader;
 import dev.viewstamped.internal.spi.codec.ByteWriter;
 import dev.viewstamped.internal.spi.codec.MalformedDataException;
@@ -80,7 +80,7 @@ final class UserTokens {
 		}
 		int bytes = Objects.requireNonNull(this.tokens.get(oldest.user())).byClient().storedBytes();
 		replace(oldest.user(), new Tokens(0, StoredAttributes.NONE));
-		return bytes + 2L * (StateSize.ENTRY_OVERHEAD_BYTES + Long.BYTES + oldest.user().length());
+		return bytes + 2L * (InternalCommandContext.ENTRY_OVERHEAD_BYTES + Long.BYTES + oldest.user().length());
 	}
 
 	private void replace(String user, Tokens after) {

@@ -2,6 +2,7 @@ package dev.viewstamped.internal.handler.execution;
 
 import java.time.Instant;
 import java.util.Map;
+import java.util.Objects;
 import java.util.UUID;
 import java.util.function.Consumer;
 
@@ -192,7 +193,11 @@ public final class CallContext implements InternalCommandContext {
 	}
 
 	@Override
-	public StateQuota quota() {
+	public long shareBytes(String map) {
+		return this.quota.limitBytes(Objects.requireNonNull(this.quota.layout().areaOf(map)));
+	}
+
+	StateQuota quota() {
 		return this.quota;
 	}
 

@@ -25,7 +25,8 @@ import dev.viewstamped.VrOperations;
 import dev.viewstamped.autoconfigure.VrAutoConfiguration;
 import dev.viewstamped.autoconfigure.VrEndpointAutoConfiguration;
 import dev.viewstamped.embedded.EmbeddedVrCluster;
-import dev.viewstamped.internal.boot.feature.MapMeters;
+import dev.viewstamped.internal.spi.actuate.MeterContributor;
+import dev.viewstamped.internal.spi.actuate.Meters;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import org.awaitility.Awaitility;
@@ -266,7 +267,7 @@ class MapInspectionTests {
 	@Test
 	void guideListsTheMeters() throws IOException {
 		MeterRegistry registry = new SimpleMeterRegistry();
-		backup().getBean(MapMeters.class).bindTo(registry);
+		backup().getBean("vrMapMeters", MeterContributor.class).bindTo(new Meters(registry));
 		assertThat(Files.readString(SourceTree.ROOT.resolve("docs/operations/inspecting.md")))
 			.contains(registry.getMeters().stream().map((meter) -> "| `" + meter.getId().getName() + "` |").toList());
 	}

@@ -1,6 +1,4 @@
-package dev.viewstamped.internal.protocol.codec;
-
-import dev.viewstamped.internal.spi.codec.ByteWriter;
+package dev.viewstamped.internal.spi.codec;
 
 /**
  * Thrown when a value does not fit within the size limit of a {@link ByteWriter}.

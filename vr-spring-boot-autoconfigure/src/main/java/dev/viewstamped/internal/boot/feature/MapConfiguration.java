@@ -1,0 +1,51 @@
+package dev.viewstamped.internal.boot.feature;
+
+import java.util.Map;
+
+import dev.viewstamped.VrOperations;
+import dev.viewstamped.internal.feature.maintenance.MaintenanceExtension;
+import dev.viewstamped.internal.feature.maintenance.UndeclaredMapsReporter;
+import dev.viewstamped.internal.group.BuiltInFeature;
+import dev.viewstamped.internal.group.ReplicaGroup;
+import dev.viewstamped.internal.spi.actuate.EndpointContributor;
+import dev.viewstamped.internal.spi.actuate.MeterContributor;
+
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.core.annotation.Order;
+
+/**
+ * Configuration of the background work on maps: expiry, indexes and migrations.
+ */
+@Configuration(proxyBeanMethods = false)
+public final class MapConfiguration {
+
+	@Bean
+	@Order(40)
+	BuiltInFeature vrMaintenanceExtension() {
+		return (group) -> group.isWitness() ? null
+				: new MaintenanceExtension(group.service(), group.settings().replica(), group.operations(),
+						group.monitor(), group::groupTimeNanos, group.threads());
+	}
+
+	@Bean
+	@Order(50)
+	BuiltInFeature vrUndeclaredMapsExtension() {
+		return (group) -> group.hasFullReplica()
+				? new UndeclaredMapsReporter(group.maps(), group.operations(), group.monitor(), group.threads()) : null;
+	}
+
+	@Bean
+	EndpointContributor vrMapEndpointParts(ReplicaGroup group, ObjectProvider<VrOperations> operations) {
+		return () -> Map.of("maps", new MapsPart(operations.getObject(), group.maps()), "indexes",
+				new IndexesPart(operations.getObject(), group.maps()), "migrations",
+				new MigrationsPart(operations.getObject()));
+	}
+
+	@Bean
+	MeterContributor vrMapMeters(ReplicaGroup group) {
+		return new MapMeters(group);
+	}
+
+}
