@@ -30,11 +30,13 @@
 
 	<modules>
 		<module>vr-core</module>
+		<module>vr-runtime</module>
 		<module>vr-spring</module>
 		<module>vr-spring-boot-autoconfigure</module>
+		<module>vr-spring-boot-test</module>
+		<module>integrations</module>
 		<module>vr-spring-boot-starter-core</module>
 		<module>vr-spring-boot-starter</module>
-		<module>vr-spring-boot-test</module>
 		<module>vr-spring-boot-bom</module>
 		<module>sample-config-service</module>
 		<module>verification</module>
@@ -88,12 +90,37 @@
 			</dependency>
 			<dependency>
 				<groupId>dev.viewstamped</groupId>
+				<artifactId>vr-runtime</artifactId>
+				<version>${project.version}</version>
+			</dependency>
+			<dependency>
+				<groupId>dev.viewstamped</groupId>
 				<artifactId>vr-spring</artifactId>
 				<version>${project.version}</version>
 			</dependency>
 			<dependency>
 				<groupId>dev.viewstamped</groupId>
 				<artifactId>vr-spring-boot-autoconfigure</artifactId>
+				<version>${project.version}</version>
+			</dependency>
+			<dependency>
+				<groupId>dev.viewstamped</groupId>
+				<artifactId>vr-spring-boot-cache</artifactId>
+				<version>${project.version}</version>
+			</dependency>
+			<dependency>
+				<groupId>dev.viewstamped</groupId>
+				<artifactId>vr-spring-boot-kubernetes</artifactId>
+				<version>${project.version}</version>
+			</dependency>
+			<dependency>
+				<groupId>dev.viewstamped</groupId>
+				<artifactId>vr-spring-boot-lock-adapters</artifactId>
+				<version>${project.version}</version>
+			</dependency>
+			<dependency>
+				<groupId>dev.viewstamped</groupId>
+				<artifactId>vr-spring-boot-session</artifactId>
 				<version>${project.version}</version>
 			</dependency>
 			<dependency>
@@ -165,7 +192,7 @@
 			</properties>
 		</profile>
 		<profile>
-			<!-- Quick feedback: the tests of vr-core and vr-spring that are not tagged "slow". -->
+			<!-- Quick feedback: the tests of vr-core, vr-runtime and vr-spring that are not tagged "slow". -->
 			<id>quick</id>
 			<properties>
 				<excludedGroups>slow,thorough</excludedGroups>

@@ -27,12 +27,37 @@
 			</dependency>
 			<dependency>
 				<groupId>dev.viewstamped</groupId>
+				<artifactId>vr-runtime</artifactId>
+				<version>${project.version}</version>
+			</dependency>
+			<dependency>
+				<groupId>dev.viewstamped</groupId>
 				<artifactId>vr-spring</artifactId>
 				<version>${project.version}</version>
 			</dependency>
 			<dependency>
 				<groupId>dev.viewstamped</groupId>
 				<artifactId>vr-spring-boot-autoconfigure</artifactId>
+				<version>${project.version}</version>
+			</dependency>
+			<dependency>
+				<groupId>dev.viewstamped</groupId>
+				<artifactId>vr-spring-boot-cache</artifactId>
+				<version>${project.version}</version>
+			</dependency>
+			<dependency>
+				<groupId>dev.viewstamped</groupId>
+				<artifactId>vr-spring-boot-kubernetes</artifactId>
+				<version>${project.version}</version>
+			</dependency>
+			<dependency>
+				<groupId>dev.viewstamped</groupId>
+				<artifactId>vr-spring-boot-lock-adapters</artifactId>
+				<version>${project.version}</version>
+			</dependency>
+			<dependency>
+				<groupId>dev.viewstamped</groupId>
+				<artifactId>vr-spring-boot-session</artifactId>
 				<version>${project.version}</version>
 			</dependency>
 			<dependency>

@@ -23,6 +23,22 @@
 			<artifactId>vr-spring-boot-autoconfigure</artifactId>
 		</dependency>
 		<dependency>
+			<groupId>dev.viewstamped</groupId>
+			<artifactId>vr-spring-boot-cache</artifactId>
+		</dependency>
+		<dependency>
+			<groupId>dev.viewstamped</groupId>
+			<artifactId>vr-spring-boot-kubernetes</artifactId>
+		</dependency>
+		<dependency>
+			<groupId>dev.viewstamped</groupId>
+			<artifactId>vr-spring-boot-lock-adapters</artifactId>
+		</dependency>
+		<dependency>
+			<groupId>dev.viewstamped</groupId>
+			<artifactId>vr-spring-boot-session</artifactId>
+		</dependency>
+		<dependency>
 			<groupId>org.springframework.boot</groupId>
 			<artifactId>spring-boot-starter-websocket</artifactId>
 		</dependency>

@@ -20,11 +20,19 @@
 	<dependencies>
 		<dependency>
 			<groupId>dev.viewstamped</groupId>
-			<artifactId>vr-spring-boot-starter-core</artifactId>
+			<artifactId>vr-spring-boot-autoconfigure</artifactId>
 		</dependency>
 		<dependency>
-			<groupId>dev.viewstamped</groupId>
-			<artifactId>vr-spring-boot-starter</artifactId>
+			<groupId>org.springframework.boot</groupId>
+			<artifactId>spring-boot-starter-actuator</artifactId>
+		</dependency>
+		<dependency>
+			<groupId>org.springframework</groupId>
+			<artifactId>spring-websocket</artifactId>
+		</dependency>
+		<dependency>
+			<groupId>org.springframework.boot</groupId>
+			<artifactId>spring-boot-starter-websocket</artifactId>
 			<optional>true</optional>
 		</dependency>
 		<dependency>

@@ -11,18 +11,16 @@
 
 	<artifactId>vr-spring</artifactId>
 	<name>Viewstamped Replication for Spring Boot: Spring</name>
-	<description>Runs the protocol of vr-core on real connections and threads, and executes the handlers of Spring beans on it. It holds the maps, the transactions across groups and every feature, and does not depend on Spring Boot.</description>
+	<description>Executes the handlers of Spring beans on a replica. It holds the maps, the transactions across groups and the built-in features, and does not depend on Spring Boot.</description>
 
 	<properties>
 		<module.name>dev.viewstamped.spring</module.name>
-		<!-- The tests of the transport often wait. -->
-		<test.forks>3</test.forks>
 	</properties>
 
 	<dependencies>
 		<dependency>
 			<groupId>dev.viewstamped</groupId>
-			<artifactId>vr-core</artifactId>
+			<artifactId>vr-runtime</artifactId>
 		</dependency>
 		<dependency>
 			<groupId>org.springframework</groupId>
@@ -42,13 +40,8 @@
 			<optional>true</optional>
 		</dependency>
 		<dependency>
-			<groupId>org.springframework</groupId>
-			<artifactId>spring-websocket</artifactId>
-			<optional>true</optional>
-		</dependency>
-		<dependency>
-			<groupId>org.apache.tomcat.embed</groupId>
-			<artifactId>tomcat-embed-websocket</artifactId>
+			<groupId>jakarta.servlet</groupId>
+			<artifactId>jakarta.servlet-api</artifactId>
 			<optional>true</optional>
 		</dependency>
 		<dependency>
@@ -67,33 +60,8 @@
 			<optional>true</optional>
 		</dependency>
 		<dependency>
-			<groupId>org.springframework.security</groupId>
-			<artifactId>spring-security-oauth2-client</artifactId>
-			<optional>true</optional>
-		</dependency>
-		<dependency>
-			<groupId>org.springframework.session</groupId>
-			<artifactId>spring-session-core</artifactId>
-			<optional>true</optional>
-		</dependency>
-		<dependency>
-			<groupId>org.springframework.integration</groupId>
-			<artifactId>spring-integration-core</artifactId>
-			<optional>true</optional>
-		</dependency>
-		<dependency>
 			<groupId>io.projectreactor</groupId>
 			<artifactId>reactor-core</artifactId>
-			<optional>true</optional>
-		</dependency>
-		<dependency>
-			<groupId>com.github.ben-manes.caffeine</groupId>
-			<artifactId>caffeine</artifactId>
-			<optional>true</optional>
-		</dependency>
-		<dependency>
-			<groupId>org.springframework</groupId>
-			<artifactId>spring-context-support</artifactId>
 			<optional>true</optional>
 		</dependency>
 		<dependency>
@@ -102,23 +70,15 @@
 			<optional>true</optional>
 		</dependency>
 		<dependency>
-			<groupId>net.javacrumbs.shedlock</groupId>
-			<artifactId>shedlock-spring</artifactId>
-			<optional>true</optional>
-		</dependency>
-		<dependency>
-			<groupId>io.fabric8</groupId>
-			<artifactId>kubernetes-client</artifactId>
-			<optional>true</optional>
-		</dependency>
-		<dependency>
-			<groupId>io.fabric8</groupId>
-			<artifactId>kubernetes-httpclient-jdk</artifactId>
-			<optional>true</optional>
+			<groupId>dev.viewstamped</groupId>
+			<artifactId>vr-core</artifactId>
+			<version>${project.version}</version>
+			<type>test-jar</type>
+			<scope>test</scope>
 		</dependency>
 		<dependency>
 			<groupId>dev.viewstamped</groupId>
-			<artifactId>vr-core</artifactId>
+			<artifactId>vr-runtime</artifactId>
 			<version>${project.version}</version>
 			<type>test-jar</type>
 			<scope>test</scope>
@@ -155,12 +115,12 @@
 		</dependency>
 		<dependency>
 			<groupId>org.springframework.security</groupId>
-			<artifactId>spring-security-oauth2-jose</artifactId>
+			<artifactId>spring-security-oauth2-client</artifactId>
 			<scope>test</scope>
 		</dependency>
 		<dependency>
-			<groupId>io.fabric8</groupId>
-			<artifactId>kubernetes-server-mock</artifactId>
+			<groupId>org.springframework.security</groupId>
+			<artifactId>spring-security-oauth2-jose</artifactId>
 			<scope>test</scope>
 		</dependency>
 	</dependencies>
@@ -188,53 +148,6 @@
 	</build>
 
 	<profiles>
-		<profile>
-			<!-- Fuzzes the decoders: mvn -pl vr-spring -am -Pfuzz -DskipTests verify -->
-			<id>fuzz</id>
-			<properties>
-				<fuzz.seconds>60</fuzz.seconds>
-			</properties>
-			<dependencies>
-				<dependency>
-					<groupId>com.code-intelligence</groupId>
-					<artifactId>jazzer</artifactId>
-					<version>0.30.0</version>
-					<scope>test</scope>
-				</dependency>
-			</dependencies>
-			<build>
-				<plugins>
-					<plugin>
-						<groupId>org.codehaus.mojo</groupId>
-						<artifactId>exec-maven-plugin</artifactId>
-						<version>3.5.0</version>
-						<executions>
-							<execution>
-								<phase>verify</phase>
-								<goals>
-									<goal>exec</goal>
-								</goals>
-								<configuration>
-									<executable>${java.home}/bin/java</executable>
-									<workingDirectory>${project.build.directory}</workingDirectory>
-									<classpathScope>test</classpathScope>
-									<arguments>
-										<argument>-Xmx256m</argument>
-										<argument>-classpath</argument>
-										<classpath/>
-										<argument>com.code_intelligence.jazzer.Jazzer</argument>
-										<argument>--target_class=dev.viewstamped.internal.transport.DecoderFuzzer</argument>
-										<argument>--instrumentation_includes=dev.viewstamped.**</argument>
-										<argument>-max_total_time=${fuzz.seconds}</argument>
-										<argument>-timeout=10</argument>
-									</arguments>
-								</configuration>
-							</execution>
-						</executions>
-					</plugin>
-				</plugins>
-			</build>
-		</profile>
 		<profile>
 			<id>quick</id>
 			<properties>

@@ -41,7 +41,7 @@ jobs:
         include:
           # The logins need Node.js, which the runner has
           - { name: Web stacks and logins, options: -Pstacks }
-          - { name: Fuzzing, options: -pl vr-spring -am -Pfuzz -DskipTests -Dfuzz.seconds=1200 }
+          - { name: Fuzzing, options: -pl vr-runtime -am -Pfuzz -DskipTests -Dfuzz.seconds=1200 }
     steps:
       - uses: actions/checkout@v5
       - uses: actions/setup-java@v5
@@ -56,7 +56,7 @@ jobs:
           name: logs-stacks-${{ strategy.job-index }}
           path: |
             verification/stacks/run/target/instances/*/*.log
-            vr-spring/target/crash-*
+            vr-runtime/target/crash-*
 
   processes:
     name: Processes (${{ matrix.name }})

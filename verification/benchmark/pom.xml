@@ -45,6 +45,21 @@
 				<version>${vr.version}</version>
 			</dependency>
 			<dependency>
+				<groupId>dev.viewstamped</groupId>
+				<artifactId>vr-spring-boot-cache</artifactId>
+				<version>${vr.version}</version>
+			</dependency>
+			<dependency>
+				<groupId>dev.viewstamped</groupId>
+				<artifactId>vr-spring-boot-lock-adapters</artifactId>
+				<version>${vr.version}</version>
+			</dependency>
+			<dependency>
+				<groupId>dev.viewstamped</groupId>
+				<artifactId>vr-spring-boot-session</artifactId>
+				<version>${vr.version}</version>
+			</dependency>
+			<dependency>
 				<groupId>dev.viewstamped.benchmark</groupId>
 				<artifactId>vr-benchmark-load</artifactId>
 				<version>${project.version}</version>

@@ -28,6 +28,26 @@
 		</dependency>
 		<dependency>
 			<groupId>dev.viewstamped</groupId>
+			<artifactId>vr-runtime</artifactId>
+		</dependency>
+		<dependency>
+			<groupId>dev.viewstamped</groupId>
+			<artifactId>vr-spring-boot-cache</artifactId>
+		</dependency>
+		<dependency>
+			<groupId>dev.viewstamped</groupId>
+			<artifactId>vr-spring-boot-kubernetes</artifactId>
+		</dependency>
+		<dependency>
+			<groupId>dev.viewstamped</groupId>
+			<artifactId>vr-spring-boot-lock-adapters</artifactId>
+		</dependency>
+		<dependency>
+			<groupId>dev.viewstamped</groupId>
+			<artifactId>vr-spring-boot-session</artifactId>
+		</dependency>
+		<dependency>
+			<groupId>dev.viewstamped</groupId>
 			<artifactId>vr-spring-boot-autoconfigure</artifactId>
 			<version>${project.version}</version>
 		</dependency>

@@ -26,7 +26,19 @@
 		</dependency>
 		<dependency>
 			<groupId>dev.viewstamped</groupId>
+			<artifactId>vr-spring-boot-session</artifactId>
+			<scope>test</scope>
+		</dependency>
+		<dependency>
+			<groupId>dev.viewstamped</groupId>
 			<artifactId>vr-core</artifactId>
+			<version>${project.version}</version>
+			<type>test-jar</type>
+			<scope>test</scope>
+		</dependency>
+		<dependency>
+			<groupId>dev.viewstamped</groupId>
+			<artifactId>vr-runtime</artifactId>
 			<version>${project.version}</version>
 			<type>test-jar</type>
 			<scope>test</scope>

@@ -33,6 +33,13 @@
 		</dependency>
 		<dependency>
 			<groupId>dev.viewstamped</groupId>
+			<artifactId>vr-runtime</artifactId>
+			<version>${project.version}</version>
+			<type>test-jar</type>
+			<scope>test</scope>
+		</dependency>
+		<dependency>
+			<groupId>dev.viewstamped</groupId>
 			<artifactId>vr-spring</artifactId>
 			<version>${project.version}</version>
 			<type>test-jar</type>
@@ -41,6 +48,20 @@
 		<dependency>
 			<groupId>dev.viewstamped</groupId>
 			<artifactId>vr-spring-boot-autoconfigure</artifactId>
+			<version>${project.version}</version>
+			<type>test-jar</type>
+			<scope>test</scope>
+		</dependency>
+		<dependency>
+			<groupId>dev.viewstamped</groupId>
+			<artifactId>vr-spring-boot-cache</artifactId>
+			<version>${project.version}</version>
+			<type>test-jar</type>
+			<scope>test</scope>
+		</dependency>
+		<dependency>
+			<groupId>dev.viewstamped</groupId>
+			<artifactId>vr-spring-boot-lock-adapters</artifactId>
 			<version>${project.version}</version>
 			<type>test-jar</type>
 			<scope>test</scope>
@@ -108,16 +129,6 @@
 			<scope>test</scope>
 		</dependency>
 		<dependency>
-			<groupId>org.springframework.security</groupId>
-			<artifactId>spring-security-oauth2-authorization-server</artifactId>
-			<scope>test</scope>
-		</dependency>
-		<dependency>
-			<groupId>org.springframework.security</groupId>
-			<artifactId>spring-security-webauthn</artifactId>
-			<scope>test</scope>
-		</dependency>
-		<dependency>
 			<groupId>org.springframework.integration</groupId>
 			<artifactId>spring-integration-jdbc</artifactId>
 			<scope>test</scope>
@@ -135,12 +146,6 @@
 		<dependency>
 			<groupId>net.javacrumbs.shedlock</groupId>
 			<artifactId>shedlock-spring</artifactId>
-			<scope>test</scope>
-		</dependency>
-		<dependency>
-			<groupId>net.javacrumbs.shedlock</groupId>
-			<artifactId>shedlock-provider-jdbc-template</artifactId>
-			<version>${shedlock.version}</version>
 			<scope>test</scope>
 		</dependency>
 		<dependency>

@@ -17,25 +17,29 @@ public final class Layers {
 	public static final List<List<String>> REPLICA = below("internal.protocol.replica.", "port", "log session clock",
 			"core", "checkpoint", "transfer", "normal", "read", "view", "epoch", "startup", "successor");
 
-	/** The whole library. A package that is not listed belongs to the one around it. */
+	/**
+	 * The engine and the test support. A package that is not listed belongs to the one
+	 * around it.
+	 */
 	public static final List<List<String>> ALL = Stream.of(
 			// vr-core
-			DATA, below("internal.protocol.", "replica", "client discovery"),
-			below("internal.", "thread diagnostics", "storage wire", "node"),
+			below("internal.", "spi.codec"), DATA, below("internal.protocol.", "replica", "client discovery"),
+			below("internal.", "spi.log", "thread diagnostics", "spi.thread", "storage wire", "node"),
+			// vr-runtime
+			below("internal.", "spi.platform", "transport.websocket", "transport.tomcat transport.http", "transport",
+					"status", "runtime"),
 			// vr-spring
-			below("internal.", "transport.websocket", "transport.tomcat transport.http", "transport", "status",
-					"runtime", "support"),
-			below("internal.", "json.check", "json.mapper", "json.direct", "json", "map.key"),
+			below("internal.", "spi", "support spi.web"),
+			below("internal.", "json.check", "json.mapper", "json.direct", "json", "map.key spi.json"),
 			below("internal.", "map", "handler.failure", "handler", "handler.context", "handler.execution"),
 			below("", "reactive"),
 			below("internal.shard.", "model", "routing", "member", "transaction", "move directory"),
 			below("internal.", "shard", "template", "group web template.validation", "proxy"),
-			below("internal.feature.", "event timer idempotency maintenance activity certificate backup cache", "lock",
-					"leader kubernetes session", "layout login"),
-			below("", "integration shedlock"),
+			below("internal.feature.", "event timer idempotency maintenance activity certificate backup", "lock",
+					"leader layout"),
 			// vr-spring-boot-autoconfigure
-			below("internal.", "embedded.demo"),
-			below("internal.boot.", "config diagnostics", "actuate", "web", "console", "context"),
+			below("internal.", "embedded.demo spi.actuate"),
+			below("internal.boot.", "config diagnostics", "actuate", "web", "console", "context", "feature"),
 			below("", "autoconfigure", "internal.embedded"),
 			// vr-spring-boot-test
 			below("", "embedded"))

@@ -14,11 +14,31 @@ public final class SourceTree {
 
 	public static final Path ROOT = Path.of("..", "..").toAbsolutePath().normalize();
 
+	/** The modules of the engine, from the bottom up. */
+	public static final List<String> ENGINE = List.of("vr-core", "vr-runtime", "vr-spring",
+			"vr-spring-boot-autoconfigure");
+
+	/** The modules in the folder {@code integrations}. */
+	public static final List<String> INTEGRATIONS = integrations();
+
 	/** The modules that have production code, from the bottom up. */
-	public static final List<String> LIBRARY = List.of("vr-core", "vr-spring", "vr-spring-boot-autoconfigure",
-			"vr-spring-boot-test");
+	public static final List<String> LIBRARY = Stream.of(ENGINE, INTEGRATIONS, List.of("vr-spring-boot-test"))
+		.flatMap(List::stream)
+		.toList();
 
 	private SourceTree() {
+	}
+
+	private static List<String> integrations() {
+		try (Stream<Path> modules = Files.list(ROOT.resolve("integrations"))) {
+			return modules.filter((module) -> Files.isDirectory(module.resolve("src")))
+				.map((module) -> "integrations/" + module.getFileName())
+				.sorted()
+				.toList();
+		}
+		catch (IOException ex) {
+			throw new UncheckedIOException(ex);
+		}
 	}
 
 	/**

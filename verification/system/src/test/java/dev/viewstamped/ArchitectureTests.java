@@ -54,12 +54,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Tests for the package layering: each package may depend only on lower layers.
  */
-@Tag("thorough")
 class ArchitectureTests {
 
 	private static final String ROOT = "dev.viewstamped";
 
 	private static final String PROTOCOL = ROOT + ".internal.protocol";
+
+	private static final String CODEC = ROOT + ".internal.spi.codec";
 
 	/** The only auto-configuration classes that lower layers may access. */
 	private static final Pattern PROPERTIES = Pattern
@@ -84,6 +85,7 @@ class ArchitectureTests {
 	}
 
 	@Test
+	@Tag("thorough")
 	void onlyTransitionsChangesStatusViewAndEpoch() {
 		methods().that()
 			.areDeclaredIn(ReplicaState.class)
@@ -96,6 +98,7 @@ class ArchitectureTests {
 	}
 
 	@Test
+	@Tag("thorough")
 	void callsOfLocksAndHttpSessionsGoToGroupZero() {
 		classes().that()
 			.resideInAnyPackage("..feature.lock", "..feature.session")
@@ -106,6 +109,7 @@ class ArchitectureTests {
 	}
 
 	@Test
+	@Tag("thorough")
 	void featuresAreGivenThePartsOfTheGroupThatTheyNeed() {
 		noClasses().that()
 			.resideInAPackage("..internal.feature..")
@@ -118,9 +122,10 @@ class ArchitectureTests {
 	@Test
 	void eachPackageBelongsToALayer() {
 		assertThat(CLASSES.stream()
+			.filter((type) -> !LibraryClasses.isInIntegration(type))
 			.filter((type) -> !type.getSimpleName().equals("package-info"))
 			.map(JavaClass::getPackageName)
-			.distinct()).filteredOn((name) -> !name.equals(ROOT) && !name.equals(ROOT + ".session"))
+			.distinct()).filteredOn((name) -> !name.equals(ROOT))
 			.allMatch((name) -> packageIn(name.startsWith(PROTOCOL + ".replica.") ? Layers.REPLICA : Layers.ALL,
 					name) != null);
 	}
@@ -136,6 +141,7 @@ class ArchitectureTests {
 	}
 
 	@Test
+	@Tag("thorough")
 	void onlyTheTestModuleUsesTestLibraries() {
 		noClasses().that()
 			.resideOutsideOfPackage(ROOT + ".embedded")
@@ -146,6 +152,7 @@ class ArchitectureTests {
 	}
 
 	@Test
+	@Tag("thorough")
 	void replicaInternalsAreNotUsedFromOutside() {
 		noClasses().that()
 			.resideOutsideOfPackage(PROTOCOL + ".replica..")
@@ -186,6 +193,7 @@ class ArchitectureTests {
 	}
 
 	@Test
+	@Tag("thorough")
 	void rootPackageImportsNothingAbove() {
 		noClasses().that()
 			.resideInAPackage(ROOT)
@@ -196,16 +204,18 @@ class ArchitectureTests {
 	}
 
 	@Test
+	@Tag("thorough")
 	void protocolAndClientImportOnlyTheJdk() {
 		classes().that()
-			.resideInAnyPackage(ROOT, PROTOCOL + "..")
+			.resideInAnyPackage(ROOT, PROTOCOL + "..", CODEC)
 			.should()
 			.onlyDependOnClassesThat()
-			.resideInAnyPackage("java..", "org.jspecify..", ROOT, PROTOCOL + "..")
+			.resideInAnyPackage("java..", "org.jspecify..", ROOT, PROTOCOL + "..", CODEC)
 			.check(CLASSES);
 	}
 
 	@Test
+	@Tag("thorough")
 	void protocolReadsNoClockAndStartsNoThread() {
 		noClasses().that()
 			.resideInAnyPackage(PROTOCOL + "..", ROOT + ".internal.node")
@@ -234,10 +244,11 @@ class ArchitectureTests {
 	}
 
 	@Test
+	@Tag("thorough")
 	void onlyGroupThreadsCreatesThreadsAndExecutors() {
 		noClasses().that()
-			.resideOutsideOfPackages(GroupThreads.class.getPackageName(), ROOT + ".internal.embedded",
-					ROOT + ".embedded")
+			.resideOutsideOfPackages(GroupThreads.class.getPackageName(), LogQueue.class.getPackageName(),
+					ROOT + ".internal.embedded", ROOT + ".embedded")
 			.should()
 			.callConstructorWhere(target(owner(assignableTo(Thread.class).or(assignableTo(ThreadFactory.class))
 				.or(assignableTo(ExecutorService.class))
@@ -254,10 +265,11 @@ class ArchitectureTests {
 	 * before a group exists that could flush their lines if the start fails.
 	 */
 	@Test
+	@Tag("thorough")
 	void libraryLogsOnlyWithoutBlocking() {
 		noClasses().that(not(belongToAnyOf(NonBlockingLog.class, LogQueue.class)))
 			.and()
-			.resideOutsideOfPackages(ROOT + ".autoconfigure", ROOT + ".internal.boot.config",
+			.resideOutsideOfPackages(ROOT + "..autoconfigure", ROOT + ".internal.boot.config",
 					ROOT + ".internal.embedded", ROOT + ".embedded")
 			.should()
 			.dependOnClassesThat(
@@ -275,6 +287,7 @@ class ArchitectureTests {
 	}
 
 	@Test
+	@Tag("thorough")
 	void partsOfAGroupAreGivenTheirThreadFactory() {
 		noClasses().that()
 			.resideOutsideOfPackages(GroupThreads.class.getPackageName(), ROOT + ".internal.group",
@@ -285,6 +298,7 @@ class ArchitectureTests {
 	}
 
 	@Test
+	@Tag("thorough")
 	void replicaUsesNoConcurrencyPrimitives() {
 		noClasses().that()
 			.resideInAPackage(PROTOCOL + ".replica..")
@@ -301,6 +315,7 @@ class ArchitectureTests {
 	}
 
 	@ParameterizedTest
+	@Tag("thorough")
 	@ValueSource(strings = { "replica", "client" })
 	void protocolAndClientDoNotMentionPropertiesOrUrls(String name) throws IOException {
 		for (Path file : SourceTree.files(

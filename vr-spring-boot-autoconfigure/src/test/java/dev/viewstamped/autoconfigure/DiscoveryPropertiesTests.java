@@ -4,7 +4,6 @@ import java.time.Duration;
 
 import dev.viewstamped.GroupMonitor;
 import dev.viewstamped.internal.spi.StartupException;
-import io.fabric8.kubernetes.client.KubernetesClient;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -35,13 +34,6 @@ class DiscoveryPropertiesTests {
 				.rootCause()
 				.isInstanceOf(StartupException.class)
 				.hasMessageStartingWith("Property '" + setting.replace("=", "' has the value '")));
-	}
-
-	@Test
-	void kubernetesApiIsNotUsedWithoutMarker() {
-		this.runner.withConfiguration(AutoConfigurations.of(VrKubernetesAutoConfiguration.class))
-			.withPropertyValues("spring.main.cloud-platform=kubernetes")
-			.run((context) -> assertThat(context).hasNotFailed().doesNotHaveBean(KubernetesClient.class));
 	}
 
 	@Test

@@ -1,47 +1,27 @@
 package dev.viewstamped.autoconfigure;
 
 import java.io.IOException;
-import java.io.InputStream;
-import java.net.HttpURLConnection;
 import java.net.InetSocketAddress;
-import java.net.URI;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
-import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 
 import com.sun.net.httpserver.HttpServer;
-import dev.viewstamped.FreePorts;
 import dev.viewstamped.ReadOptions;
 import dev.viewstamped.ReplicaUnavailableException;
-import dev.viewstamped.autoconfigure.ThreeApplicationsTests.Append;
 import dev.viewstamped.autoconfigure.ThreeApplicationsTests.Application;
 import dev.viewstamped.autoconfigure.ThreeApplicationsTests.Read;
-import dev.viewstamped.internal.feature.kubernetes.MockKubernetesApi;
-import dev.viewstamped.internal.group.ReplicaGroup;
-import dev.viewstamped.internal.protocol.message.Header;
 import dev.viewstamped.internal.protocol.replica.port.RecoveryOutcome;
-import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
 import dev.viewstamped.internal.status.TimelineEvent;
 import dev.viewstamped.internal.transport.KeyStores;
 import org.awaitility.Awaitility;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.io.TempDir;
 
-import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.builder.SpringApplicationBuilder;
-import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.util.Assert;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -54,33 +34,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
  */
 @Tag("slow")
 @Timeout(240)
-class DiscoveryTests {
-
-	private static final Duration TIMEOUT = Duration.ofSeconds(60);
-
-	private static final String ALONE = "--vr.discovery.min-instances=1";
-
-	private static final String DURABLE = "--vr.storage.mode=durable";
-
-	private final Map<Integer, ConfigurableApplicationContext> running = new HashMap<>();
-
-	/** The instances that the lookup of each instance returns. */
-	private volatile IntFunction<List<Integer>> answers = (index) -> List.of(0, 1, 2);
-
-	@TempDir
-	private Path directory;
-
-	private int firstPort;
-
-	@BeforeEach
-	void findPorts() throws IOException {
-		this.firstPort = FreePorts.find(17_500, 6);
-	}
-
-	@AfterEach
-	void killAll() {
-		List.copyOf(this.running.keySet()).forEach(this::kill);
-	}
+class DiscoveryTests extends DiscoveringApplications {
 
 	@Test
 	void groupFormsOnceEveryAddressHasAnsweredAndFurtherInstancesJoin() throws IOException {
@@ -236,40 +190,6 @@ class DiscoveryTests {
 	}
 
 	@Test
-	@Tag("thorough")
-	void kubernetesApiRulesOutAGroupThatDnsWouldAllow() throws IOException {
-		try (MockKubernetesApi api = MockKubernetesApi.crud()) {
-			api.createService("localhost");
-			api.createPod("own", "node", "Running", "127.0.0.1");
-			api.createPod("hidden", "node", "Running", "127.0.0.2");
-			this.running.put(0,
-					application(0)
-						.initializers((context) -> context.getBeanFactory().registerSingleton("client", api.client()))
-						.run(ALONE, "--server.address=127.0.0.1", "--vr.discovery.dns=localhost",
-								"--spring.main.cloud-platform=kubernetes", "--vr.kubernetes.namespace=ns",
-								"--vr.bootstrap=first-rollout", "--vr.kubernetes.bootstrap-marker=vr-cluster"));
-			awaitCondition(0, "There is no ConfigMap 'vr-cluster'");
-			api.createMarker(Map.of("state", "FORMED", "groupId", "lost"));
-			awaitCondition(0, "127.0.0.2:" + this.firstPort);
-			HttpServer otherPath = HttpServer.create(new InetSocketAddress("127.0.0.2", this.firstPort), 0);
-			try {
-				otherPath.start();
-				awaitCondition(0, "may hold the group that the marker records");
-			}
-			finally {
-				otherPath.stop(0);
-			}
-			api.client().pods().inNamespace("ns").withName("hidden").delete();
-			assertThat(append(0, "a")).isEqualTo("a");
-			Awaitility.await()
-				.atMost(TIMEOUT)
-				.untilAsserted(() -> assertThat(
-						api.client().configMaps().inNamespace("ns").withName("vr-cluster").get().getData())
-					.containsEntry("groupId", Header.format(replica(0).groupId())));
-		}
-	}
-
-	@Test
 	void markerIsNeverIgnored() {
 		assertThatException().isThrownBy(() -> start(0, "--vr.kubernetes.bootstrap-marker=vr-cluster"))
 			.havingRootCause()
@@ -310,74 +230,6 @@ class DiscoveryTests {
 			.isInstanceOf(RecoveryOutcome.Recovered.class);
 		append(3, "d");
 		assertThat(append(4, "e")).isEqualTo("abcde");
-	}
-
-	private Path staleBackup(int index) throws IOException {
-		Path backup = this.directory.resolve("backup");
-		HttpURLConnection download = (HttpURLConnection) URI
-			.create("http://" + address(index) + "/vr/operator/backup?consistency=stale")
-			.toURL()
-			.openConnection();
-		download.setRequestMethod("POST");
-		download.setRequestProperty("VR-Secret", "hush-hush-hush-hush");
-		try (InputStream in = download.getInputStream()) {
-			Files.copy(in, backup);
-		}
-		return backup;
-	}
-
-	private String append(int index, String text) {
-		return Awaitility.await()
-			.atMost(TIMEOUT)
-			.ignoreExceptionsInstanceOf(ReplicaUnavailableException.class)
-			.until(() -> group(index).node().report().isAvailable()
-					? group(index).operations().execute(new Append(text)) : "", (result) -> !result.isEmpty());
-	}
-
-	/** An acknowledged command is on a quorum, which need not include its caller. */
-	private void awaitApplied(int index, String text) {
-		Awaitility.await()
-			.atMost(TIMEOUT)
-			.until(() -> group(index).operations().query(new Read(), ReadOptions.stale()), text::equals);
-	}
-
-	private void awaitCondition(int index, String text) {
-		Awaitility.await()
-			.atMost(TIMEOUT)
-			.untilAsserted(() -> assertThat(String.valueOf(group(index).node().report().condition())).contains(text));
-	}
-
-	private ReplicaReport replica(int index) {
-		return Objects.requireNonNull(group(index).node().report().replica());
-	}
-
-	private ReplicaGroup group(int index) {
-		return Objects.requireNonNull(this.running.get(index)).getBean(ReplicaGroup.class);
-	}
-
-	private String address(int index) {
-		return "127.0.0.1:" + (this.firstPort + index);
-	}
-
-	private void start(int index, String... args) {
-		VrDiscovery discovery = () -> this.answers.apply(index).stream().map(this::address).toList();
-		this.running.put(index,
-				application(index)
-					.initializers((context) -> context.getBeanFactory().registerSingleton("discovery", discovery))
-					.run(args));
-	}
-
-	private SpringApplicationBuilder application(int index) {
-		return new SpringApplicationBuilder(Application.class).web(WebApplicationType.SERVLET)
-			.properties("spring.main.banner-mode=off", "server.shutdown=immediate",
-					"server.port=" + (this.firstPort + index), "vr.transport.secret=hush-hush-hush-hush",
-					"vr.timing.request-timeout=30s",
-					"vr.storage.directory=" + this.directory.resolve(String.valueOf(index)));
-	}
-
-	private void kill(int index) {
-		group(index).kill();
-		Objects.requireNonNull(this.running.remove(index)).close();
 	}
 
 }

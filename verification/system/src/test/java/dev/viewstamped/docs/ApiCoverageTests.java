@@ -30,7 +30,7 @@ class ApiCoverageTests {
 	 * values of properties, which the property reference lists under their own names.
 	 */
 	private static final Pattern CONFIGURATION = Pattern
-		.compile("dev\\.viewstamped\\.autoconfigure\\.\\w+(AutoConfiguration|Properties)(\\$.*)?");
+		.compile("dev\\.viewstamped(\\.\\w+)?\\.autoconfigure\\.\\w+(AutoConfiguration|Properties)(\\$.*)?");
 
 	private final List<Set<String>> pages = Page.all()
 		.stream()

@@ -21,7 +21,7 @@ import static dev.viewstamped.SourceTree.files;
  * @param name the path from the root of the repository
  * @param text the content
  */
-record Page(String name, String text) {
+public record Page(String name, String text) {
 
 	private static final Pattern BLOCK = Pattern.compile("(?ms)^ *```(\\w*)\n(.*?)^ *```$");
 
@@ -44,7 +44,7 @@ record Page(String name, String text) {
 			.toList();
 	}
 
-	static String read(Path file) {
+	public static String read(Path file) {
 		try {
 			return Files.readString(file).replace("\r\n", "\n");
 		}

@@ -34,7 +34,7 @@ class PropertyReferenceTests {
 
 			This page lists all properties of the library. [The production checklist](../operations/checklist.md) picks out the important ones, and
 			says which ones need care in a running group. The classes that they are bound to are in
-			`dev.viewstamped.autoconfigure`.
+			`dev.viewstamped.autoconfigure`, or in the package `autoconfigure` of their integration.
 			"""
 		.formatted(UPDATE);
 
@@ -44,22 +44,26 @@ class PropertyReferenceTests {
 	@Test
 	void referenceMatchesTheMetadata() throws IOException {
 		Path file = SourceTree.ROOT.resolve("docs/reference/properties.md");
-		String reference = generate(new JsonMapper().readTree(Page.read(SourceTree.ROOT
-			.resolve("vr-spring-boot-autoconfigure/target/classes/META-INF/spring-configuration-metadata.json"))));
+		String reference = generate(SourceTree.LIBRARY.stream()
+			.map((module) -> SourceTree.ROOT.resolve(module)
+				.resolve("target/classes/META-INF/spring-configuration-metadata.json"))
+			.filter(Files::exists)
+			.map((metadata) -> JsonMapper.shared().readTree(Page.read(metadata)))
+			.toList());
 		if (Boolean.getBoolean("docs.update")) {
 			Files.writeString(file, reference);
 		}
 		assertThat(Page.read(file)).as("To update the reference, run: %s", UPDATE).isEqualTo(reference);
 	}
 
-	private static String generate(JsonNode metadata) {
-		List<JsonNode> groups = sorted(metadata.path("groups"));
+	private static String generate(List<JsonNode> metadata) {
+		List<JsonNode> groups = sorted(metadata, "groups");
 		StringBuilder page = new StringBuilder(INTRODUCTION);
 		for (JsonNode group : groups) {
 			page.append("\n## `%s`\n\nBound to `%s`.\n\n".formatted(name(group),
 					ClassUtils.getShortName(group.path("type").asString())));
 			page.append("| Property | Type | Default | Description |\n|---|---|---|---|\n");
-			sorted(metadata.path("properties")).stream()
+			sorted(metadata, "properties").stream()
 				.filter((property) -> groupOf(property, groups) == group)
 				.forEach((property) -> page.append(row(property)));
 		}
@@ -70,8 +74,9 @@ class PropertyReferenceTests {
 	 * Sort by name, with the properties of Spring Boot's endpoint after those of the
 	 * library.
 	 */
-	private static List<JsonNode> sorted(JsonNode items) {
-		return items.valueStream()
+	private static List<JsonNode> sorted(List<JsonNode> metadata, String section) {
+		return metadata.stream()
+			.flatMap((module) -> module.path(section).valueStream())
 			.sorted(Comparator.comparing((JsonNode item) -> !name(item).startsWith("vr"))
 				.thenComparing(PropertyReferenceTests::name))
 			.toList();

@@ -55,7 +55,9 @@ class RunbookTests {
 	 */
 	@Test
 	void documentedReasonsExistInCode() {
-		String code = text(ROOT.resolve("vr-spring/src/main/java/dev/viewstamped/internal/feature/kubernetes"), ".java")
+		String code = text(ROOT.resolve(
+				"integrations/vr-spring-boot-kubernetes/src/main/java/dev/viewstamped/internal/feature/kubernetes"),
+				".java")
 				+ text(ROOT.resolve("vr-core/src/main/java/dev/viewstamped/internal/protocol/replica"), ".java");
 		String manifests = text(MANIFESTS, ".yaml");
 		List<String> conditions = Stream.of(GroupCondition.Code.values()).map(GroupCondition.Code::label).toList();

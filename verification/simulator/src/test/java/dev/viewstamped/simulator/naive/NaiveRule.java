@@ -237,7 +237,8 @@ public final class NaiveRule {
 		static final Map<String, String> BY_CLASS = read();
 
 		private static Map<String, String> read() {
-			return SourceTree.mainSources(List.of("vr-core", "vr-spring"))
+			return SourceTree
+				.mainSources(List.of("vr-core", "vr-runtime", "vr-spring", "integrations/vr-spring-boot-session"))
 				.stream()
 				.collect(Collectors.toMap(MainSources::className, MainSources::text));
 		}

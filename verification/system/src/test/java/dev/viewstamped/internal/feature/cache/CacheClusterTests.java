@@ -19,7 +19,7 @@ import com.github.benmanes.caffeine.cache.Caffeine;
 import com.github.benmanes.caffeine.cache.CaffeineSpec;
 import com.github.benmanes.caffeine.cache.Policy;
 import dev.viewstamped.autoconfigure.VrAutoConfiguration;
-import dev.viewstamped.autoconfigure.VrCacheAutoConfiguration;
+import dev.viewstamped.cache.autoconfigure.VrCacheAutoConfiguration;
 import dev.viewstamped.embedded.EmbeddedVrCluster;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

@@ -1,0 +1,179 @@
+package dev.viewstamped.cache.autoconfigure;
+
+import java.time.Duration;
+import java.util.List;
+
+import com.github.benmanes.caffeine.cache.CacheLoader;
+import com.github.benmanes.caffeine.cache.Caffeine;
+import com.github.benmanes.caffeine.cache.CaffeineSpec;
+import dev.viewstamped.autoconfigure.VrAutoConfiguration;
+import dev.viewstamped.internal.feature.cache.CacheExtension;
+import dev.viewstamped.internal.feature.cache.CacheSettings;
+import dev.viewstamped.internal.spi.GroupContext;
+import dev.viewstamped.internal.spi.GroupExtension;
+import dev.viewstamped.internal.spi.StartupException;
+import dev.viewstamped.internal.spi.actuate.MeterContributor;
+import dev.viewstamped.internal.spi.actuate.Meters;
+import org.apache.commons.logging.LogFactory;
+
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.SmartInitializingSingleton;
+import org.springframework.beans.factory.config.BeanFactoryPostProcessor;
+import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnExpression;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
+import org.springframework.boot.cache.autoconfigure.CacheManagerCustomizer;
+import org.springframework.boot.cache.autoconfigure.CacheManagerCustomizers;
+import org.springframework.boot.cache.autoconfigure.CacheProperties;
+import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.cache.CacheManager;
+import org.springframework.cache.caffeine.CaffeineCacheManager;
+import org.springframework.cache.interceptor.CacheAspectSupport;
+import org.springframework.cache.interceptor.CacheErrorHandler;
+import org.springframework.cache.interceptor.SimpleCacheErrorHandler;
+import org.springframework.context.ApplicationContext;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.util.ClassUtils;
+import org.springframework.util.StringUtils;
+
+/**
+ * {@link EnableAutoConfiguration Auto-configuration} for a {@link CacheManager} that
+ * keeps values in each instance and replicates their invalidations. It backs off if the
+ * application has a cache manager, or selects another type than Caffeine with
+ * {@code spring.cache.type}. Spring Boot's settings for Caffeine apply.
+ */
+@AutoConfiguration(after = VrAutoConfiguration.class,
+		beforeName = "org.springframework.boot.cache.autoconfigure.CacheAutoConfiguration")
+@ConditionalOnBooleanProperty("vr.cache.enabled")
+@ConditionalOnBean(GroupContext.class)
+@EnableConfigurationProperties(VrCacheProperties.class)
+public final class VrCacheAutoConfiguration {
+
+	@Bean
+	SmartInitializingSingleton vrUnusedCacheWarning(GroupContext group) {
+		return () -> {
+			if (group.extension(CacheExtension.class).isEmpty()) {
+				LogFactory.getLog(VrCacheAutoConfiguration.class)
+					.warn("'vr.cache.enabled' is ignored, because the application has its own CacheManager or sets "
+							+ "'spring.cache.type'. Remove that for evictions to reach the other instances, and configure the caches with 'spring.cache.caffeine.spec' or a CacheManagerCustomizer<CaffeineCacheManager>");
+			}
+		};
+	}
+
+	@Configuration(proxyBeanMethods = false)
+	@ConditionalOnMissingBean(value = CacheManager.class, name = "cacheResolver")
+	@ConditionalOnExpression("'${spring.cache.type:}' matches '(?i)(caffeine)?'")
+	static class CachesConfiguration {
+
+		private static final List<String> REQUIRED_CLASSES = List.of("com.github.benmanes.caffeine.cache.Caffeine",
+				"org.springframework.cache.caffeine.CaffeineCacheManager",
+				"org.springframework.boot.cache.autoconfigure.CacheManagerCustomizer");
+
+		private static final Duration MIN_DURATION = Duration.ofMillis(100);
+
+		private static final Duration MAX_DURATION = Duration.ofDays(365);
+
+		@Bean
+		GroupExtension.Factory vrCacheExtension(VrCacheProperties properties, ApplicationContext context) {
+			if (!REQUIRED_CLASSES.stream().allMatch((name) -> ClassUtils.isPresent(name, context.getClassLoader()))) {
+				throw StartupException.ofProperty("vr.cache.enabled", true,
+						"the caches require Caffeine and Spring Boot's cache support",
+						"Add the dependencies 'org.springframework.boot:spring-boot-starter-cache' and 'com.github.ben-manes.caffeine:caffeine'.");
+			}
+			if (properties.maxEntries() < 1) {
+				throw StartupException.ofProperty("vr.cache.max-entries", properties.maxEntries(),
+						"a cache must have room for an entry", "Set a positive number.");
+			}
+			CacheSettings settings = new CacheSettings(checked("vr.cache.time-to-live", properties.timeToLive()),
+					properties.maxEntries(), checked("vr.cache.max-staleness", properties.maxStaleness()));
+			return (group) -> new CacheExtension(settings, () -> errorHandler(context), group);
+		}
+
+		@Bean
+		MeterContributor vrCacheMeters(GroupContext group) {
+			return (meters) -> group.extension(CacheExtension.class)
+				.filter((caches) -> !group.isWitness())
+				.ifPresent((caches) -> bindCaches(meters, caches));
+		}
+
+		private static void bindCaches(Meters meters, CacheExtension caches) {
+			meters.gauge("vr.cache.entries", "Entries in the caches of this instance",
+					() -> caches.statistics().entries());
+			meters.gauge("vr.cache.bypassed", "Whether the caches are bypassed, because the group does not respond",
+					() -> caches.statistics().bypassed() ? 1 : 0);
+			meters.counter("vr.cache.hits", "Lookups that found a value", caches, (it) -> it.statistics().hits());
+			meters.counter("vr.cache.misses", "Lookups that found no value", caches, (it) -> it.statistics().misses());
+			meters.counter("vr.cache.failures", "Invalidations that could not be replicated", caches,
+					(it) -> it.statistics().failedInvalidations());
+		}
+
+		private static Duration checked(String property, Duration value) {
+			if (value.compareTo(MIN_DURATION) < 0 || value.compareTo(MAX_DURATION) > 0) {
+				throw StartupException.ofProperty(property, value.toMillis() + "ms",
+						"it must be between 100 ms and 365 days", "Set a duration with its unit, such as '30s'.");
+			}
+			return value;
+		}
+
+		private static CacheErrorHandler errorHandler(ApplicationContext context) {
+			CacheAspectSupport interceptor = context.getBeanProvider(CacheAspectSupport.class).getIfUnique();
+			return (interceptor != null) ? interceptor.getErrorHandler() : new SimpleCacheErrorHandler();
+		}
+
+		@Bean
+		static BeanFactoryPostProcessor vrDisplacedJCacheCheck() {
+			return DisplacedCacheFailureAnalyzer::refuseJCacheSettings;
+		}
+
+		@Configuration(proxyBeanMethods = false)
+		@ConditionalOnClass({ Caffeine.class, CaffeineCacheManager.class, CacheManagerCustomizer.class })
+		@EnableConfigurationProperties(CacheProperties.class)
+		static class CacheManagerConfiguration {
+
+			/** Configure the manager as Spring Boot configures its own for Caffeine. */
+			@Bean
+			CaffeineCacheManager cacheManager(GroupContext group, CacheProperties boot,
+					ObjectProvider<Caffeine<Object, Object>> caffeine, ObjectProvider<CaffeineSpec> spec,
+					ObjectProvider<CacheLoader<Object, Object>> loader,
+					ObjectProvider<CacheManagerCustomizer<?>> customizers) {
+				CaffeineCacheManager manager = group.extension(CacheExtension.class).orElseThrow().caches();
+				caffeine.ifAvailable(manager::setCaffeine);
+				spec.ifAvailable(manager::setCaffeineSpec);
+				if (StringUtils.hasText(boot.getCaffeine().getSpec())) {
+					manager.setCaffeine(builder(boot.getCaffeine().getSpec()));
+				}
+				loader.ifAvailable(manager::setCacheLoader);
+				if (!boot.getCacheNames().isEmpty()) {
+					manager.setCacheNames(boot.getCacheNames());
+				}
+
+				return new CacheManagerCustomizers(customizers.orderedStream().toList()).customize(manager);
+			}
+
+			/** Parse a specification, and record the statistics that the meters need. */
+			// Building a cache validates the specification
+			@SuppressWarnings("CheckReturnValue")
+			private static Caffeine<Object, Object> builder(String spec) {
+				try {
+					Caffeine<Object, Object> builder = Caffeine
+						.from(spec.contains("recordStats") ? spec : spec + ",recordStats");
+					builder.build();
+					return builder;
+				}
+				catch (IllegalArgumentException | IllegalStateException ex) {
+					throw StartupException.ofProperty("spring.cache.caffeine.spec", spec,
+							"Caffeine refuses it: " + ex.getMessage(),
+							"Set a specification without a refresh, such as 'maximumSize=500,expireAfterWrite=10m'.");
+				}
+			}
+
+		}
+
+	}
+
+}

@@ -1,0 +1,293 @@
+package dev.viewstamped.internal.feature.cache;
+
+import java.util.Objects;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+
+import dev.viewstamped.internal.feature.cache.LocalCache.Key;
+import dev.viewstamped.internal.spi.NonBlockingThreads;
+import org.jspecify.annotations.NullUnmarked;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.cache.caffeine.CaffeineCache;
+import org.springframework.cache.interceptor.AbstractCacheInvoker;
+import org.springframework.cache.interceptor.CacheErrorHandler;
+
+/**
+ * One caller's access to a cache.
+ * <p>
+ * Spring calls {@link #put} both for a value that {@code @Cacheable} has loaded, which
+ * concerns only this instance, and for one that {@code @CachePut} has changed. But it
+ * asks for the cache again for each operation of each call. A put is therefore a load if
+ * all that its handle has done before is to miss that key. Any other put invalidates the
+ * other instances, which is always safe.
+ */
+final class CacheHandle extends CaffeineCache {
+
+	private static final StackWalker STACK = StackWalker.getInstance();
+
+	/**
+	 * How many stack frames to search to tell whether a put comes from Spring's cache
+	 * annotations. It leaves room for cache decorators.
+	 */
+	private static final int CALLER_FRAMES = 8;
+
+	private final LocalCache local;
+
+	private final Invalidations invalidations;
+
+	private final Supplier<CacheErrorHandler> errorHandler;
+
+	private final long createdVersion;
+
+	private volatile boolean used;
+
+	/** The cache miss, if that is the only operation on this handle so far. */
+	private volatile @Nullable Miss firstMiss;
+
+	/**
+	 * Each thread's last cache miss, in case the application shares this handle between
+	 * threads. Created lazily, because most handles serve a single hit.
+	 */
+	private volatile @Nullable ThreadLocal<@Nullable Miss> lastMiss;
+
+	CacheHandle(LocalCache local, NativeCacheView view, Invalidations invalidations,
+			Supplier<CacheErrorHandler> errorHandler) {
+		super(local.name(), view, local.allowsNull());
+		this.local = local;
+		this.invalidations = invalidations;
+		this.errorHandler = errorHandler;
+		this.createdVersion = local.version();
+	}
+
+	@Override
+	public @Nullable ValueWrapper get(Object key) {
+		long version = this.local.version();
+		boolean first = startOperation();
+		ValueWrapper found = this.local.find(key);
+		if (found == null) {
+			missed(new Miss(key, version), first);
+		}
+		return found;
+	}
+
+	private synchronized void missed(Miss miss, boolean first) {
+		ThreadLocal<@Nullable Miss> misses = Objects.requireNonNullElseGet(this.lastMiss, ThreadLocal::new);
+		misses.set(miss);
+		this.lastMiss = misses;
+		this.firstMiss = first ? miss : null;
+	}
+
+	private synchronized @Nullable Miss takeFirstMiss() {
+		Miss miss = this.firstMiss;
+		this.firstMiss = null;
+		return miss;
+	}
+
+	private @Nullable ValueWrapper find(Object key) {
+		startOperation();
+		return this.local.find(key);
+	}
+
+	/** Wrap a value, or refuse {@code null} if the cache does not allow it. */
+	private ValueWrapper wrap(@Nullable Object value) {
+		toStoreValue(value);
+		return new SimpleValueWrapper(value);
+	}
+
+	/** Look up through {@code get}, because the superclass's native cache is a view. */
+	@Override
+	protected @Nullable Object lookup(Object key) {
+		ValueWrapper found = get(key);
+		return (found != null) ? toStoreValue(found.get()) : null;
+	}
+
+	@Override
+	public @Nullable CompletableFuture<?> retrieve(Object key) {
+		ValueWrapper found = get(key);
+		return (found != null) ? CompletableFuture.completedFuture(found) : null;
+	}
+
+	@Override
+	public <T> @Nullable T get(Object key, Callable<T> loader) {
+		ValueWrapper hit = find(key);
+		if (hit != null) {
+			return unwrap(hit);
+		}
+		Load own = new Load();
+		Key hashed = new Key(key);
+		ValueWrapper existing = awaitOrAdd(hashed, own);
+		if (existing != null) {
+			return unwrap(existing);
+		}
+		try {
+			T value = loader.call();
+			ValueWrapper loaded = wrap(value);
+			this.local.loaded(hashed, own, loaded);
+			own.complete(loaded);
+			return value;
+		}
+		catch (Exception ex) {
+			throw new ValueRetrievalException(key, loader, ex);
+		}
+		finally {
+			own.thread = null;
+			if (own.cancel(false)) {
+				this.local.loaded(hashed, own, null);
+			}
+		}
+	}
+
+	/**
+	 * Return the key's cached or loading value, or else register the caller's load.
+	 */
+	private @Nullable ValueWrapper awaitOrAdd(Key key, CompletableFuture<ValueWrapper> own) {
+		for (CompletableFuture<ValueWrapper> other = this.local.addIfAbsent(key, own); other != null; other = this.local
+			.addIfAbsent(key, own)) {
+			if (other instanceof Load load && load.thread == Thread.currentThread()) {
+				throw new IllegalStateException("The loader of a key in cache '" + getName() + "' asks for that key");
+			}
+			if (!other.isDone()) {
+				NonBlockingThreads.refuse("cache", getName());
+			}
+			if (other.handle((value, failure) -> failure == null).join()) {
+				return other.join();
+			}
+		}
+		return null;
+	}
+
+	@Override
+	public <T> CompletableFuture<T> retrieve(Object key, Supplier<CompletableFuture<T>> loader) {
+		ValueWrapper hit = find(key);
+		if (hit != null) {
+			return CompletableFuture.completedFuture(unwrap(hit));
+		}
+		Key hashed = new Key(key);
+		CompletableFuture<@Nullable Void> start = new CompletableFuture<>();
+		CompletableFuture<ValueWrapper> own = start.thenCompose((started) -> loader.get()).thenApply(this::wrap);
+		CompletableFuture<ValueWrapper> result = this.local.addIfAbsent(hashed, own);
+		if (result == null) {
+			result = own.whenComplete((loaded, failure) -> this.local.loaded(hashed, own, loaded));
+			start.complete(null);
+		}
+		return result.thenApply(CacheHandle::unwrap);
+	}
+
+	@NullUnmarked
+	@SuppressWarnings("unchecked")
+	private static <T> T unwrap(ValueWrapper wrapper) {
+		return (T) wrapper.get();
+	}
+
+	@Override
+	public void put(Object key, @Nullable Object value) {
+		wrap(value);
+		Miss load = takeFirstMiss();
+		ThreadLocal<@Nullable Miss> misses = this.lastMiss;
+		Miss own = (misses != null) ? misses.get() : null;
+		boolean first = startOperation();
+		if (load != null && load.key().equals(key)) {
+			this.local.store(new Key(key), value, load.version());
+		}
+		else if (own != null && own.key().equals(key)) {
+			write(new Key(key), value, own.version());
+		}
+		else {
+			write(new Key(key), value, first ? this.createdVersion : this.local.version());
+		}
+	}
+
+	@Override
+	public @Nullable ValueWrapper putIfAbsent(Object key, @Nullable Object value) {
+		Key hashed = new Key(key);
+		long version = this.local.version();
+		startOperation();
+		ValueWrapper existing = awaitOrAdd(hashed, CompletableFuture.completedFuture(wrap(value)));
+		if (existing == null) {
+			write(hashed, value, version);
+		}
+		return existing;
+	}
+
+	private void write(Key key, @Nullable Object value, long sinceVersion) {
+		boolean direct = STACK.walk((frames) -> frames.limit(CALLER_FRAMES)
+			.noneMatch((frame) -> frame.getClassName().equals(AbstractCacheInvoker.class.getName())));
+		long written = this.local.replace(key, value, sinceVersion, direct);
+		AfterTransaction.run((committed) -> {
+			if (committed) {
+				this.local.replace(key, value, written, direct);
+			}
+			else {
+				this.local.evictKey(key);
+			}
+			this.invalidations.send(getName(), key.hash(), direct);
+		}, (ex) -> this.errorHandler.get().handleCachePutError(ex, this, key.value(), value));
+		this.invalidations.send(getName(), key.hash(), direct);
+	}
+
+	@Override
+	public void evict(Object key) {
+		evictIfPresent(key);
+	}
+
+	@Override
+	public boolean evictIfPresent(Object key) {
+		startOperation();
+		Key hashed = new Key(key);
+		AfterTransaction.run((committed) -> evictEverywhere(hashed),
+				(ex) -> this.errorHandler.get().handleCacheEvictError(ex, this, key));
+		return evictEverywhere(hashed);
+	}
+
+	private boolean evictEverywhere(Key key) {
+		boolean present = this.local.evictKey(key);
+		this.invalidations.send(getName(), key.hash(), false);
+		return present;
+	}
+
+	@Override
+	public void clear() {
+		invalidate();
+	}
+
+	@Override
+	public boolean invalidate() {
+		startOperation();
+		AfterTransaction.run((committed) -> clearEverywhere(),
+				(ex) -> this.errorHandler.get().handleCacheClearError(ex, this));
+		return clearEverywhere();
+	}
+
+	private boolean clearEverywhere() {
+		boolean hadEntries = this.local.clear();
+		this.invalidations.send(getName(), null, false);
+		return hadEntries;
+	}
+
+	/** Forget any earlier miss, and return whether this is the first operation. */
+	private boolean startOperation() {
+		ThreadLocal<@Nullable Miss> misses = this.lastMiss;
+		if (misses != null) {
+			this.firstMiss = null;
+			misses.remove();
+		}
+		boolean first = !this.used;
+		if (first) {
+			this.used = true;
+		}
+		return first;
+	}
+
+	private static final class Load extends CompletableFuture<ValueWrapper> {
+
+		/** The thread that is running the loader. */
+		private volatile @Nullable Thread thread = Thread.currentThread();
+
+	}
+
+	private record Miss(Object key, long version) {
+	}
+
+}

@@ -1,0 +1,89 @@
+package dev.viewstamped.session.autoconfigure;
+
+import java.time.Duration;
+import java.util.Map;
+
+import dev.viewstamped.VrOperations;
+import dev.viewstamped.session.ReplicatedSessionRepository;
+import org.junit.jupiter.api.Test;
+
+import org.springframework.boot.autoconfigure.AutoConfigurations;
+import org.springframework.boot.session.autoconfigure.SessionAutoConfiguration;
+import org.springframework.boot.session.autoconfigure.SessionTimeout;
+import org.springframework.boot.test.context.FilteredClassLoader;
+import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.boot.test.context.runner.WebApplicationContextRunner;
+import org.springframework.boot.web.servlet.DelegatingFilterProxyRegistrationBean;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.session.MapSessionRepository;
+import org.springframework.session.SessionIdGenerator;
+import org.springframework.session.SessionRepository;
+import org.springframework.session.config.SessionRepositoryCustomizer;
+import org.springframework.session.web.http.SessionRepositoryFilter;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.mockito.Mockito.mock;
+
+class VrSessionAutoConfigurationTests {
+
+	private static final AutoConfigurations CONFIGURATIONS = AutoConfigurations.of(VrSessionAutoConfiguration.class,
+			SessionAutoConfiguration.class);
+
+	private final WebApplicationContextRunner contextRunner = new WebApplicationContextRunner()
+		.withConfiguration(CONFIGURATIONS)
+		.withBean(VrOperations.class, () -> mock(VrOperations.class));
+
+	@Test
+	void runConfiguresReplicatedSessionRepository() {
+		this.contextRunner.withPropertyValues("spring.session.timeout=5m").run((context) -> {
+			assertThat(context).hasSingleBean(SessionRepositoryFilter.class)
+				.hasSingleBean(DelegatingFilterProxyRegistrationBean.class);
+			assertThat(context.getBean(ReplicatedSessionRepository.class).createSession().getMaxInactiveInterval())
+				.isEqualTo(Duration.ofMinutes(5));
+		});
+	}
+
+	@Test
+	void runWithUserDefinedBeansUsesThem() {
+		this.contextRunner.withUserConfiguration(CustomConfiguration.class).run((context) -> {
+			ReplicatedSessionRepository repository = context.getBean(ReplicatedSessionRepository.class);
+			assertThat(repository.createSession().getId()).isEqualTo("an id");
+			assertThat(repository.createSession().getMaxInactiveInterval()).isEqualTo(Duration.ofMinutes(7));
+		});
+	}
+
+	@Test
+	void runWithAnotherSessionRepositoryBacksOff() {
+		this.contextRunner.withBean(MapSessionRepository.class, () -> new MapSessionRepository(Map.of()))
+			.run((context) -> assertThat(context).hasSingleBean(SessionRepository.class)
+				.doesNotHaveBean(SessionRepositoryFilter.class));
+	}
+
+	@Test
+	void runWithoutPrerequisitesBacksOff() {
+		this.contextRunner.withClassLoader(new FilteredClassLoader(SessionTimeout.class))
+			.run((context) -> assertThat(context).hasNotFailed().doesNotHaveBean(SessionRepository.class));
+		new WebApplicationContextRunner().withConfiguration(CONFIGURATIONS)
+			.run((context) -> assertThat(context).hasNotFailed().doesNotHaveBean(SessionRepository.class));
+		new ApplicationContextRunner().withConfiguration(CONFIGURATIONS)
+			.withBean(VrOperations.class, () -> mock(VrOperations.class))
+			.run((context) -> assertThat(context).hasNotFailed().doesNotHaveBean(SessionRepository.class));
+	}
+
+	@Configuration(proxyBeanMethods = false)
+	static class CustomConfiguration {
+
+		@Bean
+		SessionIdGenerator idGenerator() {
+			return () -> "an id";
+		}
+
+		@Bean
+		SessionRepositoryCustomizer<ReplicatedSessionRepository> customizer() {
+			return (repository) -> repository.setDefaultMaxInactiveInterval(Duration.ofMinutes(7));
+		}
+
+	}
+
+}
