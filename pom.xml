@@ -69,9 +69,13 @@
 		<!-- Each published jar sets its own. -->
 		<module.name>dev.viewstamped.unpublished</module.name>
 		<!-- Test JVMs are short-lived and load many classes. Reserve enough space for classes, symbols and compiled code to avoid recompilation and extra garbage collections, and use large pages if available. -->
-		<test.jvm.options>@{coverage.agent} ${checks.bytecode} -XX:+UseSerialGC -XX:InitialRAMPercentage=6 -XX:MetaspaceSize=512m -XX:ReservedCodeCacheSize=400m -XX:+IgnoreUnrecognizedVMOptions -XX:SweeperThreshold=50 -XX:+UnlockExperimentalVMOptions -XX:SymbolTableSize=1048576 -XX:+UseTransparentHugePages -Xlog:pagesize=off</test.jvm.options>
-		<!-- Long tests of whole applications and pages. They run with -Dthorough, and if -Dtest selects them. -->
-		<excludedGroups>thorough</excludedGroups>
+		<test.jvm.options>@{coverage.agent} -Dtest.output=${test.output} ${checks.bytecode} -XX:+UseSerialGC -XX:InitialRAMPercentage=6 -XX:MetaspaceSize=512m -XX:ReservedCodeCacheSize=400m -XX:+IgnoreUnrecognizedVMOptions -XX:SweeperThreshold=50 -XX:+UnlockExperimentalVMOptions -XX:SymbolTableSize=1048576 -XX:+UseTransparentHugePages -Xlog:pagesize=off</test.jvm.options>
+		<!-- Long tests of whole applications and pages, and the mutations. They run with -Dthorough, and if -Dtest selects them. -->
+		<excludedGroups>thorough,mutation</excludedGroups>
+		<!-- When to show what tests print: "on-failure" or "always". -->
+		<test.output>on-failure</test.output>
+		<!-- Whether to print a line for each test class. -->
+		<test.progress>false</test.progress>
 	</properties>
 
 	<dependencyManagement>
@@ -216,6 +220,7 @@
 				<checks.format.phase>validate</checks.format.phase>
 				<checks.bytecode/>
 				<test.forks>3</test.forks>
+				<test.progress>true</test.progress>
 				<excludedGroups/>
 			</properties>
 		</profile>
@@ -228,6 +233,8 @@
 			</activation>
 			<properties>
 				<excludedGroups/>
+				<test.output>always</test.output>
+				<test.progress>true</test.progress>
 				<!-- A class is in only one module. The build of vr-core checks that each selected test exists. -->
 				<surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
 			</properties>
@@ -471,6 +478,8 @@
 			<id>config-server</id>
 			<properties>
 				<skipTests>true</skipTests>
+				<test.output>always</test.output>
+				<test.progress>true</test.progress>
 			</properties>
 			<modules>
 				<module>sample-config-service/src/comparison</module>
@@ -481,6 +490,8 @@
 			<id>processes</id>
 			<properties>
 				<skipTests>true</skipTests>
+				<test.output>always</test.output>
+				<test.progress>true</test.progress>
 			</properties>
 		</profile>
 		<profile>
@@ -488,6 +499,8 @@
 			<id>stacks</id>
 			<properties>
 				<skipTests>true</skipTests>
+				<test.output>always</test.output>
+				<test.progress>true</test.progress>
 			</properties>
 			<modules>
 				<module>verification/stacks</module>
@@ -498,6 +511,8 @@
 			<id>simulate</id>
 			<properties>
 				<skipTests>true</skipTests>
+				<test.output>always</test.output>
+				<test.progress>true</test.progress>
 			</properties>
 		</profile>
 	</profiles>
@@ -686,6 +701,7 @@
 					<includes>
 						<include>**/*Tests.java</include>
 					</includes>
+					<printSummary>${test.progress}</printSummary>
 					<trimStackTrace>false</trimStackTrace>
 					<!-- The short test classes, which are in the first packages, run last. -->
 					<forkCount>${test.forks}</forkCount>

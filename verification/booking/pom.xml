@@ -57,6 +57,13 @@
 			<scope>test</scope>
 		</dependency>
 		<dependency>
+			<groupId>dev.viewstamped</groupId>
+			<artifactId>vr-core</artifactId>
+			<version>${project.version}</version>
+			<type>test-jar</type>
+			<scope>test</scope>
+		</dependency>
+		<dependency>
 			<groupId>org.springframework.security</groupId>
 			<artifactId>spring-security-test</artifactId>
 			<scope>test</scope>

@@ -117,6 +117,13 @@
 					<artifactId>kubernetes-httpclient-jdk</artifactId>
 					<scope>runtime</scope>
 				</dependency>
+				<dependency>
+					<groupId>dev.viewstamped</groupId>
+					<artifactId>vr-core</artifactId>
+					<version>${project.version}</version>
+					<type>test-jar</type>
+					<scope>test</scope>
+				</dependency>
 			</dependencies>
 		</profile>
 		<profile>

@@ -25,6 +25,7 @@ import dev.viewstamped.internal.boot.feature.BackupConfiguration;
 import dev.viewstamped.internal.boot.feature.CertificateConfiguration;
 import dev.viewstamped.internal.boot.feature.EventConfiguration;
 import dev.viewstamped.internal.boot.feature.IdempotencyConfiguration;
+import dev.viewstamped.internal.boot.feature.LockConfiguration;
 import dev.viewstamped.internal.boot.feature.MapConfiguration;
 import dev.viewstamped.internal.boot.feature.PartitionConfiguration;
 import dev.viewstamped.internal.boot.feature.ReadinessConfiguration;
@@ -47,7 +48,6 @@ import dev.viewstamped.internal.spi.platform.Departure;
 import dev.viewstamped.internal.template.CallValidator;
 import dev.viewstamped.internal.template.CommandObserver;
 import dev.viewstamped.internal.web.ConnectionDrain;
-import net.javacrumbs.shedlock.core.LockConfiguration;
 import tools.jackson.databind.json.JsonMapper;
 
 import org.springframework.beans.factory.ObjectProvider;

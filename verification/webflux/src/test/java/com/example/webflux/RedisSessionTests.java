@@ -10,6 +10,7 @@ import java.util.List;
 
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.condition.EnabledIf;
 
 import org.springframework.boot.SpringApplication;
@@ -20,6 +21,7 @@ import static org.awaitility.Awaitility.await;
 /**
  * Runs the scenarios on a real Redis, so that they describe what users are used to.
  */
+@Tag("thorough")
 @EnabledIf(value = "isInstalled", disabledReason = "Install redis-server")
 class RedisSessionTests extends SessionScenarios {
 

@@ -9,6 +9,7 @@ import java.util.stream.IntStream;
 import dev.viewstamped.embedded.EmbeddedVrCluster;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -44,6 +45,7 @@ class ReplicatedShopTests extends SessionScenarios {
 	}
 
 	@Test
+	@Tag("thorough")
 	void changesInPlaceAndInAStreamAreSaved() {
 		Browser browser = browser();
 		browser.post("/put/cart");
@@ -53,6 +55,7 @@ class ReplicatedShopTests extends SessionScenarios {
 	}
 
 	@Test
+	@Tag("thorough")
 	void lateRequestsDoNotUndoALogin() throws Exception {
 		Browser browser = browser();
 		browser.post("/put/cart");
@@ -67,6 +70,7 @@ class ReplicatedShopTests extends SessionScenarios {
 	}
 
 	@Test
+	@Tag("thorough")
 	void handlerSeesTheUserOfTheSubscription() {
 		Browser browser = browser().logIn("ann");
 		assertThat(browser.post("/greet/object").body()).isEqualTo("Hello ann");
@@ -77,12 +81,14 @@ class ReplicatedShopTests extends SessionScenarios {
 	}
 
 	@Test
+	@Tag("thorough")
 	void blockingCallFailsAndNamesTheAlternative() {
 		assertThat(browser().post("/greet/blocking").body()).contains("would block", "ReactiveVrOperations");
 		assertThat(browser().post("/greet/lock").body()).contains("would block", "ReactiveVrOperations");
 	}
 
 	@Test
+	@Tag("thorough")
 	void evictionOfAReactiveMethodReachesAllInstances() {
 		Browser browser = browser();
 		IntStream.range(0, 3).forEach((i) -> browser.get("/price"));
@@ -92,6 +98,7 @@ class ReplicatedShopTests extends SessionScenarios {
 	}
 
 	@Test
+	@Tag("thorough")
 	void endpointHasItsOperationsAndAccessRules() {
 		Browser ann = browser().logIn("ann");
 		assertThat(ann.get("/actuator/health/readiness")).contains("UP");
@@ -112,6 +119,7 @@ class ReplicatedShopTests extends SessionScenarios {
 	}
 
 	@Test
+	@Tag("thorough")
 	void withoutAQuorumRequestsGetProblemDetails() {
 		try (EmbeddedVrCluster small = EmbeddedVrCluster.of(Shop.class)
 			.properties(PROPERTIES)

@@ -16,7 +16,6 @@ import static org.awaitility.Awaitility.await;
  * What a reactive session repository does, whether it is ours or Spring Session's for
  * Redis.
  */
-@Tag("thorough")
 @Timeout(120)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 abstract class SessionScenarios {
@@ -37,6 +36,7 @@ abstract class SessionScenarios {
 	}
 
 	@Test
+	@Tag("thorough")
 	void loginReplacesTheIdAndKeepsTheAttributes() {
 		Browser browser = browser();
 		browser.post("/put/cart");
@@ -49,6 +49,7 @@ abstract class SessionScenarios {
 	}
 
 	@Test
+	@Tag("thorough")
 	void secondLoginEndsTheFirst() {
 		Browser first = browser().logIn("bob");
 		Browser second = browser().logIn("bob");
@@ -56,6 +57,7 @@ abstract class SessionScenarios {
 	}
 
 	@Test
+	@Tag("thorough")
 	void parallelRequestsKeepEachOthersChanges() throws Exception {
 		Browser browser = browser();
 		browser.post("/put/cart");
@@ -64,6 +66,7 @@ abstract class SessionScenarios {
 	}
 
 	@Test
+	@Tag("thorough")
 	void idleSessionExpires() {
 		Browser browser = browser();
 		browser.post("/put/cart");
@@ -74,6 +77,7 @@ abstract class SessionScenarios {
 	}
 
 	@Test
+	@Tag("thorough")
 	void requestFromBeforeALoginGetsNoIdForIt() throws Exception {
 		Browser victim = browser();
 		victim.post("/put/cart");
@@ -84,6 +88,7 @@ abstract class SessionScenarios {
 	}
 
 	@Test
+	@Tag("thorough")
 	void requestFromBeforeALogoutDoesNotRestoreTheLogin() throws Exception {
 		Browser browser = browser().logIn("ann");
 		during(browser.duplicate(), "refresh", () -> browser.post("/logout"));

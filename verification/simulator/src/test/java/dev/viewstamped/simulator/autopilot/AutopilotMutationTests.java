@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 import dev.viewstamped.simulator.naive.NaiveRule;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
@@ -324,6 +325,7 @@ class AutopilotMutationTests {
 
 	@ParameterizedTest
 	@FieldSource("MUTATIONS")
+	@Tag("mutation")
 	void mutationIsCaughtByItsStory(Mutation mutation) {
 		Class<?> stories = Stream
 			.of(AutopilotStoryTests.class, AutopilotVoterTests.class, AutopilotLifeTests.class,
@@ -339,6 +341,7 @@ class AutopilotMutationTests {
 	 */
 	@Test
 	@EnabledIfSystemProperty(named = "seeds", matches = ".+")
+	@Tag("mutation")
 	void randomRunsFindMutations() {
 		for (Mutation mutation : MUTATIONS) {
 			if (List

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 import dev.viewstamped.simulator.naive.NaiveRule;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -243,30 +244,35 @@ class GroupsMutationTests {
 
 	@ParameterizedTest
 	@FieldSource("MUTATIONS")
+	@Tag("mutation")
 	void mutationIsCaughtByItsStory(Mutation mutation) {
 		mutation.rule().isCaughtBy(GroupsStoryTests.class, mutation.story(), mutation.checks());
 	}
 
 	@ParameterizedTest
 	@FieldSource("RELEASE_MUTATIONS")
+	@Tag("mutation")
 	void mutationIsCaughtByItsReleaseStory(Mutation mutation) {
 		mutation.rule().isCaughtBy(ReleaseStoryTests.class, mutation.story(), mutation.checks());
 	}
 
 	@ParameterizedTest
 	@FieldSource("EXPIRY_MUTATIONS")
+	@Tag("mutation")
 	void mutationIsCaughtByItsExpiryStory(Mutation mutation) {
 		mutation.rule().isCaughtBy(ExpiryStoryTests.class, mutation.story(), mutation.checks());
 	}
 
 	@ParameterizedTest
 	@FieldSource("LIMIT_MUTATIONS")
+	@Tag("mutation")
 	void mutationIsCaughtByItsLimitStory(Mutation mutation) {
 		mutation.rule().isCaughtBy(LimitStoryTests.class, mutation.story(), mutation.checks());
 	}
 
 	@ParameterizedTest
 	@FieldSource("CONTENTION_MUTATIONS")
+	@Tag("mutation")
 	void mutationIsCaughtByItsContentionStory(Mutation mutation) {
 		mutation.rule().isCaughtBy(ContentionStoryTests.class, mutation.story(), mutation.checks());
 	}
@@ -274,6 +280,7 @@ class GroupsMutationTests {
 	@ParameterizedTest
 	@MethodSource("reachedByRandomRuns")
 	@EnabledIfSystemProperty(named = "seeds", matches = ".+")
+	@Tag("mutation")
 	void mutationIsFoundByRandomRuns(Mutation mutation) {
 		System.out.printf("A group that %s: %s%n", mutation,
 				mutation.rule().isFoundBySeeds(GroupsRun.class, mutation.firstSeed(), SEEDS, mutation.checks()));

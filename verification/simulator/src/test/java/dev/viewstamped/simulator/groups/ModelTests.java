@@ -52,6 +52,7 @@ class ModelTests {
 	@ParameterizedTest
 	@FieldSource("MUTATIONS")
 	@DisabledIfSystemProperty(named = "seed", matches = ".+")
+	@Tag("mutation")
 	void mutationIsFound(Mutation mutation) {
 		System.out.printf("A library that %s: %s%n", mutation, mutation.rule()
 			.isFoundBySeeds(ModelRun.class, mutation.firstSeed(), SEEDS_PER_MUTATION, ModelRun.NAME));

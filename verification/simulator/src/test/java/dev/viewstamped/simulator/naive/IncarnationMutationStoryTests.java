@@ -11,6 +11,7 @@ import dev.viewstamped.internal.protocol.message.Propose;
 import dev.viewstamped.internal.protocol.message.RecoveryResponse;
 import dev.viewstamped.simulator.history.Invocation.Outcome;
 import dev.viewstamped.simulator.story.Story;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -35,6 +36,7 @@ class IncarnationMutationStoryTests {
 	}
 
 	@Test
+	@Tag("mutation")
 	void reusingPreviousIncarnationIsCaught() {
 		NaiveRule
 			.replace("this.transitions.join(group, known.get(this.state.self()) + 1, known);",
@@ -65,6 +67,7 @@ class IncarnationMutationStoryTests {
 	}
 
 	@Test
+	@Tag("mutation")
 	void adoptingEarlierIncarnationIsCaught() {
 		NaiveRule.replace("if (get(memberId) >= incarnation) {", "if (get(memberId) == incarnation) {")
 			.isCaughtBy(getClass(), "earlierIncarnationDoesNotOverwriteLaterOne", "S4-MONOTONE-KNOWN-INCARNATION");
@@ -82,6 +85,7 @@ class IncarnationMutationStoryTests {
 	}
 
 	@Test
+	@Tag("mutation")
 	void bootstrappingWhenMemberForbidsItIsCaught() {
 		NaiveRule.replace(
 				"return this.state.bootstrapConsent().hasListened() && this.state.bootstrapConsent().isAllowed() && memberResponses.values()",
@@ -110,6 +114,7 @@ class IncarnationMutationStoryTests {
 	}
 
 	@Test
+	@Tag("mutation")
 	void waitingForeverForConsentIsCaught() {
 		NaiveRule
 			.replace("else if (hasElapsed(this.proposedNanos, this.state.timing().viewChangeTimeoutNanos())) {",
@@ -157,6 +162,7 @@ class IncarnationMutationStoryTests {
 	}
 
 	@Test
+	@Tag("mutation")
 	void acceptingResponseFromPrimaryOfEarlierViewIsCaught() {
 		NaiveRule.replace("best.header().view() == view && best.history() != null", "best.history() != null")
 			.isCaughtBy(getClass(), "responseFromPrimaryOfEarlierViewIsIgnored", "S15-RECOVERED-VIEW", "S2-", "S1-");
@@ -188,6 +194,7 @@ class IncarnationMutationStoryTests {
 	}
 
 	@Test
+	@Tag("mutation")
 	void joiningAnyGroupAfterAConsentIsCaught() {
 		NaiveRule.replace(
 				"if (!group.equals(this.pending) || this.state.bootstrapConsent().knowsOfGroup()) { return false; }",
@@ -213,6 +220,7 @@ class IncarnationMutationStoryTests {
 	}
 
 	@Test
+	@Tag("mutation")
 	void wrongInitialIncarnationIsCaught() {
 		NaiveRule
 			.replace("this.transitions.join(group, 0, CrashVector.of(",

@@ -10,6 +10,7 @@ import dev.viewstamped.internal.protocol.message.StartView;
 import dev.viewstamped.internal.protocol.replica.port.Status;
 import dev.viewstamped.simulator.process.Cluster;
 import dev.viewstamped.simulator.story.Story;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -45,6 +46,7 @@ class LivenessMutationStoryTests {
 	}
 
 	@Test
+	@Tag("mutation")
 	void sendingDoViewChangeOnlyOnceIsCaught() {
 		NaiveRule
 			.replace(">= this.state.timing().heartbeatIntervalNanos()) { announce(); }",
@@ -74,6 +76,7 @@ class LivenessMutationStoryTests {
 	}
 
 	@Test
+	@Tag("mutation")
 	void sendingStartViewOnlyOnceIsCaught() {
 		NaiveRule
 			.replace("if (message.entered() && view == this.state.view() && this.state.isPrimary()) {", "if (false) {")
@@ -93,6 +96,7 @@ class LivenessMutationStoryTests {
 	}
 
 	@Test
+	@Tag("mutation")
 	void countingExpiredVotesIsCaught() {
 		NaiveRule.replace(
 				"return voted != null && this.state.nowNanos() - voted <= this.state.timing().viewChangeTimeoutNanos();",
@@ -127,6 +131,7 @@ class LivenessMutationStoryTests {
 	}
 
 	@Test
+	@Tag("mutation")
 	void stayingSilentIsCaught() {
 		NaiveRule
 			.replace("this.lastPrimaryContactNanos = now; this.silent = false;", "this.lastPrimaryContactNanos = now;")
@@ -154,6 +159,7 @@ class LivenessMutationStoryTests {
 	}
 
 	@Test
+	@Tag("mutation")
 	void leavingTheGapBeforeAPrepareIsCaught() {
 		NaiveRule
 			.replace("if (parent.opNumber() > log.opNumber()) { this.stateTransfer.fillGap(); return false; }",
@@ -176,6 +182,7 @@ class LivenessMutationStoryTests {
 	}
 
 	@Test
+	@Tag("mutation")
 	void askingForConfirmationOnlyOnceIsCaught() {
 		NaiveRule
 			.replace(">= this.state.timing().heartbeatIntervalNanos()) { send(); } } else",
@@ -200,6 +207,7 @@ class LivenessMutationStoryTests {
 	}
 
 	@Test
+	@Tag("mutation")
 	void votingAfterOwnPauseIsCaught() {
 		NaiveRule.replace("this.protocols.failureDetector.reset(); this.protocols.viewChange.resetTimeouts();", "")
 			.isCaughtBy(getClass(), "silenceDuringOwnPauseDoesNotTriggerVote", "STORY");
@@ -223,6 +231,7 @@ class LivenessMutationStoryTests {
 	}
 
 	@Test
+	@Tag("mutation")
 	void delayingRetransmissionToNewPrimaryIsCaught() {
 		NaiveRule.replace("this.routes.announcePrimary();", "")
 			.isCaughtBy(getClass(), "requestIsSentAgainAsSoonAsThereIsAPrimary", "STORY");

@@ -14,6 +14,7 @@ import dev.viewstamped.internal.protocol.replica.port.Status;
 import dev.viewstamped.simulator.history.Invocation.Outcome;
 import dev.viewstamped.simulator.process.Cluster;
 import dev.viewstamped.simulator.story.Story;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -58,6 +59,7 @@ class LogMutationStoryTests {
 	}
 
 	@Test
+	@Tag("mutation")
 	void acknowledgingTheOldLogInTheNextViewIsCaught() {
 		NaiveRule.replace("this.acknowledgementDue && this.state.isBackup()",
 				"this.acknowledgementDue && this.state.status() != dev.viewstamped.internal.protocol.replica.port.Status.RECOVERING")
@@ -101,12 +103,14 @@ class LogMutationStoryTests {
 	}
 
 	@Test
+	@Tag("mutation")
 	void retainingEntriesFetchedFromDifferentLogIsCaught() {
 		NaiveRule.replace("|| !this.history.contains(entry)", "")
 			.isCaughtBy(getClass(), "entriesFetchedFromDifferentLogAreDiscarded", "S7-", "S1-", "S2-", "S8-");
 	}
 
 	@Test
+	@Tag("mutation")
 	void waitingForeverForUnavailableLogIsCaught() {
 		NaiveRule.replace("if (this.announced && this.state.nowNanos() - progressNanos > timeout) {", "if (false) {")
 			.isCaughtBy(getClass(), "entriesFetchedFromDifferentLogAreDiscarded", "LIVENESS");
@@ -140,6 +144,7 @@ class LogMutationStoryTests {
 	}
 
 	@Test
+	@Tag("mutation")
 	void continuingLogTransferAfterLeavingViewIsCaught() {
 		NaiveRule.replace("onLeaveView() { this.stateTransfer.cancel();", "onLeaveView() {")
 			.isCaughtBy(getClass(), "logTransferIsAbortedOnLeavingView", "LIVENESS", "STORY");
@@ -176,6 +181,7 @@ class LogMutationStoryTests {
 	}
 
 	@Test
+	@Tag("mutation")
 	void servingPendingReadInLaterViewIsCaught() {
 		NaiveRule
 			.replace("take((each) -> true).forEach((read) -> read.refuse(Reason.NO_PRIMARY));",

@@ -15,6 +15,7 @@ import dev.viewstamped.internal.protocol.replica.port.Status;
 import dev.viewstamped.simulator.history.Invocation.Outcome;
 import dev.viewstamped.simulator.process.Cluster;
 import dev.viewstamped.simulator.story.Story;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -62,6 +63,7 @@ class MutationStoryTests {
 	}
 
 	@Test
+	@Tag("mutation")
 	void countingDoViewChangeForEarlierViewIsCaught() {
 		NaiveRule
 			.replace("if (view != this.state.view() || this.state.primary() != this.state.self()) {",
@@ -93,6 +95,7 @@ class MutationStoryTests {
 	}
 
 	@Test
+	@Tag("mutation")
 	void appendingPrepareOfEarlierViewIsCaught() {
 		NaiveRule
 			.replace("header.view() == state.view() && header.from() == state.primary()",
@@ -133,6 +136,7 @@ class MutationStoryTests {
 	}
 
 	@Test
+	@Tag("mutation")
 	void acceptingEntriesOfDifferentLogIsCaught() {
 		NaiveRule.replace("&& current.history().contains(entry)", "")
 			.isCaughtBy(MutationStoryTests.class, "entriesOfDifferentLogAreRejected", "VIEW-HAS-COMMITTED");
@@ -176,6 +180,7 @@ class MutationStoryTests {
 	}
 
 	@Test
+	@Tag("mutation")
 	void retainingDoViewChangesAfterLeavingViewIsCaught() {
 		NaiveRule.replace("this.byMember.clear(); this.own = null;", "this.own = null;")
 			.isCaughtBy(MutationStoryTests.class, "doViewChangesAreDiscardedOnLeavingView", "VIEW-HAS-COMMITTED");
@@ -219,6 +224,7 @@ class MutationStoryTests {
 	}
 
 	@Test
+	@Tag("mutation")
 	void acceptingResponsesToEarlierIncarnationIsCaught() {
 		NaiveRule.replace("if (this.announced || !message.nonce().equals(this.nonce)) {", "if (this.announced) {")
 			.isCaughtBy(MutationStoryTests.class, "responsesToEarlierIncarnationAreIgnored", "NO-ACK-AFTER-PROMISE",
@@ -250,6 +256,7 @@ class MutationStoryTests {
 	}
 
 	@Test
+	@Tag("mutation")
 	void ignoringViewsWhenComparingLogsIsCaught() {
 		NaiveRule.replace("if (!mine.sameView(theirs)) { break; }", "")
 			.isCaughtBy(MutationStoryTests.class, "commonLogPrefixEndsWhereViewsDiffer", "NO-GAP", "AGREEMENT",
@@ -284,6 +291,7 @@ class MutationStoryTests {
 	}
 
 	@Test
+	@Tag("mutation")
 	void countingConfirmationsOfAnEarlierRoundIsCaught() {
 		NaiveRule.replace("find(message.round());", "this.latest;")
 			.isCaughtBy(MutationStoryTests.class, "confirmationOfAnEarlierRoundDoesNotCount", "LINEARIZABLE-READ");

@@ -2,11 +2,12 @@ package dev.viewstamped.simulator.naive;
 
 import java.util.List;
 
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.FieldSource;
-
-import static org.assertj.core.api.Assumptions.assumeThat;
 
 /**
  * Mutations of the protocol and the service that random runs detect. Each mutation
@@ -276,12 +277,17 @@ class MutationTests {
 
 	@ParameterizedTest
 	@FieldSource("MUTATIONS")
+	@Tag("mutation")
+	@EnabledIfSystemProperty(named = "seeds", matches = ".+")
 	void mutationIsDetectedByRandomRuns(Mutation mutation) {
-		mutation.rule().checkMatches();
-		assumeThat(System.getProperty("seeds")).as("as in the profile 'simulate'").isNotNull();
+		
+		
 		System.out.printf("A replica that %s: %s%n", mutation,
 				mutation.rule().isFoundBySeeds(mutation.firstSeed(), SEEDS, mutation.checks()));
 	}
+
+@Test
+void mutationsMatchTheMainSources() { MUTATIONS.forEach((mutation) -> mutation.rule().checkMatches()); }
 
 	/**
 	 * A mutation and the checks that are expected to detect it. One of these checks must

@@ -1,12 +1,10 @@
 package dev.viewstamped.simulator.naive;
 
-import dev.viewstamped.Thoroughness;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
-import static org.assertj.core.api.Assumptions.assumeThat;
 
 /**
  * Tests for {@link NaiveRule}.
@@ -27,7 +25,11 @@ class NaiveRuleTests {
 	@Test
 	void mutationThatPassesTheTestIsNotCaught() {
 		assertThat(HARMLESS.failureOf(Passing.class, "passes")).isNull();
-		assumeThat(Thoroughness.isThorough()).isTrue();
+		}
+
+@Test
+@Tag("thorough")
+void mutationThatIsNotCaughtFailsItsTest() {
 		assertThatExceptionOfType(AssertionError.class)
 			.isThrownBy(() -> HARMLESS.isCaughtBy(Passing.class, "passes", "AGREEMENT"));
 	}

@@ -3,6 +3,7 @@ package dev.viewstamped.simulator.recovery;
 import java.util.List;
 
 import dev.viewstamped.simulator.naive.NaiveRule;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
@@ -144,12 +145,14 @@ class RecoveryMutationTests {
 
 	@ParameterizedTest
 	@FieldSource("INVENTORY_MUTATIONS")
+	@Tag("mutation")
 	void mutationOfTheInventoryIsCaughtByItsStory(Mutation mutation) {
 		mutation.rule().isCaughtBy(InventoryStoryTests.class, mutation.story(), mutation.checks());
 	}
 
 	@ParameterizedTest
 	@FieldSource("MUTATIONS")
+	@Tag("mutation")
 	void mutationIsCaughtByItsStory(Mutation mutation) {
 		mutation.rule().isCaughtBy(ForcedRecoveryStoryTests.class, mutation.story(), mutation.checks());
 	}
@@ -160,6 +163,7 @@ class RecoveryMutationTests {
 	 */
 	@Test
 	@EnabledIfSystemProperty(named = "seeds", matches = ".+")
+	@Tag("mutation")
 	void randomRunsFindLostCommands() {
 		for (Mutation mutation : MUTATIONS) {
 			if (List.of("keeps only committed entries", "ignores a more recent log").contains(mutation.description())) {

@@ -5,6 +5,7 @@ import dev.viewstamped.internal.protocol.message.NewState;
 import dev.viewstamped.internal.protocol.replica.port.Status;
 import dev.viewstamped.simulator.naive.NaiveRule;
 import dev.viewstamped.simulator.story.Story;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static dev.viewstamped.simulator.scenario.Members.A;
@@ -65,6 +66,7 @@ class AtomicInstallTests {
 	}
 
 	@Test
+	@Tag("mutation")
 	void installingCheckpointBeforeLogIsCaught() {
 		NaiveRule
 			.replace("this.staged = checkpoint; this.stagedView",

@@ -4,6 +4,7 @@ import dev.viewstamped.internal.protocol.message.HelloResponse;
 import dev.viewstamped.internal.protocol.message.RecoveryResponse;
 import dev.viewstamped.simulator.naive.NaiveRule;
 import dev.viewstamped.simulator.story.Story;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static dev.viewstamped.simulator.scenario.Members.A;
@@ -50,6 +51,7 @@ class BootstrapConsentTests {
 	}
 
 	@Test
+	@Tag("mutation")
 	void bootstrapWithoutConsentIsCaught() {
 		NaiveRule
 			.replace("this.state.participants().broadcast(newProposal);",

@@ -13,6 +13,7 @@ import dev.viewstamped.simulator.naive.NaiveRule;
 import dev.viewstamped.simulator.process.Cluster;
 import dev.viewstamped.simulator.process.SimulatedReplica;
 import dev.viewstamped.simulator.story.Story;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -34,6 +35,7 @@ class BootstrapVersionsTests {
 	}
 
 	@Test
+	@Tag("mutation")
 	void waitingForTheSoakTimeIsCaught() {
 		NaiveRule.replace("this.upgrade.enteredView(this.bootstrap.initialVersions());", "")
 			.isCaughtBy(getClass(), "firstCommandSeesVersionsOfInitialMembers", "STORY");
@@ -67,6 +69,7 @@ class BootstrapVersionsTests {
 	}
 
 	@Test
+	@Tag("mutation")
 	void startingAloneWithTheOldestVersionsIsCaught() {
 		NaiveRule.replace("this.proposed = supported();", "")
 			.isCaughtBy(getClass(), "groupOfOneStartsWithItsOwnVersions", "STORY");
@@ -82,6 +85,7 @@ class BootstrapVersionsTests {
 	}
 
 	@Test
+	@Tag("mutation")
 	void readingBeforeTheFirstEntryIsCaught() {
 		NaiveRule.replace("Math.max(readIndex, this.indexes.minimum())", "readIndex")
 			.isCaughtBy(getClass(), "readsWaitForTheVersions", "should be pending");
@@ -100,6 +104,7 @@ class BootstrapVersionsTests {
 	}
 
 	@Test
+	@Tag("mutation")
 	void readIndexBeforeTheFirstEntryIsCaught() {
 		NaiveRule.replace("Math.max(this.announcements.readIndex(), this.minimum)", "this.announcements.readIndex()")
 			.isCaughtBy(getClass(), "backupOfLaterViewLearnsFromItsPrimaryToWait", "should be pending");

@@ -7,6 +7,7 @@ import dev.viewstamped.internal.protocol.model.GroupChange.Phase;
 import dev.viewstamped.internal.protocol.replica.port.Role;
 import dev.viewstamped.simulator.naive.NaiveRule;
 import dev.viewstamped.simulator.story.Story;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -33,6 +34,7 @@ class CheckEpochTests {
 	}
 
 	@Test
+	@Tag("mutation")
 	void completingBeforeCheckEpochIsCaught() {
 		NaiveRule.replace("this.state.participants().isChecked() ? Phase", "true ? Phase")
 			.isCaughtBy(getClass(), "reconfigurationCompletesWhenCheckEpochIsApplied", "S12-COMPLETE");
@@ -69,6 +71,7 @@ class CheckEpochTests {
 	}
 
 	@Test
+	@Tag("mutation")
 	void refusingChangesWithoutAQuorumIsCaught() {
 		NaiveRule
 			.replace("if (this.failureDetector.reachable() < this.state.quorums().replication()) {",

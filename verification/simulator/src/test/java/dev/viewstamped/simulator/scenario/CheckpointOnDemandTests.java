@@ -6,6 +6,7 @@ import dev.viewstamped.internal.protocol.message.NewPages;
 import dev.viewstamped.simulator.naive.NaiveRule;
 import dev.viewstamped.simulator.story.Disks;
 import dev.viewstamped.simulator.story.Story;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static dev.viewstamped.simulator.scenario.Members.A;
@@ -50,18 +51,21 @@ class CheckpointOnDemandTests {
 	}
 
 	@Test
+	@Tag("mutation")
 	void neverTakingACheckpointForAMemberIsCaught() {
 		NaiveRule.replace("this.fetching.onDemand(null); take();", "")
 			.isCaughtBy(getClass(), "laggingMemberCatchesUpWhileCommandsContinue", "C has caught up");
 	}
 
 	@Test
+	@Tag("mutation")
 	void releasingTheCheckpointBeforeTheMemberAsksAgainIsCaught() {
 		NaiveRule.replace("return this.progressNanos != null;", "return false;")
 			.isCaughtBy(getClass(), "laggingMemberCatchesUpWhileCommandsContinue", "checkpoints of A");
 	}
 
 	@Test
+	@Tag("mutation")
 	void askingABackupForThePrimarysCheckpointIsCaught() {
 		NaiveRule.replace("message.scheduled()", "true")
 			.isCaughtBy(getClass(), "laggingMemberCatchesUpWhileCommandsContinue", "checkpoints of B");
@@ -94,12 +98,14 @@ class CheckpointOnDemandTests {
 	}
 
 	@Test
+	@Tag("mutation")
 	void takingARepeatedOfferForProgressIsCaught() {
 		NaiveRule.replace("offer == null || !offer.equals(this.lastOffer)", "true")
 			.isCaughtBy(getClass(), "memberThatReceivesNoOfferDoesNotPinTheLog", "A has truncated its log");
 	}
 
 	@Test
+	@Tag("mutation")
 	void takingARepeatedRequestForProgressIsCaught() {
 		NaiveRule.replace("previous != null && !previous.repeats(request)", "true")
 			.isCaughtBy(getClass(), "memberThatReceivesNoPagesDoesNotPinTheLog", "A has truncated its log");
@@ -125,6 +131,7 @@ class CheckpointOnDemandTests {
 	}
 
 	@Test
+	@Tag("mutation")
 	void lettingALaggingCandidateWaitForTheCheckpointIsCaught() {
 		NaiveRule.replace("isStartingView(message.header().from())", "false")
 			.isCaughtBy(getClass(), "failoverDoesNotWaitForTheCheckpointOfALaggingCandidate", "C is the primary");
@@ -149,6 +156,7 @@ class CheckpointOnDemandTests {
 	}
 
 	@Test
+	@Tag("mutation")
 	void neverTakingACheckpointForTheDiskIsCaught() {
 		NaiveRule.replace("this.state.durability().awaitsCheckpoint()", "false")
 			.isCaughtBy(getClass(), "deletedFilesAreWrittenAgainAlthoughTheCheckpointWasReleased",
@@ -170,6 +178,7 @@ class CheckpointOnDemandTests {
 	}
 
 	@Test
+	@Tag("mutation")
 	void lettingTheJournalGrowIsCaught() {
 		NaiveRule.replace("this.state.durability().hasLongJournal()", "false")
 			.isCaughtBy(getClass(), "checkpointIsTakenWhenTheJournalHasOutgrownTheState", "checkpoints");
@@ -193,6 +202,7 @@ class CheckpointOnDemandTests {
 	}
 
 	@Test
+	@Tag("mutation")
 	void announcingADigestOnlyOnceIsCaught() {
 		NaiveRule.replace("announce(last);", "").isCaughtBy(getClass(), "idleMembersCompareTheirStates", "LIVENESS");
 	}

@@ -3,6 +3,7 @@ package dev.viewstamped.simulator.scenario;
 import dev.viewstamped.internal.protocol.message.Reply;
 import dev.viewstamped.simulator.naive.NaiveRule;
 import dev.viewstamped.simulator.story.Story;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static dev.viewstamped.simulator.scenario.Members.A;
@@ -55,6 +56,7 @@ class CheckpointedClientTableTests {
 	}
 
 	@Test
+	@Tag("mutation")
 	void checkpointWithoutTheClientTableIsCaught() {
 		NaiveRule.replace("this.clientTable.restore(clients);", "")
 			.isCaughtBy(getClass(), "replicaRestoredFromCheckpointRepliesToEarlierRequest", "S9-SAME-CLIENT-TABLE");

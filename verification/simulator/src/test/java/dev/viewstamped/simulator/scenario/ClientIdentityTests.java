@@ -3,6 +3,7 @@ package dev.viewstamped.simulator.scenario;
 import dev.viewstamped.internal.protocol.message.Request;
 import dev.viewstamped.simulator.naive.NaiveRule;
 import dev.viewstamped.simulator.story.Story;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -48,6 +49,7 @@ class ClientIdentityTests {
 	}
 
 	@Test
+	@Tag("mutation")
 	void reusingOldClientIdIsCaught() {
 		SAME_IDENTITY_AGAIN.isCaughtBy(getClass(), "commandOfNewProcessIsNotMistakenForOldOne", "ACKNOWLEDGED");
 	}
@@ -70,6 +72,7 @@ class ClientIdentityTests {
 	}
 
 	@Test
+	@Tag("mutation")
 	void reusingLocalClientIdAfterRestartIsCaught() {
 		SAME_IDENTITY_AGAIN.isCaughtBy(getClass(), "commandAfterARestartOfTheReplicaIsExecuted", "ACKNOWLEDGED");
 	}

@@ -5,6 +5,7 @@ import dev.viewstamped.internal.protocol.message.Reply;
 import dev.viewstamped.simulator.history.Invocation.Outcome;
 import dev.viewstamped.simulator.naive.NaiveRule;
 import dev.viewstamped.simulator.story.Story;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -50,6 +51,7 @@ class ClientReplyTests {
 	}
 
 	@Test
+	@Tag("mutation")
 	void reportingATimeoutAsAFailureIsCaught() {
 		NaiveRule.replace("return this.refusedUpTo == attempts();", "return true;")
 			.isCaughtBy(getClass(), "commandIsCommittedAfterItsClientTimedOut", "DID-NOT-HAPPEN");
@@ -75,6 +77,7 @@ class ClientReplyTests {
 	}
 
 	@Test
+	@Tag("mutation")
 	void forgettingTheReplyIsCaught() {
 		NaiveRule
 			.replace("if (stored != null) { this.applier.reply(client, stored); return null; }",
@@ -107,6 +110,7 @@ class ClientReplyTests {
 	}
 
 	@Test
+	@Tag("mutation")
 	void acceptingReplyToEarlierIdentityIsCaught() {
 		NaiveRule.replace("else if (message.client().equals(this.registration.client())) {", "else {")
 			.isCaughtBy(getClass(), "replyToAnEarlierIdentityIsDropped", "ACKNOWLEDGED");
@@ -128,6 +132,7 @@ class ClientReplyTests {
 	}
 
 	@Test
+	@Tag("mutation")
 	void backupsThatDoNotForwardAreCaught() {
 		NaiveRule.replace("return knowsPrimary && !ReplyRoutes.isMember(origin);", "return false;")
 			.isCaughtBy(getClass(), "clientThatDoesNotReachThePrimaryIsServed", "should be [OK]");

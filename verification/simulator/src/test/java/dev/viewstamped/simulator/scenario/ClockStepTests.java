@@ -54,6 +54,7 @@ class ClockStepTests {
 	}
 
 	@Test
+	@Tag("mutation")
 	void followingEveryStepIsCaught() {
 		NaiveRule.replace("Math.max(withoutStep(clocks, now),", "Math.max(clocks,")
 			.isCaughtBy(getClass(), "briefStepIsReportedAndNotFollowed", RIGHT_TIME);
@@ -74,6 +75,7 @@ class ClockStepTests {
 	}
 
 	@Test
+	@Tag("mutation")
 	void measuringFromTheLastFollowedTimeIsCaught() {
 		NaiveRule.replace("Math.abs(clocks - this.baseNanos)", "Math.abs(clocks - this.followedNanos)")
 			.isCaughtBy(getClass(), "smallStepsAddUp", "only the first step");
@@ -92,6 +94,7 @@ class ClockStepTests {
 	}
 
 	@Test
+	@Tag("mutation")
 	void holdingBackForeverIsCaught() {
 		NaiveRule.replace("this.lastedNanos >= ClockReport.STEP_DELAY_NANOS ||", "")
 			.isCaughtBy(getClass(), "stepThatLastsIsFollowedDespiteAFailover", STEPPED_TIME);
@@ -109,6 +112,7 @@ class ClockStepTests {
 	}
 
 	@Test
+	@Tag("mutation")
 	void startingFromTheClocksAloneIsCaught() {
 		NaiveRule.replace("learn(pong.followedNanos(), now);", "")
 			.isCaughtBy(getClass(), "memberThatRestartsDuringTheStepDoesNotFollowIt", RIGHT_TIME);
@@ -131,6 +135,7 @@ class ClockStepTests {
 	}
 
 	@Test
+	@Tag("mutation")
 	void keepingTheFirstTimeSeenIsCaught() {
 		NaiveRule.replace("this.followedNanos - followed > MAX_STEP_NANOS", "false")
 			.isCaughtBy(getClass(), "membersThatRestartTogetherDeferToTheOneThatKeptRunning", RIGHT_TIME);
@@ -153,6 +158,7 @@ class ClockStepTests {
 	}
 
 	@Test
+	@Tag("mutation")
 	void standingStillIsCaught() {
 		NaiveRule.replace("this.timestampNanos + (nowNanos - this.seenNanos) / 2", "this.timestampNanos")
 			.isCaughtBy(getClass(), "timeAheadOfTheClocksAdvancesAtHalfSpeedAcrossAFailover", HALF_SPEED);
@@ -194,6 +200,7 @@ class ClockStepTests {
 					Math.min(clocks - step, vouched)                            | clocks - step                   | wrongTimeThatNoEntryHasIsForgottenAtOnce
 					&& this.timestampNanos <= lastTimestampNanos                | && true                         | timeOfADiscardedEntryIsForgotten
 					""")
+	@Tag("mutation")
 	void mistakeInADetailIsCaught(String ours, String naive, String test) throws ClassNotFoundException {
 		NaiveRule.replace(ours, naive)
 			.isCaughtBy(Class.forName(ClusterClock.class.getName() + "Tests"), test, "Assertion");

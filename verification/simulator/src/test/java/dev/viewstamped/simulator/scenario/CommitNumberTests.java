@@ -6,6 +6,7 @@ import dev.viewstamped.internal.protocol.message.NewState;
 import dev.viewstamped.internal.protocol.message.Prepare;
 import dev.viewstamped.simulator.naive.NaiveRule;
 import dev.viewstamped.simulator.story.Story;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static dev.viewstamped.simulator.scenario.Members.A;
@@ -68,12 +69,14 @@ class CommitNumberTests {
 	}
 
 	@Test
+	@Tag("mutation")
 	void adoptingLowerCommitNumberIsCaught() {
 		NaiveRule.replace("if (reached > this.commitNumber)", "if (reached != this.commitNumber)")
 			.isCaughtBy(CommitNumberTests.class, "commitNumberNeverDecreases", "EXECUTED-COMMIT-OP");
 	}
 
 	@Test
+	@Tag("mutation")
 	void commitNumberBeyondTheLogIsCaught() {
 		NaiveRule.replace("Math.min(knownCommitNumber, this.log.opNumber())", "knownCommitNumber")
 			.isCaughtBy(CommitNumberTests.class, "commitNumberNeverExceedsOpNumber", "EXECUTED-COMMIT-OP");

@@ -6,6 +6,7 @@ import dev.viewstamped.internal.protocol.message.StartViewChange;
 import dev.viewstamped.internal.protocol.replica.port.Status;
 import dev.viewstamped.simulator.naive.NaiveRule;
 import dev.viewstamped.simulator.story.Story;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -51,6 +52,7 @@ class CompetingViewChangeTests {
 	 * that rule too.
 	 */
 	@Test
+	@Tag("mutation")
 	void viewChangeWithoutBackoffIsCaught() {
 		NaiveRule
 			.replace("this.state.timing().viewChangeTimeoutNanos() << Math.min(this.failedViews, MAX_DOUBLINGS)",
@@ -78,6 +80,7 @@ class CompetingViewChangeTests {
 	}
 
 	@Test
+	@Tag("mutation")
 	void waitingForLongerThanTheTimeoutIsCaught() {
 		NaiveRule
 			.replace("this.lastPrimaryContactNanos > this.state.timing().viewChangeTimeoutNanos()",
@@ -94,6 +97,7 @@ class CompetingViewChangeTests {
 	}
 
 	@Test
+	@Tag("mutation")
 	void waitingForADeadPrimaryOfTheNextViewIsCaught() {
 		NaiveRule.replace("if (this.state.nowNanos() > this.viewChangeDeadlineNanos)", "if (false)")
 			.isCaughtBy(getClass(), "viewWithDeadPrimaryIsAbandoned", "LIVENESS");
@@ -121,6 +125,7 @@ class CompetingViewChangeTests {
 	}
 
 	@Test
+	@Tag("mutation")
 	void sendingTheLogOfAViewOnceIsCaught() {
 		NaiveRule
 			.replace(
@@ -161,6 +166,7 @@ class CompetingViewChangeTests {
 	}
 
 	@Test
+	@Tag("mutation")
 	void leavingAReplicaAloneInItsViewIsCaught() {
 		NaiveRule
 			.replace("int from = message.header().from(); if (view > this.state.view()) {" + " enterView(view); }",

@@ -6,6 +6,7 @@ import dev.viewstamped.internal.protocol.replica.port.Status;
 import dev.viewstamped.simulator.naive.NaiveRule;
 import dev.viewstamped.simulator.story.Disks;
 import dev.viewstamped.simulator.story.Story;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static dev.viewstamped.simulator.scenario.Members.A;
@@ -47,6 +48,7 @@ class CorruptTailTests {
 	}
 
 	@Test
+	@Tag("mutation")
 	void truncatingJournalAtCorruptionIsCaught() {
 		NaiveRule.replace("isMarkedWithin(segment, position) || reader.isKnownToBeSynced(position)", "false")
 			.and("if (isMarked(last, last().bytes())) {", "if (false) {")
@@ -69,6 +71,7 @@ class CorruptTailTests {
 	}
 
 	@Test
+	@Tag("mutation")
 	void skippingAGapThatNothingMakesUpForIsCaught() {
 		NaiveRule.replace("state == null || !replay.isComplete()", "state == null")
 			.isCaughtBy(getClass(), "memberWithAGapInItsJournalRecovers", "S4-DISK-REMEMBERS");

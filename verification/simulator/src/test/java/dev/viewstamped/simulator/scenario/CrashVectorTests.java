@@ -9,6 +9,7 @@ import dev.viewstamped.internal.protocol.message.StartViewChange;
 import dev.viewstamped.internal.protocol.replica.port.Status;
 import dev.viewstamped.simulator.naive.NaiveRule;
 import dev.viewstamped.simulator.story.Story;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static dev.viewstamped.simulator.scenario.Members.A;
@@ -62,6 +63,7 @@ class CrashVectorTests {
 	 * counted. The paper does neither.
 	 */
 	@Test
+	@Tag("mutation")
 	void recoveryWithoutCrashVectorsIsCaught() {
 		NaiveRule.replace("if (header.incarnation() < this.state.crashVector().get(header.from())) {", "if (false) {")
 			.and("message.header().incarnation() < this.state.crashVector().get(message.header().from())); return this.byMember.size()",

@@ -5,6 +5,7 @@ import dev.viewstamped.internal.protocol.message.OperatorReply.Outcome;
 import dev.viewstamped.internal.protocol.message.Prepare;
 import dev.viewstamped.simulator.naive.NaiveRule;
 import dev.viewstamped.simulator.story.Story;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -44,6 +45,7 @@ class CrossEpochTransferTests {
 	}
 
 	@Test
+	@Tag("mutation")
 	void respondingOnlyInSameEpochIsCaught() {
 		NaiveRule.replace("NOT_LATER = EnumSet.complementOf(EnumSet.copyOf(LATER));", "NOT_LATER = MEMBERS;")
 			.isCaughtBy(getClass(), "newMemberFetchesFromTheOldOnes", "LIVENESS");

@@ -36,6 +36,7 @@ class DeterminismTests {
 	}
 
 	@Test
+	@Tag("mutation")
 	void applyingWithLocalClockIsCaught() {
 		NaiveRule
 			.replace("this.stateMachine.apply(entry.viewstamp(), entry.timestampNanos(), entry",
@@ -67,6 +68,7 @@ class DeterminismTests {
 	 * mutation removes that second safeguard too.
 	 */
 	@Test
+	@Tag("mutation")
 	void usingRawClockOfPrimaryIsCaught() {
 		NaiveRule
 			.replace("Math.max(this.state.log().lastTimestampNanos() + 1, this.state.clocks().wallClockNanos())",
@@ -95,6 +97,7 @@ class DeterminismTests {
 	}
 
 	@Test
+	@Tag("mutation")
 	void followingThePrimarysClockIsCaught() {
 		NaiveRule.replace("+ 1, this.state.clocks().wallClockNanos()", "+ 1, this.state.time().wallClockNanos()")
 			.isCaughtBy(getClass(), "timeIsBoundedByClocksOfQuorum", RIGHT_TIME);
@@ -152,6 +155,7 @@ class DeterminismTests {
 	}
 
 	@Test
+	@Tag("mutation")
 	void restampingInheritedEntriesIsCaught() {
 		NaiveRule.replace("this.acknowledgementDue = this.state.isBackup(); advanceCommit();", """
 				this.acknowledgementDue = this.state.isBackup();
@@ -193,6 +197,7 @@ class DeterminismTests {
 	}
 
 	@Test
+	@Tag("mutation")
 	void skippingACommandOnOneReplicaIsCaught() {
 		NaiveRule
 			.replace("this.state.stop(new Condition.Failed(Activity.APPLY_ENTRY, entry.opNumber(), ex)); return null;",

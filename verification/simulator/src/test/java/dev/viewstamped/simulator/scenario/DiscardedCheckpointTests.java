@@ -4,6 +4,7 @@ import dev.viewstamped.internal.protocol.message.GetPages;
 import dev.viewstamped.internal.protocol.message.NewPages;
 import dev.viewstamped.simulator.naive.NaiveRule;
 import dev.viewstamped.simulator.story.Story;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static dev.viewstamped.simulator.scenario.Members.A;
@@ -72,6 +73,7 @@ class DiscardedCheckpointTests {
 	}
 
 	@Test
+	@Tag("mutation")
 	void notOfferingCheckpointForTruncatedLogIsCaught() {
 		NaiveRule.replace(
 				"|| (keepsState && from == 1 && this.checkpoints.latestId() != null)) { offerLatest(message.header().from()); return; }",
@@ -80,6 +82,7 @@ class DiscardedCheckpointTests {
 	}
 
 	@Test
+	@Tag("mutation")
 	void discardingCheckpointDuringTransferIsCaught() {
 		NaiveRule
 			.replace("return (pinned != null) ? pinned : this.checkpoints.find(id);",
@@ -88,6 +91,7 @@ class DiscardedCheckpointTests {
 	}
 
 	@Test
+	@Tag("mutation")
 	void retryingDiscardedCheckpointIsCaught() {
 		NaiveRule.replace("if (fits && further) {", "if (fits && further && fetching == null) {")
 			.and("if (fetching != null && !this.pages.refused()) {", "if (false) {")

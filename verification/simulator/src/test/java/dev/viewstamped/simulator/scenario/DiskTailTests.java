@@ -3,6 +3,7 @@ package dev.viewstamped.simulator.scenario;
 import dev.viewstamped.internal.protocol.message.PrepareOk;
 import dev.viewstamped.simulator.naive.NaiveRule;
 import dev.viewstamped.simulator.story.Story;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -54,6 +55,7 @@ class DiskTailTests {
 	}
 
 	@Test
+	@Tag("mutation")
 	void treatingLogOnDiskAsCommittedIsCaught() {
 		NaiveRule
 			.replace("this.state.commit(persistentState.commitNumber());",

@@ -4,6 +4,7 @@ import dev.viewstamped.internal.protocol.message.DoViewChange;
 import dev.viewstamped.internal.protocol.message.StartViewChange;
 import dev.viewstamped.simulator.naive.NaiveRule;
 import dev.viewstamped.simulator.story.Story;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static dev.viewstamped.simulator.scenario.Members.A;
@@ -52,6 +53,7 @@ class DoViewChangeQuorumTests {
 	}
 
 	@Test
+	@Tag("mutation")
 	void countingDoViewChangesWithoutCrashVectorsIsCaught() {
 		WITHOUT_CONSISTENT_QUORUM.isCaughtBy(DoViewChangeQuorumTests.class,
 				"doViewChangeSupersededWithinQuorumDoesNotCount", "VIEW-HAS-COMMITTED");
@@ -62,6 +64,7 @@ class DoViewChangeQuorumTests {
 	 * quorum. The mutation does neither.
 	 */
 	@Test
+	@Tag("mutation")
 	void acceptingMessageFromDeadIncarnationIsCaught() {
 		WITHOUT_CONSISTENT_QUORUM
 			.and("if (header.incarnation() < this.state.crashVector().get(header.from())) {", "if (false) {")

@@ -7,6 +7,7 @@ import dev.viewstamped.internal.protocol.message.Prepare;
 import dev.viewstamped.internal.protocol.replica.port.Status;
 import dev.viewstamped.simulator.naive.NaiveRule;
 import dev.viewstamped.simulator.story.Story;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static dev.viewstamped.simulator.scenario.Members.A;
@@ -46,6 +47,7 @@ class DurableViewTests {
 	}
 
 	@Test
+	@Tag("mutation")
 	void forgettingViewOnRestartIsCaught() {
 		NaiveRule.replace("PersistentState persistentState = stored.persistentState();",
 				"""

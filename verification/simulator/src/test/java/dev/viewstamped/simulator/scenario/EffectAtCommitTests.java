@@ -5,6 +5,7 @@ import dev.viewstamped.internal.protocol.message.OperatorReply.Outcome;
 import dev.viewstamped.internal.protocol.message.Prepare;
 import dev.viewstamped.simulator.naive.NaiveRule;
 import dev.viewstamped.simulator.story.Story;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -46,6 +47,7 @@ class EffectAtCommitTests {
 	 * it.
 	 */
 	@Test
+	@Tag("mutation")
 	void reconfiguringOnAppendIsCaught() {
 		NaiveRule.replace("this.inFlight.add(entry); appended(Prepare.NO_REPLIER);",
 				"this.inFlight.add(entry); appended(Prepare.NO_REPLIER); if (operation == Operation.RECONFIGURE) { this.state.commit(this.state.log().opNumber()); }")

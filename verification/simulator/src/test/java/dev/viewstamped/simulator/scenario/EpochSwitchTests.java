@@ -5,6 +5,7 @@ import dev.viewstamped.internal.protocol.message.OperatorReply.Outcome;
 import dev.viewstamped.internal.protocol.message.Prepare;
 import dev.viewstamped.simulator.naive.NaiveRule;
 import dev.viewstamped.simulator.story.Story;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -45,6 +46,7 @@ class EpochSwitchTests {
 	}
 
 	@Test
+	@Tag("mutation")
 	void keepingTheLastNormalViewIsCaught() {
 		NaiveRule.replace("this.state.setView(0, 0);", "this.state.setView(0, this.state.lastNormalView());")
 			.and("this.state.setView(newView, newView);",
@@ -85,6 +87,7 @@ class EpochSwitchTests {
 	}
 
 	@Test
+	@Tag("mutation")
 	void takingPartWithoutTheLogIsCaught() {
 		NaiveRule.replace("else { this.next = message; this.transitions.leaveEpoch(membership);",
 				"else if (true) { enterEpoch(membership, message.history()); } else { this.next = message; this.transitions.leaveEpoch(membership);")
@@ -120,6 +123,7 @@ class EpochSwitchTests {
 	}
 
 	@Test
+	@Tag("mutation")
 	void waitingForTruncatedEntriesIsCaught() {
 		NaiveRule.replace("!fits && target != null && startsLater(offer, target)", "false")
 			.isCaughtBy(getClass(), "laggingMemberInstallsCheckpointOfNewEpoch", "LIVENESS");
@@ -162,6 +166,7 @@ class EpochSwitchTests {
 	}
 
 	@Test
+	@Tag("mutation")
 	void waitingForALostLogIsCaught() {
 		NaiveRule.replace("maybeRetire(); } fallBack();", "maybeRetire(); }")
 			.isCaughtBy(getClass(), "memberWaitingForLostLogFallsBackToEpochStart", "LIVENESS");

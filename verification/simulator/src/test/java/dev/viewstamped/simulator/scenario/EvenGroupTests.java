@@ -8,6 +8,7 @@ import dev.viewstamped.internal.protocol.replica.port.Condition;
 import dev.viewstamped.simulator.naive.NaiveRule;
 import dev.viewstamped.simulator.process.Cluster;
 import dev.viewstamped.simulator.story.Story;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static dev.viewstamped.simulator.scenario.Members.A;
@@ -110,11 +111,13 @@ class EvenGroupTests {
 	}
 
 	@Test
+	@Tag("mutation")
 	void quorumThatIsTooSmallIsCaught() {
 		F_PLUS_ONE.isCaughtBy(EvenGroupTests.class, "halfOfGroupIsNotQuorum", "QUORUM");
 	}
 
 	@Test
+	@Tag("mutation")
 	void viewStartedByHalfOfGroupIsCaught() {
 		HIDDEN.isCaughtBy(EvenGroupTests.class, "halfOfGroupIsNotQuorum", "HELD-BY-QUORUM");
 		HIDDEN.isCaughtBy(EvenGroupTests.class, "oneOfTwoMembersIsNotQuorum", "FORGOTTEN-PROMISE");

@@ -65,6 +65,7 @@ class FaultyClockTests {
 	}
 
 	@Test
+	@Tag("mutation")
 	void clampingOnlyToTheWiderBoundsIsCaught() {
 		NaiveRule.replace("return now + agreed.interval().clamp(own - now);", "return this.bounds.clamp(own);")
 			.isCaughtBy(getClass(), "timestampsStayWithinTheErrorWhenOneClockSteps", "S8-CLOCK-ERROR");
@@ -108,6 +109,7 @@ class FaultyClockTests {
 	}
 
 	@Test
+	@Tag("mutation")
 	void countingGrantsAtAnyRateIsCaught() {
 		NaiveRule.replace("return this.keepsPace;", "return true;")
 			.isCaughtBy(getClass(), "readLeaseIsSafeWhenOneMachineRunsAtAWrongRate", "S13-ONE-LEASE");
@@ -175,6 +177,7 @@ class FaultyClockTests {
 	}
 
 	@Test
+	@Tag("mutation")
 	void expiringLocksByAFastClockIsCaught() {
 		NaiveRule.replace("watched.waitNanos() * lead", "watched.waitNanos()")
 			.isCaughtBy(getClass(), "lockIsSafeWhenOneMachineRunsAtAWrongRate", "S19-ONE-HOLDER");

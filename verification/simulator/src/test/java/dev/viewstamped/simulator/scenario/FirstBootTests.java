@@ -6,6 +6,7 @@ import dev.viewstamped.internal.protocol.message.Prepare;
 import dev.viewstamped.simulator.naive.NaiveRule;
 import dev.viewstamped.simulator.story.Disks;
 import dev.viewstamped.simulator.story.Story;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static dev.viewstamped.simulator.scenario.Members.A;
@@ -59,6 +60,7 @@ class FirstBootTests {
 	}
 
 	@Test
+	@Tag("mutation")
 	void startingWithEmptyLogIsCaught() {
 		NaiveRule
 			.replace("if (this.state.configuration().size() == 1) {",

@@ -10,6 +10,7 @@ import dev.viewstamped.internal.protocol.message.Prepare;
 import dev.viewstamped.internal.protocol.message.StartViewChange;
 import dev.viewstamped.simulator.naive.NaiveRule;
 import dev.viewstamped.simulator.story.Story;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static dev.viewstamped.simulator.scenario.Members.A;
@@ -44,6 +45,7 @@ class FlexibleQuorumTests {
 	}
 
 	@Test
+	@Tag("mutation")
 	void usingTheQuorumAsSoonAsAMemberKnowsItIsCaught() {
 		NaiveRule
 			.replace("this.state.quorums().reachedByReplicationQuorum(reached)",
@@ -83,6 +85,7 @@ class FlexibleQuorumTests {
 	}
 
 	@Test
+	@Tag("mutation")
 	void recoveryQuorumThatOnlyIntersectsViewChangesIsCaught() {
 		NaiveRule.replace("Math.min((this.size + 1) / 2, this.size - 1)", "this.size - this.viewChange + 1")
 			.isCaughtBy(getClass(), "recoveryQuorumsOfOneMemberIntersect", "S4-MONOTONE-INCARNATION");

@@ -9,6 +9,7 @@ import dev.viewstamped.simulator.naive.NaiveRule;
 import dev.viewstamped.simulator.network.PacketSimulator.Verdict;
 import dev.viewstamped.simulator.story.Disks;
 import dev.viewstamped.simulator.story.Story;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static dev.viewstamped.simulator.scenario.Members.A;
@@ -32,6 +33,7 @@ class ForwardedCommandReplyTests {
 	}
 
 	@Test
+	@Tag("mutation")
 	void backupThatDoesNotReplyIsCaught() {
 		NaiveRule
 			.replace("return delegated ? this.state.isBackup() : this.state.isPrimary();",
@@ -51,6 +53,7 @@ class ForwardedCommandReplyTests {
 	}
 
 	@Test
+	@Tag("mutation")
 	void delayingCommitUntilNextHeartbeatIsCaught() {
 		NaiveRule
 			.replace("this.normalCase.announcements().await(ReplyRoutes.member(arrival.origin()), entry.opNumber());",
@@ -76,6 +79,7 @@ class ForwardedCommandReplyTests {
 	}
 
 	@Test
+	@Tag("mutation")
 	void acknowledgingEveryEntryIsCaught() {
 		NaiveRule.replace("prepare.replier() == Prepare.NO_REPLIER ||", "true ||")
 			.isCaughtBy(getClass(), "onlyTheBackupThatRepliesAcknowledgesAtOnce", "STORY");
@@ -111,6 +115,7 @@ class ForwardedCommandReplyTests {
 	}
 
 	@Test
+	@Tag("mutation")
 	void leavingReplyToLaggingBackupIsCaught() {
 		NaiveRule.replace("&& behind <= this.state.limits().maxBatch()", "")
 			.isCaughtBy(getClass(), "primaryRepliesForLaggingBackup", "STORY");
@@ -138,12 +143,14 @@ class ForwardedCommandReplyTests {
 	}
 
 	@Test
+	@Tag("mutation")
 	void omittingEarlyCommitAnnouncementIsCaught() {
 		NaiveRule.replace("isEarly() ? this.preparedNumber", "false ? 0")
 			.isCaughtBy(getClass(), "backupRepliesBeforePrimaryLearnsOfCommit", "should be answered by now");
 	}
 
 	@Test
+	@Tag("mutation")
 	void readThatIgnoresEarlyCommitsIsCaught() {
 		NaiveRule.replace("this.inheritedNumber), this.announcedNumber)", "this.inheritedNumber), 0)")
 			.isCaughtBy(getClass(), "backupRepliesBeforePrimaryLearnsOfCommit", "LINEARIZABLE-READ");
@@ -168,6 +175,7 @@ class ForwardedCommandReplyTests {
 	}
 
 	@Test
+	@Tag("mutation")
 	void treatingTwoOfFiveAsQuorumIsCaught() {
 		NaiveRule.replace("state.quorums().replication() <= 2 &&", "")
 			.isCaughtBy(getClass(), "backupInGroupOfFiveWaitsForPrimary", "HELD-BY-QUORUM");
@@ -193,6 +201,7 @@ class ForwardedCommandReplyTests {
 	}
 
 	@Test
+	@Tag("mutation")
 	void treatingStandbyAsMemberIsCaught() {
 		NaiveRule
 			.replace("long commitNumber = this.announcements.acknowledgedNumber();",
@@ -223,6 +232,7 @@ class ForwardedCommandReplyTests {
 	}
 
 	@Test
+	@Tag("mutation")
 	void earlyCommitThatDelaysLeaseReadsIsCaught() {
 		NaiveRule.replace("&& state.timing().leaseNanos() == 0", "")
 			.isCaughtBy(getClass(), "backupWaitsForAPrimaryWithALease", "STORY");
@@ -232,6 +242,7 @@ class ForwardedCommandReplyTests {
 	 * An entry in A's memory is not necessarily on its disk.
 	 */
 	@Test
+	@Tag("mutation")
 	void treatingInMemoryEntryAsDurableIsCaught() {
 		NaiveRule.replace("&& !state.durability().isDurable()", "")
 			.isCaughtBy(getClass(), "backupWaitsForTheDisks", "HELD-BY-QUORUM");
@@ -272,12 +283,14 @@ class ForwardedCommandReplyTests {
 	}
 
 	@Test
+	@Tag("mutation")
 	void countingItselfBeforeEntryIsDurableIsCaught() {
 		NaiveRule.replace("early && this.state.durability().isDurable()", "false")
 			.isCaughtBy(getClass(), "backupWaitsForItsOwnDisk", "HELD-BY-QUORUM");
 	}
 
 	@Test
+	@Tag("mutation")
 	void droppingDeferredCommitIsCaught() {
 		NaiveRule.replace(
 				"this.state.commit(Math.min(this.committedOnceStored, this.state.durability().durableOpNumber()));", "")

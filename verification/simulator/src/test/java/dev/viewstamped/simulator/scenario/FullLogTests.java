@@ -41,6 +41,7 @@ class FullLogTests {
 	}
 
 	@Test
+	@Tag("mutation")
 	void waitingWithoutACheckpointIsCaught() {
 		NaiveRule.replace("isInProgress() && logExceeds(fraction)", "logExceeds(fraction)")
 			.isCaughtBy(getClass(), "commandsWaitOnlyWhileCheckpointIsInProgress", "should be [OK]");

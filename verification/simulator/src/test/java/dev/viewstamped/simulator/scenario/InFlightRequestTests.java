@@ -4,6 +4,7 @@ import dev.viewstamped.internal.protocol.message.Forward;
 import dev.viewstamped.internal.protocol.message.PrepareOk;
 import dev.viewstamped.simulator.naive.NaiveRule;
 import dev.viewstamped.simulator.story.Story;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -62,6 +63,7 @@ class InFlightRequestTests {
 	 * timeout was unnecessary.
 	 */
 	@Test
+	@Tag("mutation")
 	void rememberingDroppedRequestIsCaught() {
 		NOT_REBUILT.isCaughtBy(getClass(), "requestDroppedByViewChangeIsAcceptedAgain", "should be [OK]");
 	}
@@ -97,6 +99,7 @@ class InFlightRequestTests {
 	}
 
 	@Test
+	@Tag("mutation")
 	void forgettingInheritedRequestIsCaught() {
 		NOT_REBUILT.isCaughtBy(getClass(), "inheritedRequestIsNotAppendedAgain", "EXACTLY-ONCE");
 	}

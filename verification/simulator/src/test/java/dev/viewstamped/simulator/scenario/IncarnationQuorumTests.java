@@ -5,6 +5,7 @@ import dev.viewstamped.internal.protocol.message.IncarnationRequest;
 import dev.viewstamped.internal.protocol.message.StartViewChange;
 import dev.viewstamped.simulator.naive.NaiveRule;
 import dev.viewstamped.simulator.story.Story;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static dev.viewstamped.simulator.scenario.Members.A;
@@ -48,6 +49,7 @@ class IncarnationQuorumTests {
 	}
 
 	@Test
+	@Tag("mutation")
 	void learningIncarnationFromOneMemberIsCaught() {
 		NaiveRule.replace("responseCount >= this.state.quorums().neededOthersToRecover()", "responseCount >= 1")
 			.isCaughtBy(IncarnationQuorumTests.class, "incarnationIsLearnedFromQuorum", "NO-ACK-AFTER-PROMISE",

@@ -6,6 +6,7 @@ import dev.viewstamped.internal.protocol.message.PrepareOk;
 import dev.viewstamped.internal.protocol.message.StartView;
 import dev.viewstamped.simulator.naive.NaiveRule;
 import dev.viewstamped.simulator.story.Story;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -56,6 +57,7 @@ class InheritedEntryTests {
 	}
 
 	@Test
+	@Tag("mutation")
 	void committingInheritedEntriesImmediatelyIsCaught() {
 		NaiveRule.replace("this.acknowledgementDue = this.state.isBackup(); advanceCommit();", """
 				this.acknowledgementDue = this.state.isBackup();
@@ -95,6 +97,7 @@ class InheritedEntryTests {
 	 * Skipping the inherited entries would leave a gap before y.
 	 */
 	@Test
+	@Tag("mutation")
 	void skippingInheritedEntriesIsCaught() {
 		NaiveRule.replace("Entry entry = this.state.log().get(this.appliedNumber + 1);", """
 				if (this.state.isPrimary() && this.state.log().lastViewstamp().view() == this.state.view()) {

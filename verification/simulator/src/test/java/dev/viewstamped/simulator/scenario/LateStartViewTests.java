@@ -4,6 +4,7 @@ import dev.viewstamped.internal.protocol.message.Commit;
 import dev.viewstamped.internal.protocol.message.StartView;
 import dev.viewstamped.simulator.naive.NaiveRule;
 import dev.viewstamped.simulator.story.Story;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static dev.viewstamped.simulator.scenario.Members.A;
@@ -68,6 +69,7 @@ class LateStartViewTests {
 	}
 
 	@Test
+	@Tag("mutation")
 	void acceptingDuplicateStartViewIsCaught() {
 		ACCEPTED_AGAIN.isCaughtBy(LateStartViewTests.class, "lateStartViewDoesNotReplaceTheLog", "LOG-KEPT");
 	}
@@ -76,6 +78,7 @@ class LateStartViewTests {
 	 * A replica stops rather than drop an entry that it knows to be committed.
 	 */
 	@Test
+	@Tag("mutation")
 	void replicaStopsRatherThanDropCommittedEntries() {
 		ACCEPTED_AGAIN.isCaughtBy(LateStartViewTests.class, "lateStartViewDoesNotReplaceCommittedEntries",
 				"NOT-STOPPED");

@@ -8,6 +8,7 @@ import dev.viewstamped.internal.protocol.message.StartView;
 import dev.viewstamped.internal.protocol.replica.port.Status;
 import dev.viewstamped.simulator.naive.NaiveRule;
 import dev.viewstamped.simulator.story.Story;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static dev.viewstamped.simulator.scenario.Members.A;
@@ -56,6 +57,7 @@ class LaterViewTransferTests {
 	}
 
 	@Test
+	@Tag("mutation")
 	void truncatingLogBeforeResponseIsCaught() {
 		NaiveRule.replace("int primary = this.state.participants().primaryToAsk(view);", """
 				if (this.state.isBackup()) {

@@ -8,6 +8,7 @@ import dev.viewstamped.internal.protocol.message.Prepare;
 import dev.viewstamped.simulator.history.Invocation.Outcome;
 import dev.viewstamped.simulator.naive.NaiveRule;
 import dev.viewstamped.simulator.story.Story;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -53,6 +54,7 @@ class LinearizableReadTests {
 	}
 
 	@Test
+	@Tag("mutation")
 	void readingWithoutConfirmationIsCaught() {
 		NO_CONFIRMATION.isCaughtBy(getClass(), "isolatedPrimaryServesOnlyStaleReads", "LINEARIZABLE-READ");
 	}
@@ -75,6 +77,7 @@ class LinearizableReadTests {
 	}
 
 	@Test
+	@Tag("mutation")
 	void readingAfterAPauseIsCaught() {
 		NO_CONFIRMATION.isCaughtBy(getClass(), "pausedPrimaryReturnsNoStaleResultAfterResuming", "LINEARIZABLE-READ");
 	}
@@ -102,6 +105,7 @@ class LinearizableReadTests {
 	}
 
 	@Test
+	@Tag("mutation")
 	void joiningRoundInProgressIsCaught() {
 		NaiveRule.replace("&& each.round <= response.round()", "")
 			.isCaughtBy(getClass(), "confirmationFromBeforeTheReadDoesNotCount", "LINEARIZABLE-READ");
@@ -127,6 +131,7 @@ class LinearizableReadTests {
 	}
 
 	@Test
+	@Tag("mutation")
 	void readingBeforeInheritedEntriesAreAppliedIsCaught() {
 		NaiveRule.replace("Math.max(this.state.commitNumber(), this.inheritedNumber)", "this.state.commitNumber()")
 			.isCaughtBy(getClass(), "readAtNewPrimaryWaitsForInheritedEntries", "LINEARIZABLE-READ");
@@ -150,6 +155,7 @@ class LinearizableReadTests {
 	}
 
 	@Test
+	@Tag("mutation")
 	void causalReadThatIgnoresItsTokenIsCaught() {
 		NaiveRule
 			.replace("Math.max(read.afterOpNumber(), this.applier.firstCommitNumber())",
@@ -158,6 +164,7 @@ class LinearizableReadTests {
 	}
 
 	@Test
+	@Tag("mutation")
 	void neverForwardingACausalReadIsCaught() {
 		NaiveRule.replace("!each.read.waitsIndefinitely() && each.sinceNanos < beforeNanos", "false")
 			.isCaughtBy(getClass(), "causalReadSeesWhatItsClientHasSeen", "should be [OK]");

@@ -11,6 +11,7 @@ import dev.viewstamped.internal.protocol.replica.port.Status;
 import dev.viewstamped.simulator.naive.NaiveRule;
 import dev.viewstamped.simulator.story.Disks;
 import dev.viewstamped.simulator.story.Story;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -78,6 +79,7 @@ class ListedIncarnationTests {
 	}
 
 	@Test
+	@Tag("mutation")
 	void reportingAnUnlistedIncarnationAsAvailableIsCaught() {
 		NaiveRule.replace("if (isUnlistedInNextEpoch()) {", "if (false) {")
 			.isCaughtBy(getClass(), "rolloutDuringReconfigurationLeavesAQuorum", "LIVENESS");
@@ -109,6 +111,7 @@ class ListedIncarnationTests {
 	}
 
 	@Test
+	@Tag("mutation")
 	void discardingStandbyDiskIsCaught() {
 		NaiveRule
 			.replace("return this.groupId.equals(location.groupId()) &&",
@@ -141,6 +144,7 @@ class ListedIncarnationTests {
 	}
 
 	@Test
+	@Tag("mutation")
 	void usingMembershipFromGroupLocationIsCaught() {
 		NaiveRule.replace("this.state.participants().applied(applied);", "")
 			.isCaughtBy(getClass(), "listedIncarnationUsesMembershipFromItsDisk", "S12-COMPLETE");
@@ -179,6 +183,7 @@ class ListedIncarnationTests {
 	}
 
 	@Test
+	@Tag("mutation")
 	void stayingInTheEpochBeforeTheCheckpointIsCaught() {
 		NaiveRule
 			.replace("if (applied.epoch() > this.state.epoch()) { this.applier",
@@ -187,6 +192,7 @@ class ListedIncarnationTests {
 	}
 
 	@Test
+	@Tag("mutation")
 	void startingEpochWithUnlistedIncarnationIsCaught() {
 		NaiveRule.replace(
 				"else if (this.state.status() == Status.RECOVERING) { this.state.bootstrapConsent().groupFound(); this.relocation =",

@@ -6,6 +6,7 @@ import dev.viewstamped.internal.protocol.message.Prepare;
 import dev.viewstamped.internal.protocol.message.StartView;
 import dev.viewstamped.simulator.naive.NaiveRule;
 import dev.viewstamped.simulator.story.Story;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static dev.viewstamped.simulator.scenario.Members.A;
@@ -87,6 +88,7 @@ class LogOfTheLatestViewTests {
 	}
 
 	@Test
+	@Tag("mutation")
 	void rankingByLengthIsCaught() {
 		ranking("").isCaughtBy(LogOfTheLatestViewTests.class, "latestNormalViewOutranksLongerLog",
 				"VIEW-HAS-COMMITTED");
@@ -96,6 +98,7 @@ class LogOfTheLatestViewTests {
 	 * This is Raft's ranking, which is sound only together with Raft's commit rule.
 	 */
 	@Test
+	@Tag("mutation")
 	void rankingByTheViewOfTheLastEntryIsCaught() {
 		ranking("""
 				long latest = candidate.history().viewstamp(candidate.history().opNumber()).view();

@@ -3,6 +3,7 @@ package dev.viewstamped.simulator.scenario;
 import dev.viewstamped.internal.protocol.message.PrepareOk;
 import dev.viewstamped.simulator.naive.NaiveRule;
 import dev.viewstamped.simulator.story.Story;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static dev.viewstamped.simulator.scenario.Members.A;
@@ -74,6 +75,7 @@ class LostAcknowledgementTests {
 	 * time is lost.
 	 */
 	@Test
+	@Tag("mutation")
 	void acknowledgementThatIsNotRepeatedIsCaught() {
 		ONCE.isCaughtBy(LostAcknowledgementTests.class, "commandCommitsDespiteLostAcknowledgements",
 				"no view was started");
@@ -82,6 +84,7 @@ class LostAcknowledgementTests {
 	}
 
 	@Test
+	@Tag("mutation")
 	void neverAcknowledgingInheritedEntriesIsCaught() {
 		ONLY_PREPARES.isCaughtBy(LostAcknowledgementTests.class, "inheritedCommandCommitsDespiteLostAcknowledgement",
 				"LIVENESS");

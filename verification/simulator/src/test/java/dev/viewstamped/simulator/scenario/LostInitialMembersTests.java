@@ -12,6 +12,7 @@ import dev.viewstamped.simulator.naive.NaiveRule;
 import dev.viewstamped.simulator.process.Cluster;
 import dev.viewstamped.simulator.process.SimulatedReplica;
 import dev.viewstamped.simulator.story.Story;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -99,6 +100,7 @@ class LostInitialMembersTests {
 	}
 
 	@Test
+	@Tag("mutation")
 	void notAskingUnknownPeersIsCaught() {
 		NaiveRule.replace("this.unknownPeers.add(memberId);", "")
 			.isCaughtBy(getClass(), "replacedInitialMembersLearnOfExistingGroup", "S12-ONE-GROUP");
@@ -123,6 +125,7 @@ class LostInitialMembersTests {
 	}
 
 	@Test
+	@Tag("mutation")
 	void bootstrappingWithoutListeningIsCaught() {
 		NaiveRule
 			.replace("this.remainingNanos = state.options().start().bootstrapDelayNanos();", "this.remainingNanos = 0;")
@@ -130,6 +133,7 @@ class LostInitialMembersTests {
 	}
 
 	@Test
+	@Tag("mutation")
 	void listeningByTheProposerOnlyIsCaught() {
 		NaiveRule.replace(
 				"return this.state.bootstrapConsent().hasListened() && this.state.bootstrapConsent().isAllowed()",
@@ -157,6 +161,7 @@ class LostInitialMembersTests {
 	}
 
 	@Test
+	@Tag("mutation")
 	void notWaitingForUnknownPeersIsCaught() {
 		NaiveRule.replace("this.state.bootstrapConsent().onUnknownPeer(unknownPeer.memberId());", "")
 			.isCaughtBy(getClass(), "initialMembersWaitForUnknownPeers", "S12-ONE-GROUP");
@@ -186,6 +191,7 @@ class LostInitialMembersTests {
 	}
 
 	@Test
+	@Tag("mutation")
 	void bootstrappingAfterUnknownPeerConnectsIsCaught() {
 		NaiveRule.replace(
 				"if (this.consents.size() == this.state.configuration().size() - 1 && allMayBootstrap(this.responses)) {",
@@ -214,6 +220,7 @@ class LostInitialMembersTests {
 	}
 
 	@Test
+	@Tag("mutation")
 	void ignoringMessagesAfterConsentIsCaught() {
 		NaiveRule
 			.replace("(ownGroup || !this.state.hasGroup())",

@@ -15,6 +15,7 @@ import dev.viewstamped.simulator.naive.NaiveRule;
 import dev.viewstamped.simulator.process.SimulatedReplica;
 import dev.viewstamped.simulator.story.Disks;
 import dev.viewstamped.simulator.story.Story;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -76,6 +77,7 @@ class LostStateTests {
 	}
 
 	@Test
+	@Tag("mutation")
 	void sendingBeforeStateIsDurableIsCaught() {
 		NaiveRule
 			.replace("persist(); this.pending.hold(memberId, message, this.unflushed);",
@@ -87,6 +89,7 @@ class LostStateTests {
 	 * A new group with the old ID would accept requests from the old group's sessions.
 	 */
 	@Test
+	@Tag("mutation")
 	void reusingOldGroupIdIsCaught() {
 		NaiveRule.replace("UUID group = newGroupId();", "UUID group = new UUID(1, 1);")
 			.isCaughtBy(getClass(), "fullRestartBootstrapsNewGroup", "VIEW-HAS-COMMITTED");
@@ -137,6 +140,7 @@ class LostStateTests {
 	}
 
 	@Test
+	@Tag("mutation")
 	void recoveringFromLastSurvivorIsCaught() {
 		NaiveRule.replace("Math.min((this.size + 1) / 2, this.size - 1)", "1")
 			.isCaughtBy(getClass(), "membersDoNotRecoverFromLastSurvivor", "RECOVERED-VIEW");
@@ -178,6 +182,7 @@ class LostStateTests {
 	}
 
 	@Test
+	@Tag("mutation")
 	void treatingDamagedDiskAsEmptyIsCaught() {
 		NaiveRule naive = NaiveRule.replace("&& this.state.durability().whyStateLost() == null", "");
 		naive.isCaughtBy(getClass(), "membersWithDamagedDisksDoNotBootstrap", "STORY", "LIVENESS");
@@ -221,6 +226,7 @@ class LostStateTests {
 	}
 
 	@Test
+	@Tag("mutation")
 	void bootstrappingWithOnlyMajorityIsCaught() {
 		NaiveRule
 			.replace(

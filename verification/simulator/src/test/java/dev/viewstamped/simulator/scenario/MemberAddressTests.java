@@ -2,6 +2,7 @@ package dev.viewstamped.simulator.scenario;
 
 import dev.viewstamped.simulator.naive.NaiveRule;
 import dev.viewstamped.simulator.story.Story;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -41,6 +42,7 @@ class MemberAddressTests {
 	}
 
 	@Test
+	@Tag("mutation")
 	void numberingMembersByTheirAddressesIsCaught() {
 		NaiveRule.replace("return this.members.get((int) (view % this.members.size())).memberId();", """
 				List<Member> byAddress = new java.util.ArrayList<>(this.members);

@@ -4,6 +4,7 @@ import dev.viewstamped.internal.protocol.message.OperatorReply.Outcome;
 import dev.viewstamped.internal.protocol.replica.port.Status;
 import dev.viewstamped.simulator.naive.NaiveRule;
 import dev.viewstamped.simulator.story.Story;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -49,6 +50,7 @@ class MemberIdReuseTests {
 	}
 
 	@Test
+	@Tag("mutation")
 	void reusingMemberIdsIsCaught() {
 		NaiveRule.replace("nextMemberId++;", "nextMemberId;")
 			.isCaughtBy(getClass(), "newcomersGetNewIds", "S12-ID-REUSED", "gets id 4");

@@ -7,6 +7,7 @@ import dev.viewstamped.internal.protocol.message.Prepare;
 import dev.viewstamped.internal.protocol.replica.port.Status;
 import dev.viewstamped.simulator.naive.NaiveRule;
 import dev.viewstamped.simulator.story.Story;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -39,6 +40,7 @@ class OldGroupTests {
 	}
 
 	@Test
+	@Tag("mutation")
 	void retiringBeforeCheckEpochIsCaught() {
 		NaiveRule
 			.replace("else if (this.state.participants().isChecked()) { this.transitions.retire(); }",
@@ -96,6 +98,7 @@ class OldGroupTests {
 	}
 
 	@Test
+	@Tag("mutation")
 	void treatingLaterConfigurationAsInitialIsCaught() {
 		NaiveRule
 			.replace(": this.state.participants().appliedMembership().configuration();",
@@ -159,6 +162,7 @@ class OldGroupTests {
 	}
 
 	@Test
+	@Tag("mutation")
 	void acceptingUnknownPeersOnlyDuringRecoveryIsCaught() {
 		NaiveRule
 			.replace("if (recovering || this.failureDetector.reachable() < this.state.quorums().viewChange()) {",
@@ -210,6 +214,7 @@ class OldGroupTests {
 	}
 
 	@Test
+	@Tag("mutation")
 	void ignoringLaterEpochDuringRecoveryIsCaught() {
 		NaiveRule.replace("if (!(message instanceof StartEpoch)) {", "if (false) {")
 			.isCaughtBy(getClass(), "memberDirectedToOldEpochAsksMembersOfNewEpoch", "LIVENESS");

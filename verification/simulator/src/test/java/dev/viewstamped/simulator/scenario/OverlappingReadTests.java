@@ -10,6 +10,7 @@ import dev.viewstamped.internal.protocol.message.ReadIndex;
 import dev.viewstamped.simulator.history.Invocation.Outcome;
 import dev.viewstamped.simulator.naive.NaiveRule;
 import dev.viewstamped.simulator.story.Story;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -52,6 +53,7 @@ class OverlappingReadTests {
 	}
 
 	@Test
+	@Tag("mutation")
 	void waitingForTheRoundInFlightIsCaught() {
 		ONE_ROUND.isCaughtBy(getClass(), "readAtABackupDoesNotWaitForTheRoundInFlight", "should be answered by now");
 		ONE_ROUND.isCaughtBy(getClass(), "readAtThePrimaryDoesNotWaitForTheRoundInFlight", "should be answered by now");
@@ -77,6 +79,7 @@ class OverlappingReadTests {
 	}
 
 	@Test
+	@Tag("mutation")
 	void servingTheReadsOfLaterRequestsIsCaught() {
 		NaiveRule.replace("each.round <= response.round()", "each.round <= this.round")
 			.isCaughtBy(getClass(), "answerServesOnlyReadsFromBeforeItsOwnRequest", "LINEARIZABLE-READ");
@@ -102,6 +105,7 @@ class OverlappingReadTests {
 	}
 
 	@Test
+	@Tag("mutation")
 	void confirmingAllRoundsAtOnceIsCaught() {
 		NaiveRule.replace("each.number() <= answered.number()", "true")
 			.isCaughtBy(getClass(), "confirmationDoesNotCountForALaterRound", "LINEARIZABLE-READ");
@@ -135,6 +139,7 @@ class OverlappingReadTests {
 	}
 
 	@Test
+	@Tag("mutation")
 	void countingALeaseFromTheLatestRoundIsCaught() {
 		NaiveRule
 			.replace("this.lease.granted(answered.lease(), from);", "this.lease.granted(this.latest.lease(), from);")

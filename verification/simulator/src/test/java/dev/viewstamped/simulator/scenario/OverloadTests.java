@@ -57,6 +57,7 @@ class OverloadTests {
 	}
 
 	@Test
+	@Tag("mutation")
 	void overloadWithoutDeadlinesIsCaught() {
 		NaiveRule.replace("remainingMillis(now), Operation.COMMAND", "0, Operation.COMMAND")
 			.isCaughtBy(getClass(), "overloadAtTheLowestRate", "unknown outcomes");
@@ -163,6 +164,7 @@ class OverloadTests {
 	}
 
 	@Test
+	@Tag("mutation")
 	void singleQueueIsCaught() {
 		NaiveRule.replace("delayNanos(now) > IN_ORDER_NANOS", "false")
 			.isCaughtBy(getClass(), "cheapCommandsGetTheirTurnAlsoAtTheInstanceThatCausesTheOverload",
@@ -170,6 +172,7 @@ class OverloadTests {
 	}
 
 	@Test
+	@Tag("mutation")
 	void singleSessionIsCaught() {
 		NaiveRule.replace("this.dedicated.size() < MAX_DEDICATED", "false")
 			.isCaughtBy(getClass(), "cheapCommandsGetTheirTurnAlsoAtTheInstanceThatCausesTheOverload",

@@ -6,6 +6,7 @@ import dev.viewstamped.internal.protocol.message.Prepare;
 import dev.viewstamped.internal.protocol.replica.port.Status;
 import dev.viewstamped.simulator.naive.NaiveRule;
 import dev.viewstamped.simulator.story.Story;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static dev.viewstamped.simulator.scenario.Members.A;
@@ -79,6 +80,7 @@ class PartialLogTests {
 	}
 
 	@Test
+	@Tag("mutation")
 	void installingLogIncrementallyIsCaught() {
 		NaiveRule.replace("request(this.source, reached + 1);", """
 				if (!this.fetched.isEmpty()) {
@@ -91,6 +93,7 @@ class PartialLogTests {
 	}
 
 	@Test
+	@Tag("mutation")
 	void recreatingDoViewChangeForEachRetransmissionIsCaught() {
 		NaiveRule.replace("if (message == null) { message = new", "if (true) { message = new")
 			.isCaughtBy(PartialLogTests.class, "retransmittedDoViewChangeIsIdentical", "SAME-DO-VIEW-CHANGE");

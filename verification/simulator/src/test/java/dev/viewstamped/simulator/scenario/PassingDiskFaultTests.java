@@ -4,6 +4,7 @@ import dev.viewstamped.GroupCondition.Code;
 import dev.viewstamped.simulator.naive.NaiveRule;
 import dev.viewstamped.simulator.story.Disks;
 import dev.viewstamped.simulator.story.Story;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -40,6 +41,7 @@ class PassingDiskFaultTests {
 	}
 
 	@Test
+	@Tag("mutation")
 	void takingAReadErrorForDamageIsCaught() {
 		NaiveRule
 			.replace("catch (MalformedDataException ex) { return () -> lost(",
@@ -82,12 +84,14 @@ class PassingDiskFaultTests {
 	}
 
 	@Test
+	@Tag("mutation")
 	void neverAskingAnIdleDiskIsCaught() {
 		NaiveRule.replace("Math.max(disk.unansweredNanos(), this.pending.waitedNanos())", "this.pending.waitedNanos()")
 			.isCaughtBy(getClass(), "hangingDiskOfAnIdleBackupCountsAsUnavailable", "LIVENESS");
 	}
 
 	@Test
+	@Tag("mutation")
 	void transferringLeadershipToAHangingDiskIsCaught() {
 		NaiveRule.replace("this.failureDetector.obstacleOf(other) != Obstacle.DISK", "true")
 			.isCaughtBy(getClass(), "hangingDiskOfAnIdleBackupCountsAsUnavailable", "LIVENESS");
@@ -115,12 +119,14 @@ class PassingDiskFaultTests {
 	}
 
 	@Test
+	@Tag("mutation")
 	void neverWritingTheStateAgainIsCaught() {
 		NaiveRule.replace("this.needsRewrite |= disk.needsRewrite();", "")
 			.isCaughtBy(getClass(), "backupThatDroppedItsBacklogWritesItsStateAgain", "STORY");
 	}
 
 	@Test
+	@Tag("mutation")
 	void countingDroppedWritesAsDurableIsCaught() {
 		NaiveRule
 			.replace("return new Batch(batch, bytes, this.taken,",
@@ -146,6 +152,7 @@ class PassingDiskFaultTests {
 	}
 
 	@Test
+	@Tag("mutation")
 	void neverLookingForTheFilesIsCaught() {
 		NaiveRule.replace("String problem = this.files.findLoss();", "String problem = null;")
 			.and("this.context.directory().sync(SyncedMark.FILE);", "")

@@ -8,6 +8,7 @@ import dev.viewstamped.internal.protocol.message.StartView;
 import dev.viewstamped.internal.protocol.replica.port.Status;
 import dev.viewstamped.simulator.naive.NaiveRule;
 import dev.viewstamped.simulator.story.Story;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -55,6 +56,7 @@ class PassiveRecoveryTests {
 	}
 
 	@Test
+	@Tag("mutation")
 	void acceptingStartViewDuringRecoveryIsCaught() {
 		NaiveRule.replace("row(StartView.class, ACTIVE,", "row(StartView.class, RUNNING,")
 			.isCaughtBy(getClass(), "recoveringReplicaIgnoresOldStartView", "RECOVERED-LOG");
@@ -86,6 +88,7 @@ class PassiveRecoveryTests {
 	}
 
 	@Test
+	@Tag("mutation")
 	void joiningAViewChangeIsCaught() {
 		NaiveRule.replace("row(StartViewChange.class, ACTIVE,", "row(StartViewChange.class, RUNNING,")
 			.isCaughtBy(getClass(), "recoveringReplicaDoesNotJoinViewChange", "RECOVERED-LOG");

@@ -2,6 +2,7 @@ package dev.viewstamped.simulator.scenario;
 
 import dev.viewstamped.simulator.naive.NaiveRule;
 import dev.viewstamped.simulator.story.Story;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -31,6 +32,7 @@ class PreVoteTests {
 	}
 
 	@Test
+	@Tag("mutation")
 	void enteringTheNextViewAloneIsCaught() {
 		NaiveRule
 			.replace("this.state.participants().broadcast(new StartViewChange(this.state.header(), false));"
@@ -43,6 +45,7 @@ class PreVoteTests {
 	 * member that does not.
 	 */
 	@Test
+	@Tag("mutation")
 	void followingSingleVoteIsCaught() {
 		NaiveRule
 			.replace("return isRecent(this.state.self()) && votes >=" + " this.state.quorums().viewChange();",
@@ -73,6 +76,7 @@ class PreVoteTests {
 	}
 
 	@Test
+	@Tag("mutation")
 	void countingVotesForeverIsCaught() {
 		NaiveRule
 			.replace("return voted != null && this.state.nowNanos() - voted <="

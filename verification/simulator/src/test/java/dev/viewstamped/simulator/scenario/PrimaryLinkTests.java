@@ -10,6 +10,7 @@ import dev.viewstamped.internal.protocol.replica.port.Status;
 import dev.viewstamped.simulator.naive.NaiveRule;
 import dev.viewstamped.simulator.process.Cluster;
 import dev.viewstamped.simulator.story.Story;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -45,6 +46,7 @@ class PrimaryLinkTests {
 	}
 
 	@Test
+	@Tag("mutation")
 	void trustingThePrimarysOwnMessagesIsCaught() {
 		NaiveRule
 			.replace("if (ping.normal()) {",
@@ -76,6 +78,7 @@ class PrimaryLinkTests {
 	}
 
 	@Test
+	@Tag("mutation")
 	void givingUpBeforeTheViewChangeIsCaught() {
 		NaiveRule.replace("this.respondedNanos > SILENT_TIMEOUTS *", "this.respondedNanos > 0.5 *")
 			.isCaughtBy(getClass(), "failoverIsNotTakenForABrokenLink", "available while normal");

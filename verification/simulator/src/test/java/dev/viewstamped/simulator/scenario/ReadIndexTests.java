@@ -12,6 +12,7 @@ import dev.viewstamped.internal.protocol.message.ReadIndex;
 import dev.viewstamped.simulator.history.Invocation.Outcome;
 import dev.viewstamped.simulator.naive.NaiveRule;
 import dev.viewstamped.simulator.story.Story;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static dev.viewstamped.simulator.scenario.Members.A;
@@ -45,6 +46,7 @@ class ReadIndexTests {
 	}
 
 	@Test
+	@Tag("mutation")
 	void forwardingTheQueryIsCaught() {
 		NaiveRule.replace("return this.state.isBackup() && (soon", "return false && (soon")
 			.isCaughtBy(getClass(), "backupServesQueryLocally", "should be answered by now");
@@ -70,6 +72,7 @@ class ReadIndexTests {
 	}
 
 	@Test
+	@Tag("mutation")
 	void ignoringReadIndexIsCaught() {
 		NaiveRule.replace("each.readIndex = response.opNumber();", "each.readIndex = 0;")
 			.isCaughtBy(getClass(), "backupWaitsForReadIndex", "LINEARIZABLE-READ");
@@ -113,6 +116,7 @@ class ReadIndexTests {
 	}
 
 	@Test
+	@Tag("mutation")
 	void treatingRequestAsQuorumIsCaught() {
 		NaiveRule
 			.replace("from != this.state.self() && this.state.quorums().replication() <= 2",
@@ -146,6 +150,7 @@ class ReadIndexTests {
 	}
 
 	@Test
+	@Tag("mutation")
 	void joiningRoundInProgressIsCaught() {
 		NaiveRule
 			.replace("this.arrived.put(from, request);",
@@ -174,6 +179,7 @@ class ReadIndexTests {
 	}
 
 	@Test
+	@Tag("mutation")
 	void trustingTheLeaseForOtherReadsIsCaught() {
 		NaiveRule.replace("request.onLease() &&", "")
 			.isCaughtBy(getClass(), "onlyLeaseReadsTrustTheLease", "should be pending");
@@ -261,6 +267,7 @@ class ReadIndexTests {
 	}
 
 	@Test
+	@Tag("mutation")
 	void restartingRequestNumbersIsCaught() {
 		NaiveRule.replace("this.round = state.random().nextLong(MAX_FIRST_ROUND);", "")
 			.isCaughtBy(getClass(), "responseToEarlierProcessIsIgnored", "LINEARIZABLE-READ");
@@ -281,6 +288,7 @@ class ReadIndexTests {
 	}
 
 	@Test
+	@Tag("mutation")
 	void sendingRequestOnlyOnceIsCaught() {
 		NaiveRule.replace(">= heartbeatNanos) { requestReadIndex(); }", ">= heartbeatNanos) { }")
 			.isCaughtBy(getClass(), "lostRequestIsRetransmittedPromptly", "should be answered by now");

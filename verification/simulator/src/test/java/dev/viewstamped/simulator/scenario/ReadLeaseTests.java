@@ -10,6 +10,7 @@ import dev.viewstamped.internal.protocol.replica.port.Role;
 import dev.viewstamped.simulator.history.Invocation.Outcome;
 import dev.viewstamped.simulator.naive.NaiveRule;
 import dev.viewstamped.simulator.story.Story;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -71,6 +72,7 @@ class ReadLeaseTests {
 	}
 
 	@Test
+	@Tag("mutation")
 	void readingWithoutALeaseIsCaught() {
 		NaiveRule
 			.replace("return elapsed < this.usableNanos && Math.abs(wallElapsed - elapsed) <= this.toleranceNanos;",
@@ -104,6 +106,7 @@ class ReadLeaseTests {
 	}
 
 	@Test
+	@Tag("mutation")
 	void sendingDoViewChangeDuringLeaseIsCaught() {
 		NOT_BOUND.isCaughtBy(getClass(), "nextViewStartsAfterLeaseExpires", "ONE-LEASE", "LINEARIZABLE-READ");
 	}
@@ -130,6 +133,7 @@ class ReadLeaseTests {
 	}
 
 	@Test
+	@Tag("mutation")
 	void startingLeaseAtResponseIsCaught() {
 		NaiveRule
 			.replace("this.state.view(), request.nanos(), request.wallNanos(),",
@@ -158,6 +162,7 @@ class ReadLeaseTests {
 	}
 
 	@Test
+	@Tag("mutation")
 	void trustingTheMonotonicClockIsCaught() {
 		NaiveRule.replace("&& Math.abs(wallElapsed - elapsed) <= this.toleranceNanos", "")
 			.isCaughtBy(getClass(), "suspendedPrimaryHasNoLeaseAfterResuming", "ONE-LEASE", "LINEARIZABLE-READ");
@@ -190,6 +195,7 @@ class ReadLeaseTests {
 	}
 
 	@Test
+	@Tag("mutation")
 	void forgettingAGrantIsCaught() {
 		NaiveRule.replace("|| this.state.nowNanos() < this.inheritedUntilNanos", "")
 			.isCaughtBy(getClass(), "restartedMemberWaitsForLeaseToExpire", "ONE-LEASE", "LINEARIZABLE-READ");
@@ -245,6 +251,7 @@ class ReadLeaseTests {
 	}
 
 	@Test
+	@Tag("mutation")
 	void startingEpochDuringLeaseIsCaught() {
 		NOT_BOUND.isCaughtBy(getClass(), "nextEpochStartsAfterLeaseExpires", "ONE-LEASE", "LINEARIZABLE-READ");
 	}
@@ -267,6 +274,7 @@ class ReadLeaseTests {
 	}
 
 	@Test
+	@Tag("mutation")
 	void waitingForReleasedLeaseIsCaught() {
 		NaiveRule.replace("if (left && header.from()", "if (false && header.from()")
 			.isCaughtBy(getClass(), "leadershipTransferReleasesLease", "PRIMARY");
@@ -295,6 +303,7 @@ class ReadLeaseTests {
 	}
 
 	@Test
+	@Tag("mutation")
 	void releasingLeaseOnlyByPingIsCaught() {
 		NaiveRule
 			.replace("this.protocols.grant.onMessage(header);",

@@ -4,6 +4,7 @@ import dev.viewstamped.internal.protocol.message.Commit;
 import dev.viewstamped.internal.protocol.message.NewState;
 import dev.viewstamped.internal.protocol.message.Prepare;
 import dev.viewstamped.simulator.naive.NaiveRule;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static dev.viewstamped.simulator.scenario.Members.A;
@@ -38,6 +39,7 @@ class RecoveryQuorumTests {
 	}
 
 	@Test
+	@Tag("mutation")
 	void recoveryQuorumThatCountsTheMemberItselfIsCaught() {
 		NaiveRule.replace("Math.min((this.size + 1) / 2, this.size - 1)", "this.majority - 1")
 			.isCaughtBy(RecoveryQuorumTests.class, "memberOfThreeRecoversFromBothOthers", "VIEW-HAS-COMMITTED");

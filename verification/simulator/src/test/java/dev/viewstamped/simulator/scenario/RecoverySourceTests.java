@@ -8,6 +8,7 @@ import dev.viewstamped.internal.protocol.message.StartViewChange;
 import dev.viewstamped.internal.protocol.replica.port.Status;
 import dev.viewstamped.simulator.naive.NaiveRule;
 import dev.viewstamped.simulator.story.Story;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -75,6 +76,7 @@ class RecoverySourceTests {
 	}
 
 	@Test
+	@Tag("mutation")
 	void recoveringFromAnyPrimaryIsCaught() {
 		ANY_PRIMARY_WILL_DO.isCaughtBy(getClass(), "stateOfEarlierViewIsRejected", "RECOVERED-VIEW");
 	}
@@ -111,6 +113,7 @@ class RecoverySourceTests {
 	}
 
 	@Test
+	@Tag("mutation")
 	void acceptingResponsesToEarlierRequestIsCaught() {
 		ANY_RESPONSE_COUNTS.isCaughtBy(getClass(), "responsesToEarlierRequestAreIgnored", "RECOVERED-LOG");
 	}
@@ -137,6 +140,7 @@ class RecoverySourceTests {
 	}
 
 	@Test
+	@Tag("mutation")
 	void sendingRequestOnlyOnceIsCaught() {
 		NaiveRule
 			.replace("if (!this.stateTransfer.isActive() && this.state.nowNanos() - this.sentNanos",
@@ -164,6 +168,7 @@ class RecoverySourceTests {
 	}
 
 	@Test
+	@Tag("mutation")
 	void waitingForAPrimaryThatHasLostItsStateIsCaught() {
 		PRIMARY_RESTART_IGNORED.isCaughtBy(getClass(), "restartedPrimaryIsReplacedImmediately",
 				"member 0 has recovered in view 1");
@@ -193,6 +198,7 @@ class RecoverySourceTests {
 	}
 
 	@Test
+	@Tag("mutation")
 	void comingBackAsPrimaryOfTheSameViewIsCaught() {
 		PRIMARY_RESTART_IGNORED
 			.and("this.state.isPrimary() ? this.state.log().history() : null", "this.state.log().history()")

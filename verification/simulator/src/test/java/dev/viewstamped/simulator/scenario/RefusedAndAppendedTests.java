@@ -3,6 +3,7 @@ package dev.viewstamped.simulator.scenario;
 import dev.viewstamped.simulator.history.Invocation.Outcome;
 import dev.viewstamped.simulator.naive.NaiveRule;
 import dev.viewstamped.simulator.story.Story;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static dev.viewstamped.simulator.scenario.Members.A;
@@ -32,6 +33,7 @@ class RefusedAndAppendedTests {
 	}
 
 	@Test
+	@Tag("mutation")
 	void trustingSingleRefusalIsCaught() {
 		NaiveRule
 			.replace("return this.refusedUpTo == attempts();", "return attempts() == 0 || this.lastRefusal != null;")

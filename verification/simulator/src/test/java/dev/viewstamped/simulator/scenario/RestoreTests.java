@@ -24,6 +24,7 @@ import dev.viewstamped.simulator.naive.NaiveRule;
 import dev.viewstamped.simulator.process.Cluster;
 import dev.viewstamped.simulator.process.SimulatedReplica;
 import dev.viewstamped.simulator.story.Story;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static dev.viewstamped.simulator.scenario.Members.A;
@@ -66,6 +67,7 @@ class RestoreTests {
 	}
 
 	@Test
+	@Tag("mutation")
 	void foundingCheckpointOnlyAtTheCoordinatorIsCaught() {
 		NaiveRule.replace("this.founding = this.restore.build(message.founding());", "")
 			.isCaughtBy(getClass(), "othersServeTheBackupIfTheCoordinatorCrashesAtOnce", "S26-RESTORED");
@@ -160,6 +162,7 @@ class RestoreTests {
 	}
 
 	@Test
+	@Tag("mutation")
 	void settingTheTimeBackForOneFounderIsCaught() {
 		NaiveRule.replace("&& other.resetsTime() == resetsTime()", "")
 			.isCaughtBy(getClass(), "timeIsSetBackOnlyIfEveryFounderAsksForIt", "no group has formed");

@@ -6,6 +6,7 @@ import dev.viewstamped.internal.protocol.message.Request;
 import dev.viewstamped.simulator.history.Invocation.Outcome;
 import dev.viewstamped.simulator.naive.NaiveRule;
 import dev.viewstamped.simulator.story.Story;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -57,6 +58,7 @@ class SessionEvictionTests {
 	 * This mutation is not unsafe. The client merely abandons a command unnecessarily.
 	 */
 	@Test
+	@Tag("mutation")
 	void reportingUnknownSessionAsEvictedIsCaught() {
 		NaiveRule.replace("this.applier.appliedNumber() < request.session()", "false")
 			.isCaughtBy(getClass(), "deposedPrimaryDoesNotReportEviction", "should be pending");
@@ -76,6 +78,7 @@ class SessionEvictionTests {
 	}
 
 	@Test
+	@Tag("mutation")
 	void usingLocalWindowSizeIsCaught() {
 		NaiveRule.replace("result = apply(entry);", """
 				ClientTableEntry known = this.clientTable.find(entry.client());
@@ -87,6 +90,7 @@ class SessionEvictionTests {
 	}
 
 	@Test
+	@Tag("mutation")
 	void usingLocalSessionLimitIsCaught() {
 		NaiveRule.replace("SessionLimits.decode(entry.payload())", "SessionLimits.of(this.options)")
 			.isCaughtBy(getClass(), "allReplicasUseSessionLimitsOfPrimary", "S9-SAME-CLIENT-TABLE");
@@ -116,6 +120,7 @@ class SessionEvictionTests {
 	}
 
 	@Test
+	@Tag("mutation")
 	void openingSessionImplicitlyIsCaught() {
 		NaiveRule
 			.replace("return (found != null && found.session() == session) ? found : null;",
@@ -160,6 +165,7 @@ class SessionEvictionTests {
 	}
 
 	@Test
+	@Tag("mutation")
 	void sessionsWithoutANumberAreCaught() {
 		NaiveRule.replace("return (found != null && found.session() == session) ? found : null;", "return found;")
 			.isCaughtBy(getClass(), "requestOfAnEarlierSessionIsNotExecutedInALaterOne", "EXACTLY-ONCE");
@@ -190,6 +196,7 @@ class SessionEvictionTests {
 	}
 
 	@Test
+	@Tag("mutation")
 	void evictingByLocalAccessOrderIsCaught() {
 		NaiveRule.replace("private long replyBytes; public ClientTable(",
 				"private long replyBytes; private long clock; private final Map<UUID, Long> seen = new HashMap<>(); public ClientTable(")

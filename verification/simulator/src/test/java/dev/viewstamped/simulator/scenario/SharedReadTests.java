@@ -10,6 +10,7 @@ import dev.viewstamped.internal.protocol.message.ReadIndex;
 import dev.viewstamped.simulator.history.Invocation.Outcome;
 import dev.viewstamped.simulator.naive.NaiveRule;
 import dev.viewstamped.simulator.story.Story;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static dev.viewstamped.simulator.scenario.Members.A;
@@ -42,6 +43,7 @@ class SharedReadTests {
 	}
 
 	@Test
+	@Tag("mutation")
 	void ignoringReadIndexIsCaught() {
 		NaiveRule.replace("each.readIndex = response.opNumber();", "each.readIndex = 0;")
 			.isCaughtBy(getClass(), "callersWaitForAcknowledgedCommands", "LINEARIZABLE-READ");
@@ -122,6 +124,7 @@ class SharedReadTests {
 	}
 
 	@Test
+	@Tag("mutation")
 	void readingWithoutConfirmedViewIsCaught() {
 		NaiveRule.replace("return confirmedBy.size() + 1 >= this.state.quorums().replication();", "return true;")
 			.isCaughtBy(getClass(), "callersAtDeposedPrimaryAreNotServed", "LINEARIZABLE-READ");

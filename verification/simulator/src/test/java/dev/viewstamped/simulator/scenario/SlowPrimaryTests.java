@@ -8,6 +8,7 @@ import dev.viewstamped.internal.protocol.replica.port.Role;
 import dev.viewstamped.simulator.naive.NaiveRule;
 import dev.viewstamped.simulator.process.Releases;
 import dev.viewstamped.simulator.story.Story;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -43,6 +44,7 @@ class SlowPrimaryTests {
 	}
 
 	@Test
+	@Tag("mutation")
 	void keepingTheRoleIsCaught() {
 		NaiveRule.replace("this.state.isPrimary() && this.state.stalls().isSlow(now)", "false")
 			.isCaughtBy(getClass(), "throttledPrimaryHandsOverAndSaysWhy", "role");
@@ -85,6 +87,7 @@ class SlowPrimaryTests {
 	}
 
 	@Test
+	@Tag("mutation")
 	void handingOverToASlowMemberIsCaught() {
 		NaiveRule.replace("&& !this.failureDetector.isStalling(successor)", "")
 			.isCaughtBy(getClass(), "primaryStaysIfAllAreSlow", "view");
@@ -122,6 +125,7 @@ class SlowPrimaryTests {
 	}
 
 	@Test
+	@Tag("mutation")
 	void handingOverToAnOlderReleaseIsCaught() {
 		NaiveRule.replace("&& this.releases.compare(successor, this.state.self()) >= 0", "")
 			.isCaughtBy(getClass(), "primaryStaysIfTheOthersRunAnOlderRelease", "view");
@@ -148,6 +152,7 @@ class SlowPrimaryTests {
 	}
 
 	@Test
+	@Tag("mutation")
 	void constantWaitsAreCaught() {
 		NaiveRule.replace("1L << Math.min(this.transfers, MAX_DOUBLINGS)", "1L")
 			.isCaughtBy(getClass(), "leadershipDoesNotCircleIfItIsWhatMakesAMemberSlow", "late transfers");

@@ -8,6 +8,7 @@ import dev.viewstamped.internal.protocol.message.PrepareOk;
 import dev.viewstamped.internal.protocol.message.StartView;
 import dev.viewstamped.simulator.naive.NaiveRule;
 import dev.viewstamped.simulator.story.Story;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static dev.viewstamped.simulator.scenario.Members.A;
@@ -74,6 +75,7 @@ class StaleAcknowledgementTests {
 	}
 
 	@Test
+	@Tag("mutation")
 	void countingLateAcknowledgementIsCaught() {
 		NaiveRule
 			.replace("TO_PRIMARY -> state.isPrimary() && header.view() == state.view()",
@@ -83,6 +85,7 @@ class StaleAcknowledgementTests {
 	}
 
 	@Test
+	@Tag("mutation")
 	void acknowledgementThatIsLateAndCountedViolatesAnInvariant() {
 		NaiveRule
 			.replace("TO_PRIMARY -> state.isPrimary() && header.view() == state.view()",
@@ -93,6 +96,7 @@ class StaleAcknowledgementTests {
 	}
 
 	@Test
+	@Tag("mutation")
 	void retainingAcknowledgementsAcrossViewsIsCaught() {
 		NaiveRule.replace("this.state.peers().forEach(Peer::forgetAcknowledged);", "")
 			.isCaughtBy(StaleAcknowledgementTests.class, "acknowledgementOfAnEarlierViewDoesNotCount",

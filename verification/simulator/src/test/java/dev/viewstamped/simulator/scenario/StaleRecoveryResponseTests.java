@@ -3,6 +3,7 @@ package dev.viewstamped.simulator.scenario;
 import dev.viewstamped.internal.protocol.message.Recovery;
 import dev.viewstamped.simulator.naive.NaiveRule;
 import dev.viewstamped.simulator.story.Story;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static dev.viewstamped.simulator.scenario.Members.A;
@@ -51,6 +52,7 @@ class StaleRecoveryResponseTests {
 	}
 
 	@Test
+	@Tag("mutation")
 	void countingResponsesWithoutCrashVectorsIsCaught() {
 		NaiveRule.replace(
 				"message.header().incarnation() < this.state.crashVector().get(message.header().from())); if (this.responses.size()",

@@ -2,6 +2,7 @@ package dev.viewstamped.simulator.scenario;
 
 import dev.viewstamped.simulator.naive.NaiveRule;
 import dev.viewstamped.simulator.story.Story;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -24,6 +25,7 @@ class StateQuotaTests {
 	}
 
 	@Test
+	@Tag("mutation")
 	void enforcingOnlyThePrimarysOwnQuotaIsCaught() {
 		NaiveRule.replace("smallest = Math.min(smallest, peer.stateQuotaBytes);", "")
 			.isCaughtBy(getClass(), "memberThatIsDownCanStillHoldTheState", "STORY");

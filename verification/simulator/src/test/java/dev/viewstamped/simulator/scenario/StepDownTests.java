@@ -6,6 +6,7 @@ import dev.viewstamped.simulator.history.Invocation.Outcome;
 import dev.viewstamped.simulator.naive.NaiveRule;
 import dev.viewstamped.simulator.story.Disks;
 import dev.viewstamped.simulator.story.Story;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -48,6 +49,7 @@ class StepDownTests {
 	}
 
 	@Test
+	@Tag("mutation")
 	void waitingForeverForAcknowledgementsIsCaught() {
 		NEVER_STEPS_DOWN.isCaughtBy(getClass(), "primaryThatCannotReceiveStepsDown", "LIVENESS");
 	}
@@ -70,6 +72,7 @@ class StepDownTests {
 	}
 
 	@Test
+	@Tag("mutation")
 	void heartbeatsFromPrimaryThatCannotReceiveAreCaught() {
 		NaiveRule.replace("isolated || stalledNanos()", "stalledNanos()")
 			.isCaughtBy(getClass(), "idlePrimaryThatCannotReceiveStopsHeartbeats", "LIVENESS");
@@ -99,6 +102,7 @@ class StepDownTests {
 	}
 
 	@Test
+	@Tag("mutation")
 	void waitingForeverForConfirmationsIsCaught() {
 		NaiveRule
 			.replace("Math.max(this.normalCase.stalledNanos(), this.reads.stalledNanos())",
@@ -126,6 +130,7 @@ class StepDownTests {
 	}
 
 	@Test
+	@Tag("mutation")
 	void leadingWithADiskThatHangsIsCaught() {
 		NaiveRule.replace("Math.max(responsesNanos, this.state.durability().stalledNanos())", "responsesNanos")
 			.isCaughtBy(getClass(), "primaryWhoseDiskHangsStepsDown", "LIVENESS");
@@ -164,6 +169,7 @@ class StepDownTests {
 	}
 
 	@Test
+	@Tag("mutation")
 	void waitingForeverForQuorumIsCaught() {
 		NEVER_STEPS_DOWN.isCaughtBy(getClass(), "centerOfStarPartitionBecomesPrimary", "LIVENESS");
 	}

@@ -2,6 +2,7 @@ package dev.viewstamped.simulator.scenario;
 
 import dev.viewstamped.simulator.naive.NaiveRule;
 import dev.viewstamped.simulator.story.Story;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static dev.viewstamped.simulator.scenario.Members.A;
@@ -36,6 +37,7 @@ class TornCheckpointTests {
 	}
 
 	@Test
+	@Tag("mutation")
 	void stateThatChangesWhileItIsWrittenIsCaught() {
 		NaiveRule.replace("applied.with(ProtocolSection.NAME", "this.stateMachine.snapshot().with(ProtocolSection.NAME")
 			.isCaughtBy(getClass(), "memberResumesFromCheckpointTakenUnderLoad", "S9-SAME-CHECKPOINT",
@@ -43,6 +45,7 @@ class TornCheckpointTests {
 	}
 
 	@Test
+	@Tag("mutation")
 	void installingStateAheadOfAppliedNumberIsCaught() {
 		NaiveRule
 			.replace("this.appliedNumber = opNumber; adoptMembership(membership);",

@@ -5,6 +5,7 @@ import dev.viewstamped.internal.protocol.message.Prepare;
 import dev.viewstamped.internal.protocol.replica.port.Status;
 import dev.viewstamped.simulator.naive.NaiveRule;
 import dev.viewstamped.simulator.story.Story;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static dev.viewstamped.simulator.scenario.Members.A;
@@ -56,18 +57,21 @@ class UnreachableLogTests {
 	}
 
 	@Test
+	@Tag("mutation")
 	void primaryThatAsksOnlyOneMemberIsCaught() {
 		NaiveRule.replace("nextSource(); } continueOrInstall(current);", "} continueOrInstall(current);")
 			.isCaughtBy(UnreachableLogTests.class, "entriesAreFetchedFromAnyMemberThatHasThem", "LIVENESS");
 	}
 
 	@Test
+	@Tag("mutation")
 	void startingViewWithoutMissingEntriesIsCaught() {
 		NaiveRule.replace("nextSource(); } continueOrInstall(current);", "nextSource(); } install(current);")
 			.isCaughtBy(UnreachableLogTests.class, "viewFailsWhenItsLogIsUnreachable", "VIEW-HAS-COMMITTED");
 	}
 
 	@Test
+	@Tag("mutation")
 	void primaryThatWaitsForeverIsCaught() {
 		NaiveRule
 			.replace("this.stateTransfer.lastProgressNanos() + this.state.timing().viewChangeTimeoutNanos()",

@@ -5,6 +5,7 @@ import dev.viewstamped.internal.protocol.model.Versions;
 import dev.viewstamped.simulator.naive.NaiveRule;
 import dev.viewstamped.simulator.process.Cluster;
 import dev.viewstamped.simulator.story.Story;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -53,6 +54,7 @@ class UpgradeTests {
 	}
 
 	@Test
+	@Tag("mutation")
 	void upgradingWithoutSilentMemberIsCaught() {
 		NaiveRule.replace("support.silent() == null &&", "")
 			.isCaughtBy(getClass(), "upgradeWaitsForSilentMember", "ALL-CAN");
@@ -70,6 +72,7 @@ class UpgradeTests {
 	}
 
 	@Test
+	@Tag("mutation")
 	void upgradingWithoutStandbyIsCaught() {
 		NaiveRule.replace("failureDetector.silentNanos(standby.memberId()) <= resignNanos", "false")
 			.isCaughtBy(getClass(), "upgradeWaitsForStandby", "ALL-CAN");
@@ -92,6 +95,7 @@ class UpgradeTests {
 	}
 
 	@Test
+	@Tag("mutation")
 	void usingUncommittedLevelIsCaught() {
 		NaiveRule.replace("isRunning() || awaitsUpgrade() ||", "isRunning() ||")
 			.and("this.applier.appliedMembership().versions(), this.failureDetector.stateQuotaBytes()",

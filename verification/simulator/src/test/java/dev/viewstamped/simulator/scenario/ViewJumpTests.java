@@ -7,6 +7,7 @@ import dev.viewstamped.internal.protocol.message.Prepare;
 import dev.viewstamped.internal.protocol.message.StartView;
 import dev.viewstamped.simulator.naive.NaiveRule;
 import dev.viewstamped.simulator.story.Story;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static dev.viewstamped.simulator.scenario.Members.A;
@@ -59,6 +60,7 @@ class ViewJumpTests {
 	}
 
 	@Test
+	@Tag("mutation")
 	void applyingLaterCommitToOldLogIsCaught() {
 		JUMPS.isCaughtBy(ViewJumpTests.class, "commitOfALaterViewCommitsNothing", "ONE-LOG-IN-VIEW");
 	}
@@ -67,6 +69,7 @@ class ViewJumpTests {
 	 * The replica detects that the preceding entries differ, and stops.
 	 */
 	@Test
+	@Tag("mutation")
 	void enteringViewWithoutItsLogIsCaught() {
 		JUMPS.isCaughtBy(ViewJumpTests.class, "prepareOfALaterViewIsNotAppended", "SAME-COMMITTED");
 	}
@@ -76,6 +79,7 @@ class ViewJumpTests {
 	 * preceding entry.
 	 */
 	@Test
+	@Tag("mutation")
 	void appendingByOpNumberAloneIsCaught() {
 		JUMPS.and("if (known && !log.viewstamp(parent.opNumber()).equals(parent)) {", "if (false) {")
 			.isCaughtBy(ViewJumpTests.class, "prepareOfALaterViewIsNotAppended", "ONE-LOG-IN-VIEW");

@@ -6,6 +6,7 @@ import dev.viewstamped.internal.protocol.message.Prepare;
 import dev.viewstamped.internal.protocol.message.StartView;
 import dev.viewstamped.simulator.naive.NaiveRule;
 import dev.viewstamped.simulator.story.Story;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -59,6 +60,7 @@ class ViewNumberTests {
 	}
 
 	@Test
+	@Tag("mutation")
 	void countingMessagesIsCaught() {
 		NaiveRule
 			.replace("this.doViewChanges.put(message.header().from(), message)",
@@ -101,6 +103,7 @@ class ViewNumberTests {
 	}
 
 	@Test
+	@Tag("mutation")
 	void mixingDoViewChangesOfDifferentViewsIsCaught() {
 		NaiveRule
 			.replace("if (view != this.state.view() || this.state.primary() != this.state.self())",
@@ -141,6 +144,7 @@ class ViewNumberTests {
 	 * too.
 	 */
 	@Test
+	@Tag("mutation")
 	void adoptingLogOfEarlierViewIsCaught() {
 		NaiveRule
 			.replace("if (view > this.state.view()) { leaveFor(view); }",

@@ -5,6 +5,7 @@ import dev.viewstamped.internal.protocol.message.OperatorReply.Outcome;
 import dev.viewstamped.internal.protocol.message.Prepare;
 import dev.viewstamped.simulator.naive.NaiveRule;
 import dev.viewstamped.simulator.story.Story;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -37,6 +38,7 @@ class WarmUpTests {
 	}
 
 	@Test
+	@Tag("mutation")
 	void promotingColdStandbysIsCaught() {
 		NaiveRule.replace("return lagging ? LAGGING : HEALTHY;", "return HEALTHY;")
 			.isCaughtBy(getClass(), "groupServesUntilStandbysAreWarm", "the epoch has not ended");

@@ -19,6 +19,7 @@ import dev.viewstamped.simulator.process.SimulatedReplica;
 import dev.viewstamped.simulator.story.Disks;
 import dev.viewstamped.simulator.story.Story;
 import dev.viewstamped.simulator.story.WitnessStories;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static dev.viewstamped.simulator.scenario.Members.A;
@@ -61,6 +62,7 @@ class WitnessLogTests {
 	}
 
 	@Test
+	@Tag("mutation")
 	void droppingWhatIsCommittedIsCaught() {
 		NaiveRule.replace("long stable = this.state.witnesses().stableOpNumber();", "long stable = applied;")
 			.isCaughtBy(getClass(), "witnessKeepsWhatALaggingMemberLacks", "S28-STABLE-BASE");
@@ -84,6 +86,7 @@ class WitnessLogTests {
 	}
 
 	@Test
+	@Tag("mutation")
 	void reportingEntriesThatAreNotSyncedIsCaught() {
 		NaiveRule.replace(HELD, "this.state.commitNumber()")
 			.isCaughtBy(getClass(), "witnessKeepsWhatIsNotYetOnTheDiskOfAMember", "S28-STABLE-BASE");
@@ -112,6 +115,7 @@ class WitnessLogTests {
 	}
 
 	@Test
+	@Tag("mutation")
 	void reportingEntriesThatMayNotBeCommittedIsCaught() {
 		NaiveRule.replace(HELD, "this.state.durability().durableOpNumber()")
 			.isCaughtBy(getClass(), "witnessKeepsWhatAMemberHasOnlyFromAnEarlierView", "S28-STABLE-BASE");
@@ -142,6 +146,7 @@ class WitnessLogTests {
 	}
 
 	@Test
+	@Tag("mutation")
 	void countingAnEarlierIncarnationIsCaught() {
 		NaiveRule.replace("return superseded ? 0 :", "return false ? 0 :")
 			.isCaughtBy(getClass(), "witnessKeepsWhatOnlyAnEarlierIncarnationOfAMemberHad", "S28-OBTAINABLE");
@@ -195,6 +200,7 @@ class WitnessLogTests {
 	}
 
 	@Test
+	@Tag("mutation")
 	void startingTheViewWithWhatCanBeFetchedIsCaught() {
 		NaiveRule.replace("nextSource(); } continueOrInstall(current);", "nextSource(); } install(current);")
 			.isCaughtBy(getClass(), "noViewStartsWithoutTheEntriesThatOnlyALostMemberHas", "S2-VIEW-HAS-COMMITTED");
@@ -222,6 +228,7 @@ class WitnessLogTests {
 	}
 
 	@Test
+	@Tag("mutation")
 	void skippingToTheEndOfTheLogIsCaught() {
 		NaiveRule
 			.replace("long opNumber = this.applier.appliedNumber(); return new NewBase(",
@@ -250,6 +257,7 @@ class WitnessLogTests {
 	}
 
 	@Test
+	@Tag("mutation")
 	void recoveringLikeAFullMemberIsCaught() {
 		NaiveRule.replace("this.state.kind().keepsState() || isHeldByFullMembers(best)", "true")
 			.isCaughtBy(getClass(), "witnessRecoversOnlyWhenTheFullMembersHaveWhatItHad", "S28-OBTAINABLE");
@@ -285,6 +293,7 @@ class WitnessLogTests {
 	}
 
 	@Test
+	@Tag("mutation")
 	void retiringOnTheWordOfTheWitnessIsCaught() {
 		NaiveRule.replace("this.state.kind().keepsState() || this.state.isMember(memberId)", "true")
 			.isCaughtBy(getClass(), "replacedMembersStayUntilTheFullMembersHaveStartedTheEpoch", "S28-OBTAINABLE");
@@ -354,6 +363,7 @@ class WitnessLogTests {
 	}
 
 	@Test
+	@Tag("mutation")
 	void takingABaseForAnEmptyStateIsCaught() {
 		NaiveRule.replace("if (hasState != this.state.kind().keepsState()) {", "if (false) {")
 			.isCaughtBy(getClass(), "memberRefusesTheDiskOfAnotherKindAndIsConvertedWithAnEmptyOne", "S1-NO-GAP");

@@ -12,6 +12,7 @@ import dev.viewstamped.simulator.naive.NaiveRule;
 import dev.viewstamped.simulator.story.Disks;
 import dev.viewstamped.simulator.story.Story;
 import dev.viewstamped.simulator.story.WitnessStories;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static dev.viewstamped.simulator.scenario.Members.A;
@@ -65,6 +66,7 @@ class WitnessRoleTests {
 	}
 
 	@Test
+	@Tag("mutation")
 	void witnessThatServesItsViewIsCaught() {
 		NaiveRule.replace("!kind().isWitness() || this.configuration.size() == 1", "true")
 			.isCaughtBy(getClass(), "witnessPassesOnItsTurnWithoutATimeout", "S27-NEVER-PRIMARY");
@@ -172,6 +174,7 @@ class WitnessRoleTests {
 	}
 
 	@Test
+	@Tag("mutation")
 	void leavingTheViewToAWitnessIsCaught() {
 		NaiveRule.replace("this.doViewChanges.hasFullMemberWith(best) ? this::abandonView : null", "this::abandonView")
 			.isCaughtBy(getClass(), "primaryThatIsFarBehindFetchesFromTheWitness", "LIVENESS");
@@ -227,6 +230,7 @@ class WitnessRoleTests {
 	}
 
 	@Test
+	@Tag("mutation")
 	void groupWithTwoWitnessesIsCaught() {
 		NaiveRule.replace("if (witnesses.size() > 1) {", "if (false) {")
 			.isCaughtBy(getClass(), "secondWitnessIsRefused", "S28-OBTAINABLE");

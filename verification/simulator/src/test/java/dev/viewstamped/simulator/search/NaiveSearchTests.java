@@ -14,6 +14,7 @@ import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
 class NaiveSearchTests {
 
 	@Test
+	@Tag("mutation")
 	void findsTruncatingStateTransfer() {
 		String ours = "int primary = this.state.participants().primaryToAsk(view);";
 		NaiveRule
@@ -26,6 +27,7 @@ class NaiveSearchTests {
 	}
 
 	@Test
+	@Tag("mutation")
 	void findsDoViewChangeFromDeadIncarnation() {
 		String known = "message.header().incarnation() < this.state.crashVector().get(message.header().from())";
 		String naive = "message.header().incarnation() < 0";
@@ -38,6 +40,7 @@ class NaiveSearchTests {
 	}
 
 	@Test
+	@Tag("mutation")
 	void findsRestartMistakenForFirstBoot() {
 		NaiveRule.replace(
 				"if (this.state.configuration().size() == 1) { if (allMayBootstrap(this.responses) && this.restore.agreesWith(List.of())) { this.founding = this.restore.build(this.restore.propose(List.of())); this.proposed = supported(); form(newGroupId());",
@@ -48,6 +51,7 @@ class NaiveSearchTests {
 	}
 
 	@Test
+	@Tag("mutation")
 	void findsDuplicateStartViewReplacingLog() {
 		NaiveRule.replace(
 				"if (message.history().opNumber() > this.state.log().opNumber()) { this.stateTransfer.fillGap(); } return;",

@@ -5,6 +5,7 @@ import java.time.Duration;
 import dev.viewstamped.HeldLock;
 import dev.viewstamped.internal.protocol.state.BackupFile;
 import dev.viewstamped.simulator.naive.NaiveRule;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -37,6 +38,7 @@ class RestoredLocksTests {
 	}
 
 	@Test
+	@Tag("mutation")
 	void restoringTheLockTableIsCaught() {
 		NaiveRule.replace("return declarationOf(map).restored();", "return true;")
 			.isCaughtBy(getClass(), "lockThatWasAcquiredAfterTheBackupIsLost", "two holders");
@@ -60,6 +62,7 @@ class RestoredLocksTests {
 	}
 
 	@Test
+	@Tag("mutation")
 	void keepingTheTokenOfTheBackupIsCaught() {
 		NaiveRule.replace("return this.counters.afterSkipping(maps, timestampNanos, skipped);", "return maps;")
 			.isCaughtBy(getClass(), "tokensExceedThoseThatWereIssuedAfterTheBackup", "token");

@@ -25,6 +25,7 @@ import dev.viewstamped.internal.protocol.replica.port.Time;
 import dev.viewstamped.internal.protocol.state.ChangeSignal;
 import dev.viewstamped.internal.protocol.state.HandlerResult;
 import dev.viewstamped.simulator.naive.NaiveRule;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -110,6 +111,7 @@ class ParkedQueriesTests implements Network, Time, EchoService, ChangeSignal {
 	}
 
 	@Test
+	@Tag("mutation")
 	void leavingQueriesAtAStoppedReplicaIsCaught() {
 		NaiveRule.replace("this.protocols.reads.leftView(); return false;", "return false;")
 			.isCaughtBy(getClass(), "queriesAreRefusedWhenTheReplicaHasTooManyOrStops", "refusals after the stop");

@@ -7,6 +7,7 @@ import dev.viewstamped.internal.protocol.message.Header;
 import dev.viewstamped.internal.protocol.message.Request;
 import dev.viewstamped.internal.protocol.model.Operation;
 import dev.viewstamped.simulator.naive.NaiveRule;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static dev.viewstamped.internal.protocol.replica.DirectGroup.TIMEOUT_NANOS;
@@ -71,6 +72,7 @@ class SupersededIncarnationTests {
 	}
 
 	@Test
+	@Tag("mutation")
 	void committingAsSupersededIncarnationIsCaught() {
 		NaiveRule
 			.replace("row(Prepare.class, ACTIVE, MEMBERS, ITS_VIEW, (m) -> m.crashVector(),",
@@ -81,6 +83,7 @@ class SupersededIncarnationTests {
 	}
 
 	@Test
+	@Tag("mutation")
 	void continuingAsSupersededIncarnationIsCaught() {
 		NaiveRule.replace("else { this.state.stop(new Condition.Superseded(this.state.self())); }", "")
 			.isCaughtBy(getClass(), "supersededIncarnationStopsWhenItResumes", "the reason it stopped");

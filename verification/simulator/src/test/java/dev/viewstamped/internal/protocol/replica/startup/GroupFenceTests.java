@@ -15,6 +15,7 @@ import dev.viewstamped.internal.protocol.replica.DirectGroup;
 import dev.viewstamped.internal.protocol.replica.Replica;
 import dev.viewstamped.internal.protocol.replica.port.Status;
 import dev.viewstamped.simulator.naive.NaiveRule;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static dev.viewstamped.internal.protocol.replica.DirectGroup.TIMEOUT_NANOS;
@@ -127,6 +128,7 @@ class GroupFenceTests {
 	}
 
 	@Test
+	@Tag("mutation")
 	void stoppingImmediatelyIsCaught() {
 		NaiveRule
 			.replace("this.state.nowNanos() - this.foreignSinceNanos >= this.state.timing().viewChangeTimeoutNanos()",
@@ -135,6 +137,7 @@ class GroupFenceTests {
 	}
 
 	@Test
+	@Tag("mutation")
 	void stoppingWhileAQuorumIsReachedIsCaught() {
 		NaiveRule.replace(
 				"if (this.failureDetector.reachable() >= this.state.quorums().majority()) { this.foreignSinceNanos = NEVER; } "
@@ -145,6 +148,7 @@ class GroupFenceTests {
 	}
 
 	@Test
+	@Tag("mutation")
 	void countingTheTimeBeforeAQuorumWasReachedIsCaught() {
 		NaiveRule
 			.replace("if (this.foreignSinceNanos != NEVER && this.failureDetector", "if (false && this.failureDetector")
@@ -152,6 +156,7 @@ class GroupFenceTests {
 	}
 
 	@Test
+	@Tag("mutation")
 	void countingMembersWithoutStateAsReachableIsCaught() {
 		NaiveRule
 			.replace("peer.blankNanos = this.state.nowNanos(); peer.lastContactNanos = NEVER;",

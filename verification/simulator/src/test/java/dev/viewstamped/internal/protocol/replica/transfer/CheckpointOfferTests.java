@@ -19,6 +19,7 @@ import dev.viewstamped.internal.protocol.replica.LoneReplica;
 import dev.viewstamped.simulator.naive.NaiveRule;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -58,6 +59,7 @@ class CheckpointOfferTests {
 	}
 
 	@Test
+	@Tag("mutation")
 	void fetchingCheckpointOfAnotherHistoryIsCaught() {
 		NaiveRule
 			.replace("return opNumber() < history.begin().opNumber() || history.contains(this.id.viewstamp());",
@@ -85,6 +87,7 @@ class CheckpointOfferTests {
 	}
 
 	@Test
+	@Tag("mutation")
 	void fetchingLaterCheckpointOfAnyViewIsCaught() {
 		NaiveRule.replace("return this.view == target.view();", "return true;")
 			.isCaughtBy(getClass(), "laterCheckpointOfAnotherViewsLogIsRefused", "fetched");
@@ -127,6 +130,7 @@ class CheckpointOfferTests {
 	}
 
 	@Test
+	@Tag("mutation")
 	void continuingToFetchDiscardedCheckpointIsCaught() {
 		NaiveRule
 			.replace("this.wanted = null; this.pages.suspend(); this.transfer.startFetch", "this.transfer.startFetch")
