@@ -64,8 +64,9 @@ class ContextPropagationConfiguration {
 	static class TracingConfiguration {
 
 		/**
-		 * Create the call tracer if tracing is active. A bean condition cannot detect
-		 * that, because Spring Boot declares a no-op tracer if there is no bridge.
+		 * Create the call tracer, or return {@code null} if tracing is off.
+		 * {@code @ConditionalOnBean} would not do, because Spring Boot declares a no-op
+		 * {@link Tracer} if no tracing implementation is present.
 		 */
 		@Bean
 		@Nullable CallTracer vrCallTracer(ObjectProvider<ObservationRegistry> registries, ObjectProvider<Tracer> tracers) {

@@ -45,7 +45,10 @@ import org.springframework.web.servlet.handler.MappedInterceptor;
 @EnableConfigurationProperties(CorsEndpointProperties.class)
 class VrManagementContextConfiguration {
 
-	/** Orders handler mappings before the Actuator's, which would match their paths. */
+	/**
+	 * The order of this library's handler mappings. They must precede the Actuator's
+	 * mapping, which would otherwise claim their requests.
+	 */
 	private static final int ORDER = -101;
 
 	@Bean

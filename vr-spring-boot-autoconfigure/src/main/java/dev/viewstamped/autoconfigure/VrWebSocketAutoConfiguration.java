@@ -234,7 +234,9 @@ public final class VrWebSocketAutoConfiguration {
 
 		@Bean
 		static WebServerFactoryCustomizer<TomcatServletWebServerFactory> vrTomcatCustomizer() {
-			// Use a lambda, so that a LinkageError occurs in setProtocol's try block
+			// Unlike a constructor reference, this lambda loads GracefulProtocol only
+			// inside setProtocol, which catches the LinkageError of an incompatible
+			// Tomcat
 			return (factory) -> setProtocol(factory, () -> new GracefulProtocol());
 		}
 

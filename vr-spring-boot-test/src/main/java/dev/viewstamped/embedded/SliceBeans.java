@@ -41,7 +41,8 @@ record SliceBeans(Set<Class<?>> handlers) implements ContextCustomizer {
 
 	@Override
 	public void customizeContext(ConfigurableApplicationContext context, MergedContextConfiguration mergedConfig) {
-		// As a bean, the post-processor runs after the one for configuration classes
+		// Register the post-processor as a bean instead of adding it to the context, so
+		// that it runs after the configuration classes have been parsed
 		context.getBeanFactory().registerSingleton("vrSliceBeans", new PostProcessor(context));
 	}
 

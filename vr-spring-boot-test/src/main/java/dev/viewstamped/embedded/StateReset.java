@@ -37,7 +37,8 @@ final class StateReset {
 		clear(member);
 		releaseLocks(member);
 		member.extension(MaintenanceExtension.class).orElseThrow().reset();
-		// Drops the events that await a retry, and completes indexes and migrations
+		// Run the pending work: outbox deliveries drop the cleared events that they were
+		// waiting to retry, and index builds and migrations complete
 		this.clock.advance(Duration.ZERO);
 		this.time.reset();
 	}

@@ -65,10 +65,11 @@ final class TestStateMachine implements StateMachine, CallClassifier {
 	private byte[] clear() {
 		WriteSetWriter batch = new WriteSetWriter(CLEAR_NAME, NOT_CLEARED);
 		if (this.appendedNumber > this.appliedNumber) {
-			// Remove nothing yet, because a snapshot would miss the unapplied log entries
+			// Return an empty batch, so that the caller retries. The keys to remove are
+			// read from the applied state, which lacks the writes of pending log entries
 			return batch.toByteArray();
 		}
-		// Make the service forget which timers it has examined, as at the start of a view
+		// Reset the primary's in-memory progress through the timers, which are removed
 		this.service.forgetAppended();
 		if (!removeEntries(batch)) {
 			return batch.toByteArray();
@@ -97,9 +98,10 @@ final class TestStateMachine implements StateMachine, CallClassifier {
 	}
 
 	/**
-	 * Return whether a map is kept when the state is cleared. The lock maps hold the
-	 * session that the process still uses, a change to the events map would count as a
-	 * published event, and the metadata of slots and partitioned maps is not test data.
+	 * Return whether a map is kept when the state is cleared between tests. The lock maps
+	 * are kept because the process still uses its lock session. The events map is kept
+	 * because listeners would take its removal for a published event. The metadata of
+	 * slots and partitioned maps is not test data.
 	 */
 	private static boolean isRetained(String map) {
 		return map.equals("vr.locks") || map.startsWith("vr.lock.") || map.equals(EventPublisher.MAP)
@@ -131,7 +133,8 @@ final class TestStateMachine implements StateMachine, CallClassifier {
 
 	@Override
 	public long nextExpiryNanos() {
-		// Once a test has moved the time, only the test clock triggers expiry
+		// Once a test has advanced the clock, expired map entries are removed only by
+		// VrTestClock.advance(), not in the background
 		return this.time.isMoved() ? Long.MAX_VALUE : this.service.nextExpiryNanos();
 	}
 

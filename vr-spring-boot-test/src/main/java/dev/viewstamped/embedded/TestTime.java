@@ -20,12 +20,15 @@ final class TestTime implements TimeShift {
 
 	private final Time wallClock = new SystemTime(Clock.systemUTC());
 
-	/** The offset of test time from real time, by the first entry timestamp it covers. */
+	/**
+	 * The history of the offset between test time and real time. Each offset applies to
+	 * the log entries whose real timestamp is at or after its key.
+	 */
 	private final NavigableMap<Long, Long> entryOffsets = new TreeMap<>();
 
 	private long offsetNanos;
 
-	/** The time of the latest command, or a later time that a test has moved to. */
+	/** The test time of the latest command, or the time of a later {@link #pauseAt}. */
 	private long latestNanos;
 
 	private boolean paused;
@@ -71,7 +74,8 @@ final class TestTime implements TimeShift {
 	 * apply the entry long after the test time has moved on.
 	 */
 	synchronized long ofEntry(long timestampNanos) {
-		// Cap at the latest test time, because only commands are assigned a test time
+		// A log entry that is not a command has no offset of its own, so the sum could
+		// run ahead of a paused test time. Cap it
 		return this.moved ? Math.min(timestampNanos + offsetOf(timestampNanos), this.latestNanos) : timestampNanos;
 	}
 

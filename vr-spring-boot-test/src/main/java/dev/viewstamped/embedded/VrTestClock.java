@@ -36,7 +36,10 @@ public final class VrTestClock {
 	 */
 	private static final long ROUNDING_NANOS = TimeUnit.MICROSECONDS.toNanos(10);
 
-	/** The clock must advance this far per timeout period, or it counts as stuck. */
+	/**
+	 * {@link #advance} fails as stuck unless the test time moves at least this far within
+	 * each timeout period of real time.
+	 */
 	private static final long PROGRESS_NANOS = TimeUnit.SECONDS.toNanos(1);
 
 	private final GroupUnderTest group;
@@ -105,8 +108,9 @@ public final class VrTestClock {
 	}
 
 	/**
-	 * Send the command that fires due timers, and wait for it. It becomes a log entry
-	 * even if no timer is due, so the primary has then applied all earlier commands.
+	 * Send the command that fires due timers, and wait for it. This also serves as a
+	 * barrier: the command is logged even if no timer is due, so on return the primary
+	 * has applied all earlier commands.
 	 */
 	private static void triggerTimer(ReplicaGroup primary) {
 		GroupUnderTest.await(timers(primary).submit());

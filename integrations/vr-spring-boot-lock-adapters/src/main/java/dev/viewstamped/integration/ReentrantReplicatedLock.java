@@ -182,9 +182,6 @@ final class ReentrantReplicatedLock implements DistributedLock {
 		}
 	}
 
-	/**
-	 * Return the current thread's hold on this lock.
-	 */
 	Hold hold() {
 		Hold hold = this.holds.get(owner());
 		if (hold == null) {
@@ -235,9 +232,6 @@ final class ReentrantReplicatedLock implements DistributedLock {
 	 */
 	record Hold(HeldLock lock, @Nullable Duration ttl, int count, @Nullable Future<?> renewal) {
 
-		/**
-		 * Return the minimum time to live after a re-entry that does not specify one.
-		 */
 		Duration reentryTtl() {
 			return (this.ttl != null && this.ttl.compareTo(MIN_REENTRY_TTL) > 0) ? this.ttl : MIN_REENTRY_TTL;
 		}

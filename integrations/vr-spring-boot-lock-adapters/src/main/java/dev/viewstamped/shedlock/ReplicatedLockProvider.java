@@ -32,7 +32,10 @@ public final class ReplicatedLockProvider implements ExtensibleLockProvider {
 
 	private static final String PREFIX = "shedlock:";
 
-	/** A wait up to this long never skips a run, whatever {@code lockAtLeastFor} is. */
+	/**
+	 * A job's run is skipped if acquiring its lock took too long, but never if it took no
+	 * longer than this.
+	 */
 	private static final Duration ORDINARY_WAIT = Duration.ofMillis(500);
 
 	private final ReplicatedLocks locks;

@@ -74,9 +74,6 @@ public final class ReplicatedSession implements Session {
 
 	private volatile @Nullable ProviderLogin savedProvider;
 
-	/**
-	 * Create a new, unsaved session.
-	 */
 	ReplicatedSession(SessionFactory factory, String id, Instant now, Duration timeout) {
 		this.factory = factory;
 		this.key = UUID.randomUUID();
@@ -86,9 +83,6 @@ public final class ReplicatedSession implements Session {
 		this.timeout = timeout;
 	}
 
-	/**
-	 * Create a session from its stored state.
-	 */
 	ReplicatedSession(SessionFactory factory, String id, FoundSession found) {
 		this.factory = factory;
 		this.key = found.session();
@@ -151,7 +145,8 @@ public final class ReplicatedSession implements Session {
 	@Override
 	public void setAttribute(String name, @Nullable Object value) {
 		if (value instanceof ProviderLogin login) {
-			// Defer the save: the login is stored with the security context, set next
+			// Do not save yet. Spring Security sets the security context next, and the
+			// provider login is saved together with it
 			this.provider = login;
 			return;
 		}
@@ -259,7 +254,8 @@ public final class ReplicatedSession implements Session {
 		private UUID key = key();
 
 		/**
-		 * Return the first command, or {@code null} if there is nothing to save.
+		 * Return the command that starts saving the HTTP session's changes, or
+		 * {@code null} if nothing has changed.
 		 */
 		@Nullable SaveSession first() {
 			ReplicatedSession.this.attributes.forEach((name, attribute) -> attribute.addChangeTo(this.changed));
@@ -321,7 +317,8 @@ public final class ReplicatedSession implements Session {
 		/**
 		 * Return whether an access must be recorded, either to postpone expiry or because
 		 * it changes which of the user's sessions was used most recently. An access time
-		 * long before the recorded one indicates a clock that is behind.
+		 * long before the recorded one is recorded too, because the local clock may be
+		 * behind.
 		 */
 		private boolean isOutdatedBy(Instant access) {
 			Duration since = Duration.between(this.usedAt, access).abs();

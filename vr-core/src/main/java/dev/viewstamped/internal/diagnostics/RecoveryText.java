@@ -30,7 +30,8 @@ public final class RecoveryText {
 			.formatted(it.automatic() ? "An automatic recovery (vr.on-state-loss)" : "A forced recovery",
 					Header.format(it.predecessor()), Header.format(it.groupId()), it.lastOpNumber(),
 					it.foundingOpNumber());
-		// Show the last entry's time only if it is committed, as it may be much later
+		// Name the last committed op-number. Only the time of the last log entry is
+		// known, so add the time only if that entry is the committed one
 		String since = (it.lastOpNumber() - it.uncommitted())
 				+ ((it.uncommitted() == 0) ? " (" + Instant.EPOCH.plusNanos(it.lastTimestampNanos()) + ")" : "");
 		String lost = it.complete() ? "No acknowledged command is lost"

@@ -62,7 +62,8 @@ public final class DrainRule {
 
 	/**
 	 * Decide the next step of the shutdown in a group that manages its own members. No
-	 * leadership transfer is needed, because the next epoch has a new primary.
+	 * leadership transfer is needed, because the reconfiguration that removes this member
+	 * also chooses a new primary.
 	 */
 	private static Step leave(AutopilotReport autopilot) {
 		return switch (autopilot.drain()) {
@@ -94,7 +95,8 @@ public final class DrainRule {
 		}
 		int needed = Math.min(replica.quorum().viewChange(), replica.configuration().size() - 1);
 		boolean allStopping = areAllStopping(replica);
-		// Latch the result, so that members that stop together do not wait for each other
+		// Once the other members suffice, remember it even if they later stop too, so
+		// that members that shut down together do not wait for each other
 		WitnessReport witness = replica.membership().witness();
 		this.othersSuffice |= (normal >= needed && !witness.underReplicated()) || allStopping;
 		if (!this.othersSuffice && witness.underReplicated() && replica.quorum().hasQuorum()) {
@@ -128,10 +130,10 @@ public final class DrainRule {
 	}
 
 	/**
-	 * Return whether absent members can be expected to return and recover from the
-	 * remaining ones. They cannot recover if too few members remain. If all members are
-	 * on one machine, absent ones are assumed to be started manually, by a person who is
-	 * waiting for this member to stop.
+	 * Return whether it is worth delaying the shutdown until absent members return. It is
+	 * not if too few members remain for them to recover from. Nor is it if all members
+	 * are on one machine, where a developer presumably starts them by hand and is waiting
+	 * for this one to stop.
 	 */
 	private static boolean canBeReplaced(ReplicaReport replica, int others, int needed) {
 		boolean enoughRemain = replica.quorum().hasQuorum() || replica.quorum().reachable() >= needed;

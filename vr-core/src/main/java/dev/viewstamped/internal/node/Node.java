@@ -44,8 +44,9 @@ import org.jspecify.annotations.Nullable;
 public final class Node {
 
 	/**
-	 * How long a suspended replica delays its shutdown. It sends no pings, so the other
-	 * instances need that time to learn of the shutdown from their discovery probes.
+	 * How long a suspended replica, which has yielded to another group, delays its
+	 * shutdown. It sends no pings, so the other instances need this time to learn of the
+	 * shutdown from their discovery probes.
 	 */
 	private static final long SUSPENDED_DRAIN_NANOS = 8_000_000_000L;
 
@@ -66,14 +67,16 @@ public final class Node {
 
 	private State state = State.DISCOVERING;
 
-	/** The options of the latest incarnation. */
 	private ReplicaOptions options;
 
 	private int memberId;
 
 	private Lifecycle lifecycle = Lifecycle.STARTING;
 
-	/** Whether this process forced a recovery while stopping, so others will join it. */
+	/**
+	 * Whether this process completed a forced recovery while it was shutting down. It
+	 * then waits for other instances to join the new group and fetch the state.
+	 */
 	private boolean expectsOthers;
 
 	private Condition.Discovering discovering = Condition.Discovering.STARTED;
@@ -85,16 +88,25 @@ public final class Node {
 	/** Whether the current incarnation has ever served as a member. */
 	private boolean hasServed;
 
-	/** An earlier incarnation's state, kept until a later one has fetched the state. */
+	/**
+	 * The state of an earlier incarnation, kept in memory in case no other replica has
+	 * state. It is dropped once a later incarnation reaches normal status.
+	 */
 	private Replica.@Nullable Retained retained;
 
 	/** When the application announced its stop. */
 	private long stoppingNanos;
 
-	/** The failure that occurred while the replica awaited repair, and rules it out. */
+	/**
+	 * A second failure that occurred while the stopped replica was waiting for an
+	 * operator's repair. If it is set, a repair is no longer possible.
+	 */
 	private @Nullable Condition failure;
 
-	/** The group's configuration, if it has removed this replica, which cannot rejoin. */
+	/**
+	 * The configuration that no longer lists this replica. Set only if the settings do
+	 * not allow the process to join again.
+	 */
 	private @Nullable Configuration removedFrom;
 
 	/**
@@ -144,7 +156,9 @@ public final class Node {
 		}
 		StoredState stored = this.storage.current().readAhead();
 		if (stored == null) {
-			// Use a damaged disk only with discovery. Otherwise, join to find the members
+			// The state on disk is unreadable. With discovery, try to salvage it. Without
+			// discovery, return false so that the process joins through the configured
+			// addresses
 			return this.discoverer != null && resumeDamaged(former, this.discoverer);
 		}
 		if (!canResumeAs(former, stored.persistentState())) {
@@ -224,9 +238,6 @@ public final class Node {
 		}
 	}
 
-	/**
-	 * Handle a message on a connection of {@link NodeHost#connect}.
-	 */
 	public void onReply(int target, ClientMessage message) {
 		if (this.joiner != null) {
 			this.joiner.onMessage(target, message);
@@ -235,7 +246,8 @@ public final class Node {
 
 	/**
 	 * Handle a finished round of discovery.
-	 * @param mayBootstrap whether the settings and any external record allow a new group
+	 * @param mayBootstrap whether the settings and the platform (such as a Kubernetes
+	 * ConfigMap) allow forming a new group
 	 */
 	public void onRound(Round round, boolean mayBootstrap) {
 		Discoverer decider = Objects.requireNonNull(this.discoverer);
@@ -258,9 +270,6 @@ public final class Node {
 		}
 	}
 
-	/**
-	 * Carry out a decision of discovery, if there is one.
-	 */
 	public void follow(@Nullable Decision decision) {
 		if (decision instanceof Decision.Yield it) {
 			yieldTo(it.condition());
@@ -311,8 +320,8 @@ public final class Node {
 	}
 
 	/**
-	 * Continue as a new group with the state of the replica, or else with one that this
-	 * process has retained.
+	 * Force a recovery, which starts a new group from the running replica's state. If no
+	 * replica is running, use the state that an earlier incarnation left in memory.
 	 * @see Replica#forceRecovery
 	 */
 	public void forceRecovery(Set<Integer> gone, Consumer<RecoveryOutcome> requester) {
@@ -444,7 +453,8 @@ public final class Node {
 		Ending ending = current.ending();
 		if (ending instanceof Ending.Recovered it) {
 			leave(Transition.RECOVERED);
-			// Delay the shutdown, as the consenting replicas will join to get the state
+			// If the application is shutting down, delay its exit so that the other
+			// replicas can join the new group and fetch the state
 			if (this.lifecycle.isStopping()) {
 				this.expectsOthers = true;
 				this.lifecycle = Lifecycle.STOPPING;
@@ -460,7 +470,8 @@ public final class Node {
 			relocate(it.location());
 		}
 		else if (current.status() == Status.RETIRED && this.mayJoin && !this.hasServed) {
-			// A process that was started after its removal is meant to be a member
+			// The replica learned that it had been removed before it ever served. Such a
+			// process was started in order to be a member, so ask for admission again
 			rejoin();
 		}
 		if (this.replica == current && current.status() == Status.STOPPED) {
@@ -565,9 +576,6 @@ public final class Node {
 		}
 	}
 
-	/**
-	 * Run a member or standby of a group that has been located.
-	 */
 	private void runIn(GroupLocation location, int id, UUID processId) {
 		assumeIdentity(id, processId);
 		if (this.options.autopilot() != null && this.storage.storedMember() != id) {
@@ -582,10 +590,6 @@ public final class Node {
 		run(this.options.start().inGroup(location, id, processId), Replica::start);
 	}
 
-	/**
-	 * Start a replica among the given members, as a founder or with the state on its
-	 * disk.
-	 */
 	private void runAmong(Configuration members, int id, UUID processId, boolean founder) {
 		assumeIdentity(id, processId);
 		setPeers(members.members().stream());

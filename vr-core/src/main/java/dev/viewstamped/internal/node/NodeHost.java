@@ -23,8 +23,9 @@ public interface NodeHost {
 	String address();
 
 	/**
-	 * With discovery, adopt an address from the disk if it still leads to this process.
-	 * @return whether it is this process's address
+	 * Use the address that is stored on disk as this process's own address, provided that
+	 * it still leads to this process. Called only with discovery.
+	 * @return whether the given address is now this process's address
 	 */
 	boolean adoptAddress(String address);
 
@@ -51,9 +52,6 @@ public interface NodeHost {
 	 */
 	ClientNetwork connect(List<String> discovered);
 
-	/**
-	 * Close the connections of {@link #connect}.
-	 */
 	void disconnect();
 
 	/**

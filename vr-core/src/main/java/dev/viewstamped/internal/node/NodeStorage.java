@@ -83,9 +83,9 @@ public final class NodeStorage {
 	}
 
 	/**
-	 * Open the storage of a replica that has been assigned its ID, and keep the state
-	 * only if it belongs to the incarnation that the group expects. That is so if a
-	 * standby became a member while its process was down.
+	 * Open the storage of a replica that has just joined a group. The state on disk is
+	 * kept only if its group ID and incarnation number match the group's record of that
+	 * member, as when a standby was promoted while its process was down.
 	 */
 	void openIn(GroupLocation location, int memberId) {
 		if (storedMember() == memberId) {
@@ -98,9 +98,6 @@ public final class NodeStorage {
 		openEmpty(memberId);
 	}
 
-	/**
-	 * Open the storage of a replica that starts without state.
-	 */
 	void openEmpty(int memberId) {
 		close();
 		StorageDirectory directory = this.disk.directory();
@@ -111,9 +108,6 @@ public final class NodeStorage {
 		open(memberId);
 	}
 
-	/**
-	 * Close the open storage, and leave the directory as it is.
-	 */
 	void close() {
 		if (this.current != Storage.NONE) {
 			this.current = Storage.NONE;

@@ -44,7 +44,6 @@ public final class ReplicaReports {
 	/**
 	 * Return whether a replica stopped because its state cannot be trusted, so that
 	 * recovering the state from the other members would fix it.
-	 * @param report the replica's report
 	 */
 	public static boolean isRepairable(ReplicaReport report) {
 		Condition condition = report.condition();
@@ -58,7 +57,6 @@ public final class ReplicaReports {
 	 * group was replaced. The restart destroys nothing, because the state of a stopped
 	 * replica cannot be read. A restart does not fix wrong settings, an old release or an
 	 * unusable state on disk, and would compete with a newer process for the member ID.
-	 * @param report the replica's report
 	 * @param durable whether the replica keeps its state on disk
 	 */
 	public static boolean needsRestart(ReplicaReport report, boolean durable) {
@@ -67,9 +65,6 @@ public final class ReplicaReports {
 				|| condition.code() == Code.STORAGE_ERROR || (!durable && condition instanceof Condition.OtherGroup));
 	}
 
-	/**
-	 * Create the report of a replica that has not been started.
-	 */
 	public static ReplicaReport beforeStart(ReplicaOptions options) {
 		int size = options.start().configuration().size();
 		return new ReplicaReport(Header.NO_GROUP, options.start().memberId(), Role.NONE, Status.RECOVERING, 0, UNKNOWN,
@@ -77,13 +72,6 @@ public final class ReplicaReports {
 				ReplicaStatistics.NONE, withoutGroup(options.start().configuration(), options));
 	}
 
-	/**
-	 * Create the report of a process that has not joined its group yet.
-	 * @param address the address of the process
-	 * @param condition the condition that describes what it is waiting for
-	 * @param options the replica options
-	 * @return a report without a member ID
-	 */
 	public static ReplicaReport notJoined(String address, Condition condition, ReplicaOptions options) {
 		Configuration itself = new Configuration(0, List.of(new Member(UNKNOWN, address)));
 		return new ReplicaReport(Header.NO_GROUP, UNKNOWN, Role.NONE, Status.RECOVERING, 0, UNKNOWN, 0, 0, 0, itself,
@@ -99,10 +87,6 @@ public final class ReplicaReports {
 				RecoveryReport.NONE);
 	}
 
-	/**
-	 * Describe the failure that stopped a replica's loop.
-	 * @param failure the exception or error
-	 */
 	public static Condition failure(Throwable failure) {
 		if (failure instanceof StorageException ex) {
 			return new Condition.DiskFailed(ex.getMessage() + ". " + ex.getRemedy(), ex);

@@ -7,10 +7,13 @@ package dev.viewstamped.internal.node;
 public enum Transition {
 
 	// @formatter:off
-	/** The latest epoch lists this process, which recovers from the other members. */
+	/**
+	 * The group has moved to a later epoch that still lists this process. The replica
+	 * discards its state, and recovers it from the other members.
+	 */
 	RELOCATED  (Disk.DISCARD, Identity.KEEP, "the group is in an epoch in which this incarnation cannot take part"),
 
-	/** The group does not list this process, which looks for it again. */
+	/** The group has removed this process, which tries to find and join it again. */
 	REMOVED    (Disk.DISCARD, Identity.DROP, "the group has removed it"),
 
 	/** The process rejoins as a standby after another replica's forced recovery. */
@@ -22,7 +25,10 @@ public enum Transition {
 	/** An operator discards the state, and the replica recovers it from the others. */
 	REPAIRED   (Disk.DISCARD, Identity.KEEP, "an operator has asked for a repair"),
 
-	/** Discovery makes the process wait, join a group or take part in forming one. */
+	/**
+	 * Discovery has told the process to give up its replica, and to wait, join a group or
+	 * help to form one instead.
+	 */
 	REDIRECTED (Disk.DISCARD, Identity.DROP, "discovery finds no group that lists it");
 	// @formatter:on
 
@@ -47,15 +53,16 @@ public enum Transition {
 	}
 
 	/**
-	 * Return whether the state may stay in memory until the next incarnation has state.
+	 * Return whether the discarded state may be kept in memory as a fallback until the
+	 * next incarnation has obtained state from the group.
 	 */
 	boolean retainsState() {
 		return discardsState() && this != REPAIRED;
 	}
 
 	/**
-	 * Return whether the member ID and the peers are forgotten. The next group may use
-	 * the same IDs.
+	 * Return whether the process forgets its member ID and its peers, because the next
+	 * group that it joins may assign the same IDs to other processes.
 	 */
 	boolean dropsIdentity() {
 		return this.identity == Identity.DROP;

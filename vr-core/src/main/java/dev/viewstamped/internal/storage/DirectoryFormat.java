@@ -11,8 +11,8 @@ import org.jspecify.annotations.Nullable;
  * @param number the number that the superblock stores
  * @param protocol the first protocol version that requires this format
  * @param release the first release of this library that can read this format
- * @param previous the format before this one, which the same releases read, or
- * {@code null} for the first
+ * @param previous the preceding format, which remains readable, or {@code null} for the
+ * first
  */
 record DirectoryFormat(int number, int protocol, String release, @Nullable DirectoryFormat previous) {
 
@@ -22,9 +22,9 @@ record DirectoryFormat(int number, int protocol, String release, @Nullable Direc
 	static final DirectoryFormat NEWEST = FIRST;
 
 	/**
-	 * Return the latest format, up to this one, that a protocol version allows. The
-	 * version may be unknown to this release, in which case the replica stops at the
-	 * entry that introduces it.
+	 * Return the directory format to write under a protocol version, chosen from this
+	 * format and its predecessors. A version that is too new for this release yields this
+	 * format.
 	 */
 	DirectoryFormat forProtocol(int version) {
 		return (this.protocol <= version || this.previous == null) ? this : this.previous.forProtocol(version);

@@ -23,17 +23,14 @@ public record DurableOptions(long segmentBytes, int batchBytes, long checkpointB
 		}
 	}
 
-	/**
-	 * Return options that suit most disks.
-	 */
 	public static DurableOptions defaults() {
 		return new DurableOptions(16L << 20, 4 << 20, 8L << 20, 64L << 20, 256L << 20);
 	}
 
 	/**
 	 * Return the options for a witness. Its checkpoints hold no state and are cheap, so
-	 * they are written more often. Otherwise a restart would load many entries that the
-	 * witness had already dropped to stay within its heap.
+	 * they are written more often. That keeps the journal short, so that the log entries
+	 * that a restart loads fit into the witness's small heap.
 	 */
 	public static DurableOptions withoutState() {
 		DurableOptions defaults = defaults();

@@ -32,7 +32,8 @@ public final class DurableStorage implements Storage, AutoCloseable {
 
 	/**
 	 * At shutdown, a checkpoint is written if the journal has grown by the size of the
-	 * previous checkpoint file divided by this value. That is faster than a replay.
+	 * previous checkpoint file divided by this value. From that size on, writing a
+	 * checkpoint is faster than replaying the journal at the next start.
 	 */
 	private static final int SHUTDOWN_CHECKPOINT_DIVISOR = 8;
 
@@ -114,7 +115,7 @@ public final class DurableStorage implements Storage, AutoCloseable {
 	}
 
 	/**
-	 * Open the storage as a release that reads up to the given format.
+	 * Open the storage with a given newest supported format, to simulate another release.
 	 */
 	static DurableStorage open(StorageDirectory directory, StorageIdentity identity, DurableOptions options,
 			StorageLanes lanes, StorageListener listener, DirectoryFormat newest) {
@@ -312,9 +313,10 @@ public final class DurableStorage implements Storage, AutoCloseable {
 	}
 
 	/**
-	 * Write the commit-number once it has stopped changing. Normally it is written only
-	 * with the next entry. Without this write, a replica of an idle group that restarts
-	 * without a quorum could not include the last commands in a backup.
+	 * Write the commit-number to the journal once the group is idle. Normally it is
+	 * written only along with the next log entry. Without this write, a replica that
+	 * restarts without a quorum would not know that the last commands are committed, and
+	 * would omit them from a backup file.
 	 */
 	private void writeIdleCommit(long nowNanos) {
 		if (this.commitChanged) {
@@ -363,8 +365,8 @@ public final class DurableStorage implements Storage, AutoCloseable {
 	}
 
 	private void add(StorageQueue.Task task) {
-		// Queue the task even after a failure, so that the replica does not mistake new
-		// writes for already stored ones before it stops
+		// Queue the task even after a disk failure, so that it gets a new sequence
+		// number. With the previous number, the replica would take it as already durable
 		this.submittedBytes += task.bytes();
 		this.queue.add(task);
 	}

@@ -262,7 +262,7 @@ public final class FileDirectory implements StorageDirectory {
 	@Override
 	public @Nullable String findReplaced(Collection<String> names) throws IOException {
 		for (String name : names) {
-			// Open the file first, so that no new file can reuse its key (inode)
+			// Keep the file open, so that a replacement file cannot get the same inode
 			use(() -> channel(name, false));
 			if (!isInPlace(name)) {
 				return name;

@@ -46,12 +46,7 @@ final class Journal {
 
 	/**
 	 * Create a journal with one segment, which is not yet durable.
-	 * @param context the journal context
-	 * @param generation the generation of the journal
-	 * @param segment the number of the first segment
 	 * @param baseOpNumber the op-number after which the log starts
-	 * @param persistentState the persistent state
-	 * @throws IOException if an I/O error occurs
 	 */
 	static Journal create(JournalContext context, long generation, long segment, long baseOpNumber,
 			PersistentState persistentState) throws IOException {
@@ -62,14 +57,9 @@ final class Journal {
 
 	/**
 	 * Resume a scanned journal in a new segment, and make the whole journal durable. Data
-	 * that an earlier process failed to sync may exist only in the page cache, where the
-	 * next fsync would skip it, so that data is written again.
-	 * @param context the journal context
-	 * @param generation the generation of the journal
-	 * @param scan the result of scanning the journal
+	 * that an earlier process failed to sync may exist only in the OS page cache, where
+	 * the next fsync would skip it, so that data is written again.
 	 * @param unsynced the end of the last segment, which may not be durable
-	 * @param persistentState the persistent state
-	 * @throws IOException if an I/O error occurs
 	 */
 	static Journal resume(JournalContext context, long generation, JournalScan scan, ByteBuffer unsynced,
 			PersistentState persistentState) throws IOException {
@@ -143,9 +133,9 @@ final class Journal {
 	}
 
 	/**
-	 * Write the persistent state and the last op-number to the journal again. Replay can
-	 * then tolerate damage to earlier records whose entries a checkpoint covers.
-	 * @throws IOException if an I/O error occurs
+	 * Write a journal record that repeats the persistent state and the last op-number.
+	 * Called before a checkpoint is written, so that a restart from that checkpoint does
+	 * not depend on earlier records, which may be damaged.
 	 */
 	void restate() throws IOException {
 		replace(this.lastOpNumber, List.of(), this.persistentState);
@@ -162,10 +152,6 @@ final class Journal {
 		this.active.write();
 	}
 
-	/**
-	 * Make all writes durable.
-	 * @throws IOException if an I/O error occurs
-	 */
 	void sync() throws IOException {
 		this.active.write();
 		if (!this.active.isSynced()) {

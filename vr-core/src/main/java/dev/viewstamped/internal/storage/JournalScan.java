@@ -10,9 +10,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Reads and validates the write-ahead journal without changing it, distinguishing a torn
- * tail from corruption. A tail that was never synced is truncated, since it was never
- * acknowledged. Any other damage is a gap, and the {@link LogReplay} decides whether the
- * records after it make up for it.
+ * tail from corruption. A torn tail that was never synced is ignored, since it was never
+ * acknowledged. Other damaged records are skipped, and the {@link LogReplay} decides
+ * whether the log can be rebuilt without them.
  */
 final class JournalScan {
 
@@ -70,9 +70,6 @@ final class JournalScan {
 		return this.segments.get(this.segments.size() - 1);
 	}
 
-	/**
-	 * Return the replay, which holds the log and persistent state that the scan rebuilt.
-	 */
 	LogReplay replay() {
 		return this.replay;
 	}

@@ -54,10 +54,6 @@ final class JournalWriter {
 
 	/**
 	 * Start a segment, which is not yet durable.
-	 * @param directory the storage directory
-	 * @param header the header that identifies the segment
-	 * @param persistentState the current persistent state
-	 * @throws IOException if an I/O error occurs
 	 */
 	static JournalWriter start(StorageDirectory directory, SegmentHeader header, PersistentState persistentState)
 			throws IOException {
@@ -73,9 +69,6 @@ final class JournalWriter {
 		return this.header;
 	}
 
-	/**
-	 * Return the position of the next record.
-	 */
 	long position() {
 		return this.written + this.buffer.position();
 	}
@@ -127,10 +120,6 @@ final class JournalWriter {
 		finish();
 	}
 
-	/**
-	 * Write the buffer to the file.
-	 * @throws IOException if an I/O error occurs
-	 */
 	void write() throws IOException {
 		if (this.buffer.position() == 0) {
 			return;
@@ -140,10 +129,6 @@ final class JournalWriter {
 		this.buffer.clear();
 	}
 
-	/**
-	 * Make all written data durable.
-	 * @throws IOException if an I/O error occurs
-	 */
 	void sync() throws IOException {
 		this.directory.sync(this.fileName);
 		this.synced = this.written;
@@ -151,10 +136,9 @@ final class JournalWriter {
 	}
 
 	/**
-	 * Return whether the segment file still contains the record that was the last synced
-	 * one at the previous call. This detects a file that was truncated or overwritten,
-	 * even if records were appended since.
-	 * @throws IOException if an I/O error occurs
+	 * Check that no other process has truncated or overwritten the segment file. Each
+	 * call remembers the last synced record, and the next call verifies that it is still
+	 * in the file. A newer record could have been appended after the damage.
 	 */
 	boolean isUntouched() throws IOException {
 		Fingerprint expected = (this.checked != null) ? this.checked : this.lastSynced;

@@ -19,8 +19,8 @@ import org.jspecify.annotations.Nullable;
  * A <em>gap</em> is a run of damaged records, which may have held anything. After a gap,
  * the persistent state is known again at the next persistent-state record. The log is
  * known again once a record replaces everything after the checkpoint, or appends an entry
- * of the same view as the preceding entry. One primary created both entries, so nothing
- * in the gap has changed the log up to there.
+ * of the same view as the preceding entry. In the latter case, the same primary created
+ * both entries, so the gap cannot have replaced the earlier one.
  */
 final class LogReplay {
 
@@ -41,7 +41,10 @@ final class LogReplay {
 
 	private boolean stateKnown;
 
-	/** Whether damaged records were skipped that may include a {@code REPLACE_BEGIN}. */
+	/**
+	 * Whether damaged records were skipped, so that a {@code REPLACE_END} record may
+	 * appear without its {@code REPLACE_BEGIN}.
+	 */
 	private boolean afterGap;
 
 	/**
@@ -89,8 +92,9 @@ final class LogReplay {
 	}
 
 	/**
-	 * Note that records which were synced are damaged and have been skipped. A log
-	 * replacement is synced as a whole, so an unfinished one is treated as complete.
+	 * Note that damaged records were skipped although they had been synced. If they
+	 * interrupt a log replacement, it takes effect even without its end record, because
+	 * all records of a replacement are synced together.
 	 */
 	void gap() {
 		finishReplacement();
@@ -121,7 +125,7 @@ final class LogReplay {
 					this.replacement.suffix.add(entry);
 				}
 				else {
-					// Has the same effect as appending the entry, without retaining it
+					// The checkpoint covers this entry, so note only its op-number
 					this.replacement.keepUpTo = opNumber;
 				}
 			}
@@ -172,8 +176,9 @@ final class LogReplay {
 	}
 
 	/**
-	 * Raise the commit-number, unless damaged records have left the log uncertain. The
-	 * number could then refer to entries that replaced the ones replayed so far.
+	 * Raise the commit-number, unless damaged records were skipped and the log is still
+	 * uncertain. Those records may have replaced log entries, and the outdated entries
+	 * that were replayed must not be marked as committed.
 	 */
 	private void commit(long number) {
 		if (this.logKnown) {

@@ -10,8 +10,8 @@ import dev.viewstamped.internal.spi.codec.MalformedDataException;
 /**
  * Encodes and decodes the journal record that holds the persistent protocol state, such
  * as the view-number and the configuration. The record is written in the protocol version
- * that the log has reached, so a field that is added with {@link ByteWriter#writeSince}
- * does not prevent a rollback before the group has agreed on it.
+ * that the group has agreed on, which omits newer {@link ByteWriter#writeSince} fields.
+ * The previous release can therefore still read it after a rollback.
  */
 final class PersistentStateCodec {
 
@@ -19,7 +19,7 @@ final class PersistentStateCodec {
 	}
 
 	static void write(ByteWriter record, PersistentState state) {
-		// Cap the version, as the log may name one that this release does not support
+		// Write the group's protocol version, but at most the newest one of this release
 		ByteWriter out = VersionedBytes.writer(Math.min(state.protocol(), record.version()));
 		out.writeUuid(state.groupId());
 		ModelCodec.write(out, state.configuration());

@@ -12,9 +12,6 @@ import java.util.zip.CRC32C;
  */
 final class RecordFrame {
 
-	/**
-	 * The offset of the record type.
-	 */
 	static final int TYPE = 4 + 4 + 4;
 
 	/**
@@ -27,9 +24,6 @@ final class RecordFrame {
 	 */
 	static final int ALIGNMENT = 8;
 
-	/**
-	 * The maximum size of a body.
-	 */
 	static final int MAX_BODY_BYTES = 128 << 20;
 
 	private final CRC32C crc = new CRC32C();
@@ -37,8 +31,7 @@ final class RecordFrame {
 	private final ByteBuffer location = ByteBuffer.allocate(3 * Long.BYTES);
 
 	/**
-	 * Return the total length of a record, including padding.
-	 * @return the length in bytes
+	 * Return the total length of a journal record in bytes, including padding.
 	 */
 	static int lengthOf(int bodyBytes) {
 		return (BYTES + bodyBytes + ALIGNMENT - 1) / ALIGNMENT * ALIGNMENT;

@@ -39,9 +39,6 @@ final class ResourceShortage {
 		this.timeoutNanos = timeoutNanos;
 	}
 
-	/**
-	 * Disable all further retries.
-	 */
 	void disableRetries() {
 		this.retriesDisabled = true;
 	}

@@ -90,7 +90,7 @@ final class SegmentReader {
 		if (offset < 0) {
 			return null;
 		}
-		// Check the type first, because the unused part of a segment is mostly empty
+		// Check the type byte first, as a cheap way to skip a segment's zero-filled tail
 		RecordType type = RecordType.of(this.window[offset + RecordFrame.TYPE]);
 		if (type == null) {
 			return null;

@@ -96,7 +96,7 @@ final class StateFiles {
 					this.context.lanes().currentTimeMillis(), progress);
 			this.checkpointFiles.publish(file);
 			files.add(file);
-			// Keep the new file, even if a leftover of that name was listed as garbage
+			// Do not delete the new checkpoint file if an obsolete one had the same name
 			garbage.remove(file.fileName());
 		}
 		long base = (checkpoint != null) ? checkpoint.opNumber() : 0;
@@ -187,9 +187,10 @@ final class StateFiles {
 	}
 
 	/**
-	 * Prepare a directory whose files were lost for rewriting the state. The superblock
-	 * is marked as lost where necessary, so that after a crash before the rewrite, the
-	 * replica neither resumes from outdated files nor starts as a new member.
+	 * Take over the directory again after files were lost, so that the whole state can be
+	 * rewritten. If the remaining files could mislead a restart, the superblock is marked
+	 * as lost. After a crash before the rewrite, the replica then recovers from the other
+	 * members, instead of resuming from outdated files or starting as a new member.
 	 * @throws IOException if an I/O error occurs, or the directory now belongs to another
 	 * replica
 	 */

@@ -122,8 +122,8 @@ final class StateLoader {
 		Superblock current = found.upgradedFor(state.persistentState(), this.context.newestFormat())
 			.withCheckpoints(checkpoints.readable(), found.journalBase(), found.firstSegment());
 		return () -> {
-			// The data just read may not be durable yet, so sync it before deleting
-			// anything
+			// Write and sync the superblock before deleting the files that it makes
+			// obsolete, because the previous process may have crashed before syncing it
 			this.superblockFile.write(current);
 			removeObsoleteFiles(names, found.firstSegment(), scan.last().number(), checkpoints.readable());
 			Journal journal = Journal.resume(this.context, found.generation(), scan, unsynced, state.persistentState());

@@ -72,8 +72,6 @@ public interface StorageDirectory extends AutoCloseable {
 
 	/**
 	 * Rename a file, replacing any file with the new name.
-	 * @param from the current name
-	 * @param to the new name
 	 * @throws IOException if an I/O error occurs
 	 */
 	void rename(String from, String to) throws IOException;

@@ -8,7 +8,7 @@ package dev.viewstamped.internal.storage;
 public interface StorageLanes extends AutoCloseable {
 
 	/**
-	 * The lanes in which tasks run.
+	 * The serial queues in which disk I/O tasks run.
 	 */
 	enum Lane {
 
@@ -25,9 +25,7 @@ public interface StorageLanes extends AutoCloseable {
 	}
 
 	/**
-	 * Submit a task and return immediately.
-	 * @param lane the lane in which to run the task
-	 * @param task the task
+	 * Submit a task to one of the serial queues, and return immediately.
 	 */
 	void execute(Lane lane, Runnable task);
 
@@ -40,7 +38,6 @@ public interface StorageLanes extends AutoCloseable {
 
 	/**
 	 * Return the monotonic time, for measuring durations.
-	 * @return the time in nanoseconds
 	 */
 	long nanoTime();
 

@@ -55,8 +55,7 @@ final class StorageQueue {
 	sealed interface Task {
 
 		/**
-		 * Return the approximate journal space that this task needs.
-		 * @return the size in bytes
+		 * Return the approximate number of bytes that this task needs in the journal.
 		 */
 		long bytes();
 
@@ -178,8 +177,9 @@ final class StorageQueue {
 	}
 
 	/**
-	 * Return how much a task counts towards the backlog limit. A log replacement counts
-	 * as one record, because it can have any size even when the disk is healthy.
+	 * Return how many bytes a task counts towards the backlog limit, which detects a slow
+	 * disk. A task that replaces the log counts as one small record, because its size
+	 * says nothing about the speed of the disk.
 	 */
 	private static long backlogBytes(Task task) {
 		return (task instanceof Replace || task instanceof Rewrite) ? RECORD_BYTES : task.bytes();
@@ -214,7 +214,7 @@ final class StorageQueue {
 	}
 
 	/**
-	 * Return the sequence number of the last task that was added.
+	 * Return the sequence number of the last queued task that the replica waits for.
 	 */
 	synchronized long added() {
 		return this.added;
@@ -252,8 +252,9 @@ final class StorageQueue {
 			this.tasks.remove();
 			next = this.tasks.peek();
 		}
-		// The commit-number applies only once the queue is drained. Otherwise, entries
-		// from an earlier view that a pending task replaces would appear committed
+		// Use the latest commit-number only if this batch empties the queue. A task still
+		// in the queue may replace log entries, and the old ones must not be recorded as
+		// committed
 		if (next == null) {
 			this.takenCommitNumber = this.commitNumber;
 		}

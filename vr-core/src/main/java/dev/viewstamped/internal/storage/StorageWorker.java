@@ -22,8 +22,8 @@ import org.jspecify.annotations.Nullable;
 final class StorageWorker {
 
 	/**
-	 * The factor by which checkpoint writes speed up on shutdown, once the journal is
-	 * complete.
+	 * The factor by which the rate limit for checkpoint files rises during shutdown, when
+	 * the journal no longer needs the disk bandwidth.
 	 */
 	private static final int SHUTDOWN_RATE_FACTOR = 4;
 
@@ -54,7 +54,10 @@ final class StorageWorker {
 
 	private boolean preparingSpare;
 
-	/** Set if files were lost while in use, until they are rewritten; says how. */
+	/**
+	 * Describes the loss if storage files were deleted or replaced while in use. Reset to
+	 * {@code null} once the whole state has been written again.
+	 */
 	private volatile @Nullable String loss;
 
 	/** The number of file losses. Background work from before a loss is abandoned. */
@@ -62,9 +65,6 @@ final class StorageWorker {
 
 	private long checkedSyncCount;
 
-	/**
-	 * A unit of work that may throw an {@link IOException}.
-	 */
 	@FunctionalInterface
 	private interface Work {
 
@@ -107,7 +107,8 @@ final class StorageWorker {
 	}
 
 	private void endWriting() {
-		// Keep at most one permit: a rewrite and a checkpoint write may both release it
+		// Drain first, so that the semaphore never has two permits. Both a checkpoint
+		// write and a rewrite of the whole state may call this for the same checkpoint
 		this.writing.drainPermits();
 		this.writing.release();
 	}
@@ -147,8 +148,8 @@ final class StorageWorker {
 	}
 
 	/**
-	 * Check that the files are in place, and that the disk answers even if nothing is
-	 * written. Runs in the commit lane.
+	 * Check that the storage files still exist. If nothing was synced since the last
+	 * check, also sync a file, to detect a hanging disk. Runs on the journal's thread.
 	 */
 	void check() {
 		run(() -> {
@@ -167,7 +168,7 @@ final class StorageWorker {
 	}
 
 	/**
-	 * Write the next batch. Runs in the commit lane.
+	 * Write the next batch of queued tasks to the journal. Runs on the journal's thread.
 	 */
 	void write() {
 		StorageQueue.Batch batch = this.queue.take(this.context.options().batchBytes());
@@ -219,8 +220,8 @@ final class StorageWorker {
 	private void writeOffered() {
 		Checkpoint checkpoint = this.offered;
 		if (checkpoint != null) {
-			// All entries up to the checkpoint are now durable, as the journal reader
-			// requires
+			// Write the checkpoint file only now that the journal is synced, because a
+			// restart expects the journal to reach at least to the checkpoint
 			this.offered = null;
 			long generation = superblock().generation();
 			long before = this.losses;
@@ -351,7 +352,7 @@ final class StorageWorker {
 	}
 
 	/**
-	 * Run work in the background lane, unless the files are lost in the meantime.
+	 * Run work on the background I/O thread, unless storage files are lost before then.
 	 */
 	private void inBackground(long lossesBefore, Work work) {
 		this.lanes.execute(Lane.BACKGROUND, () -> {
@@ -370,9 +371,6 @@ final class StorageWorker {
 		});
 	}
 
-	/**
-	 * Run work in the current thread, which belongs to the commit lane.
-	 */
 	private void run(Work work) {
 		try {
 			if (!this.stopped.getAsBoolean()) {
@@ -389,7 +387,8 @@ final class StorageWorker {
 			return;
 		}
 		if (this.loss != null) {
-			// Retry instead of stopping, as the state in memory may be the only copy
+			// Rewriting the lost files has failed. Try again later instead of stopping
+			// the replica, because its memory may hold the only remaining state
 			this.loss = describe("it cannot be written again: " + ex);
 			this.queue.abandon();
 			return;

@@ -117,7 +117,8 @@ public final class GroupThreads implements AutoCloseable {
 			logger.error(message, failure);
 		}
 		catch (OutOfMemoryError ex) {
-			// Drop the message, so that the caller can continue its work
+			// There is no memory to log the message, so drop it and let the caller
+			// continue
 		}
 	}
 
@@ -239,7 +240,8 @@ public final class GroupThreads implements AutoCloseable {
 				}
 				catch (ExecutionException ex) {
 					if (ex.getCause() instanceof Error) {
-						// Fatal, as the task may not have scheduled its next run
+						// Treat an Error as fatal, because a task that reschedules itself
+						// may now never run again
 						reportFatalError();
 					}
 					logger.error("A scheduled task failed", ex.getCause());

@@ -167,10 +167,9 @@ public final class ClientMessageCodec {
 	}
 
 	/**
-	 * Read and validate a request. Replicas check the payload size only for commands. Any
-	 * other operation with a payload could put an entry into the log that fits in no
-	 * frame, which would stall the group. Clients also must not request operations that
-	 * change the group.
+	 * Read a client's request, and reject operations that only the primary may issue.
+	 * Also reject a payload on anything but a command. Replicas limit the payload size
+	 * only for commands, so it could create a log entry that is too large to replicate.
 	 */
 	private static Request readRequest(ByteReader in) throws MalformedDataException {
 		Request request = new Request(in.readUuid(), in.readUuid(), in.readNumber(), in.readNumber(), in.readNumber(),

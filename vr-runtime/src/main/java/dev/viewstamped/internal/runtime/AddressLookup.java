@@ -60,7 +60,7 @@ final class AddressLookup {
 	}
 
 	/**
-	 * Return the name that has last resolved, or an empty string if that is not known.
+	 * Return the DNS name of the last successful lookup, or an empty string if unknown.
 	 */
 	String name() {
 		return this.name;

@@ -99,7 +99,8 @@ final class BackgroundThreads implements BackgroundExecutor, AutoCloseable {
 				deliver(() -> failed.accept(ex));
 			}
 			catch (OutOfMemoryError undelivered) {
-				// The replica would wait for this result forever
+				// Treat this as fatal, because the replica would wait forever for the
+				// result
 				this.threads.reportFatalError();
 			}
 		}

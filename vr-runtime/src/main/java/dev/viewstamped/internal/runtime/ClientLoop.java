@@ -46,7 +46,10 @@ final class ClientLoop implements EventLoop.Handler {
 
 	private long publishedNanos;
 
-	/** Whether the last tick published a status report. The loop idles only then. */
+	/**
+	 * Whether the last tick published a status report. Until one has, the loop keeps
+	 * ticking, so that the report is not outdated while the loop sleeps.
+	 */
 	private boolean published;
 
 	ClientLoop(String group, ClientSessions sessions, ClientTransport transport, CompletionThreads completions,

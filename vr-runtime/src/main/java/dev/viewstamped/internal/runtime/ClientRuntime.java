@@ -121,8 +121,9 @@ public final class ClientRuntime implements NodeRuntime {
 	}
 
 	/**
-	 * Until this runtime stops, look up the instances whenever it knows no primary, and
-	 * connect to them. A missing address closes no connection.
+	 * Start a background thread that looks up the instances and connects to them whenever
+	 * no primary is known. An open connection is kept even if the lookup omits its
+	 * address.
 	 */
 	public void discover(DiscoverySettings settings) {
 		AddressLookup lookup = new AddressLookup(settings.lookup());
@@ -142,7 +143,7 @@ public final class ClientRuntime implements NodeRuntime {
 	}
 
 	/**
-	 * Connect to the given members too, as if the group had named them. Never blocks.
+	 * Connect to the given members in addition to the initial addresses. Never blocks.
 	 * @param addresses the addresses of all current members, each as host:port
 	 */
 	public void connectTo(List<String> addresses) {

@@ -25,7 +25,10 @@ final class CompletionThreads {
 
 	static final int MAX_THREADS = 64;
 
-	/** How long continuations may queue new calls before the event loop is woken. */
+	/**
+	 * How long a thread runs future callbacks before it wakes the event loop, which then
+	 * sends the calls that those callbacks have made as one batch.
+	 */
 	static final long BATCH_NANOS = TimeUnit.MICROSECONDS.toNanos(200);
 
 	private final Queue<Runnable> pending = new ConcurrentLinkedQueue<>();
@@ -51,17 +54,16 @@ final class CompletionThreads {
 	}
 
 	/**
-	 * Queue a completion to run on the next {@link #flush()}.
-	 * @param completion the task that completes a future
+	 * Queue a task that completes a future, to run on the next {@link #flush()}.
 	 */
 	void add(Runnable completion) {
 		this.pending.add(completion);
 	}
 
 	/**
-	 * Return whether the current thread has more completions to run and wakes the event
-	 * loop afterwards, so that a new call need not wake it. If the thread blocks first,
-	 * the loop finds the call at its next tick. May be called on any thread.
+	 * Return whether the current thread is a completion thread that will wake the event
+	 * loop after its remaining completions, so that a call made from it need not. If the
+	 * thread blocks first, the loop finds the call at its next tick.
 	 */
 	boolean wakesLoopLater() {
 		return Thread.currentThread() == this.latestRunner && !this.pending.isEmpty();

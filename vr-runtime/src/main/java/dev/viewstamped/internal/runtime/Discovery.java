@@ -200,8 +200,9 @@ final class Discovery {
 	}
 
 	/**
-	 * Turn a probe result into one that prevents a bootstrap, if the address could belong
-	 * to the earlier group that the platform has recorded.
+	 * Adjust a probe result when the platform, such as Kubernetes, has a record of an
+	 * earlier group. An instance that seems not to run this library may still host that
+	 * group on another port or path, so its result must prevent a bootstrap.
 	 */
 	private ProbeResult besideRecordedGroup(ProbeResult result) {
 		if (result instanceof ProbeResult.Unknown it && it.cause() == ProbeResult.Unknown.Cause.REFUSED) {
@@ -285,8 +286,9 @@ final class Discovery {
 	}
 
 	/**
-	 * Warn if {@code vr.bootstrap=first-rollout} is still set, although the first probes
-	 * find a group and no instance that runs a release without this library.
+	 * Warn once if {@code vr.bootstrap=first-rollout} is still set after the rollout that
+	 * introduced this library. The rollout counts as over if the probes find a group, and
+	 * no instance that answers without this library.
 	 */
 	private void checkFirstRollout(Round round) {
 		if (!this.settings.options().firstRollout() || this.rolloutChecked) {

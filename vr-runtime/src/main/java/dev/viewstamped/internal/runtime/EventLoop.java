@@ -11,17 +11,19 @@ import org.jspecify.annotations.Nullable;
 /**
  * The thread that owns a replica or a client session. In each round it reads its sockets,
  * handles a batch of events in order, ticks if a tick is due, and flushes the output. If
- * the loop has not run for a long time, it reports a gap before the next event, because
- * queued messages are then too old to be trusted.
+ * the loop has not run for a long time, for example in a GC pause, it calls
+ * {@link Handler#onGap} before the next event, because the queued messages are then
+ * outdated.
  */
 final class EventLoop {
 
 	static final long TICK_NANOS = 5_000_000;
 
 	/**
-	 * The number of events after which to flush, so that other processes can work on the
-	 * output while this loop continues. Without this limit, all in-flight work ends up
-	 * moving through the group as a single batch, and CPU cores wait for each other.
+	 * The number of events after which the loop sends its outgoing messages, so that
+	 * other replicas can process them while this loop continues. Without this limit, the
+	 * replicas would take turns working on one large batch instead of working in
+	 * parallel.
 	 */
 	static final int BATCH_SIZE = 128;
 
@@ -31,7 +33,10 @@ final class EventLoop {
 	 */
 	static final int MAX_BATCH_SIZE = 1024;
 
-	/** Limits a sleep to 1/8 of gapNanos, so that it is not mistaken for a pause. */
+	/**
+	 * The loop sleeps for at most {@code gapNanos} divided by this value, so that an idle
+	 * sleep is not mistaken for a process pause.
+	 */
 	private static final int SLEEPS_PER_GAP = 8;
 
 	private final Mailbox mailbox;
@@ -78,16 +83,10 @@ final class EventLoop {
 		this.thread.start();
 	}
 
-	/**
-	 * Return whether the loop is processing events.
-	 */
 	boolean isRunning() {
 		return this.running && this.thread.getState() != Thread.State.NEW;
 	}
 
-	/**
-	 * Wake the loop after events were added to the mailbox.
-	 */
 	void wake() {
 		this.mailbox.wake();
 	}
@@ -97,7 +96,8 @@ final class EventLoop {
 	 */
 	void requestStop() {
 		this.running = false;
-		// Queue an empty task: unlike a wake-up, a loop about to sleep cannot miss it
+		// Wake the loop with an empty task, because a plain wake-up is lost if the loop
+		// is just about to sleep
 		this.mailbox.selector().execute(() -> {
 		});
 	}
@@ -126,8 +126,9 @@ final class EventLoop {
 		try {
 			this.time.readClock();
 			this.handler.start();
-			// Flush before reading the clock, so that the first flush does not count as a
-			// pause. It can be slow, because it runs cold code on the state from disk
+			// Flush once before pause detection starts. The first flush can be slow, as
+			// it processes the state loaded from disk, and must not count as a process
+			// pause
 			boolean more = this.handler.flush();
 			this.lastTickNanos = this.time.readClock();
 			while (this.running) {
@@ -151,8 +152,8 @@ final class EventLoop {
 	}
 
 	/**
-	 * Return how long the loop may sleep. It sleeps for longer than one tick interval
-	 * only if the handler has ticked since the last event, and is idle.
+	 * Return how long the loop may sleep while it waits for events. This is one tick
+	 * interval, or longer if the last round ended with a tick and the handler is idle.
 	 */
 	long sleepNanos() {
 		long idleNanos = this.ticked ? this.handler.idleNanos() : 0;
@@ -258,15 +259,17 @@ final class EventLoop {
 	}
 
 	/**
-	 * The loop's clock, which the loop reads once per event to save clock reads. If the
-	 * loop pauses after a read, its peers see the same effect as if its messages were
-	 * delayed.
+	 * A clock that caches the monotonic time once per event, to save clock reads. A stale
+	 * value is safe, because to other replicas a pause after the read looks like a delay
+	 * in the network.
 	 */
 	static final class CachedTime implements Time {
 
 		private final Time clocks;
 
-		/** Confined to the loop's thread. */
+		/**
+		 * The cached monotonic time of the current event. Confined to the loop's thread.
+		 */
 		private long inputNanos;
 
 		CachedTime(Time clocks) {
@@ -275,8 +278,9 @@ final class EventLoop {
 		}
 
 		/**
-		 * Read the clock for the next event. The event must already be queued, so that a
-		 * lease that this replica grants never starts before the request for it arrived.
+		 * Update the cached time for the next event. Call this only once the event is
+		 * queued, so that its time is not before its arrival. Otherwise, a read lease
+		 * that this replica grants in response would expire too early.
 		 */
 		private long readClock() {
 			this.inputNanos = this.clocks.monotonicNanos();

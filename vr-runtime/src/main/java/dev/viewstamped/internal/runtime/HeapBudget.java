@@ -18,8 +18,9 @@ public record HeapBudget(long bytes) {
 	private static final int HEAP_PER_RETAINED_LOG_IF_SMALL = 12;
 
 	/**
-	 * The minimum size of the retained log, unless the heap is small. The limit for the
-	 * whole log is a multiple of this size, and must cover two checkpoint intervals.
+	 * The minimum size of the log that is retained for lagging replicas, unless the heap
+	 * is small. The limit for the whole in-memory log is derived from it, and must leave
+	 * room for the entries of two checkpoint intervals.
 	 */
 	private static final long MIN_RETAINED_LOG_BYTES = 8L << 20;
 

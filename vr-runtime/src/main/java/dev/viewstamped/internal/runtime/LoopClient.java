@@ -30,8 +30,8 @@ final class LoopClient implements VrClient {
 	private static final Duration MAX_TIMEOUT = Duration.ofDays(1);
 
 	/**
-	 * The maximum time by which a call times out early, so that the caller receives the
-	 * outcome within its timeout even on a busy machine.
+	 * The maximum margin that is subtracted from a call's timeout, so that the caller
+	 * learns of the timeout in time even on a busy machine.
 	 */
 	private static final long MAX_LEAD_NANOS = Duration.ofMillis(250).toNanos();
 
@@ -68,13 +68,14 @@ final class LoopClient implements VrClient {
 		this.mailbox = mailbox;
 
 		this.secondSession = secondSession;
-		// The loop can directly complete futures that have no continuations
+		// Create the variant for callers that only block on the future. They attach no
+		// callbacks, so the event loop can complete their futures itself
 		this.waiting = (completions != null) ? new LoopClient(loop, null, time, mailbox, secondSession) : this;
 	}
 
 	/**
-	 * Create a client that uses the second of the {@link ClientSessions}, so that its
-	 * calls do not queue behind the application's.
+	 * Create a client that uses a separate client session, so that its calls do not queue
+	 * behind the application's.
 	 */
 	LoopClient withSecondSession() {
 		return new LoopClient(this.loop, this.completions, this.time, this.mailbox, true);
@@ -102,7 +103,6 @@ final class LoopClient implements VrClient {
 
 	/**
 	 * Send an operator command to the primary.
-	 * @param command the command
 	 * @param expectedEpoch the epoch that a reconfiguration is expected to end
 	 * @param members the member addresses of the new configuration
 	 * @param replicationQuorumMax see {@link OperatorRequest#replicationQuorumMax()}
@@ -187,9 +187,9 @@ final class LoopClient implements VrClient {
 		}
 
 		/**
-		 * Take responsibility for completing this call. Once the session has the call,
-		 * only the session may complete it, because the call may have been sent.
-		 * Otherwise the thread that finds it undeliverable fails it.
+		 * Claim the exclusive right to complete this call. The event loop claims it to
+		 * send it, and other code to reject it as not executed. A call that may have been
+		 * sent is therefore never reported as not executed.
 		 * @return {@code true} for the first caller only
 		 */
 		boolean claim() {

@@ -46,9 +46,8 @@ sealed interface LoopEvent {
 	}
 
 	/**
-	 * Return whether this event is still valid after the loop has stalled. That is the
-	 * case if it originated in this process and carries no information about other
-	 * processes.
+	 * Return whether this event is still valid after a long pause of the loop. Events
+	 * about other processes, such as received messages, are outdated by then.
 	 */
 	default boolean survivesGap() {
 		return true;
@@ -104,17 +103,12 @@ sealed interface LoopEvent {
 	@FunctionalInterface
 	non-sealed interface ForReplica extends LoopEvent {
 
-		/**
-		 * Deliver this event to the replica.
-		 */
 		void handle(Replica replica);
 
 	}
 
 	/**
 	 * A message from another member.
-	 *
-	 * @param message the message
 	 */
 	record FromPeer(PeerMessage message) implements ForReplica {
 
@@ -194,7 +188,8 @@ sealed interface LoopEvent {
 	}
 
 	/**
-	 * An event for the node, whether or not it runs a replica.
+	 * An event for the {@link Node}, which manages this process's replica. It is
+	 * delivered even while no replica is running.
 	 */
 	@FunctionalInterface
 	non-sealed interface ForNode extends LoopEvent {
@@ -280,16 +275,12 @@ sealed interface LoopEvent {
 
 	/**
 	 * A task that must run on the loop of a running replica.
-	 *
-	 * @param task the task
 	 */
 	record Task(Runnable task) implements LoopEvent {
 	}
 
 	/**
 	 * The members that a client is to connect to, in addition to its initial addresses.
-	 *
-	 * @param members the members
 	 */
 	record Members(List<Member> members) implements LoopEvent {
 	}
@@ -315,12 +306,12 @@ sealed interface LoopEvent {
 	}
 
 	/**
-	 * A call from this application.
+	 * A command, query or operator request from this application.
 	 */
 	non-sealed interface Call extends LoopEvent {
 
 		/**
-		 * Pass the call to its session.
+		 * Pass the call to the client session that sends it.
 		 */
 		void dispatch(ClientSessions sessions);
 

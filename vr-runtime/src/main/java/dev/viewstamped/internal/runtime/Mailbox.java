@@ -31,7 +31,7 @@ final class Mailbox implements TransportListener, ClientTransportListener, Backl
 
 	private static final int MAX_EVENTS = 1 << 16;
 
-	/** The capacity in bytes, as a multiple of one connection's send queue. */
+	/** The mailbox's byte limit, as a multiple of a connection's send queue size. */
 	private static final long SEND_QUEUES = 4;
 
 	private static final int SMALL_CALL_BYTES = 64 * 1024;
@@ -55,10 +55,6 @@ final class Mailbox implements TransportListener, ClientTransportListener, Backl
 	/** The number of events that the loop has taken or dropped. */
 	private long removed;
 
-	/**
-	 * Create an empty mailbox.
-	 * @param sendQueueBytes the capacity of one connection's send queue
-	 */
 	Mailbox(int sendQueueBytes) {
 		this.maxBytes = SEND_QUEUES * sendQueueBytes;
 	}
@@ -77,7 +73,8 @@ final class Mailbox implements TransportListener, ClientTransportListener, Backl
 	 * @return {@code false} if the mailbox is full
 	 */
 	boolean onCall(LoopEvent.Call call) {
-		// Allow small calls more bytes, so that large commands cannot crowd them out
+		// Apply a higher mailbox limit to small calls, so that they are still accepted
+		// when large commands have filled the mailbox
 		boolean small = call.bytes() < SMALL_CALL_BYTES;
 		return add(call, MAX_EVENTS / 2, small ? this.maxBytes + this.maxBytes / 4 : this.maxBytes / 2);
 	}
@@ -148,9 +145,6 @@ final class Mailbox implements TransportListener, ClientTransportListener, Backl
 		return true;
 	}
 
-	/**
-	 * Wake the loop if it is asleep.
-	 */
 	void wake() {
 		this.selector.wake();
 	}
@@ -193,8 +187,9 @@ final class Mailbox implements TransportListener, ClientTransportListener, Backl
 	}
 
 	/**
-	 * Variant of {@link #dropOutdated()} that also drops the messages in the sockets.
-	 * They have arrived during a pause, so their senders may have failed since.
+	 * Drop the {@linkplain #dropOutdated() outdated events}, and also the unread messages
+	 * in the sockets. Called after a long pause of the loop, when those messages no
+	 * longer prove that their senders are alive.
 	 */
 	void dropArrived() {
 		int polls = 0;
@@ -207,7 +202,6 @@ final class Mailbox implements TransportListener, ClientTransportListener, Backl
 
 	/**
 	 * Drop the events that match a filter. The others keep their order.
-	 * @param filter selects the events to drop
 	 */
 	void removeIf(Predicate<LoopEvent> filter) {
 		this.events.removeIf((event) -> {

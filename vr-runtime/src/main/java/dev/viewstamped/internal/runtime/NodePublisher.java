@@ -34,8 +34,8 @@ final class NodePublisher {
 	private static final long PUBLISH_NANOS = TimeUnit.MILLISECONDS.toNanos(25);
 
 	/**
-	 * The interval between status reports while the replica is healthy. It is longer,
-	 * because building a report costs as much as executing many commands.
+	 * The interval between status reports while the replica is healthy. It is longer than
+	 * {@link #PUBLISH_NANOS} to save CPU time, since a report is expensive to build.
 	 */
 	private static final long HEALTHY_PUBLISH_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
@@ -63,15 +63,10 @@ final class NodePublisher {
 
 	/**
 	 * Create a publisher.
-	 * @param group the name of the group
-	 * @param transport the replica's connections
-	 * @param disk the replica's directory
-	 * @param time the clock
 	 * @param viewChangeTimeoutNanos the time without a message after which a member
 	 * counts as out of contact
 	 * @param commands the shell commands that condition messages suggest to operators
 	 * @param initial the replica's report before it has started
-	 * @param publisher the consumer of the reports
 	 */
 	NodePublisher(String group, ReplicaTransport transport, ReplicaDisk disk, Time time, long viewChangeTimeoutNanos,
 			OperatorCommands commands, ReplicaReport initial, Consumer<NodeReport> publisher) {
@@ -90,9 +85,6 @@ final class NodePublisher {
 		return this.group;
 	}
 
-	/**
-	 * Return the name of this process for use in messages.
-	 */
 	String name() {
 		return NodeWatch.name(this.group, this.last);
 	}
@@ -101,17 +93,11 @@ final class NodePublisher {
 		return this.last;
 	}
 
-	/**
-	 * Return whether it is time to publish the next status report.
-	 */
 	boolean isDue() {
 		return this.time.monotonicNanos()
 				- this.publishedNanos >= (this.healthy ? HEALTHY_PUBLISH_NANOS : PUBLISH_NANOS);
 	}
 
-	/**
-	 * Return whether the last report has shown that nothing is wrong.
-	 */
 	boolean isHealthy() {
 		return this.healthy;
 	}
@@ -127,10 +113,6 @@ final class NodePublisher {
 		publish(withAddresses(report, ownAddress, this.transport.connections()));
 	}
 
-	/**
-	 * Publish the status of the replica.
-	 * @param report the replica's report
-	 */
 	void publish(ReplicaReport report) {
 		List<ConnectionReport> connections = this.transport.connections();
 		publish(report,
@@ -172,9 +154,6 @@ final class NodePublisher {
 
 	/**
 	 * Return a copy of a report with the addresses that are currently in use.
-	 * @param report the original report
-	 * @param ownAddress the replica's own address
-	 * @param connections the replica's connections
 	 */
 	private static ReplicaReport withAddresses(ReplicaReport report, String ownAddress,
 			List<ConnectionReport> connections) {

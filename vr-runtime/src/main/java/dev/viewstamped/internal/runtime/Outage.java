@@ -43,8 +43,8 @@ public final class Outage implements Consumer<NodeReport> {
 	}
 
 	/**
-	 * Return whether a replica lacks a quorum. A replica that is loading or fetching its
-	 * state, or is about to enter an epoch, does not count as lacking one.
+	 * Return whether a replica lacks a quorum. A recovering replica lacks one only while
+	 * it waits for responses, not while it loads or fetches its state.
 	 */
 	private static boolean lacksQuorum(ReplicaReport replica) {
 		Condition condition = replica.condition();

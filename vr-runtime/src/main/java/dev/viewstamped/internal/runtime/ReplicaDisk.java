@@ -22,9 +22,9 @@ import org.apache.commons.logging.Log;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Holds the lock on a replica's directory, and runs the durable storage of each
- * incarnation on real threads. Does nothing in memory mode. Notifications of the storage
- * are delivered through the mailbox.
+ * Holds the lock on a replica's data directory, and opens the durable storage for each
+ * incarnation of the replica. Completed writes and storage failures reach the event loop
+ * through its mailbox. Does nothing in memory mode.
  */
 final class ReplicaDisk implements NodeDisk {
 
@@ -104,9 +104,6 @@ final class ReplicaDisk implements NodeDisk {
 		return (current != null) ? current.report() : null;
 	}
 
-	/**
-	 * Set the supplier of the replica's last state, for the final checkpoint.
-	 */
 	void onLoopStopped(Supplier<@Nullable CapturedState> state) {
 		this.finalState = state;
 	}

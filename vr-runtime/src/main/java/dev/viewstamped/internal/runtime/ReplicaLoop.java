@@ -31,9 +31,9 @@ import org.apache.commons.logging.Log;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The host of a {@link Node} in production. It passes the events of the loop to the node
- * and its replica, carries out the node's decisions on real connections and threads, and
- * publishes its reports.
+ * Connects a {@link Node}, the logic that manages a replica's lifecycle, to the real
+ * event loop, connections and threads. Passes the loop's events to the node and its
+ * replica, carries out the node's decisions, and publishes status reports.
  */
 final class ReplicaLoop implements EventLoop.Handler, NodeHost {
 
@@ -62,18 +62,20 @@ final class ReplicaLoop implements EventLoop.Handler, NodeHost {
 
 	private @Nullable ClientTransport joining;
 
-	/** Whether the tick listener needs another tick soon, so the loop cannot idle. */
+	/**
+	 * Whether the task set with {@link ReplicaRuntime#onTick} has asked to run again
+	 * soon, so that the event loop must not go idle.
+	 */
 	private boolean needsTicks;
 
 	/**
-	 * Create a handler for a loop that has not been started.
-	 * @param node creates the node for this host
+	 * Create the handler of a replica's event loop.
+	 * @param node creates the node, given this object as its host
 	 * @param clientOptions the options of the client in the same process
-	 * @param stateMachine the service
-	 * @param completions completes the calls of this application
+	 * @param completions the threads that complete the futures of the application's calls
 	 * @param address supplies the address at which peers connect to this process
-	 * @param joinTransport creates the connections to any discovered addresses and the
-	 * configured ones
+	 * @param joinTransport creates the transport for joining a group, given the
+	 * discovered addresses
 	 * @param discovery finds the group, or {@code null} if its addresses are configured
 	 */
 	ReplicaLoop(LoopContext context, Function<NodeHost, Node> node, ClientOptions clientOptions,
@@ -225,7 +227,8 @@ final class ReplicaLoop implements EventLoop.Handler, NodeHost {
 			}
 		}
 		finally {
-			// Always close, because publishing runs onFatalError, which may throw
+			// Close in a finally block, because publishing the failure above runs the
+			// fatal-error callback, which may throw
 			close(mailbox, failure);
 		}
 	}

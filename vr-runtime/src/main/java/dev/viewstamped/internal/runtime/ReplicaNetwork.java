@@ -107,8 +107,6 @@ final class ReplicaNetwork implements Network, ClientNetwork {
 	/**
 	 * Deliver the currently queued messages. Any messages that they trigger wait for the
 	 * next call, so that an endless exchange cannot starve the loop.
-	 * @param replica the replica
-	 * @param sessions the local client sessions
 	 */
 	void deliver(Replica replica, ClientSessions sessions) {
 		for (int left = this.toSession.size(); left > 0; left--) {

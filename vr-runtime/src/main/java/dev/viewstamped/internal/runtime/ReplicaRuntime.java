@@ -100,9 +100,6 @@ public final class ReplicaRuntime implements NodeRuntime, AutoCloseable {
 
 	/**
 	 * Create a runtime that has not been started.
-	 * @param settings the settings of the replica, its connections and its storage
-	 * @param stateMachine the service
-	 * @param time the clocks
 	 * @param random the source of IDs and challenges, which must be unpredictable and
 	 * thread-safe
 	 * @param threads creates the threads
@@ -133,7 +130,8 @@ public final class ReplicaRuntime implements NodeRuntime, AutoCloseable {
 
 		this.disk = new ReplicaDisk(settings.storage(), events, threads);
 		this.storage = this.disk.storageOf(memberId);
-		// Nothing below may throw, or the transport's periodic task would leak
+		// The rest of this constructor must not throw: the new transport schedules a
+		// periodic task, which nothing would then cancel
 		this.transport = new ReplicaTransport(transportSettings, addresses, events, events.selector(), random,
 				time::monotonicNanos, threads);
 		ReplicaReport initial = (memberId != TransportSettings.NO_MEMBER) ? ReplicaReports.beforeStart(options)
@@ -165,9 +163,6 @@ public final class ReplicaRuntime implements NodeRuntime, AutoCloseable {
 		this.secondClient = this.outage.guard(this.calls.withSecondSession());
 	}
 
-	/**
-	 * Create the transport that a process uses to locate the group before it has joined.
-	 */
 	private static ClientTransport joinTransport(TransportSettings settings, MemberAddresses seeds, Mailbox mailbox,
 			RandomGenerator random, Time time, GroupThreads threads) {
 		TransportSettings client = new TransportSettings(settings.group(), TransportSettings.NO_MEMBER,
@@ -248,8 +243,8 @@ public final class ReplicaRuntime implements NodeRuntime, AutoCloseable {
 	}
 
 	/**
-	 * Run a task on the loop. It is dropped unless the replica is in its group and
-	 * running. Never blocks.
+	 * Run a task on the event loop. The task is dropped if the replica has not joined its
+	 * group yet or is not running. Never blocks.
 	 * @param task the task, which must not block; an exception stops the replica
 	 */
 	public void execute(Runnable task) {
@@ -323,12 +318,13 @@ public final class ReplicaRuntime implements NodeRuntime, AutoCloseable {
 	}
 
 	/**
-	 * Block until the other members can continue without this replica. Another member
-	 * must be the primary. For a restart, the other members must also have a quorum in
-	 * normal status. For a replacement, the group must have removed this member. The
-	 * replica keeps running in the meantime. Does nothing if the replica is not running.
-	 * @param timeout the maximum time to wait
-	 * @param departure whether the member is being replaced
+	 * Block until the other members can continue without this replica, which keeps
+	 * running meanwhile. Does nothing if the replica is not running.
+	 * <p>
+	 * The wait ends when another member is the primary and one more condition holds. If
+	 * this member is restarting, a quorum of the others must be in normal status. If it
+	 * is being replaced, the group must have removed it.
+	 * @param departure tells whether the member is being replaced
 	 * @return whether the other members can continue without this replica
 	 */
 	public boolean drain(Duration timeout, Departure departure) {
@@ -354,8 +350,9 @@ public final class ReplicaRuntime implements NodeRuntime, AutoCloseable {
 	 */
 	public void transferLeadership() {
 		if (!this.managesMembers) {
-			// Do not announce a stop to a self-managing group, which would remove this
-			// member although the process may keep running
+			// Announce that this member is stopping. A group that manages its own members
+			// is not told, because it would remove the member, although the process may
+			// keep running
 			this.mailbox.put((LoopEvent.ForNode) Node::onStopping);
 		}
 		this.mailbox.put((LoopEvent.ForReplica) Replica::transferLeadership);
@@ -387,7 +384,8 @@ public final class ReplicaRuntime implements NodeRuntime, AutoCloseable {
 	/**
 	 * Stop the replica as a crash would: without a further message or a final checkpoint,
 	 * and without waiting for status listeners.
-	 * @param interruptHandler interrupts the handler that the loop may be running
+	 * @param interruptHandler interrupts the command or query handler that the event loop
+	 * may be running
 	 * @param timeout the maximum time to wait for the loop
 	 */
 	public synchronized void kill(Runnable interruptHandler, Duration timeout) {

@@ -25,9 +25,6 @@ final class RunningReplica {
 
 	private final StateMachine stateMachine;
 
-	/**
-	 * Create a replica that has not been started.
-	 */
 	RunningReplica(LoopContext context, ReplicaOptions options, ClientOptions clientOptions, StateMachine stateMachine,
 			Storage storage) {
 		this.stateMachine = stateMachine;
@@ -48,9 +45,6 @@ final class RunningReplica {
 		return this.sessions;
 	}
 
-	/**
-	 * Deliver the messages between the replica and the local client.
-	 */
 	void deliver() {
 		this.network.deliver(this.replica, this.sessions);
 	}

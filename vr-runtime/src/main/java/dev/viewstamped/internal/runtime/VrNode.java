@@ -44,9 +44,9 @@ public interface VrNode {
 	/**
 	 * Continue as a new group with the local replica's state and log. Never blocks.
 	 * @param gone the members that an operator has confirmed to be gone
-	 * @return a future for the outcome. A recovery is durable once the report
-	 * {@linkplain dev.viewstamped.internal.protocol.replica.port.ReplicaReport#recovered()
-	 * shows it}
+	 * @return a future for the outcome. It may complete before the new group is durable,
+	 * which is the case once the replica's report has the same outcome in
+	 * {@link dev.viewstamped.internal.protocol.replica.port.ReplicaReport#recovered()}
 	 */
 	default CompletableFuture<RecoveryOutcome> forceRecovery(Set<Integer> gone) {
 		return CompletableFuture.completedFuture(new RecoveryOutcome.Refused(RecoveryOutcome.Reason.NOT_RUNNING));

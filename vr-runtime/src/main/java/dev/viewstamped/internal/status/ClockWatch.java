@@ -13,9 +13,9 @@ import org.apache.commons.logging.Log;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Logs a warning when a member's clock shows a wrong time or runs at a wrong rate, and
- * when the group serves although no majority of its clocks agrees or its time is far from
- * theirs. Each problem is logged once, and again when it ends.
+ * Logs warnings about clocks: a member's clock has the wrong time or rate, no majority of
+ * the members' clocks agrees, or the replicated time is far from those clocks. Each
+ * problem is logged once when it starts, and once when it ends.
  */
 final class ClockWatch {
 
@@ -37,7 +37,6 @@ final class ClockWatch {
 
 	/**
 	 * Create a watch.
-	 * @param log the log to write to
 	 * @param graceNanos how long a wrong time must last before it is logged, because the
 	 * readings are briefly outdated after a machine was suspended
 	 */
@@ -49,7 +48,6 @@ final class ClockWatch {
 	/**
 	 * Log what has changed since the previous report.
 	 * @param node the name of the replica
-	 * @param clocks the report on the clocks
 	 * @param serving whether the replica can serve. If not, disagreement is not logged
 	 * @param now the monotonic time
 	 */
@@ -96,7 +94,8 @@ final class ClockWatch {
 						+ "The member does not count towards read leases, and locks may expire later. " + FIX);
 			}
 		}
-		// Require a clear improvement, or a rate near the limit would flood the log
+		// Clear the drift warning only at half the tolerance, so that a clock rate that
+		// hovers around the tolerance does not flood the log
 		else if (deviation < RateMeter.TOLERANCE / 2 && this.drifting.remove(clock.memberId())) {
 			this.log.info(subject(node, clock) + " runs at the right rate again");
 		}

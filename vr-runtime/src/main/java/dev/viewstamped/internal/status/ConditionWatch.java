@@ -37,11 +37,6 @@ final class ConditionWatch {
 
 	private long writtenNanos;
 
-	/**
-	 * Create a watch.
-	 * @param log the log to write to
-	 * @param graceNanos how long a condition must last before it is logged
-	 */
 	ConditionWatch(Log log, long graceNanos) {
 		this.log = log;
 		this.graceNanos = graceNanos;
@@ -50,7 +45,6 @@ final class ConditionWatch {
 	/**
 	 * Compare the current condition with the previous one, and log any change.
 	 * @param node the name under which operators see the node
-	 * @param report the node's report
 	 * @param progress a value that changes when the node makes progress. Changes are
 	 * logged at most once per second
 	 * @param stopped whether the condition has stopped the node
@@ -76,7 +70,8 @@ final class ConditionWatch {
 			write(severity, node, report, progress, now);
 		}
 		else if (!changed && !progress.equals(this.progress) && now - this.writtenNanos >= PROGRESS_NANOS) {
-			// Keep the severity for no-quorum, whose remedy appears only in an update
+			// Log updates of a condition at INFO. Updates of no-quorum keep the original
+			// log level, because they add the advice on what the operator should do
 			write((diagnosis.code() == Code.NO_QUORUM) ? this.announcedSeverity : Severity.INFO, node, report, progress,
 					now);
 		}

@@ -18,11 +18,11 @@ import dev.viewstamped.internal.transport.ConnectionReport;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The one condition that a replica or client reports, together with the members that it
- * cannot reach. It combines the protocol's view with that of the transport.
+ * The reason why a replica or client is not serving normally. It combines the condition
+ * that the protocol reports with the connection problems that the transport reports.
  *
  * @param condition the condition
- * @param unreachable the connections that keep the condition from being resolved
+ * @param unreachable the connections to the members that are needed but unreachable
  * @param commands the shell commands that the description suggests to operators
  */
 public record Diagnosis(Condition condition, List<ConnectionReport> unreachable, OperatorCommands commands) {
@@ -77,7 +77,6 @@ public record Diagnosis(Condition condition, List<ConnectionReport> unreachable,
 
 	/**
 	 * Diagnose a member or standby.
-	 * @param replica the report of the replica
 	 * @param connections its connections to other members
 	 * @param refusal the latest refused handshake, if any
 	 * @param timeoutNanos the silence after which a member counts as unreachable

@@ -57,9 +57,6 @@ public record NodeReport(String group, @Nullable ReplicaReport replica, int prim
 		return peer.status() != null && isConnected(peer.memberId());
 	}
 
-	/**
-	 * Return whether messages can be sent to a member.
-	 */
 	public boolean isConnected(int memberId) {
 		return this.connections.stream()
 			.anyMatch((connection) -> connection.memberId() == memberId && connection.connected());

@@ -52,11 +52,6 @@ public final class NodeWatch {
 
 	private @Nullable String votersWarning;
 
-	/**
-	 * Create a watch.
-	 * @param log the log to write to
-	 * @param graceNanos how long a condition must last before it is logged
-	 */
 	public NodeWatch(Log log, long graceNanos) {
 		this.log = log;
 		this.conditions = new ConditionWatch(log, graceNanos);
@@ -74,8 +69,6 @@ public final class NodeWatch {
 
 	/**
 	 * Compare a report with the previous one and log any changes.
-	 * @param report the report
-	 * @param now the current time
 	 */
 	public void accept(NodeReport report, long now) {
 		ReplicaReport replica = report.replica();
@@ -101,9 +94,9 @@ public final class NodeWatch {
 	}
 
 	/**
-	 * Return a value that changes whenever the node makes progress. A peer that stays
-	 * silent for longer does not count as progress. For a client, a different connection
-	 * failure does.
+	 * Return a value that changes whenever the node's condition has new details worth
+	 * logging, such as recovery progress or a client's connection errors. It leaves out
+	 * how long peers have been silent, which changes all the time.
 	 */
 	private static List<?> progress(NodeReport report) {
 		Diagnosis diagnosis = report.diagnosis();
@@ -165,7 +158,8 @@ public final class NodeWatch {
 					+ " had any state. This is expected on the first start. If the group existed before, its data is lost"
 					+ (GroupAge.isProvisional(replica.groupId())
 							? ". The group is provisional, and yields to any older one" : "");
-			// No warning for a single member without storage, which always starts empty
+			// Log at INFO for a one-member group in memory mode, since it always starts
+			// empty
 			if (replica.configuration().size() == 1 && report.storage() == null) {
 				this.log.info(message);
 			}
@@ -264,7 +258,6 @@ public final class NodeWatch {
 
 	/**
 	 * Return the name of a node as shown to operators.
-	 * @param report the node's report
 	 * @return the name, capitalized to start a sentence
 	 */
 	public static String name(NodeReport report) {

@@ -24,7 +24,8 @@ final class OverloadWatch {
 	}
 
 	void accept(String node, QueueReport queue, long now) {
-		// Follow the refusal counter down, since it restarts at 0 in a new incarnation
+		// Lower the count of logged refusals if the replica's counter has been reset, as
+		// happens in a new incarnation
 		this.loggedRefusals = Math.min(this.loggedRefusals, queue.refusals());
 		if (queue.refusals() > this.loggedRefusals
 				&& (this.loggedNanos == null || now - this.loggedNanos >= INTERVAL_NANOS)) {

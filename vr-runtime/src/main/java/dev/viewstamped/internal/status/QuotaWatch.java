@@ -10,8 +10,8 @@ import org.apache.commons.logging.Log;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Logs when the state or one of its shares approaches its limit, and when usage has
- * dropped again.
+ * Logs when the replicated state approaches its size quota, or one area of the state
+ * approaches its share of that quota. Also logs when usage has dropped again.
  */
 final class QuotaWatch {
 

@@ -76,7 +76,6 @@ public final class StatusPublisher implements GroupMonitor {
 	/**
 	 * Publish the final status, and give the listeners time to receive their pending
 	 * events.
-	 * @param timeout the maximum time to wait for the listeners
 	 */
 	public synchronized void stop(Duration timeout) {
 		if (this.stopped) {

@@ -17,7 +17,8 @@ public final class TimeWarnings {
 	}
 
 	/**
-	 * Describe a jump of the wall clocks that the group's time has not followed yet.
+	 * Return a warning if the members' wall clocks have jumped and the replicated time
+	 * has not followed them yet, or else {@code null}.
 	 */
 	public static @Nullable String step(ClockReport clocks) {
 		return (clocks.stepNanos() == 0) ? null

@@ -52,8 +52,8 @@ public final class Timeline {
 	private @Nullable ReplicaReport last;
 
 	/**
-	 * The last report with normal status, unless the replica has recovered or stopped
-	 * since.
+	 * The latest report in which the replica's status was normal. Reset to {@code null}
+	 * when the replica starts recovering or stops.
 	 */
 	private @Nullable ReplicaReport lastNormal;
 
@@ -160,8 +160,9 @@ public final class Timeline {
 		if (before.configuration().epoch() != replica.configuration().epoch()) {
 			add(Type.RECONFIGURATION, replica, describeChange(before, replica));
 		}
-		// Record a change of versions as an upgrade, unless it comes from a new group's
-		// first entry or from replaying an old entry
+		// Record an upgrade if the group's agreed versions have changed. Ignore the
+		// changes that occur when a new group applies its first log entry, or while this
+		// replica replays old log entries
 		Versions versions = replica.membership().versions();
 		if (before.available() && before.appliedNumber() > 0 && !before.membership().versions().equals(versions)) {
 			add(Type.UPGRADE, replica, "The group upgraded to " + versions + ".");

@@ -7,12 +7,14 @@ package dev.viewstamped.internal.transport;
 public interface Backlog {
 
 	/**
-	 * Return the position of the newest event, which is the number of events so far.
+	 * Return the position of the newest event in the loop's queue. Positions count all
+	 * the events that were ever queued.
 	 */
 	long latestPosition();
 
 	/**
-	 * Return whether more than one batch of events is queued before the given position.
+	 * Return whether the event loop needs more than one round to reach an event.
+	 * @param position the event's position, as returned by {@link #latestPosition()}
 	 */
 	boolean isFarBehind(long position);
 

@@ -47,8 +47,8 @@ final class ClientTarget {
 	}
 
 	/**
-	 * Return whether this target is closed, so that its slot can be reused for another
-	 * address.
+	 * Return whether this target is closed, so that its index in the client's list of
+	 * targets can be reused for another address.
 	 */
 	boolean isClosed() {
 		return this.closed;

@@ -38,7 +38,10 @@ public final class ClientTransport implements ClientNetwork, AutoCloseable {
 
 	private final MessageCodec<ClientMessage> codec = new MessageCodec<>(ClientMessageCodec.types());
 
-	/** The number of configured addresses, whose targets are never removed. */
+	/**
+	 * The number of configured addresses. They come first in the list of targets and,
+	 * unlike the addresses learned from the group, are never dropped.
+	 */
 	private final int seeds;
 
 	private final List<ClientTarget> targets = new CopyOnWriteArrayList<>();
@@ -58,8 +61,6 @@ public final class ClientTransport implements ClientNetwork, AutoCloseable {
 	 * @param selector the selector of the event loop that serves the sockets
 	 * @param random the source of jitter and challenges, which must be thread-safe and,
 	 * if a secret is set, unpredictable
-	 * @param nanoTime a monotonic clock in nanoseconds
-	 * @param threads creates the threads
 	 */
 	public ClientTransport(TransportSettings settings, MemberAddresses addresses, ClientTransportListener listener,
 			SocketSelector selector, RandomGenerator random, LongSupplier nanoTime, GroupThreads threads) {
@@ -120,7 +121,8 @@ public final class ClientTransport implements ClientNetwork, AutoCloseable {
 
 	@Override
 	public boolean isConnected(int target) {
-		// Ignore a process without a member ID, because it answers no requests yet
+		// A remote process that has no member ID yet cannot answer requests, so it does
+		// not count as connected
 		return this.targets.get(target).sender() != null && memberId(target) != TransportSettings.NO_MEMBER;
 	}
 
@@ -175,8 +177,8 @@ public final class ClientTransport implements ClientNetwork, AutoCloseable {
 	}
 
 	/**
-	 * Create the target for a slot's current address. Slots are never removed, because
-	 * in-flight messages refer to them by index.
+	 * Create the connection for the address at an index of the target list. The list
+	 * never shrinks, because in-flight messages refer to their target by index.
 	 */
 	private void openTarget(int slot) {
 		ClientTarget target = target(slot);
@@ -216,9 +218,6 @@ public final class ClientTransport implements ClientNetwork, AutoCloseable {
 		return this.targets.stream().filter((target) -> !target.isClosed()).map(ClientTarget::report).toList();
 	}
 
-	/**
-	 * Return the counters since startup.
-	 */
 	public TransportCounters counters() {
 		return this.context.meter().counters();
 	}

@@ -11,7 +11,6 @@ public interface ClientTransportListener {
 	/**
 	 * Handle a message from a member.
 	 * @param target the index of the member's address in the client's address list
-	 * @param message the message
 	 * @return {@code false} if the message was dropped for lack of capacity
 	 */
 	boolean onMessage(int target, ClientMessage message);

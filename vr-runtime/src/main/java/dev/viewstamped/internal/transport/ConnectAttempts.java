@@ -100,8 +100,8 @@ final class ConnectAttempts implements AutoCloseable {
 	}
 
 	/**
-	 * Return whether the remote machine accepts connections that its server does not
-	 * answer. May be called on any thread.
+	 * Return whether the remote machine accepts TCP connections, but its server sends no
+	 * HTTP response. May be called on any thread.
 	 */
 	boolean areUnanswered() {
 		ConnectAttempt attempt = this.latest;

@@ -68,9 +68,6 @@ abstract class Connection {
 		return Objects.requireNonNull(this.frameSocket);
 	}
 
-	/**
-	 * Return the protocol version of this connection.
-	 */
 	final int version() {
 		return this.version;
 	}
@@ -92,7 +89,8 @@ abstract class Connection {
 	}
 
 	/**
-	 * Close the connection if the group has upgraded beyond its protocol version.
+	 * Close the connection if its protocol version is older than the version to which the
+	 * group has upgraded.
 	 */
 	final void cutIfOutdated() {
 		ConnectionRole connectionRole = this.role;
@@ -297,7 +295,8 @@ abstract class Connection {
 	abstract void onFrameReceived();
 
 	/**
-	 * Close the connection if the remote end has not sent a required frame in time.
+	 * Close the connection if the remote end is overdue with data that it must send, such
+	 * as a handshake frame or a heartbeat.
 	 */
 	abstract void cutIfStuck();
 

@@ -58,7 +58,8 @@ final class ConnectionHandler implements WebSocketHandler {
 	 * Run a connection directly on its socket, bypassing the web server.
 	 */
 	void open(Connection connection, ByteSocket socket) {
-		// Start on another thread: the socket cannot be closed until the upgrade is done
+		// Start on another thread, because a failed start closes the socket, which is not
+		// possible until this thread has finished the HTTP upgrade
 		this.context.after(Duration.ZERO,
 				new DirectFrameSocket(this.context, connection, socket, null, "an inbound connection")::start);
 	}
@@ -132,7 +133,8 @@ final class ConnectionHandler implements WebSocketHandler {
 	}
 
 	private static boolean isViolation(CloseStatus status) {
-		// Ignore close code 1007, with which the remote end rejects data that it received
+		// BAD_DATA (1007) is left out: it means that the remote end rejected our data,
+		// not that it sent an invalid frame
 		return status.equalsCode(CloseStatus.PROTOCOL_ERROR) || status.equalsCode(CloseStatus.TOO_BIG_TO_PROCESS);
 	}
 

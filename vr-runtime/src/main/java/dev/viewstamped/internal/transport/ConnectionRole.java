@@ -6,7 +6,7 @@ package dev.viewstamped.internal.transport;
  */
 enum ConnectionRole {
 
-	/** A member that connects to receive this member's messages. */
+	/** Another replica, which connects in order to receive the acceptor's messages. */
 	PEER,
 
 	/** A client. Messages flow in both directions. */

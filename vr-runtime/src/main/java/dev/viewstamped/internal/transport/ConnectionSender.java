@@ -56,9 +56,6 @@ final class ConnectionSender<M extends Message> {
 		return true;
 	}
 
-	/**
-	 * Send the queued messages. Does not block.
-	 */
 	void flush() {
 		try {
 			for (int i = 0; i < this.batch.frames(); i++) {

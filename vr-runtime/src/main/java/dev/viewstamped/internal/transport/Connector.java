@@ -29,8 +29,8 @@ final class Connector {
 	private static final long MAX_BACKOFF_NANOS = Duration.ofSeconds(2).toNanos();
 
 	/**
-	 * The maximum reconnect delay for a peer. It is short, because a member that restarts
-	 * without state waits only briefly for the existing group to connect to it.
+	 * The maximum reconnect delay for a peer. It is short, because a peer that restarts
+	 * without state may form a new group unless the existing one connects to it soon.
 	 */
 	private static final long MAX_PEER_BACKOFF_NANOS = Duration.ofMillis(500).toNanos();
 
@@ -187,8 +187,9 @@ final class Connector {
 	}
 
 	/**
-	 * Return the maximum backoff. It is long for a replaced member, which is about to
-	 * stop and connects by itself if it has yet to learn of its replacement.
+	 * Return the maximum reconnect delay. It is long for a member that has left the
+	 * group, since that process is expected to stop. If it keeps running unaware of its
+	 * removal, it connects to this replica on its own.
 	 */
 	private long maxBackoff() {
 		if (this.role != ConnectionRole.PEER) {
@@ -315,7 +316,6 @@ final class Connector {
 	 */
 	interface Listener {
 
-		/** A listener that ignores all events. */
 		Listener NONE = new Listener() {
 		};
 

@@ -34,7 +34,8 @@ final class DirectFrameSocket implements FrameSocket, WebSocketInput.Receiver {
 	private static final Log logger = NonBlockingLog.of(DirectFrameSocket.class);
 
 	/**
-	 * The maximum consecutive reads from a member. High, because it may send a snapshot.
+	 * The maximum consecutive reads on an outbound connection. It is high, because the
+	 * member at the other end may be sending a large checkpoint.
 	 */
 	private static final int READS_FROM_SERVER = 64;
 
@@ -77,7 +78,10 @@ final class DirectFrameSocket implements FrameSocket, WebSocketInput.Receiver {
 
 	private boolean readScheduled;
 
-	/** The position of the newest queued loop event after this socket's last read. */
+	/**
+	 * The position of the newest event in the event loop's queue when this socket was
+	 * last read. Reading from a client pauses while the loop is far behind that position.
+	 */
 	private long readPosition;
 
 	/** The content of the latest ping that has not been answered. */
@@ -155,9 +159,9 @@ final class DirectFrameSocket implements FrameSocket, WebSocketInput.Receiver {
 	}
 
 	/**
-	 * Return whether a client is sending faster than the loop handles its messages. The
-	 * rest then stays in its socket, where it neither delays nor displaces the messages
-	 * of others.
+	 * Return whether to pause reading, because the client sends faster than the event
+	 * loop handles its messages. The unread data stays in the socket's buffer, so that it
+	 * does not fill the queue that the loop shares among all connections.
 	 */
 	private boolean mustWait() {
 		return this.inbound && this.context.selector().backlog().isFarBehind(this.readPosition);

@@ -26,11 +26,10 @@ import javax.naming.directory.InitialDirContext;
 import org.springframework.util.StringUtils;
 
 /**
- * Resolves a name to the addresses of all instances. It asks the name servers through the
- * JDK's JNDI provider, because {@link InetAddress} caches an answer for 30 seconds and a
- * failure for 10, which only a setting for the whole JVM changes. That provider knows
- * neither search domains, which this class applies, nor the hosts file, for which it
- * falls back to {@link InetAddress}.
+ * Resolves a DNS name to the addresses of all instances. It queries the name servers
+ * through JNDI to bypass the cache of {@link InetAddress}, which can be configured only
+ * for the whole JVM. JNDI ignores search domains, so this class applies them itself. JNDI
+ * also ignores the hosts file, so a failed lookup falls back to {@link InetAddress}.
  */
 public final class DnsLookup {
 
@@ -123,7 +122,8 @@ public final class DnsLookup {
 					}
 				}
 				catch (NameNotFoundException | ServiceUnavailableException | OperationNotSupportedException ex) {
-					// NXDOMAIN, SERVFAIL or REFUSED, which concern only this name
+					// The server answered NXDOMAIN, SERVFAIL or REFUSED, so try the next
+					// name
 					failure = ex;
 				}
 			}
@@ -134,7 +134,7 @@ public final class DnsLookup {
 		}
 	}
 
-	// The DNS provider returns only text
+	// JNDI is safe here: its DNS provider returns only text, and deserializes no objects
 	@SuppressWarnings("BanJNDI")
 	private static List<InetAddress> records(DirContext context, String name, String type)
 			throws NamingException, UnknownHostException {

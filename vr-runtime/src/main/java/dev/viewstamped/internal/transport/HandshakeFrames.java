@@ -17,13 +17,16 @@ import dev.viewstamped.internal.spi.codec.MalformedDataException;
  */
 final class HandshakeFrames {
 
-	/** Signature label of the initiator's proof. */
+	/**
+	 * The label that is signed with the initiator's proof, so that the signature is not
+	 * valid for any other kind of frame.
+	 */
 	static final String CONNECT = "vr connect";
 
-	/** Signature label of an acceptance. */
+	/** The label that is signed with the frame that accepts a connection. */
 	static final String ACCEPT = "vr accept";
 
-	/** Signature label of a refusal. */
+	/** The label that is signed with the frame that refuses a connection. */
 	static final String REFUSE = "vr refuse";
 
 	/**

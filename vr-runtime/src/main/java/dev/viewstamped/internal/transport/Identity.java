@@ -33,7 +33,10 @@ record Identity(String group, int memberId, UUID processId, int memberCount, Str
 
 	private static final String UNKNOWN_PORT = ":0";
 
-	/** The suffix of the name of any group but the first of an application. */
+	/**
+	 * Matches the number at the end of a group's name, as in {@code shop-2}. If an
+	 * application has several groups, all but group 0 have such a suffix.
+	 */
 	private static final Pattern GROUP_NUMBER = Pattern.compile("-\\d{1,2}$");
 
 	private static final int MAX_GROUP_BYTES = 1 << 10;
@@ -99,9 +102,9 @@ record Identity(String group, int memberId, UUID processId, int memberCount, Str
 	}
 
 	/**
-	 * Check that the member that responded is the expected one. IDs that the group
-	 * assigns are never reused, so a later ID at the address means that the expected
-	 * member is gone.
+	 * Check that the member that responded is the expected one. A higher ID that is not
+	 * an initial member's means that the expected member has been replaced. Any other
+	 * unexpected ID is a misconfiguration.
 	 * @param initialMemberCount the number of members in the initial configuration
 	 * @return the reason to refuse the connection, or {@code null} if there is none
 	 */

@@ -20,8 +20,8 @@ import org.springframework.web.socket.CloseStatus;
 final class InboundConnection extends Connection {
 
 	/**
-	 * Maximum frame size that each connection can buffer by itself. Larger frames count
-	 * against the shared budget.
+	 * The maximum size of a frame that is read in one piece. Larger frames are
+	 * reassembled from parts, within a memory budget that all connections share.
 	 */
 	private static final int MAX_WHOLE_FRAME_BYTES = 1 << 15;
 

@@ -147,9 +147,6 @@ final class InboundConnections {
 		}
 	}
 
-	/**
-	 * Called when a connection is closed or authenticated.
-	 */
 	void onHandshakeEnded(InboundConnection connection) {
 		synchronized (this.unauthenticated) {
 			this.unauthenticated.remove(connection);
@@ -179,7 +176,9 @@ final class InboundConnections {
 			connection.refuse(refusal);
 			if (role == ConnectionRole.PEER && refusal.reason() == Refusal.Reason.MEMBER_MISMATCH
 					&& own.memberCount() > 0 && introduction.expectedMemberId() >= own.memberCount()) {
-				// Report the refused peer, which knows this address by a newer member ID
+				// The peer expected a member that joined later at this address, so its
+				// group is in a later epoch. Tell the replica about the peer despite the
+				// refusal
 				this.onPeer.accept(new Member(other.memberId(), other.address()));
 			}
 			return;

@@ -59,10 +59,12 @@ public interface MemberAddresses {
 	}
 
 	/**
-	 * Return the base URI that an instance would have if it served the group on its web
-	 * server's port instead of a dedicated port.
-	 * @param address the address with the instance's dedicated port
-	 * @param refused whether that port is closed. If not, it may be the web server's
+	 * Return a second base URI at which to probe an instance that did not answer as a
+	 * replica, in case it serves the transport through its application's web server.
+	 * @param address the address at which the first probe failed
+	 * @param refused {@code true} if that port was closed, so the URI has the web
+	 * server's port. If {@code false}, the URI keeps the port and has the web server's
+	 * path
 	 * @return the base URI, or {@code null} if there is no such alternative
 	 */
 	default @Nullable URI applicationBase(String address, boolean refused) {

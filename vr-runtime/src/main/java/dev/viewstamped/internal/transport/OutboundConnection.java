@@ -125,9 +125,9 @@ final class OutboundConnection extends Connection {
 	}
 
 	/**
-	 * Close the connection if the peer is silent. Nothing is ever sent on a connection
-	 * that receives from a peer, so silence may be the only sign of the peer's failure. A
-	 * live peer sends continually.
+	 * Close a connection to a peer if nothing has arrived for too long, since a live peer
+	 * sends continually. This end only receives on such a connection, so no failed write
+	 * would reveal that the peer is gone.
 	 */
 	@Override
 	void cutIfStuck() {
@@ -185,7 +185,6 @@ final class OutboundConnection extends Connection {
 		Challenge challenge = HandshakeFrames.readChallenge(frame);
 		Refusal refusal = selectVersion(challenge.version(), this.role);
 		if (refusal != null) {
-			// The remote end's protocol version is too old for this process
 			fail(ConnectFailedException.of("handshake refused: ", refusal.message()));
 			return;
 		}

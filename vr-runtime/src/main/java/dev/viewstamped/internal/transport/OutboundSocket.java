@@ -78,7 +78,8 @@ final class OutboundSocket implements AutoCloseable {
 		parameters.setEndpointIdentificationAlgorithm("HTTPS");
 		String sharedName = this.context.addressBook().addresses().sharedName();
 		if (sharedName != null) {
-			// The JDK accepts a certificate for this name, or else for the host
+			// Send the DNS name that all instances share as the SNI name. The JDK then
+			// accepts a certificate for either that name or the host
 			parameters.setServerNames(List.of(new SNIHostName(sharedName)));
 		}
 		engine.setSSLParameters(parameters);

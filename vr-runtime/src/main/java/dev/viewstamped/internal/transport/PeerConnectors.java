@@ -18,7 +18,10 @@ import dev.viewstamped.internal.protocol.model.Member;
  */
 final class PeerConnectors {
 
-	/** Few such connections are needed, since any peer can tell where the group is. */
+	/**
+	 * The maximum number of connections to replicas outside the known configuration. A
+	 * few suffice, since any of them can tell this replica about a newer configuration.
+	 */
 	private static final int MAX_UNKNOWN_PEERS = 8;
 
 	private static final long UNKNOWN_PEER_TTL_NANOS = Duration.ofSeconds(12).toNanos();

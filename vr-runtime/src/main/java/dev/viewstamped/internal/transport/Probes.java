@@ -67,7 +67,8 @@ public final class Probes {
 		if (first.refused() == second.refused() || second.result() instanceof ProbeResult.Unmarked) {
 			return second.result();
 		}
-		// One port is closed, but the other may still belong to a replica
+		// Only one of the two ports refused the connection. Do not report the cause as
+		// REFUSED, because a replica may be running behind the other port
 		return new ProbeResult.Unknown(((ProbeResult.Unknown) (first.refused() ? first : second).result()).problem());
 	}
 
@@ -150,7 +151,8 @@ public final class Probes {
 			}
 			String caller = ModelCodec.readAddress(fields);
 			if (!caller.isEmpty()) {
-				// Throws if the caller's address is invalid, since it is probed later
+				// Validate the caller's address, because this instance will probe it in
+				// return. The call throws if the address is invalid
 				this.context.addressBook().addresses().base(caller);
 			}
 			ByteWriter out = new ByteWriter(512);

@@ -16,9 +16,9 @@ record ProtocolRange(int oldest, int newest) {
 	}
 
 	/**
-	 * Return this range without the versions older than the given one. The newest version
-	 * always remains, so that an outdated process learns from its peers that it is too
-	 * old.
+	 * Return this range without the versions older than the given one. The result always
+	 * keeps the newest version, even if that is too old, so that an outdated process can
+	 * still start a handshake and be told why it is refused.
 	 */
 	ProtocolRange from(int version) {
 		return (version <= this.oldest) ? this : new ProtocolRange(Math.min(version, this.newest), this.newest);

@@ -13,9 +13,6 @@ import org.springframework.util.StringUtils;
  */
 record Refusal(Reason reason, String message) {
 
-	/**
-	 * Create a refusal for an unsupported protocol version.
-	 */
 	static Refusal version(int version, ProtocolRange supported) {
 		return new Refusal(Reason.VERSION,
 				"Protocol version " + version + " is not compatible with this group, which uses " + supported.describe()

@@ -58,23 +58,15 @@ public final class ReplicaTransport implements AutoCloseable {
 
 	/**
 	 * Create a transport that has not been started.
-	 * @param settings the settings of this process
-	 * @param addresses the member addresses
-	 * @param listener receives incoming messages
 	 * @param selector the selector of the event loop that serves the sockets
 	 * @param random the source of jitter and challenges, which must be thread-safe and,
 	 * if a secret is set, unpredictable
-	 * @param nanoTime a monotonic clock in nanoseconds
-	 * @param threads creates the threads
 	 */
 	public ReplicaTransport(TransportSettings settings, MemberAddresses addresses, TransportListener listener,
 			SocketSelector selector, RandomGenerator random, LongSupplier nanoTime, GroupThreads threads) {
 		this(settings, ProtocolRange.SUPPORTED, addresses, listener, selector, random, nanoTime, threads);
 	}
 
-	/**
-	 * Create a transport that supports the given protocol versions, without starting it.
-	 */
 	ReplicaTransport(TransportSettings settings, ProtocolRange protocols, MemberAddresses addresses,
 			TransportListener listener, SocketSelector selector, RandomGenerator random, LongSupplier nanoTime,
 			GroupThreads threads) {
@@ -127,9 +119,6 @@ public final class ReplicaTransport implements AutoCloseable {
 		this.context.addressBook().setInstallation(name);
 	}
 
-	/**
-	 * Start connecting to peers and accepting connections.
-	 */
 	public void start() {
 		this.inbound.open();
 		this.connectors.start();
@@ -144,7 +133,6 @@ public final class ReplicaTransport implements AutoCloseable {
 	 * All connections are re-established. With {@link TransportSettings#NO_MEMBER}, the
 	 * transport neither connects to other replicas nor accepts their connections. Does
 	 * not block.
-	 * @param memberId the member ID
 	 * @param address the address of this process as known to the group
 	 * @param processId a random, unique ID of the incarnation
 	 */
@@ -170,7 +158,7 @@ public final class ReplicaTransport implements AutoCloseable {
 	}
 
 	/**
-	 * Replace the set of peers with replicas that all take part in the group.
+	 * Replace the set of peers, none of which is a former member of the group.
 	 */
 	public void setPeers(List<Member> others) {
 		setPeers(others, Set.of());
@@ -192,7 +180,6 @@ public final class ReplicaTransport implements AutoCloseable {
 	 * Require members to use at least the protocol version that the group has agreed on.
 	 * Connections to older processes are closed, and both ends report the reason. Older
 	 * clients are not affected. Does not block.
-	 * @param protocol the minimum version
 	 */
 	public void requireProtocol(int protocol) {
 		this.context.requireProtocol(protocol);
@@ -208,7 +195,6 @@ public final class ReplicaTransport implements AutoCloseable {
 	/**
 	 * Queue a message for a client, or drop it. Never blocks or throws.
 	 * @param connection the ID of the connection on which the client's message arrived
-	 * @param message the message
 	 */
 	public void reply(long connection, ClientMessage message) {
 		offer(this.inbound.client(connection), message);
@@ -233,15 +219,11 @@ public final class ReplicaTransport implements AutoCloseable {
 
 	/**
 	 * Return the state of the connections to the other members, ordered by member ID.
-	 * @return one report per member
 	 */
 	public List<ConnectionReport> connections() {
 		return this.connectors.all().stream().map(this::report).toList();
 	}
 
-	/**
-	 * Return the counters accumulated since startup.
-	 */
 	public TransportCounters counters() {
 		return this.context.meter().counters();
 	}
@@ -350,8 +332,8 @@ public final class ReplicaTransport implements AutoCloseable {
 
 		@Override
 		public void onFailure(int memberId, @Nullable Refusal refusal) {
-			// A process that was never accepted as the member is misconfigured, not
-			// superseded
+			// Another process holds this member ID. Report this process as superseded
+			// only if a peer accepted it earlier; otherwise the ID is just misconfigured
 			if (refusal != null && refusal.reason() == Refusal.Reason.DUPLICATE_MEMBER
 					&& ReplicaTransport.this.member.getAndSet(false)) {
 				ReplicaTransport.this.listener

@@ -99,9 +99,6 @@ public final class SocketSelector {
 		return open;
 	}
 
-	/**
-	 * Wake the loop if it is asleep.
-	 */
 	public void wake() {
 		if (this.sleeping) {
 			this.sleeping = false;
@@ -126,7 +123,8 @@ public final class SocketSelector {
 	}
 
 	/**
-	 * Sleep for up to the given time. The event loop serves its sockets meanwhile.
+	 * Sleep for up to the given time. If the caller is the event loop, it keeps reading
+	 * and writing its sockets while it waits.
 	 */
 	void pause(Duration time) throws InterruptedException {
 		if (Thread.currentThread() == this.loop) {

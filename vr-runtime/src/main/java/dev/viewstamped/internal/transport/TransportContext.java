@@ -24,7 +24,10 @@ import org.springframework.web.socket.CloseStatus;
  */
 final class TransportContext {
 
-	/** The cap on open sockets, above the peer, client and handshake limits combined. */
+	/**
+	 * The limit on all open sockets. It exceeds the sum of the separate limits for peers,
+	 * clients and unauthenticated connections.
+	 */
 	private static final int MAX_CONNECTIONS = 640;
 
 	private static final Duration POLL_INTERVAL = Duration.ofMillis(10);

@@ -21,14 +21,10 @@ public interface TransportListener {
 	/**
 	 * Called with a message from a client.
 	 * @param connectionId the ID of the connection on which to respond
-	 * @param message the message
 	 * @return {@code false} if the message was dropped for lack of capacity
 	 */
 	boolean onClientMessage(long connectionId, ClientMessage message);
 
-	/**
-	 * Called when a client's connection closes.
-	 */
 	void onClientClosed(long connectionId);
 
 	/**

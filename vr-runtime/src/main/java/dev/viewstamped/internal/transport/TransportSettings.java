@@ -39,8 +39,9 @@ public record TransportSettings(String group, int memberId, UUID processId, int 
 	public static final int NO_MEMBER = -1;
 
 	/**
-	 * The longest pause after which a process keeps its connections. After a longer pause
-	 * it reconnects, because its machine may have been suspended or moved.
+	 * The longest time for which a process can be frozen and still keep its connections.
+	 * After a longer pause it reconnects, because its machine may have been suspended or
+	 * moved.
 	 */
 	public static final Duration LONGEST_PAUSE = Duration.ofSeconds(10);
 
@@ -85,9 +86,9 @@ public record TransportSettings(String group, int memberId, UUID processId, int 
 	}
 
 	/**
-	 * Return the maximum size of a frame from a client. It fits a command of twice the
-	 * allowed size, so that the client can receive a proper rejection for an oversized
-	 * command.
+	 * Return the maximum size of a frame from a client. It is up to twice the command
+	 * size limit, so that an oversized command still arrives and can be answered with a
+	 * rejection.
 	 */
 	int maxRequestFrameBytes() {
 		return (int) Math.min(maxFrameBytes(), Math.max(2L * this.maxCommandBytes, SMALLEST_MAX_REQUEST_FRAME_BYTES));

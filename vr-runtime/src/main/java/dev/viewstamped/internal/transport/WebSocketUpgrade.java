@@ -64,9 +64,6 @@ final class WebSocketUpgrade {
 		return (this.endpoint.getRawQuery() != null) ? path + "?" + this.endpoint.getRawQuery() : path;
 	}
 
-	/**
-	 * Read the server's response.
-	 */
 	void readResponse(WebSocketInput.Source in) throws IOException, ConnectFailedException {
 		HttpHead head = HttpHead.readResponse(in);
 		HttpHeaders headers = head.headers();

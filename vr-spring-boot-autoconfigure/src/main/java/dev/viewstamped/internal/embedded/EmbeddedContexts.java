@@ -110,9 +110,6 @@ public final class EmbeddedContexts {
 		return List.copyOf(this.contexts.values());
 	}
 
-	/**
-	 * Close the context of a member, if it is running.
-	 */
 	public void close(int memberId) {
 		ConfigurableApplicationContext context = this.contexts.remove(memberId);
 		if (context != null) {

@@ -154,8 +154,8 @@ public final class EmbeddedGroup implements VrConnectionDetails, ManagementPorts
 	}
 
 	/**
-	 * Return a member's storage directory. A member that restarts keeps its first one,
-	 * even if the configured directory depends on a port that was not known then.
+	 * Return a member's storage directory. The first result is remembered, so that a
+	 * restarted member finds its data even if the configured path resolves differently.
 	 */
 	String directory(int memberId, String configured) {
 		return this.directories.computeIfAbsent(memberId, (id) -> subdirectory(id, configured));

@@ -115,8 +115,9 @@ final class EmbeddedLaunch {
 	}
 
 	/**
-	 * Add only objects whose type the sibling does not have yet. Default initializers and
-	 * listeners may hold a reference to their context, so the sibling keeps its own.
+	 * Copy initializers or listeners to another member's application, except those of a
+	 * class that it already has. Spring's default ones may refer to their application
+	 * context, so they must not be shared.
 	 */
 	private static <T> void addMissing(Collection<T> wanted, Collection<T> present, Consumer<T> add) {
 		Set<Class<?>> types = new LinkedHashSet<>();

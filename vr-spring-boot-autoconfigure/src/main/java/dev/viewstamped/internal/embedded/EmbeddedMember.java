@@ -67,8 +67,8 @@ public final class EmbeddedMember implements ApplicationContextInitializer<Confi
 	private static final String HEAP_BUDGET_BEAN_NAME = "vrEmbeddedHeapBudget";
 
 	/**
-	 * A guard that always permits a bootstrap. It is authoritative, because no process
-	 * outside this JVM can know of the group.
+	 * A guard that always lets the members form a new group, without waiting to hear of
+	 * an existing one. An embedded group cannot exist outside this JVM.
 	 */
 	private static final BootstrapGuard AUTHORITATIVE_GUARD = new BootstrapGuard() {
 
@@ -204,8 +204,8 @@ public final class EmbeddedMember implements ApplicationContextInitializer<Confi
 	}
 
 	/**
-	 * Give this member its own subdirectories, since neither replicas nor web servers can
-	 * share one. The application's configured directories are not known any earlier.
+	 * Give this member its own subdirectory of the storage directory and of the web
+	 * server's directories, because members cannot share them.
 	 */
 	private void assignDirectories(ConfigurableEnvironment environment) {
 		Binder binder = Binder.get(environment);

@@ -69,10 +69,6 @@ public final class EmbeddedReplicas
 
 	private volatile boolean running;
 
-	/**
-	 * Create an instance.
-	 * @param withDemo whether the console may crash and restart the members
-	 */
 	EmbeddedReplicas(EmbeddedLaunch launch, ConfigurableApplicationContext first, boolean withDemo) {
 		this.launch = launch;
 		this.first = first;

@@ -33,8 +33,8 @@ import org.jspecify.annotations.Nullable;
 final class ClientLinks implements ShardLinks {
 
 	/**
-	 * How often a link asks for the primary per view change timeout. After three
-	 * unanswered requests, the group is assumed to have no primary.
+	 * How many times per view change timeout a link asks another group who its primary
+	 * is. After three unanswered requests, that group is assumed to have no primary.
 	 */
 	private static final int LOCATIONS_PER_VIEW_CHANGE_TIMEOUT = 5;
 
@@ -100,9 +100,6 @@ final class ClientLinks implements ShardLinks {
 		return (remote != null) ? remote : open(group);
 	}
 
-	/**
-	 * Return the report of the client for a group, or {@code null} if there is none.
-	 */
 	@Nullable NodeReport reportOf(ShardEntry group) {
 		Remote remote = remoteOf(group);
 		return (remote != null) ? remote.runtime.report() : null;
@@ -136,8 +133,9 @@ final class ClientLinks implements ShardLinks {
 	}
 
 	/**
-	 * {@inheritDoc} Also passes the listed addresses to the links, because a link cannot
-	 * learn of a reconfiguration once all the members that it knows are gone.
+	 * {@inheritDoc} Also gives each remaining link the current member addresses of its
+	 * group, because a link cannot find a group whose known members have all been
+	 * replaced.
 	 */
 	@Override
 	public synchronized void retain(List<ShardEntry> groups) {
@@ -205,7 +203,8 @@ final class ClientLinks implements ShardLinks {
 	}
 
 	/**
-	 * Identifies a group by number and ID, since a drain or restore frees the number.
+	 * Identifies a group by both number and ID, because a new group can reuse the number
+	 * of a group that was removed or restored from a backup.
 	 */
 	private record Target(int number, @Nullable UUID id) {
 

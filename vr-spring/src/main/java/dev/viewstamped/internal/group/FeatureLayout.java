@@ -94,7 +94,8 @@ public final class FeatureLayout implements StateLayout {
 	 * @param prefix the prefix of the map names
 	 * @param area the quota area that the maps count towards, or {@code null} for none
 	 * @param restored whether a group that is restored from a backup has their entries
-	 * @param grantsAccess whether an outdated copy of them could undo a logout
+	 * @param grantsAccess whether the maps hold login state such as HTTP sessions, so
+	 * that restoring an old copy could undo a logout
 	 */
 	public record Maps(String prefix, @Nullable StateArea area, boolean restored, boolean grantsAccess) {
 

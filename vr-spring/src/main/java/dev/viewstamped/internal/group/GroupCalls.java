@@ -43,9 +43,9 @@ public final class GroupCalls {
 	}
 
 	/**
-	 * Return operations that use the locks of the local group instead of those of group
-	 * 0.
-	 * @return the operations, which in group 0 are the {@link #routed() usual ones}
+	 * Return operations that send the library's calls, such as those for distributed
+	 * locks, to the local group instead of group 0. In group 0, this is {@link
+	 * #routed()}.
 	 */
 	public VrOperations local() {
 		return this.localTemplate;
@@ -59,9 +59,6 @@ public final class GroupCalls {
 		return this.otherTemplates.apply(other);
 	}
 
-	/**
-	 * Return the groups that can be called.
-	 */
 	public Topology topology() {
 		return this.partitioning.topology();
 	}

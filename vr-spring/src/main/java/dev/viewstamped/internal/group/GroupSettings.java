@@ -44,8 +44,7 @@ public record GroupSettings(ClientOptions client, TransportSettings transport, M
 	}
 
 	/**
-	 * Return whether this process is a witness.
-	 * @return {@code true} if it has a replica that runs none of the application
+	 * Return whether this process is a witness, which runs none of the application.
 	 */
 	public boolean isWitness() {
 		return this.replica != null && this.replica.options().kind().isWitness();

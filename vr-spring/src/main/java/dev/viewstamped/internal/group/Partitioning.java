@@ -43,7 +43,10 @@ public final class Partitioning implements CallRouter.OtherGroups {
 
 	private static final Log logger = NonBlockingLog.of(Partitioning.class);
 
-	/** Several, because a retry may run a caller's continuation, which can block. */
+	/**
+	 * The number of threads that retry calls. One is not enough, because completing a
+	 * call may run a callback of the application, which can block.
+	 */
 	private static final int RETRY_THREADS = 4;
 
 	private final GroupSettings settings;

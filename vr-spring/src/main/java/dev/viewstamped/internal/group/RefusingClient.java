@@ -12,9 +12,7 @@ import dev.viewstamped.internal.protocol.message.QueryReply;
 import dev.viewstamped.internal.protocol.message.Reply;
 
 /**
- * A client that fails every call at once.
- *
- * @param failure creates the exception of a call
+ * A client that fails every call at once, with the supplied exception.
  */
 record RefusingClient(Supplier<VrException> failure) implements VrClient {
 

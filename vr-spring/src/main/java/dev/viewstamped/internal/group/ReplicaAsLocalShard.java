@@ -13,9 +13,6 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * {@link LocalShard} that is backed by the replica of this process.
- *
- * @param settings the settings of the group
- * @param replica the runtime of the replica
  */
 record ReplicaAsLocalShard(GroupSettings settings, ReplicaRuntime replica) implements LocalShard {
 

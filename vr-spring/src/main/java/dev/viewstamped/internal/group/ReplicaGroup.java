@@ -165,10 +165,6 @@ public final class ReplicaGroup implements GroupContext, AutoCloseable {
 				this.service.propagation(), snapshots);
 	}
 
-	/**
-	 * Create a builder.
-	 * @param settings the settings of the group
-	 */
 	public static ReplicaGroupBuilder builder(GroupSettings settings) {
 		return new ReplicaGroupBuilder(settings);
 	}
@@ -208,9 +204,6 @@ public final class ReplicaGroup implements GroupContext, AutoCloseable {
 		this.registered = true;
 	}
 
-	/**
-	 * Start all stages.
-	 */
 	public void start() {
 		List.of(Stage.values()).forEach(this::start);
 	}
@@ -235,9 +228,6 @@ public final class ReplicaGroup implements GroupContext, AutoCloseable {
 		extensionsOf(stage).forEach(GroupExtension::start);
 	}
 
-	/**
-	 * Stop all stages.
-	 */
 	public void stop() {
 		reversed(List.of(Stage.values())).forEach(this::stop);
 	}

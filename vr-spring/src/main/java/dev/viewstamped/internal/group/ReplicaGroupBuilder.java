@@ -18,12 +18,13 @@ import tools.jackson.databind.json.JsonMapper;
 
 /**
  * Builds a {@link ReplicaGroup}.
- *
- * @see ReplicaGroup#builder(GroupSettings)
  */
 public final class ReplicaGroupBuilder {
 
-	/** Lets an existing group connect first. Twice the members' reconnect interval. */
+	/**
+	 * How long to wait before bootstrapping, so that the members of an existing group can
+	 * connect first. This is twice the interval at which they reconnect.
+	 */
 	private static final Duration BOOTSTRAP_DELAY = Duration.ofSeconds(1);
 
 	private final GroupSettings settings;
@@ -57,7 +58,6 @@ public final class ReplicaGroupBuilder {
 	/**
 	 * Add an extension. Within a stage, extensions start in the order in which they were
 	 * added.
-	 * @param factory creates the extension
 	 */
 	public ReplicaGroupBuilder extension(BuiltInFeature factory) {
 		this.extensions.add(factory);
@@ -65,8 +65,8 @@ public final class ReplicaGroupBuilder {
 	}
 
 	/**
-	 * Set the guards that can prevent the replica from bootstrapping a new group.
-	 * @param guards the guards, which {@link #build()} consults
+	 * Set the guards that can prevent the replica from bootstrapping a new group. They
+	 * are consulted by {@link #build()}.
 	 */
 	public ReplicaGroupBuilder guards(List<BootstrapGuard> guards) {
 		this.guards = List.copyOf(guards);
@@ -101,8 +101,8 @@ public final class ReplicaGroupBuilder {
 	}
 
 	/**
-	 * Set the customizers of the mapper for the application's objects.
-	 * @param customizers the customizers, in the order in which they are applied
+	 * Set the customizers of the mapper for the application's objects, in the order in
+	 * which they are applied.
 	 */
 	public ReplicaGroupBuilder jsonCustomizers(List<Consumer<JsonMapper.Builder>> customizers) {
 		this.jsonCustomizers = List.copyOf(customizers);
@@ -112,17 +112,12 @@ public final class ReplicaGroupBuilder {
 	/**
 	 * Set how a stopping replica learns whether it leaves the group for good. By default
 	 * it expects to be restarted.
-	 * @param departure the source of that information
 	 */
 	public ReplicaGroupBuilder departure(Departure departure) {
 		this.departure = departure;
 		return this;
 	}
 
-	/**
-	 * Set the time that handlers see, for a test.
-	 * @param timeShift the difference from the wall clock
-	 */
 	public ReplicaGroupBuilder timeShift(TimeShift timeShift) {
 		this.timeShift = timeShift;
 		return this;

@@ -31,7 +31,7 @@ public interface TimeShift {
 	}
 
 	/**
-	 * Return whether the time has been moved, so that timers do not measure real time.
+	 * Return whether a test has moved the replicated time away from the wall clock.
 	 */
 	default boolean isMoved() {
 		return false;

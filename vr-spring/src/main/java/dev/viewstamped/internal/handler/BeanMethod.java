@@ -54,7 +54,6 @@ public record BeanMethod(CandidateBean owner, Method method, String role) {
 
 	/**
 	 * Find the methods that have an annotation, ordered by bean and then by signature.
-	 * @param beans the beans to search
 	 * @param annotation the annotation, which may also be on an overridden method
 	 * @param role the role that the annotation gives a method, such as "a handler"
 	 */
@@ -109,8 +108,7 @@ public record BeanMethod(CandidateBean owner, Method method, String role) {
 	}
 
 	/**
-	 * Return the bean that declares the method.
-	 * @return the bean, which may be a proxy
+	 * Return the bean that declares the method, which may be a proxy.
 	 */
 	Object bean() {
 		return this.owner.instance().get();
@@ -184,7 +182,6 @@ public record BeanMethod(CandidateBean owner, Method method, String role) {
 	 * Create an exception that explains why the method is not valid for its role.
 	 * @param reason the problem, without a full stop
 	 * @param action the fix, without a full stop
-	 * @return the exception to throw
 	 */
 	public StartupException invalid(String reason, String action) {
 		return new StartupException("Method %s cannot be %s: %s".formatted(this, this.role, reason), action + ".");

@@ -91,8 +91,8 @@ public final class CallEnvelope implements CallerContext {
 	}
 
 	/**
-	 * Return whether the caller relies on an idempotency key. A primary that does not
-	 * find the key must not run the call.
+	 * Return whether the caller has passed an idempotency key. A primary whose release
+	 * does not declare that key must refuse the call, as it could not deduplicate it.
 	 */
 	public boolean hasKey() {
 		return this.hasKey;
@@ -102,7 +102,7 @@ public final class CallEnvelope implements CallerContext {
 	 * Return whether a payload is a query that was sent as a command to lock partitions.
 	 */
 	public static boolean isRoutedQuery(byte[] payload) {
-		// Parse the envelope only if it has a routing, which is always the first field
+		// Avoid parsing most envelopes: routing data, if present, is the first field
 		int first = isEmpty(payload) ? payload.length : startOfFields(payload);
 		CallEnvelope envelope = (first < payload.length && payload[first] == ROUTING) ? in(payload) : null;
 		return envelope != null && envelope.routing.query();
@@ -128,9 +128,7 @@ public final class CallEnvelope implements CallerContext {
 	}
 
 	/**
-	 * Add a routing to the envelope of a payload.
-	 * @param payload a command or query without a routing
-	 * @param routing the routing
+	 * Add routing data to the envelope of a serialized command or query that has none.
 	 */
 	public static byte[] route(byte[] payload, CallRouting routing) {
 		int end = end(payload);
@@ -195,9 +193,9 @@ public final class CallEnvelope implements CallerContext {
 	}
 
 	/**
-	 * Return the exception to report for a failed handler. If the refusal thrown by
-	 * {@link #principal()} is among the causes, it is unwrapped, because Spring Security
-	 * wraps it when it evaluates an expression.
+	 * Return the exception to report for a failed handler. If {@link #principal()} threw
+	 * because the principal was too large to be sent, return that exception without the
+	 * wrappers that Spring Security adds. Otherwise return the given failure.
 	 */
 	public Throwable refusalOr(Throwable failure) {
 		Throwable cause = hasPrincipal() ? null : failure;

@@ -15,9 +15,10 @@ import org.jspecify.annotations.Nullable;
  * @param groupId the ID that the receiving group must have, or {@code null} for any
  * @param retry the earlier request of this call, or {@code null} if this is the first
  * @param query whether a query is sent as a command, so that it can lock partitions
- * @param slots the slots that this group reads for a {@code queryAll} call, or
- * {@code null} for any other call
- * @param page whether to read only as many of those slots as fill one page
+ * @param slots the slots that this group reads for a {@code queryAll} call, or {@code
+ * null} for any other call
+ * @param page whether the call is {@code queryAllInPages}, which reads only as many of
+ * those slots as fit into its size limit
  */
 public record CallRouting(@Nullable UUID groupId, @Nullable Retry retry, boolean query, @Nullable BitSet slots,
 		boolean page) {

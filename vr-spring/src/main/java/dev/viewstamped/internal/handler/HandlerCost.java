@@ -32,7 +32,10 @@ public final class HandlerCost {
 
 	private static final long WARNING_INTERVAL_NANOS = 10_000_000_000L;
 
-	/** The number of fast calls required before another slow call is ignored. */
+	/**
+	 * A single slow call is ignored as an outlier, but only if this many fast calls have
+	 * happened since the previous slow call.
+	 */
 	private static final int FAST_CALLS = 32;
 
 	private final long fastNanos;

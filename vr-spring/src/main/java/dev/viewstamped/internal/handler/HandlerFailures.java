@@ -120,9 +120,6 @@ public final class HandlerFailures {
 		return null;
 	}
 
-	/**
-	 * Return the result for a command whose changes are too large for one log entry.
-	 */
 	public byte[] tooLarge(FailedCall call, int changes, int bytes) {
 		logger.warn(("The %s was not applied because it is too large: it changed %s entries, which take %s "
 				+ "bytes including its result, in %s")
@@ -134,9 +131,6 @@ public final class HandlerFailures {
 							.formatted(call, changes, bytes, Entry.MAX_PAYLOAD_BYTES)));
 	}
 
-	/**
-	 * Return the result for a command whose return value exceeds the size limit.
-	 */
 	public byte[] resultTooLarge(FailedCall call, int bytes, int maxBytes) {
 		return encode(call, new Failure("result-too-large",
 				("The result of the %s has %s bytes, but the limit is %s (vr.limits.command-size). " + "%s").formatted(
@@ -146,16 +140,10 @@ public final class HandlerFailures {
 								: "Nothing was changed. Return a smaller result, and fetch the rest with a query")));
 	}
 
-	/**
-	 * Return whether a result reports that its command timed out.
-	 */
 	public boolean isTimeout(byte[] result) {
 		return Failure.hasCode(result, FailureTranslator.TIMEOUT);
 	}
 
-	/**
-	 * Return the result for a command that timed out.
-	 */
 	public byte[] timedOut(FailedCall call) {
 		return encode(call, new Failure(FailureTranslator.TIMEOUT,
 				("The %s was aborted because it ran longer than vr.limits.command-time. Its changes were discarded, "
@@ -164,9 +152,6 @@ public final class HandlerFailures {
 					.formatted(call)));
 	}
 
-	/**
-	 * Log that a command is being interrupted, with the handler's current stack trace.
-	 */
 	public void logInterrupt(FailedCall call, StackTraceElement[] stack) {
 		RuntimeException where = new RuntimeException("Stack trace of the handler");
 		where.setStackTrace(stack);

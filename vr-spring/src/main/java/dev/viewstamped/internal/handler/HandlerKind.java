@@ -35,9 +35,6 @@ public enum HandlerKind {
 		this.annotation = annotation;
 	}
 
-	/**
-	 * Return the {@code Command} or {@code Query} interface.
-	 */
 	Class<?> messageInterface() {
 		return this.messageInterface;
 	}

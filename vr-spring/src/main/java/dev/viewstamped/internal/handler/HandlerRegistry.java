@@ -42,7 +42,6 @@ public final class HandlerRegistry {
 
 	/**
 	 * Find and validate all handlers.
-	 * @param beans the beans to search
 	 * @throws StartupException if an annotated method cannot be a handler
 	 */
 	public void register(List<CandidateBean> beans) {
@@ -69,8 +68,7 @@ public final class HandlerRegistry {
 	}
 
 	/**
-	 * Return the names of the commands that have a handler, in alphabetical order.
-	 * @return the wire names
+	 * Return the wire names of the commands that have a handler, in alphabetical order.
 	 */
 	public Set<String> commandNames() {
 		return this.commands.names();
@@ -85,8 +83,7 @@ public final class HandlerRegistry {
 	}
 
 	/**
-	 * Return the names of the queries that have a handler, in alphabetical order.
-	 * @return the wire names
+	 * Return the wire names of the queries that have a handler, in alphabetical order.
 	 */
 	public Set<String> queryNames() {
 		return this.queries.names();
@@ -105,8 +102,9 @@ public final class HandlerRegistry {
 	}
 
 	/**
-	 * Reject a command or query whose name could select the handler of another class.
-	 * Only an explicit name may select a handler method that takes plain arguments.
+	 * Reject a command or query class that has no handler of its own, if its name could
+	 * reach an unrelated handler. A class with an explicit {@code @ReplicatedName} may
+	 * still address a handler method that takes plain arguments.
 	 * @throws CommandRejectedException if the name does not identify the class
 	 */
 	public void checkName(HandlerKind kind, Class<?> messageType, String name) {
@@ -134,18 +132,12 @@ public final class HandlerRegistry {
 		return this.commands.handlerNamed(name);
 	}
 
-	/**
-	 * Return the handlers of the application, without those of this library.
-	 */
 	public List<Handler> applicationHandlers() {
 		return Stream.concat(commandNames().stream().map(this::command), queryNames().stream().map(this::query))
 			.filter((handler) -> handler != null && !handler.name().startsWith(LibraryNames.PREFIX))
 			.toList();
 	}
 
-	/**
-	 * Return the exception types that callers in this process may rebuild.
-	 */
 	public AllowedExceptions allowedExceptions() {
 		return this.mapper.failures().allowed();
 	}

@@ -21,9 +21,6 @@ import org.springframework.core.annotation.AnnotatedElementUtils;
  */
 public record HandlerSignature(String name, MessageType type, Method method, ReadOptions readOptions) {
 
-	/**
-	 * Return whether a method has one of the handler annotations, or inherits one.
-	 */
 	public static boolean isHandler(Method method) {
 		return AnnotatedElementUtils.hasAnnotation(method, ReplicatedCommand.class)
 				|| AnnotatedElementUtils.hasAnnotation(method, ReplicatedQuery.class);

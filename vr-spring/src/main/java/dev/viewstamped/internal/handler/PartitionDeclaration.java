@@ -149,7 +149,8 @@ public record PartitionDeclaration(List<Source> sources, boolean usesGlobalState
 				partitions.add(partitionOf(key, call));
 			}
 			if (keys instanceof Set) {
-				// Sort, so that equal sets yield the same first partition in any order
+				// Sort, because a call's first partition is significant, and must not
+				// depend on the iteration order of a set
 				partitions.subList(start, partitions.size())
 					.sort(Comparator.comparing(Partition::prefix, Arrays::compareUnsigned));
 			}

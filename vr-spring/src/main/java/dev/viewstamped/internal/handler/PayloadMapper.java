@@ -51,10 +51,6 @@ public final class PayloadMapper implements ValueMappers {
 		this(List.of());
 	}
 
-	/**
-	 * Create a mapper.
-	 * @param customizers change how the application's objects are serialized
-	 */
 	public PayloadMapper(List<Consumer<JsonMapper.Builder>> customizers) {
 		this.applicationMapper = customizers.isEmpty() ? this.mapper : ExactJson.mapper(customizers);
 		this.failures = new FailureTranslator(this.applicationMapper);
@@ -80,9 +76,6 @@ public final class PayloadMapper implements ValueMappers {
 		return this.mapper;
 	}
 
-	/**
-	 * Return the mapper for the application's objects.
-	 */
 	public JsonMapper applicationJson() {
 		return this.applicationMapper;
 	}
@@ -274,9 +267,6 @@ public final class PayloadMapper implements ValueMappers {
 		}
 	}
 
-	/**
-	 * Encode a successful result without a value.
-	 */
 	public byte[] encodeVoid() {
 		return SUCCESS.clone();
 	}
@@ -285,9 +275,6 @@ public final class PayloadMapper implements ValueMappers {
 		return new Failure(code, message).encode();
 	}
 
-	/**
-	 * Encode the failure of a call whose envelope is malformed.
-	 */
 	public byte[] encodeUnreadableEnvelope(HandlerKind kind) {
 		return encodeFailure("unreadable-" + kind, "The context of the %s cannot be read".formatted(kind));
 	}

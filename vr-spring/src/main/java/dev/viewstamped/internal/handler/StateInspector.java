@@ -29,7 +29,8 @@ import org.springframework.util.StringUtils;
 public final class StateInspector {
 
 	/**
-	 * Field annotations that, unlike all others, do not suggest an injected field.
+	 * Annotations that say nothing about injection. A field with any other annotation is
+	 * assumed to be injected.
 	 */
 	private static final Set<String> NEUTRAL = Set.of("Nullable", "NonNull", "Nonnull", "Deprecated");
 
@@ -107,17 +108,11 @@ public final class StateInspector {
 		return (empty && isModifiable(type)) ? "is an empty, modifiable collection" : null;
 	}
 
-	/**
-	 * Return whether the type is an immutable plain value.
-	 */
 	private static boolean isValue(Class<?> type) {
 		return ClassUtils.isPrimitiveOrWrapper(type) || type == String.class || type.isEnum()
 				|| TemporalAccessor.class.isAssignableFrom(type) || TemporalAmount.class.isAssignableFrom(type);
 	}
 
-	/**
-	 * Return the value of a field, or {@code null} if the field is inaccessible.
-	 */
 	private static @Nullable Object value(Field field, @Nullable Object target) {
 		return field.trySetAccessible() ? ReflectionUtils.getField(field, target) : null;
 	}

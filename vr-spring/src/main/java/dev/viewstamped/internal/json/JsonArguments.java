@@ -33,9 +33,9 @@ import org.springframework.util.Assert;
 /**
  * JSON codec for the arguments of a method, which are passed as an {@code Object[]}. They
  * are written as an object with one property for each parameter, exactly as a record with
- * the same components would be. Unlike a component, an argument must not be absent unless
- * its parameter is optional. Otherwise the callers of an older release would pass zero
- * for a parameter that was renamed.
+ * the same components would be. A missing argument is an error unless its parameter is
+ * optional, so that a renamed parameter does not silently receive zero from callers that
+ * still use the old name.
  */
 public final class JsonArguments implements PayloadCodec {
 

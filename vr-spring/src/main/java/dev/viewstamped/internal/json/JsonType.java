@@ -87,9 +87,6 @@ public final class JsonType implements PayloadCodec {
 		return this.type.getRawClass();
 	}
 
-	/**
-	 * Return the direct codec, or {@code null} if the type requires Jackson.
-	 */
 	public @Nullable DirectCodec direct() {
 		return codecs().direct();
 	}
@@ -269,7 +266,7 @@ public final class JsonType implements PayloadCodec {
 			return unknownProperties(codecs().writer().writeValueAsBytes(value), 0);
 		}
 		catch (RuntimeException | StackOverflowError ex) {
-			// A getter failed on a missing property, so count all unknown ones as lost
+			// The value cannot be serialized, so assume it has no write-only properties
 			return Set.of();
 		}
 	}

@@ -133,7 +133,8 @@ final class JsonValueCodec<V> implements ValueCodec<V> {
 				return before;
 			}
 			this.type.check(value, json, 0, Purpose.STORE);
-			// Keep unknown properties only if the value's class is unchanged
+			// Carry over the stored JSON properties that this release does not know,
+			// unless the new value has another class
 			boolean sameClass = original.getClass() == value.getClass();
 			return sameClass ? withUnknownProperties(before, known, value, json) : json;
 		});
@@ -141,8 +142,8 @@ final class JsonValueCodec<V> implements ValueCodec<V> {
 
 	/**
 	 * Return whether a value is unchanged although its JSON differs, because an unordered
-	 * collection iterates in another order, or because a module writes other bytes each
-	 * time, as encryption with a random initialization vector does.
+	 * collection iterates in another order, or because a custom serializer writes
+	 * different bytes each time, as encryption with a random initialization vector does.
 	 */
 	private boolean differsOnlyInForm(V original, byte[] known, V value, byte[] json) {
 		boolean unstable = differInOrder(known, json)
@@ -185,8 +186,8 @@ final class JsonValueCodec<V> implements ValueCodec<V> {
 		}
 		byte[] merged = merge(new UnknownProperties(unknown, true), before, known, json);
 		if (RoundTripCheck.compare(value, decode(merged)) != null) {
-			// Merge again with all properties, because an omitted one was not read back
-			// equal, for example because its default varies
+			// The first merge left out unchanged properties that the stored JSON lacked.
+			// That changed the value (a default may vary), so include them
 			merged = merge(new UnknownProperties(unknown, false), before, known, json);
 			this.type.check(value, merged, 0, Purpose.STORE);
 		}

@@ -17,9 +17,6 @@ public final class CurrentHandler {
 	@SuppressWarnings("ThreadLocalUsage") // One JVM may run several replicas
 	private final ThreadLocal<@Nullable StateView> current = new ThreadLocal<>();
 
-	/**
-	 * Run a handler on the calling thread.
-	 */
 	public <T extends @Nullable Object> T run(StateView view, Call<T> handler) throws Throwable {
 		if (isRunning()) {
 			throw new IllegalStateException(
@@ -76,7 +73,8 @@ public final class CurrentHandler {
 
 	/**
 	 * Return the caller of the handler that is running on this thread.
-	 * @return the caller, or {@code null} if this is the caller's own thread
+	 * @return the caller, or {@code null} for a local read, which runs on the thread of
+	 * its caller
 	 * @throws IllegalStateException if no handler is running on this thread
 	 */
 	public @Nullable CallerContext caller() {

@@ -37,10 +37,6 @@ final class Declarations {
 		}
 	}
 
-	/**
-	 * Check that declarations are still possible.
-	 * @param subject the thing being declared, for the error message
-	 */
 	void checkOpen(String subject) {
 		if (this.sealed) {
 			throw new IllegalStateException(("%s cannot be created because the replica has already started. "
@@ -78,9 +74,6 @@ final class Declarations {
 			.toList();
 	}
 
-	/**
-	 * Return the migrations of all maps, in the order in which they run.
-	 */
 	List<Migration<?, ?>> migrations() {
 		return this.migrations;
 	}

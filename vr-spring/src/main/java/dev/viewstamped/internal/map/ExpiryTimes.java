@@ -18,8 +18,9 @@ import dev.viewstamped.internal.protocol.state.Tree;
  * @param tree the stored tree
  * @param nowNanos the replicated time, in nanoseconds since the Unix epoch
  * @param lockedAtNanos returns when the partition of a key was locked, or {@link #NEVER}.
- * Time is paused for a locked partition, because the holder judges its entries by the
- * time of the lock, and may renew one that a reader would otherwise see expire
+ * No entry expires while its partition is locked. The transaction with the lock may still
+ * extend the entry's life, so a reader would otherwise see the entry expire and then
+ * reappear
  */
 public record ExpiryTimes(Tree tree, long nowNanos, ToLongFunction<byte[]> lockedAtNanos) {
 
@@ -32,9 +33,6 @@ public record ExpiryTimes(Tree tree, long nowNanos, ToLongFunction<byte[]> locke
 		this(tree, nowNanos, (key) -> NEVER);
 	}
 
-	/**
-	 * Return the name of the tree that holds the expiry times of a map.
-	 */
 	public static String treeName(String map) {
 		return "vr.expiry." + map;
 	}
@@ -64,8 +62,8 @@ public record ExpiryTimes(Tree tree, long nowNanos, ToLongFunction<byte[]> locke
 	}
 
 	/**
-	 * Return the expiry time encoded in a key of the expiry tree, or {@link #NEVER} if
-	 * the key belongs to the part of the tree that is not ordered by time.
+	 * Return the expiry time in a key of the expiry tree. The tree also has keys that
+	 * look up the time of a map entry, for which the result is {@link #NEVER}.
 	 */
 	public static long timeAt(byte[] treeKey) {
 		return (Arrays.compareUnsigned(treeKey, POSITIONS.to()) < 0) ? ByteBuffer.wrap(treeKey).getLong(1) : NEVER;
@@ -89,9 +87,6 @@ public record ExpiryTimes(Tree tree, long nowNanos, ToLongFunction<byte[]> locke
 		return timeNanos <= this.nowNanos && timeNanos <= this.lockedAtNanos.applyAsLong(key);
 	}
 
-	/**
-	 * Return the earliest expiry time.
-	 */
 	public long firstNanos() {
 		Cursor cursor = POSITIONS.cursor(this.tree);
 		return cursor.next() ? timeAt(cursor.key()) : NEVER;

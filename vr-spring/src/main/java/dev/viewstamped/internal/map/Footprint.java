@@ -20,10 +20,6 @@ public record Footprint(Set<Partition> partitions, boolean global) {
 	/** The footprint of a call without partition keys. */
 	public static final Footprint GLOBAL = new Footprint(Set.of(), true);
 
-	/**
-	 * Return a copy of this footprint with the given partition added.
-	 * @param partition the partition, or {@code null} for none
-	 */
 	public Footprint with(@Nullable Partition partition) {
 		if (partition == null || this.partitions.contains(partition)) {
 			return this;
@@ -41,10 +37,6 @@ public record Footprint(Set<Partition> partitions, boolean global) {
 		return this.partitions.size() + (this.global ? 1 : 0) > 1;
 	}
 
-	/**
-	 * Return the first partition.
-	 * @return the partition, or {@code null} if the call has no partition keys
-	 */
 	public @Nullable Partition first() {
 		return this.partitions.isEmpty() ? null : this.partitions.iterator().next();
 	}

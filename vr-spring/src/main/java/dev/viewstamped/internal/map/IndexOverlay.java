@@ -24,7 +24,8 @@ final class IndexOverlay<V> {
 	private final Tree stored;
 
 	/**
-	 * The entries by key in the index tree, with {@code null} for removed index entries.
+	 * The command's changes to the index tree. Each key is an index key plus a map key,
+	 * and leads to the map entry, or to {@code null} if it was removed from the index.
 	 */
 	private final TreeMap<byte[], @Nullable PendingEntry<V>> positions = new TreeMap<>(Arrays::compareUnsigned);
 
@@ -47,7 +48,7 @@ final class IndexOverlay<V> {
 	}
 
 	/**
-	 * Return a snapshot of the pending positions in a range.
+	 * Return a snapshot of the command's changes to a range of the index tree.
 	 */
 	NavigableMap<byte[], @Nullable PendingEntry<V>> snapshot(KeyRange range) {
 		this.unsettled.entrySet().removeIf(this::settle);
@@ -55,9 +56,10 @@ final class IndexOverlay<V> {
 	}
 
 	/**
-	 * Update an entry's positions in the index. Every scan does this for every mutable
-	 * value, so nothing is encoded unless the indexed values have changed.
-	 * @return whether the positions stay valid until the entry is accessed again
+	 * Index a map entry again. Mutable values are checked before every scan, so the index
+	 * keys are encoded only if the index function's result has changed.
+	 * @return {@code true} if the value is immutable or removed, and so needs no further
+	 * check until the command accesses it again
 	 */
 	private boolean settle(Map.Entry<byte[], Unsettled<V>> entry) {
 		Unsettled<V> known = entry.getValue();
@@ -87,11 +89,11 @@ final class IndexOverlay<V> {
 	}
 
 	/**
-	 * A map entry whose positions in the index may be out of date.
+	 * A map entry whose index keys may be out of date.
 	 *
 	 * @param managed the entry
-	 * @param indexed the indexed values at the last scan, or {@code null} if the entry
-	 * was accessed since
+	 * @param indexed the index function's result at the last scan, or {@code null} if the
+	 * entry was accessed since
 	 */
 	private record Unsettled<V>(ManagedValue<V> managed, @Nullable List<?> indexed) {
 	}

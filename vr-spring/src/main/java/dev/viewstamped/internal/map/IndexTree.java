@@ -73,15 +73,13 @@ final class IndexTree {
 		return null;
 	}
 
-	/**
-	 * Return the stored index keys of an entry.
-	 */
 	static List<byte[]> indexKeys(Tree stored, byte[] key) {
 		return decode(stored.get(recordKey(key)));
 	}
 
 	/**
-	 * Set or remove an entry's index keys, given in the stored form of another group.
+	 * Variant of {@link #set} that takes the map key and its index keys as an index tree
+	 * stores them, for example when they are copied from another group.
 	 */
 	void setRecord(byte[] recordKey, byte @Nullable [] record) {
 		set(Arrays.copyOfRange(recordKey, 1, recordKey.length), decode(record));
@@ -96,21 +94,21 @@ final class IndexTree {
 	}
 
 	/**
-	 * Return the key of the entry that a stored position refers to.
+	 * Extract the map key from a key of the index tree (index key plus map key).
 	 */
 	static byte[] keyAt(byte[] position, byte[] value) {
 		return Arrays.copyOfRange(position, position.length - ByteBuffer.wrap(value).getInt(), position.length);
 	}
 
 	/**
-	 * Return the positions whose index key starts with the given bytes.
+	 * Return the range of the tree whose index keys start with the given bytes.
 	 */
 	static KeyRange startingWith(byte[] prefix) {
 		return KeyRange.startingWith(position(prefix, KeyRange.MIN_KEY));
 	}
 
 	/**
-	 * Return the positions whose index key is within the given bounds.
+	 * Return the range of the tree whose index keys are within the given bounds.
 	 */
 	static KeyRange between(byte[] fromInclusive, byte @Nullable [] toExclusive) {
 		return new KeyRange(position(fromInclusive, KeyRange.MIN_KEY),
@@ -118,7 +116,7 @@ final class IndexTree {
 	}
 
 	/**
-	 * Return the positions of a range whose index keys have been given a prefix.
+	 * Prepend a prefix, such as a partition's, to the index keys that bound a range.
 	 */
 	static KeyRange within(byte[] prefix, KeyRange positions) {
 		UnaryOperator<byte[]> prefixed = (bound) -> position(prefix, Arrays.copyOfRange(bound, 1, bound.length));

@@ -76,12 +76,13 @@ final class IndexUpdate<V> {
 		for (Change<V> change : this.changes) {
 			List<byte[]> indexKeys = index.indexKeys(change.key(), change.after());
 			if (index.isUnique() && phase == Phase.BUILDING) {
-				// Keep only keys already indexed, so that the build detects duplicates
+				// Add no index keys to a unique index that is being built. Leave that to
+				// the background build, so that it is the build that reports duplicates
 				indexKeys = retained(indexKeys, IndexTree.indexKeys(this.view.tree(index.treeName()), change.key()));
 			}
 			List<byte[]> updated = indexKeys;
-			// Check uniqueness if the index keys changed, or if the entry had expired,
-			// because another entry may have taken its keys meanwhile
+			// Check uniqueness if the index keys changed. Also check if the map entry had
+			// expired, because another entry may have taken its index keys since then
 			if ((tree.set(change.key(), updated) || change.before() == null) && index.isUnique()) {
 				checks.add(() -> index.checkUnique(tree, change.key(), updated, this.isLive));
 			}
@@ -98,9 +99,6 @@ final class IndexUpdate<V> {
 			.size() < after.size();
 	}
 
-	/**
-	 * Return the index keys that are also in another sorted list.
-	 */
 	private static List<byte[]> retained(List<byte[]> indexKeys, List<byte[]> others) {
 		return indexKeys.stream()
 			.filter((indexKey) -> Collections.binarySearch(others, indexKey, Arrays::compareUnsigned) >= 0)

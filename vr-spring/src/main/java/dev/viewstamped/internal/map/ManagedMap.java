@@ -92,9 +92,6 @@ final class ManagedMap<V> {
 		return this.values.get(key);
 	}
 
-	/**
-	 * Track a value that the command has read for the first time.
-	 */
 	void read(byte[] key, ManagedValue<V> value) {
 		this.values.put(key, value);
 		accessed(key, value);
@@ -113,8 +110,8 @@ final class ManagedMap<V> {
 	 * @return the entry
 	 */
 	ManagedValue<V> put(byte[] key, V value, byte @Nullable [] origin) {
-		// Load the old value only if the map has indexes, because it may have to be
-		// fetched from another group
+		// Load the old value only if an index update needs it, because loading may mean a
+		// request to another group
 		ManagedValue<V> entry = detach(key, !this.map.indexes().isEmpty());
 		entry.set(value, origin);
 		this.size++;
@@ -166,7 +163,7 @@ final class ManagedMap<V> {
 	}
 
 	/**
-	 * Start a scan over a snapshot of a range of positions in a complete index.
+	 * Start a scan over a snapshot of a range of a fully built index.
 	 */
 	EntryScan<V> scan(MapIndex<?, ?, V> index, KeyRange range) {
 		Tree positions = this.view.tree(index.treeName());
@@ -239,9 +236,10 @@ final class ManagedMap<V> {
 	}
 
 	/**
-	 * Mark this map's migrations as complete, because the map was empty. A migration is
-	 * not marked while an earlier one has work left, or if the command has read
-	 * unmigrated data, because values in the old form could then still be written here.
+	 * Mark this map's migrations as complete, because the map was empty and has nothing
+	 * to migrate. Leave a migration open if unmigrated values could still be copied into
+	 * this map: while an earlier migration of any map has work left, or if this command
+	 * has read an unmigrated entry.
 	 */
 	private void skipMigrations(Supplier<PendingTrees> trees) {
 		for (Migration<?, ?> required : this.map.requiredMigrations()) {

@@ -68,8 +68,8 @@ final class ManagedValue<V> {
 	}
 
 	/**
-	 * Return the bytes from which the value was decoded, if they may contain unknown
-	 * properties.
+	 * Return the bytes from which the value was decoded, if they may contain JSON
+	 * properties that its class does not know.
 	 */
 	byte @Nullable [] unknownOrigin() {
 		return this.fullyKnown ? null : this.readFrom;

@@ -25,10 +25,6 @@ import org.springframework.util.Assert;
 
 /**
  * {@link ReplicatedIndex} implementation. Like its map, it holds no entries.
- *
- * @param <I> the type of the indexed values
- * @param <K> the key type
- * @param <V> the value type
  */
 public final class MapIndex<I, K, V> implements ReplicatedIndex<I, K, V> {
 
@@ -67,9 +63,6 @@ public final class MapIndex<I, K, V> implements ReplicatedIndex<I, K, V> {
 		this.function = function;
 	}
 
-	/**
-	 * Return the name of the index that a tree belongs to.
-	 */
 	public static String nameOf(String treeName) {
 		return treeName.substring(treeName.lastIndexOf('/') + 1);
 	}
@@ -110,10 +103,6 @@ public final class MapIndex<I, K, V> implements ReplicatedIndex<I, K, V> {
 		return new MapIndex<>(this.map, this.name, this.codec, this.unique, this.function, key);
 	}
 
-	/**
-	 * Return the partition in which this index is read, or {@code null} if its map is not
-	 * partitioned.
-	 */
 	private @Nullable Partition partition() {
 		if (!(this.map instanceof TypedPartitionedMap<K, V> partitioned)) {
 			return null;
@@ -141,8 +130,8 @@ public final class MapIndex<I, K, V> implements ReplicatedIndex<I, K, V> {
 	 */
 	public Phase phase(StateView view) {
 		Phase phase = storedPhase(view);
-		// Maintain a stale index of another group, which may start to rebuild it before
-		// it applies this command's changes
+		// Keep updating another group's index even if it is stale. That group may start a
+		// rebuild before this command's changes arrive, which would miss them
 		return (phase == Phase.STALE && view.isRemote()) ? Phase.BUILDING : phase;
 	}
 

@@ -34,8 +34,6 @@ public record MapStatus(Map<String, IndexStatus> indexes, Map<String, MigrationS
 
 	/**
 	 * Read the status of a map by name, even if this release does not declare the map.
-	 * @param state returns a tree by its name
-	 * @param map the name of the map
 	 */
 	public static MapStatus in(Function<String, Tree> state, String map) {
 		return decode(state.apply(MAP).get(keyOf(map)));

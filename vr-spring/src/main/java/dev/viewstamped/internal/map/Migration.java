@@ -39,9 +39,6 @@ public record Migration<K, V>(TypedMap<K, V> map, String name, int level,
 		}
 	}
 
-	/**
-	 * Apply the migration function to an entry, if the entry exists.
-	 */
 	void rewrite(UnitOfWork work, byte[] key) {
 		V value = work.get(this.map, key);
 		if (value != null) {
@@ -82,9 +79,6 @@ public record Migration<K, V>(TypedMap<K, V> map, String name, int level,
 		return this.function == null && !isComplete(view) && view.tree(this.map.name()).size() > 0;
 	}
 
-	/**
-	 * Return the error message for a migration that {@linkplain #isMissing is missing}.
-	 */
 	public String describeMissing() {
 		return ("The map '%s' cannot be used, because its migration '%s' has not run on its entries, and this "
 				+ "release only requires it. Deploy a release that declares it with migrate()")
@@ -92,17 +86,15 @@ public record Migration<K, V>(TypedMap<K, V> map, String name, int level,
 	}
 
 	/**
-	 * Return whether all groups have agreed on the level that this migration needs.
+	 * Return whether all groups have reached this migration's application level.
 	 */
 	public boolean mayRun(StateView view) {
 		return PartitionedMaps.commonLevel(view) >= this.level;
 	}
 
 	/**
-	 * Return whether this migration, although it {@linkplain #mayRun may run}, must wait
-	 * for a transaction that took its locks at an earlier application level.
-	 * @param view the state
-	 * @return {@code true} if an entry of the old form may yet arrive
+	 * Return whether this migration must wait for a transaction that took its locks at an
+	 * earlier application level, and so may still write unmigrated values.
 	 */
 	public boolean awaitsTransaction(StateView view) {
 		return this.map.isPartitioned() && PartitionedMaps.hasLockOfEarlierLevel(view);

@@ -8,9 +8,9 @@ import java.util.Set;
 
 /**
  * Migrates the values that a command writes to keys which a background migration has
- * already passed. Such a value may have the old form if the command has read an
- * unmigrated entry in any map or group, or overwrites an entry without reading it while
- * the migration runs. Updating a migrated entry needs no further migration.
+ * already passed, and will not visit again. A written value may be unmigrated if the
+ * command has read an unmigrated entry, from which it may have copied the value. The same
+ * holds if the command writes a key without reading it while the migration runs.
  */
 final class MigrationsOfWrites {
 
@@ -33,16 +33,14 @@ final class MigrationsOfWrites {
 		this.works.add(work);
 	}
 
-	/**
-	 * Record that the command has read a stored entry.
-	 */
 	void read(UnitOfWork work, TypedMap<?, ?> map, byte[] key) {
 		map.migrations().stream().filter((migration) -> !migration.hasPassed(work, key)).forEach(this.pending::add);
 	}
 
 	/**
-	 * Return whether the command has read an entry that this migration, or another map's
-	 * migration of the same level, has yet to convert. Such maps may share a value type.
+	 * Return whether the command has read an entry that this migration has yet to
+	 * convert. Other maps' migrations with the same application level count too, because
+	 * those maps may have the same value type, so values may be copied between them.
 	 */
 	boolean hasReadOldForm(Migration<?, ?> migration) {
 		return this.pending.stream()
@@ -57,7 +55,8 @@ final class MigrationsOfWrites {
 		if (this.disabled) {
 			return;
 		}
-		// What a function writes is not migrated again, so select all entries first
+		// Select all entries before migrating any, so that the writes of a migration
+		// function are not migrated in turn
 		List<Runnable> rewrites = new ArrayList<>();
 		this.works.forEach((work) -> work.managedMaps().forEach((managed) -> select(work, managed, rewrites)));
 		rewrites.forEach(Runnable::run);
@@ -78,8 +77,9 @@ final class MigrationsOfWrites {
 	}
 
 	/**
-	 * Return whether the background migration will miss a written key: it has passed the
-	 * key, or the key is new in another group, whose batches wait only for existing keys.
+	 * Return whether the background migration will miss a written key. It does if it has
+	 * already passed the key. It may also miss a new key in another group, because that
+	 * group does not see the key until the transaction commits, and can pass it earlier.
 	 */
 	private static boolean isMissed(Migration<?, ?> migration, UnitOfWork work, byte[] key, ManagedValue<?> value) {
 		return migration.hasPassed(work, key) || (work.isRemote() && migration.mayRun(work) && value.value() != null

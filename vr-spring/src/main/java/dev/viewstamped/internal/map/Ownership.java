@@ -16,8 +16,9 @@ import org.jspecify.annotations.Nullable;
  * Which slots a group owns, and which of their partitions are locked, according to its
  * replicated state. With one group both trees are empty, and the group owns everything.
  *
- * @param slots the version of each slot that has moved, which is negative if it has moved
- * away. If the empty key is present, the group owns no unlisted slot
+ * @param slots the version of each slot that has moved, which each move increases. It is
+ * stored negated if the slot has moved away. Slots that never moved belong to group 0, so
+ * the other groups store an empty key to show that they do not own them
  * @param locked the {@link Holder} of each locked partition or slot, by its prefix
  */
 public record Ownership(Tree slots, Tree locked) {
@@ -52,10 +53,6 @@ public record Ownership(Tree slots, Tree locked) {
 		return this.slots.contains(KeyRange.MIN_KEY) ? 0 : FIRST_VERSION;
 	}
 
-	/**
-	 * Return the {@link #version} of all slots.
-	 * @return the versions, indexed by slot
-	 */
 	public long[] versions() {
 		long[] versions = new long[Partition.SLOTS];
 		Arrays.fill(versions, this.slots.contains(KeyRange.MIN_KEY) ? 0 : FIRST_VERSION);
@@ -97,11 +94,6 @@ public record Ownership(Tree slots, Tree locked) {
 		return (holder != null) ? Holder.decode(holder) : null;
 	}
 
-	/**
-	 * Return whether a partition is locked.
-	 * @param partition the partition, or {@code null} for the global state
-	 * @return {@code true} if only the holder of a lock may change it
-	 */
 	public boolean isLocked(@Nullable Partition partition) {
 		return partition != null && holderOf(partition.prefix()) != null;
 	}

@@ -41,8 +41,7 @@ public record PartitionTree(String name, String map, int offset) {
 	}
 
 	/**
-	 * Return whether this tree is an {@link IndexTree}.
-	 * @return {@code false} for the map itself
+	 * Return whether this tree is an index or holds expiry times, unlike the map itself.
 	 */
 	public boolean derived() {
 		return !this.name.equals(this.map);
@@ -53,17 +52,16 @@ public record PartitionTree(String name, String map, int offset) {
 	}
 
 	/**
-	 * Return the position of the partition in the keys of this tree.
-	 * @return the number of bytes before it
+	 * Return the number of bytes that precede the partition in the keys of this tree.
 	 */
 	public int partitionOffset() {
 		return this.offset + (derived() ? 1 : 0);
 	}
 
 	/**
-	 * Return the key prefix of a partition or a slot in this tree. In an index, it
-	 * selects the stored index keys of each entry, from which the rest can be derived.
-	 * @return the bytes with which all of their keys begin
+	 * Return the bytes with which the keys of a partition or a slot begin in this tree.
+	 * In an index, they select only the records that list each map entry's index keys.
+	 * The rest of the index can be rebuilt from those.
 	 */
 	public byte[] start(byte[] prefix) {
 		byte[] presence = new byte[this.offset];
@@ -73,7 +71,7 @@ public record PartitionTree(String name, String map, int offset) {
 	}
 
 	/**
-	 * Return all ranges that a handler may read within a partition.
+	 * Return the key ranges of this tree that a handler may read in one partition.
 	 */
 	public List<KeyRange> readableRanges(byte[] prefix) {
 		KeyRange entries = KeyRange.startingWith(start(prefix));
@@ -81,9 +79,8 @@ public record PartitionTree(String name, String map, int offset) {
 	}
 
 	/**
-	 * Set or remove an entry of a slot that moves.
-	 * @param trees the changes of the command
-	 * @param key a key that begins as {@link #start} says
+	 * Set or remove an entry of this tree while its slot moves between groups.
+	 * @param key the stored key, which begins with a result of {@link #start}
 	 * @param value the value, or {@code null} to remove the entry
 	 */
 	public void set(PendingTrees trees, byte[] key, byte @Nullable [] value) {

@@ -51,9 +51,6 @@ public final class PartitionedMaps {
 
 	/**
 	 * Record the lowest application level of all groups, if it has changed.
-	 * @param trees the changes of the command
-	 * @param level the level
-	 * @param opNumber the op-number of the command
 	 */
 	public static void updateLevel(PendingTrees trees, int level, long opNumber) {
 		byte[] stored = trees.tree(LEVEL).get(KeyRange.MIN_KEY);
@@ -65,8 +62,8 @@ public final class PartitionedMaps {
 	}
 
 	/**
-	 * Return whether a lock predates the application level that all groups have reached.
-	 * Its transaction may still write values in an unmigrated form.
+	 * Return whether a partition lock was granted before all groups reached the current
+	 * application level. The transaction that holds it may still write unmigrated values.
 	 */
 	static boolean hasLockOfEarlierLevel(StateView view) {
 		byte[] level = view.tree(LEVEL).get(KeyRange.MIN_KEY);
@@ -93,8 +90,6 @@ public final class PartitionedMaps {
 
 	/**
 	 * Record whether and how an empty map is partitioned.
-	 * @param trees the changes of the command
-	 * @param map the name of the map
 	 * @param offset the position of the partition in the keys, or -1 if there is none
 	 */
 	public static void update(PendingTrees trees, String map, int offset) {

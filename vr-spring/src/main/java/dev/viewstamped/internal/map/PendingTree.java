@@ -54,11 +54,6 @@ public final class PendingTree {
 		this.changes.put(key, after);
 	}
 
-	/**
-	 * Set or remove a value whose current value the caller does not know.
-	 * @param key the key
-	 * @param after the value, or {@code null} to remove the entry
-	 */
 	public void set(byte[] key, byte @Nullable [] after) {
 		change(key, get(key), after);
 	}

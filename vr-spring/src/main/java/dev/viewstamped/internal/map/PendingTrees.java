@@ -36,8 +36,8 @@ public final class PendingTrees {
 
 	public void updateStatus(String map, UnaryOperator<MapStatus> update) {
 		if (this.view.isRemote()) {
-			// The status of another group's map is not locked, so that group updates it
-			// itself in acceptForeignChanges
+			// A transaction does not lock the status of another group's map, so it must
+			// not write it. That group updates the status in acceptForeignChanges
 			return;
 		}
 		PendingTree statuses = tree(MapStatus.MAP);
@@ -49,7 +49,7 @@ public final class PendingTrees {
 
 	/**
 	 * Remove an entry and its expiry time from a map that this release does not declare.
-	 * The indexes of the map must be stale.
+	 * The map's indexes are not updated, so they must already be marked as stale.
 	 */
 	public void removeEntry(String map, byte[] key) {
 		tree(map).change(key, tree(map).get(key), null);
@@ -59,7 +59,6 @@ public final class PendingTrees {
 	/**
 	 * Update the status of a map's indexes for entries that another group has written.
 	 * Any index that the writing group has not maintained is marked as stale.
-	 * @param map the name of the map
 	 * @param maintained the trees of the indexes that the writer has maintained
 	 */
 	public void acceptForeignChanges(String map, Collection<String> maintained) {

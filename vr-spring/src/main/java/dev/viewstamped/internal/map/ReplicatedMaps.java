@@ -48,11 +48,6 @@ public final class ReplicatedMaps implements ReplicatedState {
 
 	private final List<TypedMap<?, ?>> ofApplication = new CopyOnWriteArrayList<>();
 
-	/**
-	 * Create a factory that serializes values in the same way as commands, results and
-	 * events.
-	 * @param mapper the shared mapper
-	 */
 	public ReplicatedMaps(ValueMappers mapper) {
 		this.mapper = mapper;
 		this.declarations = new Declarations(mapper);
@@ -122,8 +117,9 @@ public final class ReplicatedMaps implements ReplicatedState {
 	}
 
 	/**
-	 * Return a partitioned variant of a declared map, to decode its keys. A client
-	 * declares maps from its listeners, which do not reveal that a map is partitioned.
+	 * Return a partitioned variant of a declared map, to decode its keys. A client needs
+	 * this because it infers its maps from the parameter types of its listeners, which do
+	 * not show whether a map is partitioned.
 	 * @return the map, or an unregistered one with the same types
 	 */
 	public synchronized TypedMap<?, ?> asPartitioned(String name) {
@@ -133,10 +129,6 @@ public final class ReplicatedMaps implements ReplicatedState {
 						known.map().valueCodec(), this.handlers, this.declarations);
 	}
 
-	/**
-	 * Find a map by name.
-	 * @return the map, or {@code null} if no bean has declared it
-	 */
 	public synchronized @Nullable TypedMap<?, ?> find(String name) {
 		Declared known = this.declared.get(name);
 		return (known != null) ? known.map() : null;
@@ -229,9 +221,6 @@ public final class ReplicatedMaps implements ReplicatedState {
 		return nextNanos;
 	}
 
-	/**
-	 * Return whether the application has declared a partitioned map.
-	 */
 	public boolean hasPartitioned() {
 		return !this.partitioned.isEmpty();
 	}
@@ -252,8 +241,8 @@ public final class ReplicatedMaps implements ReplicatedState {
 	}
 
 	/**
-	 * Tell the maps which of them the applied state lists as partitioned. A map whose
-	 * declaration agrees with that need not check its stored form on each access.
+	 * Tell each map whether the applied state stores it as partitioned. If that matches
+	 * the map's declaration, the map can skip checking for a mismatch on each access.
 	 * @param list the tree of the {@link PartitionedMaps}
 	 */
 	public void onPartitionedMaps(Tree list) {

@@ -14,7 +14,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Scope {
 
-	/** The scope of a call without partition keys, and of a read in group 0. */
+	/**
+	 * Allows only the global state: for calls without partition keys, and local reads.
+	 */
 	public static final Scope GLOBAL = of(Footprint.GLOBAL, (partition) -> null);
 
 	/** The scope of a read in a group that does not have the global state. */
@@ -38,10 +40,6 @@ public final class Scope {
 		this.remoteViews = remoteViews;
 	}
 
-	/**
-	 * Return the scope of a call whose partitions all belong to the local group.
-	 * @param footprint what the call has declared
-	 */
 	public static Scope of(Footprint footprint) {
 		return (footprint == Footprint.GLOBAL) ? GLOBAL : of(footprint, (partition) -> null);
 	}
@@ -59,7 +57,7 @@ public final class Scope {
 	/**
 	 * Return the scope of one group's part of a {@code queryAll} call.
 	 * @param slots the slots that the part reads
-	 * @param page whether they are only a {@link SlotPage} of those that the group has
+	 * @param page whether the slots are one page of {@code queryAllInPages}
 	 */
 	public static Scope ofSlots(BitSet slots, boolean page) {
 		return new Scope(Footprint.NONE, slots, page, (partition) -> null);
@@ -76,7 +74,6 @@ public final class Scope {
 	/**
 	 * Check that the call may use the global state.
 	 * @param subject what the call is about to use
-	 * @param view the view of the call
 	 * @throws IllegalStateException if it may not
 	 */
 	public void checkGlobal(Object subject, StateView view) {
@@ -100,9 +97,7 @@ public final class Scope {
 
 	/**
 	 * Return the view through which the call uses a partition.
-	 * @param partition the partition
 	 * @param subject describes what the call is about to use
-	 * @param view the view of the call
 	 * @return the view of the group that owns the partition
 	 * @throws IllegalStateException if the call may not use the partition
 	 */

@@ -22,7 +22,7 @@ import org.springframework.util.Assert;
  * {@link EntryRange} implementation for both maps and indexes.
  *
  * @param map the map that holds the entries
- * @param range the keys of the map, or the positions of the index
+ * @param range the range of keys in the map or in the index tree
  * @param scanner starts a scan of such a range
  * @param <K> the key type
  * @param <V> the value type

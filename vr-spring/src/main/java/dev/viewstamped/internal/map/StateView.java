@@ -37,7 +37,10 @@ public class StateView {
 
 	private Scope scope = Scope.GLOBAL;
 
-	/** The call's main view, which is this one unless it is a remote or empty view. */
+	/**
+	 * The view with which the call started. Differs from this view only if this one was
+	 * derived from it, to show another group's partitions or no entries.
+	 */
 	private StateView root = this;
 
 	/**
@@ -65,9 +68,6 @@ public class StateView {
 		this.versions = versions;
 	}
 
-	/**
-	 * Set the parts of the application's state that the call may use.
-	 */
 	public final void restrictTo(Scope newScope) {
 		this.scope = newScope;
 	}
@@ -129,9 +129,6 @@ public class StateView {
 		return this.snapshot.mapNames();
 	}
 
-	/**
-	 * Return the stored expiry times of a map.
-	 */
 	public final ExpiryTimes expiry(TypedMap<?, ?> map) {
 		Tree times = tree(map.expiryTreeName());
 		return map.isPartitioned() ? new ExpiryTimes(times, this.timeNanos, (key) -> lockedAtNanos(map, key))
@@ -183,23 +180,17 @@ public class StateView {
 	}
 
 	/**
-	 * Start a scan over a snapshot of a range of positions in a complete index.
+	 * Start a scan over a snapshot of a range of a fully built index.
 	 */
 	<V> EntryScan<V> scan(MapIndex<?, ?, V> index, KeyRange range) {
 		return new EntryScan<>(this, index.map(), range.cursor(tree(index.treeName()), Collections.emptyNavigableMap()),
 				true);
 	}
 
-	/**
-	 * Return the value of an entry that a stream has reached.
-	 */
 	<V> V valueOf(TypedMap<?, V> map, byte[] key, byte[] value) {
 		return decode(map, key, value);
 	}
 
-	/**
-	 * Variant of {@link #valueOf} for the stored entry at a cursor.
-	 */
 	<V> V valueAt(TypedMap<?, V> map, MergedCursor<?> cursor) {
 		try {
 			return cursor.stored(map.valueCodec());
@@ -238,7 +229,8 @@ public class StateView {
 
 	/**
 	 * Return the caller of the handler that uses this view.
-	 * @return the caller, or {@code null} if the view is used on the caller's own thread
+	 * @return the caller, or {@code null} for a local read, which runs on the thread of
+	 * its caller
 	 */
 	@Nullable CallerContext caller() {
 		return this.caller;

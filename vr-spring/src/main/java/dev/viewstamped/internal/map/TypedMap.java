@@ -28,9 +28,6 @@ import org.springframework.util.Assert;
 /**
  * {@link ReplicatedMap} implementation: a typed facade that holds no entries and
  * delegates to the state of the command or query that is running on the calling thread.
- *
- * @param <K> the key type
- * @param <V> the value type
  */
 public sealed class TypedMap<K, V> implements ReplicatedMap<K, V> permits TypedPartitionedMap {
 
@@ -53,7 +50,7 @@ public sealed class TypedMap<K, V> implements ReplicatedMap<K, V> permits TypedP
 
 	private final int partitionOffset;
 
-	/** Whether the applied state has this map among its {@link PartitionedMaps}. */
+	/** Whether the applied state stores this map as a partitioned map. */
 	private volatile boolean listed;
 
 	private final List<MapIndex<?, K, V>> indexes = new CopyOnWriteArrayList<>();
@@ -117,8 +114,7 @@ public sealed class TypedMap<K, V> implements ReplicatedMap<K, V> permits TypedP
 	}
 
 	/**
-	 * Return the migrations of this map that have a function, in the order in which they
-	 * run.
+	 * Return the migrations of this map that this release can run, in their order.
 	 */
 	List<Migration<?, ?>> migrations() {
 		return this.migrations;
@@ -146,7 +142,8 @@ public sealed class TypedMap<K, V> implements ReplicatedMap<K, V> permits TypedP
 	final void checkMigrations(StateView view) {
 		Migration<?, ?> missing = missingMigration(view);
 		if (missing != null) {
-			// Refuse rather than fail, so that timers wait for a suitable release
+			// Throw a refusal, which does not count as a handler failure, so that timers
+			// keep waiting until a release that can run the migration is deployed
 			throw new HandlerRefusal(missing.describeMissing(), Reason.OTHER);
 		}
 	}
@@ -169,8 +166,8 @@ public sealed class TypedMap<K, V> implements ReplicatedMap<K, V> permits TypedP
 	}
 
 	/**
-	 * Return whether all indexes are stored as complete, and no migration is due. Neither
-	 * a write nor a job then changes the {@link #status}.
+	 * Return whether all indexes are stored as complete, and no migration is due. In that
+	 * case, neither a write nor a background job changes the {@link #status}.
 	 */
 	public boolean hasFinalStatus(StateView view) {
 		MapStatus status = status(view);
@@ -222,16 +219,16 @@ public sealed class TypedMap<K, V> implements ReplicatedMap<K, V> permits TypedP
 	}
 
 	/**
-	 * Return the view through which the running call uses a key.
+	 * Return the state view of the group that holds a key, if the call may use the key.
 	 */
 	StateView viewOf(StateView view, Object key, byte[] encoded) {
 		return checked(view);
 	}
 
 	/**
-	 * Check that the stored entries have the form that this release declares.
-	 * @param view the state
-	 * @throws IllegalStateException if they do not
+	 * Check that the stored entries match this release's declaration of the map: required
+	 * migrations have run, and both are partitioned or neither is.
+	 * @throws IllegalStateException if they differ in partitioning
 	 */
 	public final void checkStoredForm(StateView view) {
 		checkMigrations(view);

@@ -21,9 +21,6 @@ import org.jspecify.annotations.Nullable;
 /**
  * {@link PartitionedMap} implementation. It checks each access against the call's
  * {@link Scope}, and delegates to the view of the group that owns the partition.
- *
- * @param <K> the type of the keys
- * @param <V> the type of the values
  */
 final class TypedPartitionedMap<K, V> extends TypedMap<K, V> implements PartitionedMap<K, V> {
 
@@ -55,8 +52,9 @@ final class TypedPartitionedMap<K, V> extends TypedMap<K, V> implements Partitio
 	}
 
 	/**
-	 * Count the entries in the slots that the query reads. Except for a page, this
-	 * subtracts the entries of other slots from the total, as there are normally none.
+	 * Count the entries in the slots that the query reads. One page of
+	 * {@code queryAllInPages} counts them one by one. Any other query normally reads all
+	 * of the group's slots, so it subtracts the entries of other slots from the total.
 	 */
 	@Override
 	public long size() {

@@ -31,8 +31,8 @@ public final class UnitOfWork extends StateView {
 	private final List<ManagedMap<?>> maps = new ArrayList<>(2);
 
 	/**
-	 * The source bytes of values that may have unknown properties. If such a value is put
-	 * under another key, its unknown properties move with it.
+	 * The stored JSON of each value that may have properties which its class does not
+	 * know. If such a value is put under another key, these properties are kept.
 	 */
 	private @Nullable Map<Object, Origin> origins;
 
@@ -279,16 +279,18 @@ public final class UnitOfWork extends StateView {
 	}
 
 	/**
-	 * Return the value of an entry that the command had not accessed when it created the
-	 * stream. If the command has since replaced the value, the stream shows the old one.
+	 * Return the value of a stored entry that a stream has reached. Streams are
+	 * snapshots, so if the command has replaced the value since it created the stream,
+	 * the old value is returned.
 	 */
 	@Override
 	<V> V valueOf(TypedMap<?, V> map, byte[] key, byte[] stored) {
 		read(map, key);
 		ManagedValue<V> known = managed(map).touched(key);
 		if (known == null) {
-			// A command may scan a whole map, so track only values that are mutable or
-			// have unknown properties
+			// Track the value only if it can be changed in place, or has JSON properties
+			// that its class does not know. Tracking every value of a large scan is
+			// costly
 			V exact = map.valueCodec().decodeExact(stored);
 			return (exact != null && map.valueCodec().isImmutable(exact)) ? exact : manage(map, key, stored, stored);
 		}
@@ -319,7 +321,8 @@ public final class UnitOfWork extends StateView {
 		Origin origin = (known != null) ? known.get(value) : null;
 		byte[] source = (origin != null && origin.codec.hasTypeOf(map.valueCodec())) ? origin.bytes : null;
 		ManagedValue<V> entry = managed(map).put(key, value, source);
-		// Encode a moved value again, as its bytes may have unmigrated property names
+		// If the value was read from another entry, do not reuse that entry's JSON, which
+		// may still have the property names from before a migration
 		if (source != null && source != entry.stored() && !map.migrations().isEmpty()) {
 			entry.markMigrated();
 		}

@@ -21,8 +21,9 @@ import org.springframework.util.ReflectionUtils;
 import org.springframework.util.function.SingletonSupplier;
 
 /**
- * Advisor that makes the call of a handler method send its command or query. It precedes
- * all other advice, which therefore runs where the handler runs.
+ * Advisor that turns the call of a handler method into a command or query for the group.
+ * It precedes all other advice, so that advice runs on the replica that executes the
+ * handler, and not at the caller.
  */
 @SuppressWarnings("serial")
 public final class HandlerAdvisor extends StaticMethodMatcherPointcutAdvisor implements PriorityOrdered {
@@ -41,7 +42,8 @@ public final class HandlerAdvisor extends StaticMethodMatcherPointcutAdvisor imp
 	@Override
 	public boolean matches(Method method, Class<?> targetClass) {
 		Method specific = HandlerMethods.mostSpecific(method, targetClass);
-		// Skip methods that take a CommandContext, since only handlers can call them
+		// Skip methods that take a CommandContext. Only a running command has one to
+		// pass, so their calls are never sent to the group
 		return HandlerSignature.isHandler(specific)
 				&& !List.of(method.getParameterTypes()).contains(CommandContext.class);
 	}

@@ -19,9 +19,10 @@ import org.springframework.core.MethodClassKey;
 import org.springframework.util.ClassUtils;
 
 /**
- * Sends the call of a handler method to the group. Inside a handler it proceeds instead.
- * That is how one handler joins another, and also how the execution of the handler itself
- * reaches the remaining advice and the bean.
+ * Sends the call of a handler method to the group. If the thread is already executing a
+ * command or query, the call proceeds to the remaining advice and the bean instead. This
+ * applies both to the replica's own invocation of the handler and to nested handler
+ * calls.
  */
 final class SendingInterceptor implements MethodInterceptor {
 

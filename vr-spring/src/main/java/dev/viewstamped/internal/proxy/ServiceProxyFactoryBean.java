@@ -10,7 +10,6 @@ import dev.viewstamped.internal.group.ReplicaGroup;
 import dev.viewstamped.internal.handler.BeanMethod;
 import dev.viewstamped.internal.handler.HandlerSignature;
 import dev.viewstamped.internal.spi.CandidateBean;
-import dev.viewstamped.internal.spi.StartupException;
 import dev.viewstamped.internal.template.VrTemplate;
 import org.aopalliance.intercept.MethodInterceptor;
 import org.aopalliance.intercept.MethodInvocation;
@@ -23,8 +22,6 @@ import org.springframework.util.ReflectionUtils;
 /**
  * Creates the proxy of an interface whose handlers are implemented in another
  * application.
- *
- * @param <T> the interface
  */
 public final class ServiceProxyFactoryBean<T> implements FactoryBean<T> {
 
@@ -38,10 +35,6 @@ public final class ServiceProxyFactoryBean<T> implements FactoryBean<T> {
 
 	private final T proxy;
 
-	/**
-	 * Create the proxy.
-	 * @throws StartupException if an abstract method is not a valid handler
-	 */
 	public ServiceProxyFactoryBean(Class<T> type, ReplicaGroup group) {
 		this.type = type;
 		this.template = group.template();

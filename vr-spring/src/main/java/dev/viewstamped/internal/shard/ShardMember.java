@@ -119,13 +119,8 @@ public final class ShardMember implements Transactions {
 
 	/**
 	 * Create the components, and register them with a service that has not started.
-	 * @param service the service of the local replica
-	 * @param local the group of the local replica
-	 * @param links the links to all groups
-	 * @param topology the estimate of which group owns each slot
 	 * @param mac computes a MAC with the members' secret, on any thread
 	 * @param commandTimeout the value of {@code vr.limits.command-time}
-	 * @param nanoTime the monotonic clock
 	 * @param random the source of the IDs of attempts
 	 */
 	public ShardMember(ServiceStateMachine service, LocalShard local, ShardLinks links, Topology topology,
@@ -336,7 +331,8 @@ public final class ShardMember implements Transactions {
 	/**
 	 * Return whether a participant may release an attempt's lock: the attempt has ended,
 	 * and the log, including uncommitted entries, holds no decision for the participant.
-	 * The reply is sent only after all of those entries are committed.
+	 * Relying on uncommitted entries is safe, because the reply is sent only after they
+	 * are committed.
 	 */
 	private boolean mayRelease(Resolve resolve, ShardState head) {
 		return !this.coordinator.isAlive(resolve.attempt()) && !this.mover.isAlive(resolve.attempt())
@@ -378,7 +374,8 @@ public final class ShardMember implements Transactions {
 	}
 
 	/**
-	 * Log a failed request and reject it, so that it cannot crash each replica in turn.
+	 * Log a request that has thrown an exception, and reject it. If the exception crashed
+	 * the replica instead, the sender's retries would crash the others in turn.
 	 */
 	private Deferral unserved(String name, Exception ex) {
 		String reason = "group %s cannot serve '%s': %s".formatted(this.context.local().number(), name,

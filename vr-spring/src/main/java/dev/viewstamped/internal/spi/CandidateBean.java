@@ -32,11 +32,6 @@ public record CandidateBean(String name, Class<?> type, BooleanSupplier singleto
 
 	private static final Log logger = NonBlockingLog.of(CandidateBean.class);
 
-	/**
-	 * Create a candidate for an object that no bean factory manages.
-	 * @param name the name that identifies the object in messages
-	 * @param instance the object
-	 */
 	public static CandidateBean of(String name, Object instance) {
 		return new CandidateBean(name, AopUtils.getTargetClass(instance), () -> true, () -> instance);
 	}
@@ -49,8 +44,8 @@ public record CandidateBean(String name, Class<?> type, BooleanSupplier singleto
 	public static List<CandidateBean> allIn(ConfigurableListableBeanFactory beanFactory) {
 		List<CandidateBean> beans = new ArrayList<>();
 		for (String listed : beanFactory.getBeanNamesForType(Object.class)) {
-			// Strip the "&" prefix: a FactoryBean is listed itself while the type of its
-			// product is unknown
+			// Strip the "&" prefix. Spring lists a FactoryBean only as "&name" if it does
+			// not know the type of the product yet
 			String name = BeanFactoryUtils.transformedBeanName(listed);
 			Class<?> type = name.equals(listed) ? typeOf(beanFactory, name) : Object.class;
 			if (type != null) {

@@ -26,8 +26,8 @@ public interface GroupContext {
 	GroupMonitor monitor();
 
 	/**
-	 * Return the management interface of the local replica or client. Only the
-	 * integration of a platform may read its reports.
+	 * Return the management interface of the local replica or client. Its status reports
+	 * are meant only for integrations with a platform such as Kubernetes.
 	 */
 	VrNode node();
 

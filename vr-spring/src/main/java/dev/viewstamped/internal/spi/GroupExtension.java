@@ -12,9 +12,7 @@ import org.jspecify.annotations.Nullable;
 public interface GroupExtension {
 
 	/**
-	 * Return the objects whose annotated methods handle this extension's commands and
-	 * queries.
-	 * @return the objects, by default none
+	 * Return the objects whose annotated methods handle this extension's calls.
 	 */
 	default List<Object> handlers() {
 		return List.of();
@@ -29,7 +27,6 @@ public interface GroupExtension {
 
 	/**
 	 * Return the stage with which this extension starts and stops.
-	 * @return the stage, by default {@link Stage#SERVICE}
 	 */
 	default Stage stage() {
 		return Stage.SERVICE;

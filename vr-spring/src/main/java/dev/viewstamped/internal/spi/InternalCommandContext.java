@@ -15,8 +15,7 @@ public interface InternalCommandContext extends CommandContext {
 	int ENTRY_OVERHEAD_BYTES = StateSize.ENTRY_OVERHEAD_BYTES;
 
 	/**
-	 * Return whether this command was scheduled.
-	 * @return {@code false} if a client sent the command
+	 * Return whether the group scheduled this command, as opposed to a client sending it.
 	 */
 	boolean isScheduled();
 
@@ -28,18 +27,20 @@ public interface InternalCommandContext extends CommandContext {
 	@Nullable String cause();
 
 	/**
-	 * Exempt this command from the state quota. Use this only for commands whose growth
-	 * is bounded by entries that the quota has already admitted.
+	 * Exempt this command from the state quota. Use this only if the command adds a
+	 * bounded amount of data for entries that have already passed the quota check.
 	 */
 	void exemptFromQuota();
 
 	/**
-	 * Return the size of the share of the state quota to which a map belongs.
+	 * Return how many bytes of the state quota a map may use, together with the other
+	 * maps that count against the same share of the quota.
 	 */
 	long shareBytes(String map);
 
 	/**
-	 * Allow this command to use the reserve of the state quota.
+	 * Allow this command to exceed the state quota by the small margin that is otherwise
+	 * kept for commands that remove entries.
 	 */
 	void useQuotaReserve();
 
@@ -51,18 +52,13 @@ public interface InternalCommandContext extends CommandContext {
 	long quotaExcessBytes();
 
 	/**
-	 * Reserve a locked partition for a background job. Later calls wait briefly, so that
-	 * the job's next command finds the partition free even under constant demand.
-	 * @param job identifies the job, whose earlier reservation ends
+	 * Put a background job in the queue for a partition that a transaction has locked.
+	 * Later calls wait briefly behind it, so that they cannot starve the job.
+	 * @param job identifies the job, which gives up any earlier place in a queue
 	 * @param partition the partition, or {@code null} for none
 	 */
 	void reserve(Object job, @Nullable Partition partition);
 
-	/**
-	 * Return the internal view of a handler's context.
-	 * @param context the context that was passed to the handler
-	 * @return the same object
-	 */
 	static InternalCommandContext of(CommandContext context) {
 		return (InternalCommandContext) context;
 	}

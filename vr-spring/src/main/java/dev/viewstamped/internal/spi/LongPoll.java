@@ -10,8 +10,6 @@ import org.jspecify.annotations.Nullable;
  * wait time elapses. No messages are resent during the wait, and the poll leaves no state
  * behind if its client disappears. The handler runs again whenever the watched data
  * changes. It runs on the replica's loop, so it must be fast.
- *
- * @param <R> the result type
  */
 public interface LongPoll<R> extends Query<R> {
 
@@ -22,8 +20,7 @@ public interface LongPoll<R> extends Query<R> {
 	long waitMillis();
 
 	/**
-	 * Return the maps to watch.
-	 * @return the names of replicated maps
+	 * Return the names of the replicated maps whose changes end the wait.
 	 */
 	List<String> maps();
 
@@ -36,9 +33,7 @@ public interface LongPoll<R> extends Query<R> {
 	}
 
 	/**
-	 * Return whether a result is worth reporting immediately.
-	 * @param result the handler's result
-	 * @return {@code false} to keep waiting
+	 * Return whether a handler's result should be sent now, which ends the wait.
 	 */
 	boolean isReady(R result);
 

@@ -13,8 +13,8 @@ public enum Stage {
 	SERVICE,
 
 	/**
-	 * The other members may rely on the local replica. Stopping this stage drains the
-	 * replica.
+	 * The instance is serving traffic. Stopping this stage drains the replica, so that
+	 * the other members no longer depend on it.
 	 */
 	TRAFFIC,
 

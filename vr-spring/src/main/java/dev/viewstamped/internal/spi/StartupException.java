@@ -13,11 +13,6 @@ public class StartupException extends IllegalArgumentException {
 
 	private final String action;
 
-	/**
-	 * Create a new exception.
-	 * @param description the problem, as a sentence without a full stop
-	 * @param action the fix, ending with a full stop
-	 */
 	public StartupException(String description, String action) {
 		this(description, action, null);
 	}
@@ -46,18 +41,10 @@ public class StartupException extends IllegalArgumentException {
 		return new StartupException("Property '" + property + "' " + found + ": " + reason, action);
 	}
 
-	/**
-	 * Return the description of the problem.
-	 * @return a sentence without a full stop
-	 */
 	public String getDescription() {
 		return this.description;
 	}
 
-	/**
-	 * Return the action that fixes the problem.
-	 * @return one or more sentences
-	 */
 	public String getAction() {
 		return this.action;
 	}

@@ -21,9 +21,7 @@ public record FailedAttempt(Instant time, String code, @Nullable String message)
 	private static final int MAX_MESSAGE_LENGTH = 500;
 
 	/**
-	 * Shorten a message so that it can be stored.
-	 * @param message the message of an exception
-	 * @return its start, without unpaired surrogates
+	 * Shorten an exception's message for storage, leaving no unpaired surrogates.
 	 */
 	public static String abbreviate(@Nullable String message) {
 		String start = StringUtils.truncate((message != null) ? message : "", MAX_MESSAGE_LENGTH);

@@ -75,7 +75,8 @@ public final class CallRouter {
 	}
 
 	/**
-	 * Return whether a call of the library goes to the group of this process.
+	 * Return whether a call of one of the library's own handlers goes to the group of
+	 * this process.
 	 */
 	boolean isLocal(Call call) {
 		return groupOf(call) == this.local;
@@ -108,7 +109,7 @@ public final class CallRouter {
 		boolean exist();
 
 		/**
-		 * Keep track of the groups and their partitions from now on.
+		 * Start polling which groups exist and which slots they own.
 		 */
 		void follow();
 

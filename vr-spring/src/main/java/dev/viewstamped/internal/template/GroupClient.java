@@ -18,8 +18,8 @@ import org.jspecify.annotations.Nullable;
  * Sends calls to one group. A causal read (VR Revisited §6.3.2) is sent with the
  * op-number from the caller's token, so that the result is at least that recent.
  * Op-numbers from another group are meaningless, so the group's ID is checked first,
- * unless it is already known to match the token. If the application has several groups,
- * its reads with another group's token are linearizable.
+ * unless it is already known to match the token. If the IDs differ and the application
+ * has several groups, the query is sent again as a linearizable one.
  */
 final class GroupClient {
 
@@ -41,8 +41,9 @@ final class GroupClient {
 
 	/**
 	 * Send a query.
-	 * @param name the name of the query. A library query with another group's token
-	 * fails, so that its caller learns that the group was replaced
+	 * @param name the name of the query. One of the library's own queries fails if its
+	 * read token is from another group, which tells the caller that the group was
+	 * recreated
 	 * @param after the position that the replica must have reached, if any
 	 * @param blocking whether the caller only blocks on the future
 	 */

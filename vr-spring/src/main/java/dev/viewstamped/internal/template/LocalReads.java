@@ -34,7 +34,7 @@ final class LocalReads {
 
 	private final Duration timeout;
 
-	/** The snapshot of the application's read that is running on this thread. */
+	/** The snapshot of the {@code VrOperations.read} that this thread is running. */
 	@SuppressWarnings("ThreadLocalUsage") // One JVM may run several replicas
 	private final ThreadLocal<@Nullable LocalSnapshot> open = new ThreadLocal<>();
 
@@ -44,9 +44,6 @@ final class LocalReads {
 		this.timeout = timeout;
 	}
 
-	/**
-	 * Return whether the calling thread is inside a read of the application.
-	 */
 	boolean isReading() {
 		return this.open.get() != null;
 	}
@@ -73,8 +70,8 @@ final class LocalReads {
 	}
 
 	/**
-	 * Run a query of the library. It never joins a read of the application, which may
-	 * have a weaker consistency.
+	 * Run one of the library's own queries on a local snapshot. It does not reuse the
+	 * snapshot of an enclosing {@code VrOperations.read}, which may be too stale for it.
 	 * @return the result, or {@code null} if the local replica is behind, in which case
 	 * sending the query is faster than waiting
 	 */
@@ -110,7 +107,8 @@ final class LocalReads {
 		Answer answer = request(NAME, consistency, after, this.timeout);
 		ReadToken required = answer.token();
 		while ((snapshot = answer.snapshot()) == null) {
-			// Wait locally with a STALE query, the only kind that is never forwarded
+			// Wait for the local replica to catch up. Use a STALE query, because a
+			// lagging replica would forward any other kind to the primary
 			answer = request(NAME, Consistency.STALE, required,
 					this.timeout.minusNanos(System.nanoTime() - startNanos));
 		}

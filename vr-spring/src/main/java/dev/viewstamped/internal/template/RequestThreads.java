@@ -14,11 +14,12 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps slow calls from taking all request threads of a web server. The primary cannot
- * see that overload: the few hundred calls that reach it fit into their timeouts, while
- * all other requests wait in the server's queue. Thread-safe.
+ * detect that overload, because the thread pool limits how many calls reach it, while the
+ * other HTTP requests wait in the server's queue. Thread-safe.
  * <p>
- * Once blocked calls hold three quarters of the threads, a slow call is refused if its
- * latest latency plus the time since the threads became scarce exceeds the timeout.
+ * Once blocked calls hold three quarters of the threads, a slow call is refused if it is
+ * expected to exceed the timeout. The estimate is the latest latency of that command or
+ * query, plus the time for which threads have been scarce.
  */
 public final class RequestThreads {
 
@@ -59,8 +60,9 @@ public final class RequestThreads {
 	}
 
 	/**
-	 * Make a call that blocks the calling thread.
-	 * @param call makes the call, or fails it with the given exception if there is one
+	 * Make a call that blocks the calling thread, unless it must be refused.
+	 * @param call receives {@code null} to make the call, or the exception to fail it
+	 * with
 	 */
 	<T> T block(String name, Function<@Nullable CommandRejectedException, T> call) {
 		if (!this.isRequestThread.getAsBoolean() || name.startsWith(LibraryNames.PREFIX)) {

@@ -265,11 +265,7 @@ public class VrTemplate implements VrOperations {
 	}
 
 	/**
-	 * Send the call of a handler method, and wait for its result.
-	 * @param signature the method
-	 * @param target the bean on which the method was called
-	 * @param arguments the arguments of the method
-	 * @return the handler's return value
+	 * Send the call of a handler method, and wait for the handler's return value.
 	 * @throws Throwable the handler's exception, as the method's caller should see it
 	 */
 	public @Nullable Object invoke(HandlerSignature signature, Object target, @Nullable Object[] arguments)
@@ -305,7 +301,8 @@ public class VrTemplate implements VrOperations {
 		String name = this.registry.nameOf(messageClass);
 		MessageType type = this.mapper.typeOf(kind, messageClass, name);
 		if (type.partitions().hasKeys()) {
-			// Prefer the handler's type, which also says if it uses the global state
+			// Prefer the local handler's message type, because only the handler's
+			// annotations show whether the call uses the global state
 			Handler handler = (kind == HandlerKind.COMMAND) ? this.registry.commandOf(messageClass)
 					: this.registry.queryOf(messageClass);
 			type = (handler != null) ? handler.type() : type;
@@ -441,7 +438,8 @@ public class VrTemplate implements VrOperations {
 			return;
 		}
 		if (this.validator.isValidating()) {
-			// Allow library calls: a validator may load the HTTP session for its locale
+			// Allow the library's own calls, because a validator may look up the user's
+			// locale, which loads the HTTP session from the group
 			Assert.state(name.startsWith(LibraryNames.PREFIX),
 					() -> "A validator cannot send '%s'. Check the state in the handler instead".formatted(name));
 			return;

@@ -32,8 +32,8 @@ final class WaitingThreads {
 	}
 
 	/**
-	 * Wait for a future that has no other dependents.
-	 * @param future the future, which is completed exceptionally on timeout
+	 * Wait for a future that nothing else depends on, because a timeout completes it
+	 * exceptionally.
 	 * @param timeout the minimum time to wait for completion
 	 * @throws TimeoutException if the timeout elapsed, which is detected within a
 	 * fraction of a second
@@ -67,7 +67,8 @@ final class WaitingThreads {
 	}
 
 	private void checkDeadlines() {
-		// From here on, a new waiter schedules the next check itself
+		// Clear the flag before the scan, so that a waiter that the scan misses schedules
+		// the next check itself
 		this.checkScheduled.set(false);
 		long now = System.nanoTime();
 		this.deadlines.forEach((future, deadline) -> {

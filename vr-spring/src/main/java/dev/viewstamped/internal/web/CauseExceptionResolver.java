@@ -14,9 +14,9 @@ import org.springframework.web.servlet.mvc.annotation.ResponseStatusExceptionRes
 
 /**
  * Resolves a {@link CommandFailedException} as if the controller had thrown its cause.
- * Spring MVC finds the status of a cause by itself, but drops its problem detail:
- * {@code ResponseEntityExceptionHandler} is selected for the cause, and then given the
- * outer exception.
+ * Otherwise the response would have the cause's status, but not its problem detail:
+ * Spring MVC selects {@code ResponseEntityExceptionHandler} by the type of the cause, but
+ * passes it the outer exception, which it does not recognize.
  */
 public final class CauseExceptionResolver implements HandlerExceptionResolver {
 
@@ -30,10 +30,10 @@ public final class CauseExceptionResolver implements HandlerExceptionResolver {
 	}
 
 	/**
-	 * Insert a resolver between the application's {@code @ExceptionHandler} methods and
-	 * the resolver that looks only at the status.
-	 * @param resolvers the resolvers of Spring MVC
-	 * @param problems writes the problem detail if the cause's class was not recreated
+	 * Insert this resolver between the application's {@code @ExceptionHandler} methods
+	 * and Spring MVC's {@code ResponseStatusExceptionResolver}.
+	 * @param problems writes the response if the handler's exception has reached this
+	 * process only as a status and a problem detail, not as its original class
 	 */
 	public static void addTo(List<HandlerExceptionResolver> resolvers, ProblemExceptionResolver problems) {
 		int index = 0;

@@ -63,12 +63,12 @@ public final class DrainFilter implements Filter, Ordered {
 
 		@Override
 		public void onTimeout(AsyncEvent event) {
-			// onComplete is still called
+			// Nothing to do, because the container calls onComplete after a timeout
 		}
 
 		@Override
 		public void onError(AsyncEvent event) {
-			// onComplete is still called
+			// Nothing to do, because the container calls onComplete after an error
 		}
 
 	}

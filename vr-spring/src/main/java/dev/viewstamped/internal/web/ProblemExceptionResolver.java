@@ -28,10 +28,6 @@ public final class ProblemExceptionResolver implements HandlerExceptionResolver,
 
 	private final Supplier<@Nullable String> traceId;
 
-	/**
-	 * Create a resolver.
-	 * @param traceId supplies the ID of the calling thread's trace, if there is one
-	 */
 	public ProblemExceptionResolver(Supplier<@Nullable String> traceId) {
 		this.traceId = traceId;
 	}
@@ -67,7 +63,8 @@ public final class ProblemExceptionResolver implements HandlerExceptionResolver,
 	}
 
 	private static boolean isForAFilter(HttpServletRequest request, Throwable failure) {
-		// Leave denials to Spring Security, and session failures to the session filter
+		// Leave security exceptions to Spring Security, and failures to load or save the
+		// HTTP session to the session filter
 		return Denial.of(failure) != Denial.NONE
 				|| (request.getAttribute(SessionFailures.ATTRIBUTE) instanceof SessionFailures session
 						&& session.findGroupFailure(failure) != null);

@@ -26,8 +26,8 @@ import org.springframework.web.server.WebExceptionHandler;
 
 /**
  * Answers the library's exceptions with problem details in WebFlux. It sees what the
- * application's {@code @ExceptionHandler} methods do not handle, and the failures of
- * sessions, which arise in filters.
+ * application's {@code @ExceptionHandler} methods do not handle, and failures to load or
+ * save an HTTP session, which arise in filters.
  */
 public final class ProblemWebExceptionHandler implements WebExceptionHandler, Ordered {
 
@@ -36,10 +36,6 @@ public final class ProblemWebExceptionHandler implements WebExceptionHandler, Or
 
 	private final Supplier<@Nullable String> traceId;
 
-	/**
-	 * Create a handler.
-	 * @param traceId supplies the ID of the calling thread's trace, if there is one
-	 */
 	public ProblemWebExceptionHandler(Supplier<@Nullable String> traceId) {
 		this.traceId = traceId;
 	}
@@ -76,7 +72,8 @@ public final class ProblemWebExceptionHandler implements WebExceptionHandler, Or
 			return session.problemOf(ofSession).toResponse(ofSession);
 		}
 		if (failure instanceof CommandFailedException && Denial.of(failure) != Denial.NONE) {
-			// Answer a wrapped denial here, as Spring Security's filter ignores causes
+			// Answer a handler's security exception here, because it is wrapped, and
+			// Spring Security's filter does not look at causes
 			HttpStatus status = (Denial.of(failure) == Denial.ACCESS) ? HttpStatus.FORBIDDEN : HttpStatus.UNAUTHORIZED;
 			return new Problem(status, "access-denied", "Access is denied.").toResponse(failure);
 		}

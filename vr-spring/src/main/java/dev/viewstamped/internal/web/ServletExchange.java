@@ -21,9 +21,6 @@ import org.springframework.web.context.request.ServletRequestAttributes;
 
 /**
  * An {@link Exchange} of a servlet container.
- *
- * @param request the request
- * @param response the response
  */
 public record ServletExchange(HttpServletRequest request, HttpServletResponse response) implements Exchange {
 

@@ -32,11 +32,6 @@ final class Backoff {
 		return delay(this.timeoutBaseNanos, timeouts);
 	}
 
-	/**
-	 * Return the delay after a transient refusal.
-	 * @param refusals the number of earlier refusals that count towards the backoff
-	 * @return the delay in nanoseconds
-	 */
 	long afterRefusal(int refusals) {
 		return delay(this.refusalBaseNanos, refusals);
 	}

@@ -67,9 +67,7 @@ public final class ClientSession {
 
 	/**
 	 * Create a client that is not registered with the group yet.
-	 * @param options the settings
 	 * @param network the network for outgoing messages
-	 * @param time the clock
 	 * @param random the source of client IDs, which must be unique across processes
 	 * @param jitter the source of jitter for retry delays, used for every command
 	 */
@@ -170,7 +168,6 @@ public final class ClientSession {
 	 * Handle a message from a replica. A message addressed to an earlier ID of this
 	 * client is dropped.
 	 * @param target the target that sent the message
-	 * @param message the message
 	 */
 	public void onMessage(int target, ClientMessage message) {
 		if (this.closed) {
@@ -273,10 +270,6 @@ public final class ClientSession {
 		return (this.registration.isOpen()) ? this.registration.groupId() : this.routing.groupId();
 	}
 
-	/**
-	 * Return the number of commands, queries and operator requests that have no outcome
-	 * yet.
-	 */
 	public int pending() {
 		return this.commands.size() + this.queries.size() + this.operations.size();
 	}
@@ -328,7 +321,9 @@ public final class ClientSession {
 			this.commands.onReply(reply, now);
 		}
 		else if (reply.requestNumber() != 0) {
-			// A late reply to a retransmitted REGISTER must not end the session
+			// The reply is from another group, which has replaced this session's group. A
+			// reply to REGISTER (request 0) is no proof of that, as it may be a late
+			// duplicate
 			moveTo(reply.groupId(), now);
 		}
 	}
@@ -371,8 +366,9 @@ public final class ClientSession {
 			moveTo(reply.groupId(), now);
 		}
 		else {
-			// Retry instead of switching groups, because a leftover replica of an earlier
-			// group may answer a query that needs no primary
+			// Another group has answered a query that any replica may serve. That may be
+			// a leftover replica of an earlier group, so retry instead of switching
+			// groups
 			this.queries.scheduleRetry(query, Reason.NO_PRIMARY, now);
 		}
 	}
@@ -393,8 +389,9 @@ public final class ClientSession {
 
 	private void onPrimaryLocation(int target, PrimaryLocation location, long now) {
 		if (location.epoch() > 0 && this.routing.groupId().equals(Header.NO_GROUP)) {
-			// Adopt the group even without a primary: the known members may all have been
-			// replaced, and can then only point to the new configuration
+			// Bind to the group even if the reply names no primary. If all configured
+			// members have been replaced, they know no primary but can still report the
+			// new members
 			this.routing.bind(location.groupId());
 		}
 		if (location.groupId().equals(this.routing.groupId())) {

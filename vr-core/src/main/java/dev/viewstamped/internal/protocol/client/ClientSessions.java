@@ -13,9 +13,10 @@ import dev.viewstamped.internal.protocol.message.ClientMessage;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The sessions of one client, which share its connections. The window of a session cannot
- * move past a command that waits at the primary. So when one kind of command fills the
- * window, it keeps that session to itself, and the other kinds continue in another one.
+ * The client sessions of one client, which share its connections. A session has a sliding
+ * window of commands in flight, so one slow command eventually blocks all later ones.
+ * When that is about to happen, the session is reserved for the slow command's type, and
+ * other commands continue in another session.
  */
 public final class ClientSessions {
 

@@ -33,7 +33,10 @@ final class CommandWindow {
 
 	private static final byte[] NO_PAYLOAD = {};
 
-	/** How long a command may block the window before others move to another session. */
+	/**
+	 * How long the oldest command in flight may hold up the sliding window before other
+	 * types of commands are sent through another client session.
+	 */
 	private static final long OVERDUE_NANOS = 100_000_000;
 
 	private final ClientOptions options;
@@ -56,7 +59,10 @@ final class CommandWindow {
 
 	private long acknowledged;
 
-	/** The highest acknowledgement that the group is assumed to have received. */
+	/**
+	 * The request number up to which the group is assumed to know that this client has
+	 * received all replies.
+	 */
 	private long acknowledgedToGroup;
 
 	/** When the client last had a pending command or sent an acknowledgement. */
@@ -113,7 +119,6 @@ final class CommandWindow {
 
 	/**
 	 * Send as many queued commands as the session, the window and the network allow.
-	 * @param now the current time
 	 */
 	void dispatch(long now) {
 		if (this.dispatching) {
@@ -222,7 +227,6 @@ final class CommandWindow {
 	/**
 	 * Retransmit the commands in flight at the next tick, because the primary has
 	 * changed.
-	 * @param now the current time
 	 */
 	void retransmit(long now) {
 		this.inFlight.retransmit(now);
@@ -231,7 +235,6 @@ final class CommandWindow {
 	/**
 	 * Discard the session. Commands that are definitely not in the log are requeued for
 	 * the next session.
-	 * @param now the current time
 	 * @return the commands that may be in the log
 	 */
 	List<PendingRequest> leaveSession(long now) {
@@ -255,11 +258,6 @@ final class CommandWindow {
 		return unknown;
 	}
 
-	/**
-	 * Fail all queued and in-flight commands.
-	 * @param reason the reason
-	 * @param now the current time
-	 */
 	void failAll(String reason, long now) {
 		this.inFlight.failAll(reason, now);
 		for (PendingRequest request = this.queue.poll(); request != null; request = this.queue.poll()) {

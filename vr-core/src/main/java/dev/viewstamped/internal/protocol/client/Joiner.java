@@ -77,7 +77,6 @@ public final class Joiner {
 	/**
 	 * Create a joiner that starts searching for the group.
 	 * @param network the network that leads to the known members
-	 * @param time the clock
 	 * @param random the source of the client ID, which must be unique across processes
 	 * @param address the address of this process, in the form that the group's members
 	 * use
@@ -92,10 +91,6 @@ public final class Joiner {
 		this.nextRequestNanos = time.monotonicNanos();
 	}
 
-	/**
-	 * Return the result of joining.
-	 * @return the result, or {@code null} if the process has not joined yet
-	 */
 	public @Nullable Joined joined() {
 		return this.joined;
 	}
@@ -104,10 +99,6 @@ public final class Joiner {
 		return this.processId;
 	}
 
-	/**
-	 * Describe what the process is waiting for before it can join.
-	 * @return the condition that prevents joining
-	 */
 	public Condition waitingFor() {
 		int connected = connected();
 		GroupLocation found = this.location;
@@ -123,11 +114,6 @@ public final class Joiner {
 		return new Condition.Joining(this.address, found.membership().configuration());
 	}
 
-	/**
-	 * Handle a message from a replica.
-	 * @param target the target that sent the message
-	 * @param message the message
-	 */
 	public void onMessage(int target, ClientMessage message) {
 		if (this.joined == null && message.client().equals(this.client) && message instanceof GroupFound found
 				&& !found.location().groupId().equals(Header.NO_GROUP)) {
@@ -178,7 +164,8 @@ public final class Joiner {
 	}
 
 	/**
-	 * Remember only the latest standby, since lagging replicas may report an earlier one.
+	 * Remember the standby that a replica has reported at this process's address, unless
+	 * a newer one is known. A lagging replica may report an outdated standby.
 	 */
 	private void recordStandby(@Nullable Standby standby) {
 		Standby known = this.previousStandby;

@@ -36,7 +36,6 @@ abstract class PendingOperation<R> extends RetransmittedMessage {
 	/**
 	 * Create the exception for an operation that ends without a reply.
 	 * @param reason the reason why the operation ended
-	 * @param now the current time
 	 * @return the exception, whose type indicates whether the operation may have taken
 	 * effect
 	 */
@@ -62,9 +61,6 @@ abstract class PendingOperation<R> extends RetransmittedMessage {
 		return now - this.deadlineNanos >= 0;
 	}
 
-	/**
-	 * Return the time until this operation is retried or times out.
-	 */
 	long nanosUntilDue(long now) {
 		return Math.min(nanosUntilRetry(now), this.deadlineNanos - now);
 	}

@@ -60,7 +60,6 @@ final class PendingQuery extends PendingOperation<QueryReply> {
 
 	/**
 	 * Record that the query was refused.
-	 * @param reason the reason for the refusal
 	 * @return the number of earlier refusals
 	 */
 	int refused(Reason reason) {

@@ -58,10 +58,9 @@ final class PendingRequest extends PendingOperation<Reply> {
 
 	/**
 	 * Assign the command its request number in the session.
-	 * @param number the request number
 	 * @param completedUpTo supplies the request number up to which all requests have
-	 * completed. Retransmissions carry the current value, because a primary with a
-	 * smaller window would otherwise never accept them
+	 * completed. Each retransmission carries the current value, because the primary
+	 * accepts only request numbers within its window above that value
 	 */
 	void assignNumber(long number, LongSupplier completedUpTo) {
 		number(number);
@@ -70,8 +69,9 @@ final class PendingRequest extends PendingOperation<Reply> {
 	}
 
 	/**
-	 * Return the acknowledgement of the first transmission. The group has received at
-	 * least this value, whichever transmission was executed.
+	 * Return the request number up to which the client had received all replies when it
+	 * first sent this command. Every transmission carries at least this number, so a
+	 * reply to the command proves that the group has learned it.
 	 */
 	long initiallyAcknowledged() {
 		return this.initiallyAcknowledged;
@@ -84,7 +84,6 @@ final class PendingRequest extends PendingOperation<Reply> {
 	/**
 	 * Record the refusal of a transmission.
 	 * @param attempt the number of the transmission
-	 * @param reason the reason for the refusal
 	 * @return {@code false} if there was no such transmission or its refusal was already
 	 * recorded
 	 */
@@ -93,8 +92,8 @@ final class PendingRequest extends PendingOperation<Reply> {
 		if (bit < 0 || attempt > attempts()) {
 			return false;
 		}
-		// Ignore a refusal that is too far ahead. The outcome is then reported as
-		// unknown, which is safe
+		// Ignore a duplicate refusal, or one that does not fit into the 64-bit set. At
+		// worst, the command's outcome is then reported as unknown, which is safe
 		if (bit >= Long.SIZE || (this.refusedBeyond & (1L << bit)) != 0) {
 			return false;
 		}
@@ -129,7 +128,6 @@ final class PendingRequest extends PendingOperation<Reply> {
 	/**
 	 * Reset the command so that it can be sent in a new session. This is safe only if the
 	 * command is definitely not in the log.
-	 * @param now the current time
 	 */
 	void moveToNewSession(long now) {
 		resetTransmissions(now);

@@ -30,13 +30,6 @@ class PendingTable<T extends PendingOperation<?>> {
 
 	private long lastNumber;
 
-	/**
-	 * Create an empty table.
-	 * @param maxPending the number of entries at which {@link #submit} rejects further
-	 * ones
-	 * @param routing the routing
-	 * @param backoff the backoff for retransmissions
-	 */
 	PendingTable(int maxPending, Routing routing, Backoff backoff) {
 		this.maxPending = maxPending;
 		this.routing = routing;
@@ -55,7 +48,6 @@ class PendingTable<T extends PendingOperation<?>> {
 	/**
 	 * Assign the next free number to an entry and send it.
 	 * @param pending the entry, which fails immediately if the table is full
-	 * @param now the current time
 	 */
 	void submit(T pending, long now) {
 		if (this.size >= this.maxPending + reserve(pending)) {
@@ -76,7 +68,8 @@ class PendingTable<T extends PendingOperation<?>> {
 	}
 
 	/**
-	 * Return the number of entries beyond the limit that a request may use.
+	 * Return by how many entries the table may exceed its size limit to admit the given
+	 * request.
 	 */
 	int reserve(T pending) {
 		return 0;
@@ -128,7 +121,6 @@ class PendingTable<T extends PendingOperation<?>> {
 	/**
 	 * Fail the entries that are past their deadline, and retransmit those that are due
 	 * for a retry.
-	 * @param now the current time
 	 */
 	void tick(long now) {
 		List<T> expired = new ArrayList<>(0);
@@ -144,9 +136,6 @@ class PendingTable<T extends PendingOperation<?>> {
 		expired.forEach((pending) -> fail(pending, "Timed out", now));
 	}
 
-	/**
-	 * Return the time until the first operation is retried or times out.
-	 */
 	long nanosUntilDue(long now) {
 		long[] due = { Long.MAX_VALUE };
 		forEach((pending) -> due[0] = Math.min(due[0], pending.nanosUntilDue(now)));
@@ -155,7 +144,6 @@ class PendingTable<T extends PendingOperation<?>> {
 
 	/**
 	 * Retransmit all entries at the next tick, because the primary has changed.
-	 * @param now the current time
 	 */
 	void retransmit(long now) {
 		forEach((pending) -> pending.redirect(now));
@@ -165,10 +153,6 @@ class PendingTable<T extends PendingOperation<?>> {
 		removeAll().forEach((pending) -> fail(pending, reason, now));
 	}
 
-	/**
-	 * Remove all entries.
-	 * @return the entries, ordered by number
-	 */
 	List<T> removeAll() {
 		List<T> all = new ArrayList<>(this.size);
 		forEach(all::add);
@@ -181,7 +165,8 @@ class PendingTable<T extends PendingOperation<?>> {
 	 * iteration may be skipped.
 	 */
 	void forEach(Consumer<T> action) {
-		// Most slots are empty, and the entries usually have the latest numbers
+		// Scan backwards from the latest request number until all entries are found, to
+		// avoid visiting the whole ring, which is mostly empty
 		int span = 0;
 		for (int found = 0; found < this.size && span < this.slots.length; span++) {
 			found += (at(this.lastNumber - span) != null) ? 1 : 0;

@@ -67,9 +67,7 @@ final class QueryTable extends PendingTable<PendingQuery> {
 
 	/**
 	 * Schedule a retry on another replica, because the response was unusable.
-	 * @param query the query
 	 * @param reason the reason why the response was unusable
-	 * @param now the current time
 	 */
 	void scheduleRetry(PendingQuery query, Reason reason, long now) {
 		int refusals = query.refused(reason);

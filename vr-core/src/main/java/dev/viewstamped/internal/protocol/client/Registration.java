@@ -68,10 +68,6 @@ final class Registration extends RetransmittedMessage {
 		return this.busy;
 	}
 
-	/**
-	 * Send REGISTER if a transmission is due.
-	 * @param now the current time
-	 */
 	void register(long now) {
 		if (!isOpen() && isRetryDue(now)) {
 			transmit(this.routing, this.backoff, now);
@@ -85,7 +81,6 @@ final class Registration extends RetransmittedMessage {
 
 	/**
 	 * Retransmit a REGISTER in flight at the next tick, because the primary has changed.
-	 * @param now the current time
 	 */
 	void retransmit(long now) {
 		if (!isOpen() && attempts() > 0) {
@@ -95,8 +90,6 @@ final class Registration extends RetransmittedMessage {
 
 	/**
 	 * Handle the reply to REGISTER.
-	 * @param reply the reply
-	 * @param now the current time
 	 * @return whether the session is open. If it is not, the client now has a new ID
 	 */
 	boolean onReply(Reply reply, long now) {
@@ -107,8 +100,8 @@ final class Registration extends RetransmittedMessage {
 			this.busy = false;
 			return true;
 		}
-		// The group stores nothing for this client ID. Use a new one, so that a late
-		// duplicate of this reply is not mistaken for the reply to the next REGISTER
+		// The group has rejected the registration. Retry under a new client ID, so that a
+		// late duplicate of this rejection is not mistaken for the reply to the retry
 		renew(now);
 		this.busy = true;
 		retryAt(now + this.backoff.afterTimeout(this.rejections++));
@@ -126,7 +119,6 @@ final class Registration extends RetransmittedMessage {
 
 	/**
 	 * Discard the session and generate a new client ID.
-	 * @param now the current time
 	 */
 	void renew(long now) {
 		this.client = new UUID(this.random.nextLong(), this.random.nextLong());

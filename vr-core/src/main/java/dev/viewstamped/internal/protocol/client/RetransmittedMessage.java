@@ -28,15 +28,12 @@ abstract class RetransmittedMessage {
 
 	/**
 	 * Create the message for the current attempt, which has already been counted.
-	 * @param now the current time
 	 */
 	abstract ClientMessage message(long now);
 
 	/**
 	 * Send the message. The response may arrive before this method returns.
-	 * @param routing the routing
 	 * @param backoff determines how long to wait for a response
-	 * @param now the current time
 	 * @return {@code false} if nothing was sent, in which case the attempt is not counted
 	 */
 	boolean transmit(Routing routing, Backoff backoff, long now) {
@@ -96,7 +93,6 @@ abstract class RetransmittedMessage {
 
 	/**
 	 * Schedule an immediate retransmission to the current primary.
-	 * @param now the current time
 	 */
 	void redirect(long now) {
 		this.target = -1;

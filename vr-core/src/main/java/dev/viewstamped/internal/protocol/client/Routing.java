@@ -53,8 +53,9 @@ final class Routing {
 	private long locateAtNanos;
 
 	/**
-	 * The latest epoch whose members are known. It starts at 0, for the configured
-	 * addresses, and is -1 if those do not lead to the primary, which forces a lookup.
+	 * The latest epoch whose member addresses this client knows. It starts at 0, which
+	 * stands for the configured addresses. It is set to -1 to force a lookup of the
+	 * members if no configured address leads to the primary.
 	 */
 	private long locatedEpoch;
 
@@ -141,7 +142,6 @@ final class Routing {
 	/**
 	 * Send a message to the given target or, if that fails, to another one.
 	 * @param target the preferred target
-	 * @param message the message
 	 * @return the target that the message was sent to, or -1 if it was definitely not
 	 * sent
 	 */
@@ -181,11 +181,9 @@ final class Routing {
 	}
 
 	/**
-	 * Record that a target has refused to serve or forward a request. Unless the primary
-	 * is among the targets, that target is asked for it at once: a witness refuses every
-	 * request, but knows the primary.
-	 * @param target the target
-	 * @param now the current time
+	 * Record that a target has refused to serve or forward a request. If this client has
+	 * no connection to the primary, it immediately asks that target who the primary is.
+	 * The target may be a witness, which refuses every request but knows the primary.
 	 */
 	void onRefusal(int target, long now) {
 		if (this.refusedBy < 0 && primaryTarget() < 0) {
@@ -218,8 +216,6 @@ final class Routing {
 	 * epoch whose members are known, that replica is immediately asked for the group's
 	 * location.
 	 * @param target the target that reported the epoch
-	 * @param epoch the epoch
-	 * @param now the current time
 	 */
 	void onEpoch(int target, long epoch, long now) {
 		if (epoch > Math.max(this.reportedEpoch, this.locatedEpoch)) {
@@ -231,8 +227,6 @@ final class Routing {
 
 	/**
 	 * Handle the group location that a replica reported (VR Revisited §7.4).
-	 * @param location the reported location
-	 * @param now the current time
 	 * @return whether it names a later view than the one known so far
 	 */
 	boolean onGroup(GroupLocation location, long now) {
@@ -255,13 +249,13 @@ final class Routing {
 	 * @param target the target that sent the reply, possibly on the primary's behalf
 	 * @param epoch the primary's epoch
 	 * @param view the primary's view
-	 * @param now the current time
 	 */
 	void onReply(int target, long epoch, long view, long now) {
 		this.refusedBy = -1;
 		onEpoch(target, epoch, now);
 		if (isNewer(epoch, view)) {
-			// The replica that forwarded the reply knows the primary, so ask it next
+			// The reply is from a later view whose primary is unknown. Ask the replica
+			// that delivered the reply who the primary is
 			adopt(epoch, view, -1, now);
 			this.substitute = target;
 			this.locateTarget = target - 1;
@@ -279,14 +273,14 @@ final class Routing {
 	/**
 	 * Handle the primary location that a replica reported.
 	 * @param target the target that reported the location
-	 * @param location the reported location
-	 * @param now the current time
 	 * @return whether it names the primary of a later view than the one known so far
 	 */
 	boolean onLocation(int target, PrimaryLocation location, long now) {
 		boolean newer = isNewer(location.epoch(), location.view());
 		if (target == this.refusedBy && !newer && this.locatedEpoch == 0 && primaryTarget() < 0) {
-			// The target refused although it knows the primary, so look up all members
+			// This replica knows the primary but does not forward requests, and the
+			// client has no connection to the primary. Force a lookup of all member
+			// addresses
 			this.locatedEpoch = -1;
 		}
 		this.refusedBy = -1;
@@ -369,11 +363,6 @@ final class Routing {
 		return target >= 0 && target < this.network.targets() && this.network.isConnected(target);
 	}
 
-	/**
-	 * Return the next connected target in round-robin order.
-	 * @param target the target to start after
-	 * @return the next target, or -1 if no other target is connected
-	 */
 	private int next(int target) {
 		int targets = this.network.targets();
 		for (int i = 1; i <= targets; i++) {

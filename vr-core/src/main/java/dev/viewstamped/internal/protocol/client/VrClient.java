@@ -16,7 +16,6 @@ public interface VrClient {
 
 	/**
 	 * Execute a command exactly once.
-	 * @param command the command
 	 * @param timeout how long to wait before the outcome is reported as unknown
 	 * @return a future for the reply, whose outcome is {@code EXECUTED}
 	 */

@@ -37,10 +37,10 @@ public final class ModelCodec {
 
 	public static final int MAX_ADDRESS_BYTES = 1 << 10;
 
-	/** An upper bound on the depth of a page tree, even one with the minimum fan-out. */
+	/** An upper bound on the depth of the tree of pages that holds a checkpoint. */
 	public static final int MAX_PATH = 16;
 
-	/** An upper bound on the number of children of a page. */
+	/** An upper bound on the number of children of a node in a checkpoint's page tree. */
 	public static final int MAX_CHILD = (1 << 24) - 1;
 
 	/** An upper bound on every list of members. */
@@ -205,13 +205,6 @@ public final class ModelCodec {
 				in.readNumber(), readVersions(in), readAncestry(in));
 	}
 
-	/**
-	 * Read one incarnation for each member of a configuration.
-	 * @param in the reader
-	 * @param configuration the configuration
-	 * @return the incarnations, in the order of the members
-	 * @throws MalformedDataException if the input is too short
-	 */
 	public static List<Long> readIncarnations(ByteReader in, Configuration configuration)
 			throws MalformedDataException {
 		List<Long> incarnations = new ArrayList<>(configuration.size());
@@ -285,8 +278,6 @@ public final class ModelCodec {
 
 	/**
 	 * Write a human-readable string, truncated to the length that a reader accepts.
-	 * @param out the writer
-	 * @param text the string
 	 */
 	public static void writeText(ByteWriter out, String text) {
 		out.writeString(text.substring(0, Math.min(text.length(), MAX_TEXT_BYTES / MAX_BYTES_PER_CHARACTER)));

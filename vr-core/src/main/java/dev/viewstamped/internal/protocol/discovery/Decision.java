@@ -37,7 +37,8 @@ public sealed interface Decision {
 	}
 
 	/**
-	 * Stop the replica in favor of another group of the same name, but keep its state.
+	 * Stop the replica but keep its state, because the application has formed two groups
+	 * and the other one takes precedence.
 	 */
 	record Yield(Condition.Yielded condition) implements Decision {
 	}

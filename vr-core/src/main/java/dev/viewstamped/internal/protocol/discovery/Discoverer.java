@@ -64,10 +64,16 @@ public final class Discoverer {
 
 	private final Set<String> callers = new TreeSet<>();
 
-	/** The addresses of the replicas listed by the groups found in the latest round. */
+	/**
+	 * The replica addresses that other instances reported in the latest discovery round.
+	 * The next round probes them, even if DNS omits them.
+	 */
 	private List<String> named = List.of();
 
-	/** The replicas asked to consent to this process's automatic recovery, if any. */
+	/**
+	 * The replicas that must consent before this process can automatically force a
+	 * recovery from a lost majority.
+	 */
 	private List<Member> voters = List.of();
 
 	private Findings findings = new Findings(Set.of(), List.of(), List.of());
@@ -91,16 +97,20 @@ public final class Discoverer {
 
 	private boolean stopping;
 
-	/** Whether the latest round began after the application had begun to stop. */
+	/** Whether the latest discovery round began after the application's shutdown did. */
 	private boolean roundFollowsStop;
 
 	/**
-	 * Whether a lookup has succeeded or this process has had state. Until then, it joins
-	 * no group, because one that has probed it may belong to another deployment.
+	 * Whether a DNS lookup has succeeded or this process has had state. Until then, the
+	 * process joins no group, because it cannot tell whether a group that contacts it
+	 * belongs to its own deployment.
 	 */
 	private boolean knowsInstallation;
 
-	/** The discovered addresses at which this group has had a replica. */
+	/**
+	 * The addresses in DNS that are or were those of this group's replicas. If such an
+	 * address does not answer, it is not mistaken for a starting instance.
+	 */
 	private final Set<String> used = new TreeSet<>();
 
 	private String installation = "";
@@ -117,9 +127,9 @@ public final class Discoverer {
 	}
 
 	/**
-	 * Return whether this process continues by itself if the other replicas lose their
-	 * state. If so, it keeps its old state until it has fetched a new one, and may resume
-	 * after it has yielded to another group.
+	 * Return whether this process automatically continues in a new group if a majority
+	 * loses its state. If so, it keeps its old state in memory while it joins another
+	 * group, and only suspends its replica when it yields to another group.
 	 */
 	public boolean continues() {
 		return this.options.continues();
@@ -147,8 +157,8 @@ public final class Discoverer {
 	}
 
 	/**
-	 * Record which replicas the automatic recovery of this process asks for their
-	 * consent.
+	 * Record the replicas that must consent before this process can automatically force a
+	 * recovery from a lost majority.
 	 */
 	public synchronized void onVoters(List<Member> replicas) {
 		this.voters = replicas;
@@ -176,23 +186,26 @@ public final class Discoverer {
 	}
 
 	/**
-	 * Record that the disk has the state of a member with another address. Joining gives
-	 * up that state, so the instance waits until that group has a quorum without it.
+	 * Record that the disk holds the state of a member whose address differs from this
+	 * process's. Joining discards that state, so the instance first waits until the
+	 * member's group has a quorum without it.
 	 */
 	public synchronized void onMoved(UUID groupId, String formerAddress) {
 		this.moved = new StoredMember(groupId, formerAddress);
 	}
 
 	/**
-	 * Record that the replica has left its group by itself, and waits for a decision.
+	 * Record that the process has no replica and no attempt to form or join a group in
+	 * progress, so that the next discovery round decides what it does.
 	 */
 	public synchronized void onLeft() {
 		this.attempt = null;
 	}
 
 	/**
-	 * Record that the disk is damaged. The replica then keeps running until a group with
-	 * a quorum is found, so that an operator can recover from what is left.
+	 * Record that the disk is damaged. Discovery then does not end the replica until it
+	 * finds a group with a quorum, so that an operator can still force a recovery from
+	 * the readable part of the disk.
 	 */
 	public synchronized void onDamagedDisk() {
 		this.damaged = true;
@@ -232,17 +245,14 @@ public final class Discoverer {
 		return MIN_PROBE_TIMEOUT.multipliedBy(1L << this.slowRounds);
 	}
 
-	/**
-	 * Return the pause before the next round.
-	 */
 	public synchronized Duration interval(@Nullable ReplicaReport report) {
 		return (summary(report) != null && !this.stopping) ? WATCH_INTERVAL : SEARCH_INTERVAL;
 	}
 
 	/**
-	 * Return whether an instance may be starting that could take over. Its port may not
-	 * be open yet. Also true if the lookup failed, or the round began before the
-	 * shutdown.
+	 * Return whether a new instance may be starting that could replace this stopping one.
+	 * A new address that does not answer counts, because its port may not be open yet.
+	 * Also {@code true} if the DNS lookup failed or began before the shutdown.
 	 */
 	public synchronized boolean mayHaveStartingInstance(Round round) {
 		return !this.roundFollowsStop || round.lookupProblem() != null || round.answer()
@@ -270,8 +280,8 @@ public final class Discoverer {
 	}
 
 	/**
-	 * Start a round, and return the addresses to probe. A replica with a quorum leaves
-	 * out its own group, so a group normally sends no probes.
+	 * Start a discovery round, and return the addresses to probe. A replica with a quorum
+	 * skips the replicas of its own group, so a healthy group sends no probes.
 	 */
 	public synchronized Set<String> targets(List<String> answer, @Nullable ReplicaReport report) {
 		Set<String> targets = new TreeSet<>(answer);
@@ -300,8 +310,8 @@ public final class Discoverer {
 
 	/**
 	 * Finish a round.
-	 * @param mayBootstrap whether the settings and any external record allow a new group,
-	 * if the round has found none
+	 * @param mayBootstrap whether the settings and the platform (such as a Kubernetes
+	 * ConfigMap) allow forming a new group if none was found
 	 * @return the decision, or {@code null} to carry on
 	 */
 	public synchronized @Nullable Decision decide(Round round, @Nullable ReplicaReport report, boolean mayBootstrap,
@@ -348,18 +358,19 @@ public final class Discoverer {
 			.toList();
 		List<Member> gone = (own != null && this.options.continues() && hasStalled(round, own))
 				? this.known.vanished(round, nowNanos) : List.of();
-		// Trust the result only once it has lasted, because state could have moved
-		// between the probes of a single round
+		// Report replicas as gone only after several rounds agree. Probes are not
+		// simultaneous, so one round can miss state that moves from one instance to
+		// another
 		Set<Integer> vanished = this.stall.hasLasted(gone, nowNanos)
 				? gone.stream().map(Member::memberId).collect(Collectors.toSet()) : Set.of();
 		this.findings = new Findings(vanished, this.known.remaining(round, nowNanos), ahead);
 	}
 
 	/**
-	 * Return whether this replica's group is stuck: it has no quorum, no replica is
-	 * fetching state, and every discovered instance has answered or refused the
-	 * connection. No replica may have a more recent log, because a recovery might not ask
-	 * it.
+	 * Return whether this replica's group is stuck, so that this replica may force a
+	 * recovery. That requires that the group has no quorum, no replica is fetching state,
+	 * and every discovered instance has answered or refused the connection. It also
+	 * requires that no replica has a more recent log, whose entries could be lost.
 	 */
 	private boolean hasStalled(Round round, GroupSummary own) {
 		boolean answered = round.lookupProblem() == null && round.answer()
@@ -385,7 +396,8 @@ public final class Discoverer {
 		for (GroupSummary other : round.groups().values()) {
 			if (this.options.continues() && other.hasQuorum()
 					&& other.ancestry().hasInherited(local.id(), local.logPosition())) {
-				// Join the successor group, because it has this replica's whole log
+				// A forced recovery has replaced this replica's group and kept all of
+				// this replica's log, so joining the new group loses nothing
 				return join(round, other);
 			}
 		}
@@ -397,7 +409,8 @@ public final class Discoverer {
 		for (GroupSummary other : round.groups().values()) {
 			Condition.Yielded.Reason reason = own.yieldsTo(other);
 			if (reason != null) {
-				// Wait if there is no quorum, or a brief outage could stop both groups
+				// Yield at once if this group has a quorum. Otherwise wait first: if both
+				// groups briefly lack a quorum, each could yield to the other
 				return (own.hasQuorum() || this.patience.hasLasted(other.id(), nowNanos))
 						? new Decision.Yield(
 								new Condition.Yielded(own.id(), other.id(), round.addressesOf(other.id()), reason))
@@ -433,7 +446,9 @@ public final class Discoverer {
 		if (report == null && this.attempt == null) {
 			return wanted;
 		}
-		// Keep waiting if the group lists this replica, because it will then connect
+		// Let the current attempt continue if it can still succeed: either the group that
+		// was found lists this replica and will connect to it, or the decision is
+		// unchanged
 		boolean promising = (report != null && found != null)
 				? found.replicas().contains(new Member(report.memberId(), round.ownAddress()))
 				: wanted.equals(this.attempt);
@@ -445,15 +460,16 @@ public final class Discoverer {
 	}
 
 	/**
-	 * Decide whether a founder abandons its bootstrap. It does so only on evidence that
-	 * another founder has, never on silence. Once it has consented, only the coordinator
-	 * counts, because that member may form the group at any moment.
+	 * Decide whether this founder abandons the bootstrap. It does so if another founder
+	 * has evidently given up, but not if one is merely silent. Once this founder has
+	 * accepted the proposal of member 0, only member 0 giving up counts, because that
+	 * member could otherwise still form the group.
 	 */
 	private @Nullable Decision asFounder(Round round, Decision.Form form, ReplicaReport report, long nowNanos) {
 		boolean consented = form.memberId() > 0 && report.condition() instanceof Condition.Recovering it
 				&& it.phase() == Condition.Recovering.Phase.FORMING;
-		// Start over if this replica itself refuses to bootstrap, which it does once it
-		// has heard of a later epoch, even from a replica without state
+		// Also restart discovery if this replica itself refuses to bootstrap. It refuses
+		// once any replica has reported a later epoch, which implies an earlier group
 		boolean refusing = this.options.continues() && report.condition() instanceof Condition.BootstrapRefused it
 				&& it.refusing().contains(form.memberId());
 		List<String> gone = refusing ? List.of(round.ownAddress())
@@ -509,12 +525,14 @@ public final class Discoverer {
 	}
 
 	/**
-	 * What the latest round has found out about the other replicas of the last group.
+	 * What the latest discovery round has found out about the other replicas of the last
+	 * group that this process knew.
 	 *
-	 * @param vanished the IDs of the replicas that a stalled group can be recovered
-	 * without
+	 * @param vanished the IDs of the replicas whose state is gone, so that a forced
+	 * recovery need not wait for them
 	 * @param awaited the replicas that may still serve or hold state
-	 * @param ahead the replicas with a more recent log, which a recovery would not ask
+	 * @param ahead the replicas that have a more recent log than the local replica, but
+	 * are missing from its membership, so that a forced recovery would overlook them
 	 */
 	public record Findings(Set<Integer> vanished, List<Member> awaited, List<Member> ahead) {
 	}

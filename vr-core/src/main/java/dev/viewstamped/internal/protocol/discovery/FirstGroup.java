@@ -39,7 +39,10 @@ final class FirstGroup {
 	/** How long instances wait for more to appear before forming a smaller group. */
 	static final long SMALL_GROUP_NANOS = 15_000_000_000L;
 
-	/** How long addresses that refuse connections block a provisional group. */
+	/**
+	 * How long the discovered addresses must stay the same before those that refuse
+	 * connections are assumed to have no process, so that a group can form without them.
+	 */
 	static final long REFUSAL_NANOS = 30_000_000_000L;
 
 	private final DiscoveryOptions options;
@@ -82,7 +85,7 @@ final class FirstGroup {
 	 * Decide after a round that has found no running group.
 	 * @param hasSeenGroup whether this process knows of an earlier group
 	 * @param awaited the replicas of that group that may still serve or hold state
-	 * @param installation the name of this installation, for the condition
+	 * @param installation the DNS name of this deployment, for messages to operators
 	 */
 	Decision decide(Round round, boolean refuses, boolean hasSeenGroup, List<Member> awaited, String installation,
 			long nowNanos) {
@@ -94,8 +97,8 @@ final class FirstGroup {
 		List<String> vacant = vacant(round, nowNanos);
 		Discovering blocked = blocked(round, vacant, installation);
 		if (blocked != null) {
-			// Keep the plan of founders, or else slow probes could keep the participants
-			// from ever agreeing on one
+			// Wait without resetting the founders chosen so far. If each slow probe reset
+			// them, the instances might never agree on the founders
 			return new Decision.Wait(blocked);
 		}
 		SortedMap<String, ProbeResult.NoGroup> participants = new TreeMap<>();
@@ -109,8 +112,10 @@ final class FirstGroup {
 			.filter((it) -> it.retained() != null)
 			.max(Comparator.comparing(ProbeResult.NoGroup::retained))
 			.orElse(null);
-		// A closed port counts as gone only when forming an empty group, which would
-		// yield to the old one. A group from retained state would replace the old one
+		// Find the old group's replicas that may still be running. Ignore addresses that
+		// refuse connections only if the new group will be empty: it then yields if the
+		// old group reappears, whereas a group with retained state would replace the old
+		// one
 		List<String> silent = awaited.stream()
 			.map(Member::address)
 			.filter((address) -> heir != null || !vacant.contains(address))
@@ -129,7 +134,8 @@ final class FirstGroup {
 		if (awaitsOthers) {
 			return soon(Reason.AWAITING_OTHERS, founders);
 		}
-		// Wait until all agree on the founders, as earlier ones may still form a group
+		// Wait until every instance has chosen the same founders, and no other instance
+		// still runs a replica from an earlier attempt, which could form a second group
 		List<String> unsettled = addresses(participants, (it) -> (it.hasMemberId() && !founders.contains(it.address()))
 				|| !seen.equals(it.address().equals(round.ownAddress()) ? this.plan : it.plan()));
 		if (!unsettled.isEmpty()) {
@@ -148,10 +154,11 @@ final class FirstGroup {
 	}
 
 	/**
-	 * Return the addresses that are taken to have no process, such as that of a pod whose
-	 * image cannot be pulled. An earlier release with other ports also refuses
-	 * connections, so two thirds of the addresses must have answered, which the extra
-	 * pods of a rolling update alone cannot achieve.
+	 * Return the addresses that refuse connections and are assumed to have no process,
+	 * such as a pod whose image cannot be pulled. A running older release that uses other
+	 * ports refuses connections too. To rule that out, the result is empty unless two
+	 * thirds of all addresses have answered, which is more than the extra pods that a
+	 * rolling update starts.
 	 */
 	private List<String> vacant(Round round, long nowNanos) {
 		boolean lasting = this.lastingAnswer.hasLasted(round.answer(), nowNanos);
@@ -214,7 +221,8 @@ final class FirstGroup {
 	}
 
 	/**
-	 * Return why the participants form no group, if there is a reason.
+	 * Return why no group may form if this instance is not among the discovered ones or
+	 * any instance refuses to bootstrap, or else {@code null}.
 	 */
 	private @Nullable Discovering refusal(Round round, Map<String, ProbeResult.NoGroup> participants, boolean refuses) {
 		if (!participants.containsKey(round.ownAddress())) {
@@ -231,8 +239,9 @@ final class FirstGroup {
 	}
 
 	/**
-	 * Return why no group may form with fewer than the minimum number of instances, or
-	 * {@code null} if one may. The other instances may be unreachable and have a group.
+	 * Check whether enough instances take part to form an empty group. Too few are a
+	 * risk, because the missing instances may be unreachable and already have a group.
+	 * @return the reason to wait, or {@code null} if the group may form
 	 */
 	private @Nullable Discovering beforeForming(Round round, Map<String, ProbeResult.NoGroup> participants,
 			boolean hasSeenGroup, List<String> silent) {

@@ -43,7 +43,8 @@ public record GroupSummary(UUID id, GroupAncestry ancestry, long epoch, boolean 
 	 * @return the summary, or {@code null} if the replica has no state
 	 */
 	public static @Nullable GroupSummary of(ReplicaReport report) {
-		// A standby that is still catching up reports that it is recovering
+		// A standby reports RECOVERING even if it has part of the log, so check its
+		// op-number instead of its status
 		boolean hasLog = report.configuration().contains(report.memberId()) ? report.status() != Status.RECOVERING
 				: report.opNumber() > 0;
 		if (!hasLog || report.groupId().equals(Header.NO_GROUP)) {
@@ -83,7 +84,9 @@ public record GroupSummary(UUID id, GroupAncestry ancestry, long epoch, boolean 
 			return Condition.Yielded.Reason.PREDECESSOR;
 		}
 		boolean younger = GroupAge.OLDEST_FIRST.compare(this.id, other.id) > 0;
-		// The group with a quorum wins, unless the younger group is only provisional
+		// If only one group has a quorum, it wins. The exception is a younger group that
+		// formed with instances missing (provisional), which always yields to the older
+		// one
 		if (this.hasQuorum != other.hasQuorum && !GroupAge.isProvisional(younger ? this.id : other.id)) {
 			return this.hasQuorum ? null : Condition.Yielded.Reason.NO_QUORUM;
 		}

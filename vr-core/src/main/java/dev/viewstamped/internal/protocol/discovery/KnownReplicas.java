@@ -18,11 +18,10 @@ import org.jspecify.annotations.Nullable;
  * Tracks the replicas of the latest group that this process has been in or has seen, and
  * decides which of them may still serve or hold state.
  * <p>
- * A replica is gone once another process answers at its address. It is also gone if it
- * has reported having no state, or its announced shutdown must be over, and its address
- * now refuses connections or has left DNS. A DNS answer without that address is more
- * recent than the exit, so it lists any instance that has taken over. Nothing else proves
- * that a silent replica is gone.
+ * A replica is gone once another process answers at its address. A silent replica is gone
+ * only if both of the following hold. First, it has reported having no state, or it
+ * announced a shutdown that must be over by now. Second, its address refuses connections
+ * or has left DNS.
  */
 final class KnownReplicas {
 
@@ -54,7 +53,8 @@ final class KnownReplicas {
 	}
 
 	/**
-	 * Adopt the replicas that a summary names, unless a later one is known.
+	 * Track the replicas that another instance has reported for its group, unless more
+	 * recent information is already known.
 	 */
 	void onSummary(GroupSummary summary) {
 		GroupSummary known = this.group;
@@ -65,9 +65,9 @@ final class KnownReplicas {
 	}
 
 	/**
-	 * Adopt the replicas that this process's own replica knows.
-	 * @param voters the replicas that its forced recovery asks, which may include some
-	 * that only unapplied log entries name
+	 * Track the replicas that the local replica reports for its group.
+	 * @param voters further replicas to track: those whose consent a forced recovery
+	 * needs, which may be named only in log entries that are not applied yet
 	 */
 	void onOwn(GroupSummary own, Collection<Member> voters) {
 		adopt(own);
@@ -85,8 +85,8 @@ final class KnownReplicas {
 	}
 
 	/**
-	 * Record which replicas are stopping. One report suffices, because the other
-	 * reporters may have been cut off.
+	 * Record which replicas are shutting down. A replica counts as stopping if any
+	 * summary says so, because the other summaries may be out of date.
 	 */
 	void onLifecycles(List<GroupSummary> summaries, long nowNanos) {
 		this.stopping.keySet().retainAll(this.replicas);

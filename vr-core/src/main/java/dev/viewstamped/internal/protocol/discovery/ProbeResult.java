@@ -31,8 +31,9 @@ public sealed interface ProbeResult {
 	 * @param fetching whether that replica is fetching a state
 	 * @param moved whether its disk has the state of a member with another address
 	 * @param refuses whether it refuses to form a new group
-	 * @param plan a digest of the addresses that it has seen for some seconds and of the
-	 * founders among them, or {@code null} if it is not ready to form a group
+	 * @param plan a digest of the addresses that it has discovered and the founders that
+	 * it has chosen, on which all instances must agree, or {@code null} if it is not
+	 * ready to form a group
 	 * @param location its failure domains, or an empty string
 	 * @param retained the log position of the state that it has kept from an earlier
 	 * incarnation, or {@code null} if there is none

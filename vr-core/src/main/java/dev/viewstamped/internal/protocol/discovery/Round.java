@@ -39,8 +39,9 @@ public record Round(List<String> answer, @Nullable String lookupProblem, String 
 	}
 
 	/**
-	 * Return whether an address has disappeared: a successful lookup did not return it,
-	 * and no probe of it timed out after connecting.
+	 * Return whether an address has disappeared, which means that a successful DNS lookup
+	 * did not return it. An address that accepted the connection but answered too slowly
+	 * still has a process, and has not disappeared.
 	 */
 	boolean hasDropped(String address) {
 		return this.lookupProblem == null && !this.answer.contains(address)
@@ -48,7 +49,8 @@ public record Round(List<String> answer, @Nullable String lookupProblem, String 
 	}
 
 	/**
-	 * Return the best summary of each group that has answered, oldest first.
+	 * Return, for each group that has answered, the summary from its best informed
+	 * replica. The oldest group comes first.
 	 */
 	public Map<UUID, GroupSummary> groups() {
 		Map<UUID, GroupSummary> groups = new TreeMap<>(GroupAge.OLDEST_FIRST);
@@ -56,9 +58,6 @@ public record Round(List<String> answer, @Nullable String lookupProblem, String 
 		return groups;
 	}
 
-	/**
-	 * Return the addresses of the replicas that have answered for a group.
-	 */
 	public List<String> addressesOf(UUID groupId) {
 		return replicas().filter((it) -> it.group().id().equals(groupId))
 			.map(ProbeResult.InGroup::address)
@@ -71,7 +70,7 @@ public record Round(List<String> answer, @Nullable String lookupProblem, String 
 			.stream()
 			.filter(ProbeResult.InGroup.class::isInstance)
 			.map(ProbeResult.InGroup.class::cast)
-			// Skip this instance's own answer, as it may have left its group since
+			// Skip this instance's answer to its own probe, which may be outdated
 			.filter((it) -> !it.address().equals(this.ownAddress));
 	}
 

@@ -11,12 +11,6 @@ package dev.viewstamped.internal.protocol.message;
  */
 public record Forward(Header header, ClientMessage message, boolean senderReplies) implements PeerMessage {
 
-	/**
-	 * Create an envelope for a request that the receiver must respond to, or for a
-	 * response.
-	 * @param header the sender
-	 * @param message the message from the client or the primary
-	 */
 	public Forward(Header header, ClientMessage message) {
 		this(header, message, false);
 	}

@@ -15,7 +15,7 @@ public record GetState(Header header, long fromOpNumber, long skipBytes) impleme
 	public static final long NEVER_SKIP = -1;
 
 	/**
-	 * Create the request of a replica that keeps the state.
+	 * Create a request that never asks to skip log entries.
 	 */
 	public GetState(Header header, long fromOpNumber) {
 		this(header, fromOpNumber, NEVER_SKIP);

@@ -23,7 +23,8 @@ public record OperatorRequest(UUID client, long number, OperatorCommand command,
 		List<String> members, int replicationQuorumMax) implements ClientMessage {
 
 	/**
-	 * The {@link #replicationQuorumMax()} of a request that leaves the limit as it is.
+	 * The value of {@link #replicationQuorumMax()} that keeps the current maximum size of
+	 * the replication quorum.
 	 */
 	public static final int INHERIT = -1;
 
@@ -32,7 +33,7 @@ public record OperatorRequest(UUID client, long number, OperatorCommand command,
 	}
 
 	/**
-	 * Create a request that leaves the limit of the replication quorum as it is.
+	 * Create a request that keeps the maximum size of the replication quorum.
 	 */
 	public OperatorRequest(UUID client, long number, OperatorCommand command, long expectedEpoch,
 			List<String> members) {

@@ -11,7 +11,8 @@ import dev.viewstamped.internal.protocol.model.Obstacle;
  *
  * @param header the sender
  * @param normal whether the sender's status is normal
- * @param lifecycle the stage of the sender's application
+ * @param lifecycle whether the sender's application is starting, has been ready or is
+ * stopping
  * @param location the sender's failure domains, or an empty string
  * @param obstacle why the sender does not acknowledge entries
  * @param stalling whether the sender's process has often been paused recently
@@ -19,7 +20,8 @@ import dev.viewstamped.internal.protocol.model.Obstacle;
  * @param stateQuotaBytes the maximum state size that the sender can hold, or
  * {@link Long#MAX_VALUE} if its release has no quota
  * @param sentAtNanos the sender's monotonic clock, which the response echoes
- * @param holdings the sender's kind, and the committed entries that it can supply
+ * @param holdings whether the sender is a witness, and which committed log entries it can
+ * supply
  */
 public record Ping(Header header, boolean normal, Lifecycle lifecycle, String location, Obstacle obstacle,
 		boolean stalling, Build build, long stateQuotaBytes, long sentAtNanos,

@@ -11,9 +11,10 @@ import dev.viewstamped.internal.protocol.model.Entry;
  * (§6.2).
  *
  * @param header identifies the primary
- * @param earlyCommit whether the commit-number counts the receiver towards the quorum
- * @param crashVector the incarnations that the primary knows, so that a superseded backup
- * does not count itself. Empty unless the commit is early
+ * @param earlyCommit whether {@code commitNumber} includes entries that reach a quorum
+ * only once the receiver has them, which lets it commit without another message
+ * @param crashVector with {@code earlyCommit}, the latest incarnation of each member, so
+ * that a backup process that has been replaced does not commit early. Otherwise empty
  * @param parent the viewstamp of the entry that precedes the batch
  * @param commitNumber the op-number up to which a backup may commit the entries that it
  * has

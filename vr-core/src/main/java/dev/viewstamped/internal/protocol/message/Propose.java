@@ -13,7 +13,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param header the coordinator, with the ID of the new group
  * @param processIds the process ID of each member, ordered by member ID
- * @param tokens the latest token of each member, ordered by member ID
+ * @param tokens the token from each member's latest {@link HelloResponse}, ordered by
+ * member ID. A member ignores a proposal without its latest token
  * @param versions the newest versions that all initial members support
  * @param founding where the group starts if it is restored from a backup, or {@code null}
  * if it starts empty

@@ -10,8 +10,7 @@ import dev.viewstamped.Viewstamp;
  *
  * @param header the survivor
  * @param successor the ID of the new group, which also identifies this proposal
- * @param position how recent the survivor's log is, as in
- * {@link SuccessorVote#position()}
+ * @param position the end of the survivor's log, as in {@link SuccessorVote#position()}
  * @param automatic whether the recovery was started without an operator's request
  */
 public record ProposeSuccessor(Header header, UUID successor, Viewstamp position,

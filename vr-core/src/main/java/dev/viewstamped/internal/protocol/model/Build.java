@@ -13,8 +13,8 @@ public record Build(Versions newest, String release) {
 	public static final Build OLDEST = new Build(Versions.FIRST, "");
 
 	/**
-	 * Return the build that a witness advertises. It has no release and supports every
-	 * application level, because a witness is not deployed with the application.
+	 * Return the build that a witness advertises. A witness is not deployed with the
+	 * application, so it reports no release and claims to support every feature level.
 	 */
 	public Build ofWitness() {
 		return new Build(new Versions(this.newest.protocol(), Versions.EVERY_LEVEL), "");

@@ -10,9 +10,6 @@ import dev.viewstamped.Viewstamp;
  */
 public record CheckpointId(Viewstamp viewstamp, Digest digest) {
 
-	/**
-	 * Return the op-number of the last entry that the checkpoint includes.
-	 */
 	public long opNumber() {
 		return this.viewstamp.opNumber();
 	}

@@ -41,27 +41,14 @@ public record Configuration(long epoch, List<Member> members, int replicationQuo
 		}
 	}
 
-	/**
-	 * Create a configuration whose quorums are majorities.
-	 * @param epoch the number of the configuration
-	 * @param members the members, ordered by member ID
-	 */
 	public Configuration(long epoch, List<Member> members) {
 		this(epoch, members, MAJORITIES);
 	}
 
-	/**
-	 * Return a copy of this configuration with other members or addresses.
-	 * @param others the members, ordered by member ID
-	 */
 	public Configuration withMembers(List<Member> others) {
 		return new Configuration(this.epoch, others, this.replicationQuorumMax);
 	}
 
-	/**
-	 * Return a copy of this configuration with another limit of the replication quorum.
-	 * @param max the limit, or {@link #MAJORITIES}
-	 */
 	public Configuration withReplicationQuorumMax(int max) {
 		return new Configuration(this.epoch, this.members, max);
 	}
@@ -73,9 +60,6 @@ public record Configuration(long epoch, List<Member> members, int replicationQuo
 		return this.members.size();
 	}
 
-	/**
-	 * Return the smallest number that is more than half of the members.
-	 */
 	public int majority() {
 		return size() / 2 + 1;
 	}
@@ -119,10 +103,6 @@ public record Configuration(long epoch, List<Member> members, int replicationQuo
 		return member(memberId) != null;
 	}
 
-	/**
-	 * Find a member by ID.
-	 * @return the member, or {@code null} if there is none
-	 */
 	public @Nullable Member member(int memberId) {
 		for (Member member : this.members) {
 			if (member.memberId() == memberId) {

@@ -10,9 +10,6 @@ package dev.viewstamped.internal.protocol.model;
  */
 public record Digest(long first, long second, long third, long fourth) {
 
-	/**
-	 * Return the digest as 64 hexadecimal digits.
-	 */
 	@Override
 	public String toString() {
 		return "%016x%016x%016x%016x".formatted(this.first, this.second, this.third, this.fourth);

@@ -68,10 +68,6 @@ public record History(Viewstamp begin, List<Run> runs) {
 		this(Viewstamp.ZERO, runs);
 	}
 
-	/**
-	 * Return the op-number of the last entry.
-	 * @return the op-number, or 0 for an empty log
-	 */
 	public long opNumber() {
 		return this.runs.isEmpty() ? this.begin.opNumber() : this.runs.get(this.runs.size() - 1).lastOpNumber();
 	}

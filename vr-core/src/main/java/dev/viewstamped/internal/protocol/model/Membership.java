@@ -41,19 +41,11 @@ public record Membership(Configuration configuration, List<Long> incarnations, @
 		}
 	}
 
-	/**
-	 * Create the membership of a newly bootstrapped group.
-	 * @param first the initial configuration
-	 */
 	public static Membership first(Configuration first) {
 		return new Membership(first, first.members().stream().map((member) -> 0L).toList(), null, Viewstamp.ZERO,
 				List.of(), first.maxMemberId() + 1, 0, Versions.FIRST, GroupAncestry.NONE);
 	}
 
-	/**
-	 * Return a copy of this membership with the given versions.
-	 * @param agreed the versions that the group has agreed on
-	 */
 	public Membership withVersions(Versions agreed) {
 		return new Membership(this.configuration, this.incarnations, this.oldConfiguration, this.epochStart,
 				this.standbys, this.nextMemberId, this.checkedEpoch, agreed, this.ancestry);
@@ -84,10 +76,10 @@ public record Membership(Configuration configuration, List<Long> incarnations, @
 	}
 
 	/**
-	 * Return the incarnation that the group has recorded for a replica.
-	 * @param memberId the ID of a member or a standby
-	 * @return for a member, the incarnation that may enter the epoch without recovery;
-	 * for a standby, that of its latest process; or -1 if the ID belongs to neither
+	 * Return the incarnation that the group has recorded for a replica. For a member,
+	 * this is the one with which it started the epoch. For a standby, it is the latest
+	 * admitted.
+	 * @return the incarnation, or -1 if the replica is neither a member nor a standby
 	 */
 	public long incarnation(int memberId) {
 		List<Member> members = this.configuration.members();
@@ -115,10 +107,6 @@ public record Membership(Configuration configuration, List<Long> incarnations, @
 		return replaced;
 	}
 
-	/**
-	 * Find the standby at the given address.
-	 * @return the standby, or {@code null} if there is none
-	 */
 	public @Nullable Standby standbyAt(String address) {
 		for (Standby standby : this.standbys) {
 			if (standby.address().equals(address)) {
@@ -128,19 +116,11 @@ public record Membership(Configuration configuration, List<Long> incarnations, @
 		return null;
 	}
 
-	/**
-	 * Return whether a replica is a standby that is {@linkplain Standby#leaving()
-	 * leaving}.
-	 */
 	public boolean isLeaving(int memberId) {
 		Standby standby = standby(memberId);
 		return standby != null && standby.leaving();
 	}
 
-	/**
-	 * Find the standby with the given ID.
-	 * @return the standby, or {@code null} if there is none
-	 */
 	public @Nullable Standby standby(int memberId) {
 		for (Standby standby : this.standbys) {
 			if (standby.memberId() == memberId) {

@@ -45,8 +45,9 @@ public enum Operation {
 	UPGRADE,
 
 	/**
-	 * Advance the replicated time, and change nothing else. Created by the primary for
-	 * reads that would otherwise see an entry which has expired since the last operation.
+	 * Advance the replicated time, and change nothing else. Map entries expire only when
+	 * a log entry advances that time, so the primary appends this before a read that
+	 * would otherwise see a map entry whose expiry time has passed.
 	 */
 	ADVANCE_TIME,
 

@@ -11,16 +11,19 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How well a set of voters is spread over failure domains. Of two sets of the same size,
- * the greater is the one whose fullest domains hold fewer voters. The widest domains
- * count first, then the narrower ones, and then ever longer common prefixes of the IP
- * addresses, because platforms assign a subnet to each zone or node.
+ * A score of how well a set of voting members is spread over failure domains. Of two sets
+ * of the same size, the one with fewer voters in its most crowded domains compares as
+ * greater. Wide domains (zones) are compared first, then narrow ones (nodes), and then IP
+ * address prefixes, because platforms assign a subnet to each zone or node.
  */
 public final class Spread implements Comparable<Spread> {
 
 	private static final int MAX_PREFIX_BITS = 128;
 
-	/** Per failure-domain level, how many others share each voter's domain, sorted. */
+	/**
+	 * For each voter, the number of other voters in the same failure domain, highest
+	 * first. One such sequence follows another, from the widest domains to the narrowest.
+	 */
 	private final int[] crowding;
 
 	private Spread(int[] crowding) {

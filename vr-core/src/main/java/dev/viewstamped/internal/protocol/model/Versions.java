@@ -18,7 +18,7 @@ public record Versions(int protocol, int level) {
 	/** The newest protocol version that this build supports. */
 	public static final int NEWEST_PROTOCOL = 1;
 
-	/** The application level of a witness, which runs no application code. */
+	/** The feature level that a witness reports, so that it never blocks an upgrade. */
 	public static final int EVERY_LEVEL = Integer.MAX_VALUE;
 
 	/** The versions of an empty log. */

@@ -89,10 +89,9 @@ final class Conditions {
 	}
 
 	/**
-	 * Return whether the pending reconfiguration lists an earlier incarnation of this
-	 * member. This incarnation helps to commit it, but is down in the next epoch until it
-	 * has recovered again. A rollout must wait for that recovery before it restarts
-	 * another member.
+	 * Return whether the pending reconfiguration names an earlier incarnation of this
+	 * member. If so, this replica must recover again in the next epoch before it counts
+	 * for quorums, and a rolling restart must not stop another member until then.
 	 */
 	private boolean isUnlistedInNextEpoch() {
 		if (!this.state.participants().endsEpoch()) {
@@ -105,7 +104,8 @@ final class Conditions {
 
 	/**
 	 * Return a no-quorum condition if this replica is between epochs and a majority of
-	 * the latest epoch has long been silent. With discovery, they may never return.
+	 * the latest epoch's members has long been silent. This applies only to a group that
+	 * uses discovery, where silent members may never return.
 	 */
 	private @Nullable Condition lostMajorityOfLatestEpoch() {
 		if (!this.state.hasAutopilot() || this.state.status() == Status.RETIRED) {
@@ -152,8 +152,8 @@ final class Conditions {
 		// The other members can recover from the primary's log for as long as its view
 		// lasts
 		boolean hasPrimary = this.state.isNormal() && !blank.contains(this.state.primary());
-		// The members of a new group report that they have no state until they enter its
-		// first view
+		// A new group has lost nothing, although its members report having no state until
+		// they enter its first view
 		boolean isNew = this.state.commitNumber() == this.state.log().originOpNumber()
 				&& !this.protocols.normalCase.isPrimarySilent();
 		if (!isNew && this.state.configuration().size() - blank.size() < neededWithState(hasPrimary)) {

@@ -86,8 +86,8 @@ final class Dispatch {
 	}
 
 	/**
-	 * Complete the bootstrap if the message proves that the group to which this replica
-	 * consented now exists. Requests that a recovering replica can send prove nothing.
+	 * Finish bootstrapping if the message proves that the new group, whose proposal this
+	 * replica accepted, has formed. Only a message from a member with state proves that.
 	 */
 	private boolean joinsFormedGroup(PeerMessage message) {
 		boolean fromMemberWithState = this.state.isMember(message.header().from())
@@ -102,7 +102,8 @@ final class Dispatch {
 		Header header = message.header();
 		Sender sender = sender(header);
 		boolean ownGroup = this.state.hasGroup() && header.groupId().equals(this.state.groupId());
-		// Even after consenting to a new group, the replica must learn of an existing one
+		// A later epoch shows that a group already exists. Follow it up even if this
+		// replica has accepted a proposal to bootstrap a new group
 		if (header.epoch() > this.state.epoch() && (ownGroup || !this.state.hasGroup())) {
 			if (!(message instanceof StartEpoch)) {
 				this.protocols.epochs.onLaterEpochSeen(header.from(), header.epoch());
@@ -116,7 +117,8 @@ final class Dispatch {
 			ignore(message, "this replica has consented to a new group");
 		}
 		else if (message instanceof IncarnationResponse) {
-			// This response is how the replica learns the group ID and the incarnations
+			// Skip the group ID check, because a recovering replica learns the group ID
+			// from this response
 			route(message, sender);
 		}
 		else if (!ownGroup) {
@@ -192,7 +194,8 @@ final class Dispatch {
 		if (message instanceof Ping ping) {
 			this.protocols.failureDetector.recordBuild(ping);
 			if (sender == Sender.REPLACED && this.state.hasAutopilot()) {
-				// The sender may have stayed as a standby and missed its dismissal
+				// Send the current membership to a removed member, which may still
+				// believe that it is a standby
 				this.protocols.epochs.announceTo(header.from());
 			}
 		}
@@ -245,7 +248,8 @@ final class Dispatch {
 			return;
 		}
 		BiConsumer<SubProtocols, M> handler = route.handler();
-		// Merging a crash vector can complete a recovery, and so change the status
+		// Check the status again, because merging the crash vector above may have
+		// completed this replica's recovery
 		if (handler == null || !route.statuses().contains(this.state.status())) {
 			ignore(message, "this replica has no further use for it in its current status");
 		}

@@ -64,7 +64,7 @@ final class ReconfigurationProgress {
 			return Phase.NONE;
 		}
 		if (this.state.status() == Status.STOPPED && this.state.epoch() < membership.epoch()) {
-			// The replica stopped while it installed the state of that epoch
+			// The replica stopped before it finished entering the latest epoch
 			return Phase.TRANSITIONING;
 		}
 		return this.state.participants().isChecked() ? Phase.COMPLETE : Phase.TRANSITIONING;

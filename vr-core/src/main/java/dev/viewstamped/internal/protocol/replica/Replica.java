@@ -57,26 +57,12 @@ public final class Replica {
 	/** Why the replica is suspended, or {@code null} if it is not. */
 	private @Nullable Condition suspension;
 
-	/** The epoch at the previous check of the invariants. */
 	private long previousEpoch;
 
-	/** The view at the previous check of the invariants. */
 	private long previousView;
 
-	/** The commit-number at the previous check of the invariants. */
 	private long previousCommitNumber;
 
-	/**
-	 * Create a replica that has no state yet.
-	 * @param options the replica options
-	 * @param network sends the replica's messages
-	 * @param time the clocks
-	 * @param random the source of IDs and jitter
-	 * @param stateMachine the service, which a witness that keeps only the log never
-	 * calls
-	 * @param background runs long-running tasks
-	 * @param storage stores the persistent state
-	 */
 	public Replica(ReplicaOptions options, Network network, Time time, RandomGenerator random,
 			StateMachine stateMachine, BackgroundExecutor background, Storage storage) {
 		this.storage = storage;
@@ -168,9 +154,6 @@ public final class Replica {
 		}
 	}
 
-	/**
-	 * Handle the closing of a client's connection.
-	 */
 	public void onClientClosed(long origin) {
 		this.protocols.routes.forget(origin);
 		this.protocols.clientReads.forget(origin);
@@ -271,7 +254,8 @@ public final class Replica {
 		this.protocols.reads.tick();
 		this.protocols.clientReads.tick();
 		this.protocols.epochs.tick();
-		// Tick the upgrade before operators.proceed(), which appends it if it is due
+		// Decide whether a version upgrade is due before operators.proceed(), which
+		// appends the upgrade to the log
 		this.protocols.upgrade.tick();
 		this.protocols.operators.proceed();
 		this.protocols.succession.tick(this.protocols.reconfiguration.warmUp() == null);
@@ -283,10 +267,9 @@ public final class Replica {
 	}
 
 	/**
-	 * Return for how long {@link #tick()} need not be called if there is no input. That
-	 * time ends at the next heartbeat, when a silent member counts as failed, or when a
-	 * long poll ends. Other timers of an idle replica are no shorter than a heartbeat,
-	 * and may fire one heartbeat late.
+	 * Return for how long {@link #tick()} need not be called if there is no input. This
+	 * is the time until the next heartbeat, failure timeout or long-poll timeout. Other
+	 * timers are ignored, and may fire up to one heartbeat late.
 	 * @return the time, which is not positive if the replica is not idle
 	 */
 	public long idleNanos() {
@@ -329,20 +312,21 @@ public final class Replica {
 			this.protocols.normalCase.advanceCommit();
 		}
 		this.protocols.normalCase.announceCommit();
-		// Answer operators before applying: a reconfiguration may remove this replica
+		// Answer operator requests first, because applying a reconfiguration may remove
+		// this replica from the group
 		this.protocols.operators.proceed();
 		long epoch = this.state.epoch();
 		boolean more = this.protocols.applier.applyCommitted(EXECUTION_BUDGET);
 		this.protocols.checkpoints.flush();
-		// Announce the commit-number again, because an announcement may be only slightly
-		// ahead of the applied entries, which have now advanced
+		// The primary announces commits only slightly beyond what it has applied. It has
+		// just applied more entries, so it may now announce a higher commit-number
 		this.protocols.normalCase.announceCommit();
 		this.state.participants().updatePeersIfChanged();
 		// Reads come after applying, because they wait for entries to be applied
 		this.protocols.reads.flush();
 
 		checkInvariants();
-		// After an epoch change, another call must send the new epoch's first messages
+		// If the epoch has just changed, flush again to send its first messages
 		return more || this.protocols.backpressure.canResume() || epoch != this.state.epoch() || canAdvanceTime();
 	}
 
@@ -445,21 +429,18 @@ public final class Replica {
 		return status() != Status.STOPPED;
 	}
 
-	/**
-	 * Return whether this replica has a vote in its epoch.
-	 */
 	public boolean isMember() {
 		return this.state.isMember();
 	}
 
 	/**
-	 * Continue as a new group with this replica's state and log, because the majority is
-	 * lost.
-	 * @param gone the members that an operator has confirmed to be gone, should they be
-	 * silent
-	 * @param requester receives the outcome on the loop, within about two view-change
-	 * timeouts and the time to build the state. The recovery is durable only once the
-	 * successor has committed its first entry
+	 * Start a forced recovery: continue as a new group with this replica's state and log,
+	 * because the majority is lost. The recovery is durable only once the new group has
+	 * committed its first entry.
+	 * @param gone the members that an operator has confirmed to be gone, so that they
+	 * need not respond
+	 * @param requester receives the outcome on the event loop, within about two
+	 * view-change timeouts plus the time to build the state
 	 */
 	public void forceRecovery(Set<Integer> gone, Consumer<RecoveryOutcome> requester) {
 		if (!isRunning()) {
@@ -494,7 +475,8 @@ public final class Replica {
 		this.protocols.leaving.on(lifecycle);
 		this.protocols.failureDetector.announce(lifecycle);
 		if (isRunning()) {
-			// Ping now, so that the others learn the stage before any later command
+			// Ping now, so that the other replicas learn the new lifecycle stage before
+			// they receive any further command from this replica
 			this.protocols.failureDetector.tick();
 		}
 	}
@@ -561,11 +543,6 @@ public final class Replica {
 		return (this.suspension != null) ? report.outOfGroup(Status.STOPPED, 1, this.suspension) : report;
 	}
 
-	/**
-	 * Return whether the status, view or epoch has changed since a report was made.
-	 * @param report an earlier report
-	 * @return whether the report is out of date
-	 */
 	public boolean differsFrom(ReplicaReport report) {
 		return status() != report.status() || this.state.view() != report.view()
 				|| this.state.epoch() != report.configuration().epoch();

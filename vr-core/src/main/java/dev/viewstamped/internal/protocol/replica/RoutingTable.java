@@ -110,7 +110,9 @@ final class RoutingTable {
 	private static final Set<Sender> NEXT_SOURCES = EnumSet.of(Sender.MEMBER, Sender.STANDBY, Sender.REPLACED,
 			Sender.NEXT_EPOCH);
 
-	/** Standbys that are not known here yet, and replicas that missed this epoch. */
+	/**
+	 * Senders that may be new to this epoch: unknown ones, or those in an earlier one.
+	 */
 	private static final Set<Sender> NEWCOMERS = EnumSet.of(Sender.UNKNOWN, Sender.EARLIER_EPOCH);
 
 	private static final Set<Sender> EARLIER = EnumSet.of(Sender.EARLIER_EPOCH, Sender.REPLACED_IN_EARLIER_EPOCH);
@@ -293,7 +295,10 @@ final class RoutingTable {
 		/** A replica in this epoch that the last reconfiguration removed. */
 		REPLACED,
 
-		/** Any other replica in this epoch, such as a standby that was just admitted. */
+		/**
+		 * A replica in this epoch that is not in the known membership, such as a standby
+		 * that was just admitted.
+		 */
 		UNKNOWN,
 
 		/**
@@ -301,13 +306,13 @@ final class RoutingTable {
 		 */
 		REPLACED_IN_EARLIER_EPOCH,
 
-		/** Any other replica in an earlier epoch. */
+		/** A replica in an earlier epoch that the last reconfiguration did not remove. */
 		EARLIER_EPOCH,
 
 		/** A known replica in the epoch whose log this replica is fetching. */
 		NEXT_EPOCH,
 
-		/** Any other replica in a later epoch. */
+		/** A replica in a later epoch, unless it counts as {@link #NEXT_EPOCH}. */
 		LATER_EPOCH
 
 	}

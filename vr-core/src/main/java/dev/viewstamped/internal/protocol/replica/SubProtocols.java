@@ -248,8 +248,8 @@ final class SubProtocols implements Transitions.Listener {
 
 	@Override
 	public void onEnterNormal() {
-		// Reset the state of earlier views first. The normal case comes last, because it
-		// may commit entries.
+		// Reset what the sub-protocols remember of earlier views. Reset normalCase last,
+		// because it may commit entries
 		this.stateTransfer.forget();
 		this.state.participants().updatePeersIfChanged();
 		this.bootstrap.becameNormal();
@@ -257,8 +257,8 @@ final class SubProtocols implements Transitions.Listener {
 		this.sequencer.enteredView();
 		this.reads.enteredView(this.bootstrap.initialVersions());
 		this.normalCase.enteredView();
-		// The upgrade and epoch sub-protocols may hold back requests or append an entry,
-		// so they run after the resets, which would undo that work
+		// The next two calls may hold back requests or append a log entry. They must
+		// follow the resets above, which would undo that work
 		this.upgrade.enteredView(this.bootstrap.initialVersions());
 		this.epochs.enteredView();
 		// Announce the view last, so that STARTVIEW includes any entry appended above

@@ -32,15 +32,15 @@ import dev.viewstamped.internal.spi.codec.MalformedDataException;
  * 4 bytes  CRC-32C of the checkpoint
  * </pre>
  *
- * Later formats must keep the first five parts, so that every release can tell a newer
- * format from a damaged file. The last checksum lets a reader verify the whole file in
- * constant memory, before it trusts any length in the checkpoint.
+ * Later formats must keep this layout up to the first checksum, so that every release can
+ * tell a newer format from a damaged file. The last checksum lets a reader verify the
+ * whole file in constant memory, before it trusts any length in the checkpoint.
  * <p>
  * In place of the checkpoint, the backup of an application with several groups has one
  * <em>part</em> for each group, which is a complete file itself.
  *
  * @param header the header
- * @param checkpoint the applied state, including the protocol's section
+ * @param checkpoint the applied state, including the protocol's own metadata
  */
 public record BackupFile(BackupHeader header, Checkpoint checkpoint) {
 

@@ -40,8 +40,7 @@ public record BackupHeader(String group, UUID groupId, Viewstamp viewstamp, long
 	}
 
 	/**
-	 * Return the number of groups whose state the file holds.
-	 * @return the number, at least 1
+	 * Return the number of groups whose state the file holds, which is at least 1.
 	 */
 	public int groups() {
 		return Math.max(1, this.parts);

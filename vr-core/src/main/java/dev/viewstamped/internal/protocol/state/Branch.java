@@ -17,11 +17,6 @@ final class Branch extends Page {
 
 	private final Page[] children;
 
-	/**
-	 * Create a branch.
-	 * @param digest the digest, if known
-	 * @param owner the owner that may modify the branch in place
-	 */
 	Branch(byte[] bytes, @Nullable Digest digest, Page[] children, @Nullable PageOwner owner) {
 		super(bytes, digest, owner);
 		this.children = children;
@@ -124,23 +119,22 @@ final class Branch extends Page {
 		return this;
 	}
 
-	/** Merge a child with the next one. */
 	private Branch join(int index, PageOwner owner) {
 		Page left = this.children[index];
 		Page right = this.children[index + 1];
 		Page joined = right.isEmpty() ? left
 				: (left.isEmpty() && left instanceof Leaf) ? right : left.join(right, owner);
 		if (left.isEmpty() && joined instanceof Branch branch && !right.isEmpty()) {
-			// Joining the branches kept the empty page as the first child, so merge that
-			// page too
+			// The left branch held only an empty page, which is now the first child of
+			// the joined branch. Merge that page into its sibling
 			joined = branch.joinSmall(0, owner);
 		}
 		return splice(index, 2, new Page[] { joined }, new byte[0][], owner);
 	}
 
 	/**
-	 * Replace a range of children. The first new child takes over the slot, and therefore
-	 * the key, of the first removed child.
+	 * Replace a range of children. The first new child keeps the separator key of the
+	 * first removed child, so {@code separators} holds only the keys of the later ones.
 	 */
 	private Branch splice(int index, int removed, Page[] added, byte[][] separators, PageOwner owner) {
 		Page[] pages = new Page[this.children.length - removed + added.length];

@@ -49,8 +49,8 @@ public interface CallClassifier {
 	}
 
 	/**
-	 * Return whether every replica should apply a command at once. Standbys otherwise
-	 * receive it with their next batch.
+	 * Return whether a command must be sent to the standbys at once. Standbys normally
+	 * receive log entries in delayed batches.
 	 */
 	default boolean isUrgent(String commandName) {
 		return false;

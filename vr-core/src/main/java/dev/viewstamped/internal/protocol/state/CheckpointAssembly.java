@@ -31,7 +31,7 @@ public final class CheckpointAssembly {
 	/** The sets of sibling pages that still have missing pages, in request order. */
 	private final Queue<Family> families = new ArrayDeque<>();
 
-	/** The index of the next missing page within the first of the {@code families}. */
+	/** The index of the next missing page among the siblings at the queue's head. */
 	private int next;
 
 	/** The bytes received so far of the next missing page, if it arrives in parts. */
@@ -104,8 +104,7 @@ public final class CheckpointAssembly {
 	}
 
 	/**
-	 * Return how much of the first missing page has already been received.
-	 * @return the number of bytes
+	 * Return how many bytes of the first missing page have already been received.
 	 */
 	public int offset() {
 		return this.partialPage.size();
@@ -134,9 +133,6 @@ public final class CheckpointAssembly {
 		return useful;
 	}
 
-	/**
-	 * Return whether all pages are present.
-	 */
 	public boolean isComplete() {
 		return this.checkpoint != null;
 	}
@@ -169,7 +165,6 @@ public final class CheckpointAssembly {
 
 	/**
 	 * Return the size of the pages that were received and accepted, for operators.
-	 * @return the number of bytes
 	 */
 	public long fetchedBytes() {
 		return this.fetchedBytes;
@@ -246,7 +241,6 @@ public final class CheckpointAssembly {
 		}
 	}
 
-	/** Advance to the next missing page. */
 	private void skip() {
 		Family family = this.families.peek();
 		while (family != null) {

@@ -12,7 +12,10 @@ final class ChunkedBytes {
 	/** The minimum size to split. Smaller arrays waste little of a G1 region. */
 	static final int MIN_BYTES = 256 * 1024;
 
-	/** The maximum size to split. Larger arrays waste little and are slow to rejoin. */
+	/**
+	 * The maximum array size to split into chunks. A larger array wastes only a small
+	 * fraction of the G1 regions that it occupies, and would be slow to reassemble.
+	 */
 	private static final int MAX_BYTES = 4 * 1024 * 1024;
 
 	private static final int CHUNK_BYTES = 32 * 1024;

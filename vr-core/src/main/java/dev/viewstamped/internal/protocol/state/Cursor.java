@@ -21,15 +21,11 @@ public interface Cursor {
 
 	/**
 	 * Decode the key of the current entry.
-	 * @param <T> the decoded type
-	 * @param decoder the decoder
 	 */
 	<T> T key(RangeDecoder<T> decoder);
 
 	/**
 	 * Decode the value of the current entry.
-	 * @param <T> the decoded type
-	 * @param decoder the decoder
 	 */
 	<T> T value(RangeDecoder<T> decoder);
 

@@ -12,7 +12,6 @@ import dev.viewstamped.internal.protocol.model.Digest;
  */
 final class Digester {
 
-	/** The length of a digest in bytes. */
 	static final int LENGTH = 32;
 
 	private final MessageDigest sha256;

@@ -28,7 +28,6 @@ public final class HandlerResult {
 
 	/**
 	 * Create an immediate result.
-	 * @param result the value that the service returned
 	 */
 	public static HandlerResult of(byte[] result) {
 		return new HandlerResult(result, null, null, 0);
@@ -87,8 +86,7 @@ public final class HandlerResult {
 	}
 
 	/**
-	 * Return the maximum time to wait for the signal.
-	 * @return the time in milliseconds
+	 * Return how long a long-polling query waits at most for a change.
 	 */
 	public long waitMillis() {
 		return this.waitMillis;

@@ -9,11 +9,11 @@ import dev.viewstamped.internal.protocol.model.Versions;
  * future log entry, and the request that it came from.
  *
  * @param opNumber the op-number of the entry
- * @param timestampNanos the primary's predicted time (VR Revisited §4.4), in nanoseconds
- * since the Unix epoch
+ * @param timestampNanos the time that the primary chose for the command (VR Revisited
+ * §4.4), in nanoseconds since the Unix epoch
  * @param request the client's request
- * @param versions the protocol version and application level that the group has agreed
- * on. Neither is ever lower than what an earlier command saw at any primary
+ * @param versions the protocol version and application feature level that the group has
+ * agreed on. They never decrease, even across view changes
  * @param stateQuotaBytes the smallest state quota among the members
  * @param newerElsewhere whether another member runs a newer release of the service and is
  * about to become the primary

@@ -23,19 +23,14 @@ final class Leaf extends Page {
 	private volatile @Nullable LeafBuffer buffer;
 
 	/**
-	 * The bytes of a large leaf, which never has a write buffer. The superclass then
-	 * holds only the header.
+	 * The encoded page in chunks if the leaf is very large, or else {@code null}. Such a
+	 * leaf has no write buffer, and the byte array in {@link Page} holds only its header.
 	 */
 	private final @Nullable ChunkedBytes chunks;
 
 	/** Whether no other page shares the bytes, so that the owner may overwrite them. */
 	private boolean exclusive;
 
-	/**
-	 * Create a leaf.
-	 * @param digest the digest, if known
-	 * @param owner the owner that may modify the leaf in place
-	 */
 	Leaf(byte[] bytes, @Nullable Digest digest, @Nullable PageOwner owner) {
 		super(ChunkedBytes.suits(bytes) ? Arrays.copyOf(bytes, PageBytes.EMPTY_LENGTH) : bytes, digest, owner);
 		this.chunks = ChunkedBytes.suits(bytes) ? new ChunkedBytes(bytes) : null;
@@ -69,7 +64,8 @@ final class Leaf extends Page {
 			changed = null;
 		}
 		if (isOrBecomesLarge(key, value.length)) {
-			// Encode a large leaf at once, as a write buffer would retain large arrays
+			// Bypass the write buffer for a large leaf, as it would keep large arrays
+			// alive
 			LeafBuffer merged = (changed != null) ? changed.copy() : new LeafBuffer(bytes());
 			boolean grownAtEnd = put(merged, key, value, owner);
 			return new Leaf(merged.encode(), null, owner).fit(grownAtEnd, owner);
@@ -93,8 +89,8 @@ final class Leaf extends Page {
 	}
 
 	/**
-	 * {@inheritDoc} If the value is alone in this leaf, the delta is only buffered, and
-	 * is applied when the value is needed.
+	 * {@inheritDoc} If this leaf holds only that key, the new value is not computed until
+	 * it is needed, and the leaf stores the delta in the meantime.
 	 */
 	@Override
 	Page put(byte[] key, ValueDelta delta, PageOwner owner) {
@@ -131,9 +127,8 @@ final class Leaf extends Page {
 	}
 
 	/**
-	 * Return whether this page, or a page with only the given entry, is too large for a
-	 * write buffer. The test uses the size of the page, not of the value, because a page
-	 * of that size is stored as chunks, which ignore a buffer.
+	 * Return whether this leaf is large enough to be stored as {@link ChunkedBytes}, or
+	 * the given entry alone would make it so. Such a leaf must not use a write buffer.
 	 */
 	private boolean isOrBecomesLarge(byte[] key, int valueLength) {
 		long alone = (long) PageBytes.EMPTY_LENGTH + PageBytes.ENTRY_LENGTH + key.length + valueLength;
@@ -160,8 +155,8 @@ final class Leaf extends Page {
 	}
 
 	/**
-	 * Merge the write buffer into the bytes, without changing any entry. Racing threads
-	 * produce equal bytes.
+	 * Merge the write buffer into the encoded page, and return the result. Concurrent
+	 * calls are safe, because they all produce the same bytes.
 	 */
 	byte[] pack() {
 		LeafBuffer changed = this.buffer;

@@ -19,7 +19,7 @@ final class LeafBuffer {
 
 	private static final int REFERENCE_BYTES = 4;
 
-	/** The memory of an array and a reference to it, beyond its contents. */
+	/** The heap overhead of one buffered byte array: its header and a reference. */
 	private static final int ARRAY_BYTES = 24;
 
 	private final byte[] page;
@@ -41,8 +41,8 @@ final class LeafBuffer {
 	private byte[][] values = new byte[0][];
 
 	/**
-	 * The change to the only value of the page. If there is one, the buffer has no other
-	 * changes.
+	 * A buffered partial update of the value in a single-entry leaf, or {@code null}. If
+	 * it is set, the buffer holds no other changes.
 	 */
 	private @Nullable ValueDelta delta;
 

@@ -56,9 +56,6 @@ abstract sealed class Page permits Leaf, Branch {
 	 */
 	abstract Page remove(byte[] key, PageOwner owner);
 
-	/**
-	 * Return the encoded size of the page in bytes.
-	 */
 	abstract int length();
 
 	/**
@@ -93,7 +90,7 @@ abstract sealed class Page permits Leaf, Branch {
 	abstract Page join(Page right, PageOwner owner);
 
 	/**
-	 * Encode any pending changes.
+	 * Encode any pending changes into the page's byte array.
 	 * @return the new bytes of the page
 	 */
 	abstract byte[] encode(Digester digester);

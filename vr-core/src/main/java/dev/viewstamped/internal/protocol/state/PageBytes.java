@@ -99,7 +99,7 @@ final class PageBytes {
 			return to - from - key.length;
 		}
 		int last = common - Long.BYTES;
-		// The last word may overlap the previous one, which is known to be equal
+		// Compare 8 bytes at a time. The last step may reread bytes already found equal
 		for (int at = 0;; at = Math.min(at + Long.BYTES, last)) {
 			long left = (long) LONG.get(page, from + at);
 			long right = (long) LONG.get(key, at);
@@ -249,9 +249,6 @@ final class PageBytes {
 		return offset(page, 2 * width(page) - 1);
 	}
 
-	/**
-	 * Extract a range of entries.
-	 */
 	static byte[] range(byte[] page, int from, int to) {
 		int width = width(page);
 		Writer writer = new Writer(height(page), to - from, EMPTY_LENGTH + length(page, from, to));

@@ -9,9 +9,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class PageTree implements Tree {
 
-	/**
-	 * The empty tree.
-	 */
 	public static final PageTree EMPTY = new PageTree(Leaf.EMPTY, 0, 0);
 
 	private final Page root;

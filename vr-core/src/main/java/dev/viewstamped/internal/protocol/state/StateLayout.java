@@ -17,8 +17,8 @@ public interface StateLayout {
 			"commands are rejected", "Remove entries");
 
 	/**
-	 * The name of the replicated value that holds the starting op-number of the latest
-	 * forced recovery that may have lost commands.
+	 * The name of the replicated value that records the latest forced recovery that may
+	 * have lost commands. It holds the op-number at which the recovered group started.
 	 */
 	String RECOVERY = "vr.recovery";
 
@@ -58,8 +58,8 @@ public interface StateLayout {
 	 * have issued, so that a new group that continues from its state repeats none.
 	 * @param maps the maps that the new group takes over
 	 * @param timestampNanos the replicated time of those maps
-	 * @param skipped how many op-numbers the new group skips. That is more than the
-	 * microseconds for which the old group can have continued.
+	 * @param skipped the amount to add to each counter. Counters follow the clock in
+	 * microseconds, and this exceeds the time that the old group can have run since
 	 * @return the maps of the new group's first checkpoint
 	 */
 	default Snapshot afterSkipping(Snapshot maps, long timestampNanos, long skipped) {
@@ -67,8 +67,9 @@ public interface StateLayout {
 	}
 
 	/**
-	 * Return how far the counters in the given maps, such as the fencing token, are ahead
-	 * of the clock. For that long, a new empty group would issue lower values.
+	 * Return how far clock-based counters, such as the fencing token, are ahead of the
+	 * clock. A new empty group starts its counters from the clock, so until that time has
+	 * passed, it would issue lower values than those in the given maps.
 	 */
 	default long countersAheadNanos(Snapshot maps, long nowNanos) {
 		return 0;

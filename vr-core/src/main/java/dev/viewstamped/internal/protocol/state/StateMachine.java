@@ -92,11 +92,12 @@ public interface StateMachine {
 	}
 
 	/**
-	 * Return when the next entry of the applied state expires. Queries judge expiry by
-	 * the time of the last applied entry, so a linearizable one that begins at or after
-	 * the returned time first waits for another entry.
-	 * @return a time after that of the last applied entry, in nanoseconds since the Unix
-	 * epoch, or {@link Long#MAX_VALUE} if nothing expires
+	 * Return when the next map entry in the applied state expires. Queries use the
+	 * timestamp of the last applied log entry as the current time. From the returned time
+	 * on, a linearizable query must therefore wait for a newer log entry, or it would see
+	 * the expired map entry.
+	 * @return a time after that of the last applied log entry, in nanoseconds since the
+	 * Unix epoch, or {@link Long#MAX_VALUE} if nothing expires
 	 */
 	default long nextExpiryNanos() {
 		return Long.MAX_VALUE;
@@ -122,11 +123,10 @@ public interface StateMachine {
 
 	/**
 	 * Variant of {@link #answer(byte[])} for a service in which a query may have to wait,
-	 * for example until a transaction releases its lock. After the wait, the query is
-	 * passed to this method again.
-	 * @param query the query
-	 * @param sinceOpNumber the last entry whose lock the query must wait for, which is
-	 * the same in each call, or 0 for a stale read
+	 * for example until a transaction releases a partition lock. After the wait, the
+	 * query is passed to this method again.
+	 * @param sinceOpNumber the applied op-number when the query was first tried, or 0 for
+	 * a stale read. The query waits only for locks taken up to that op-number
 	 */
 	default HandlerResult answer(byte[] query, long sinceOpNumber) {
 		return answer(query);

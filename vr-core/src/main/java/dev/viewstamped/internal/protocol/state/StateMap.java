@@ -67,10 +67,6 @@ public final class StateMap {
 		return entries;
 	}
 
-	/**
-	 * Replace the current entries.
-	 * @param entries previously shared entries
-	 */
 	void restore(PageTree entries) {
 		this.root = entries.root();
 		this.owner = new PageOwner(entries.size(), entries.entryBytes());

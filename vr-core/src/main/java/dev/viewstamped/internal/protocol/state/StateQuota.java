@@ -11,10 +11,12 @@ import org.jspecify.annotations.Nullable;
  * same state, so without a limit they would all run out of memory together. The quota is
  * not part of the paper.
  * <ul>
- * <li>An area may grow only within its share, and the state only within the quota. A
- * command that grows neither always fits, however large the state already is.</li>
- * <li>A command that removes entries may exceed both limits by the reserve, so that what
- * it records about the removal cannot prevent it from freeing space.</li>
+ * <li>The state is divided into areas, such as the outbox. An area may grow only up to
+ * its share of the quota, and the whole state only up to the quota. A command that grows
+ * neither always fits, however large the state already is.</li>
+ * <li>A command that removes entries may exceed both limits by a small allowance, the
+ * reserve. It can then free space even if it also writes data, such as an outbox
+ * event.</li>
  * <li>An area with a {@link Reserve} of its own fits as long as it is smaller than the
  * reserve, even if the application has filled the quota.</li>
  * </ul>
@@ -32,23 +34,16 @@ public record StateQuota(long quotaBytes, StateLayout layout, StateSize used) {
 
 	private static final long MIN_RESERVE_BYTES = 256 * 1024;
 
-	/**
-	 * Return whether a quota is enforced.
-	 * @return {@code false} for {@link #NONE}
-	 */
 	public boolean isEnforced() {
 		return this.quotaBytes != Long.MAX_VALUE;
 	}
 
-	/**
-	 * Return the same quota for a state of another size.
-	 */
 	public StateQuota withUsed(StateSize size) {
 		return new StateQuota(this.quotaBytes, this.layout, size);
 	}
 
 	/**
-	 * Return the maximum size of an area.
+	 * Return the maximum size of a part of the state, such as the outbox.
 	 */
 	public long limitBytes(StateArea area) {
 		int percent = area.percent();
@@ -56,7 +51,8 @@ public record StateQuota(long quotaBytes, StateLayout layout, StateSize used) {
 	}
 
 	/**
-	 * Return the amount by which a command that removes entries may exceed the limits.
+	 * Return the size of the reserve, which is the allowance by which a command that
+	 * removes map entries may exceed the quota.
 	 */
 	public long reserveBytes() {
 		return Math.max(this.quotaBytes / QUOTA_PER_RESERVE, MIN_RESERVE_BYTES);
@@ -78,10 +74,11 @@ public record StateQuota(long quotaBytes, StateLayout layout, StateSize used) {
 	}
 
 	/**
-	 * Check a command's changes against the limits.
+	 * Check whether a command's changes fit into the state quota and into the share of
+	 * each state area that they enlarge.
 	 * @param growth the effect of the changes on the size of the state
-	 * @param mayUseReserve whether the command may use the reserve even if it removes no
-	 * entries
+	 * @param mayUseReserve whether the command may exceed the limits by
+	 * {@link #reserveBytes()}, as a command that removes map entries always may
 	 * @return the limit that the changes exceed the most, or {@code null} if they fit
 	 */
 	public @Nullable Excess check(StateGrowth growth, boolean mayUseReserve) {
@@ -106,8 +103,9 @@ public record StateQuota(long quotaBytes, StateLayout layout, StateSize used) {
 		if (withinReserve) {
 			return worst;
 		}
-		// Stop short of the quota to leave room for the application, unless the command
-		// may use the reserve and the application has taken most of that room already
+		// Some areas, such as HTTP sessions, stop growing below the quota to leave room
+		// for the application. Commands that may exceed the quota (reserved) are exempt
+		// once the state is nearly full anyway
 		if (leavesRoom && (!reserved || this.used.totalBytes() <= this.quotaBytes - reserveBytes() / 4)) {
 			return worse(worst, null, excessBytes(this.used.totalBytes(), size.totalBytes(),
 					this.quotaBytes - reserveBytes(), extraBytes / 2));
@@ -122,9 +120,9 @@ public record StateQuota(long quotaBytes, StateLayout layout, StateSize used) {
 	}
 
 	/**
-	 * Return whether the command shrinks the state while the area exceeds its share plus
-	 * the reserve. That happens only after the quota was lowered, and the share must not
-	 * then prevent the application from freeing space.
+	 * Return whether a command shrinks the state as a whole while the given area is far
+	 * over its limit, as happens after the quota was lowered. Such a command may still
+	 * add to that area, or the application could not free any space.
 	 */
 	private boolean shrinksOversizedState(StateGrowth growth, StateArea area) {
 		return growth.removesEntries() && growth.size().totalBytes() < 0
@@ -132,9 +130,10 @@ public record StateQuota(long quotaBytes, StateLayout layout, StateSize used) {
 	}
 
 	/**
-	 * Return the used bytes that count against the quota. For a command that may use the
-	 * reserve, this omits what areas hold in their own reserves, so that they cannot
-	 * block removals.
+	 * Return the size of the state to compare with the quota.
+	 * @param reserved whether the command may exceed the quota, for example to remove map
+	 * entries. The bytes that areas such as locks may hold on top of the quota are then
+	 * left out, so that they cannot make the removal fail
 	 */
 	private long countedBytes(boolean reserved) {
 		long bytes = this.used.totalBytes();
@@ -147,8 +146,8 @@ public record StateQuota(long quotaBytes, StateLayout layout, StateSize used) {
 	}
 
 	/**
-	 * Return by how much a command's growth exceeds a limit plus the extra allowance. Any
-	 * excess that existed before the command is not counted.
+	 * Return how many of the bytes that a command adds to the state lie beyond
+	 * {@code limitBytes + extraBytes}. The result is zero or less if they all fit.
 	 */
 	private static long excessBytes(long usedBytes, long growthBytes, long limitBytes, long extraBytes) {
 		long overBytes = Math.max(0, usedBytes + growthBytes - limitBytes) - extraBytes;

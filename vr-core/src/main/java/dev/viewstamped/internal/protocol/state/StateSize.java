@@ -15,7 +15,6 @@ public final class StateSize {
 	/** The heap overhead of an entry, in addition to its key and value. */
 	public static final int ENTRY_OVERHEAD_BYTES = 32;
 
-	/** The size of an empty state. */
 	public static final StateSize ZERO = new StateSize(new long[0]);
 
 	private final long[] bytes;

@@ -46,9 +46,10 @@ public interface Tree {
 	long sizeBytes();
 
 	/**
-	 * Look up a value that is about to be overwritten, unless that is expensive.
-	 * @return the value, {@code null} if there is none, or an empty array if it is
-	 * unknown
+	 * Look up the old value of a key that is about to be overwritten. An implementation
+	 * may skip the lookup if it is expensive.
+	 * @return the value, {@code null} if there is none, or an empty array if the lookup
+	 * was skipped
 	 */
 	default byte @Nullable [] peek(byte[] key) {
 		return get(key);

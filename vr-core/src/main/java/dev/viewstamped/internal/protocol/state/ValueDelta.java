@@ -26,8 +26,9 @@ record ValueDelta(int prefix, byte[] middle, int suffix) {
 	}
 
 	/**
-	 * Return the changed value.
-	 * @throws IllegalArgumentException if there is no value that this delta fits
+	 * Return the result of applying this delta to a value.
+	 * @throws IllegalArgumentException if the value is {@code null}, or is shorter than
+	 * the prefix and suffix that the delta keeps
 	 */
 	byte[] applyTo(byte @Nullable [] value) {
 		if (value == null || !fits(value.length)) {
@@ -46,7 +47,7 @@ record ValueDelta(int prefix, byte[] middle, int suffix) {
 	 * @param start where the value starts
 	 */
 	byte[] applyTo(byte[] bytes, int start) {
-		// Extracting a range saves the zeroing of a new array
+		// Use copyOfRange, because the JVM would first fill a new array with zeros
 		byte[] changed = Arrays.copyOfRange(bytes, start, start + length());
 		System.arraycopy(this.middle, 0, changed, this.prefix, this.middle.length);
 		if (changed.length != bytes.length - start) {
@@ -63,7 +64,8 @@ record ValueDelta(int prefix, byte[] middle, int suffix) {
 	ValueDelta andThen(ValueDelta next, byte[] bytes, int start) {
 		int commonPrefix = Math.min(this.prefix, next.prefix);
 		int commonSuffix = Math.min(this.suffix, next.suffix);
-		// Both deltas apply to the part of the value between the common ends
+		// Cut off the prefix and suffix that neither delta changes, and apply both deltas
+		// to the rest
 		byte[] part = Arrays.copyOfRange(bytes, start + commonPrefix, bytes.length - commonSuffix);
 		part = within(commonPrefix, commonSuffix).applyTo(part);
 		return new ValueDelta(commonPrefix, next.within(commonPrefix, commonSuffix).applyTo(part), commonSuffix);

@@ -66,9 +66,6 @@ public final class WriteSet {
 		return new String(this.payload, this.commandStart, this.commandLength, StandardCharsets.UTF_8);
 	}
 
-	/**
-	 * Return the reply for the client.
-	 */
 	public byte[] reply() {
 		return this.reply;
 	}
@@ -105,8 +102,9 @@ public final class WriteSet {
 	}
 
 	/**
-	 * Report the changes without applying them.
-	 * @param maps the state after all preceding entries, and after each reported change
+	 * Pass each change to an observer, without applying it.
+	 * @param maps looks up the previous values. It must reflect all preceding log
+	 * entries, and each change that the observer has already received
 	 */
 	void forEachChange(Function<String, Tree> maps, ChangeObserver observer) {
 		try {
@@ -143,8 +141,8 @@ public final class WriteSet {
 			case WriteSetWriter.VALUE -> new Change(map, key, in.readBytes(), null);
 			case WriteSetWriter.DELTA -> {
 				ValueDelta delta = readDelta(in);
-				// Apply the delta now if the value is small, so that the speculative and
-				// the applied state share the result
+				// Compute a small value from its delta right away, so that the primary
+				// can use one array for both its uncommitted and its applied state
 				yield (delta.length() > Page.MAX_LENGTH) ? new Change(map, key, null, delta)
 						: new Change(map, key, delta.applyTo(maps.apply(map).get(key)), null);
 			}

@@ -42,11 +42,6 @@ public final class WriteSetWriter {
 
 	private @Nullable ChangeObserver observer;
 
-	/**
-	 * Start a new record.
-	 * @param command the name of the command
-	 * @param reply the reply for the client
-	 */
 	public WriteSetWriter(String command, byte[] reply) {
 		byte[] name = command.getBytes(StandardCharsets.UTF_8);
 		this.out.writeBytes(name);
@@ -55,9 +50,6 @@ public final class WriteSetWriter {
 
 	/**
 	 * Record a new value for a key.
-	 * @param mapName the name of the map
-	 * @param key the key
-	 * @param value the new value
 	 * @param before the previous value, or {@code null} if there was none
 	 */
 	public void put(String mapName, byte[] key, byte[] value, byte @Nullable [] before) {
@@ -82,8 +74,6 @@ public final class WriteSetWriter {
 
 	/**
 	 * Record the removal of a key.
-	 * @param mapName the name of the map
-	 * @param key the key
 	 * @param before the removed value
 	 */
 	public void remove(String mapName, byte[] key, byte[] before) {
@@ -91,15 +81,14 @@ public final class WriteSetWriter {
 		if (this.observer != null) {
 			this.observer.onChange(mapName, key, before, null);
 		}
-		// Ignore the library's own maps, because a mere update also removes index entries
+		// Only removals from application maps let a command exceed the state quota. The
+		// library's maps (vr.*) include indexes, where even an update removes entries
 		this.removesEntries |= !mapName.startsWith("vr.");
 		this.out.writeNumber(REMOVED);
 	}
 
 	/**
 	 * Record a new value or a removal, unless nothing changes.
-	 * @param mapName the name of the map
-	 * @param key the key
 	 * @param before the previous value, or {@code null} if there was none
 	 * @param after the new value, or {@code null} if there is none
 	 * @return whether a change was recorded
@@ -138,10 +127,6 @@ public final class WriteSetWriter {
 		return new StateGrowth(new StateSize(bytes), this.removesEntries);
 	}
 
-	/**
-	 * Return the size of the record.
-	 * @return the size in bytes
-	 */
 	public int length() {
 		return this.out.position();
 	}
@@ -150,9 +135,6 @@ public final class WriteSetWriter {
 		return this.changes;
 	}
 
-	/**
-	 * Return the encoded record.
-	 */
 	public byte[] toByteArray() {
 		return this.out.toByteArray();
 	}

@@ -30,7 +30,6 @@ public final class ByteReader {
 
 	/**
 	 * Create a reader for the newest protocol version.
-	 * @param bytes the input
 	 */
 	public ByteReader(byte[] bytes) {
 		this(bytes, 0, bytes.length);

@@ -116,7 +116,6 @@ public class ByteWriter {
 
 	/**
 	 * Reserve space that the caller fills in later.
-	 * @param bytes the number of bytes to reserve
 	 */
 	public void skip(int bytes) {
 		ensure(bytes);
@@ -125,7 +124,6 @@ public class ByteWriter {
 
 	/**
 	 * Write zeros until the position is a multiple of the given number.
-	 * @param multiple the alignment
 	 */
 	public void pad(int multiple) {
 		int start = this.position;
@@ -202,10 +200,7 @@ public class ByteWriter {
 	}
 
 	/**
-	 * Write bytes with a length prefix.
-	 * @param value the source array
-	 * @param offset the offset of the first byte
-	 * @param length the number of bytes
+	 * Write a range of an array with a length prefix.
 	 */
 	public void writeBytes(byte[] value, int offset, int length) {
 		writeNumber(length);
@@ -217,10 +212,7 @@ public class ByteWriter {
 	}
 
 	/**
-	 * Write bytes without a length prefix.
-	 * @param value the source array
-	 * @param offset the offset of the first byte
-	 * @param length the number of bytes
+	 * Write a range of an array without a length prefix.
 	 */
 	public void writeRaw(byte[] value, int offset, int length) {
 		ensure(length);
@@ -257,7 +249,6 @@ public class ByteWriter {
 
 	/**
 	 * Make room for further bytes, without any spare capacity if the array must grow.
-	 * @param bytes the number of bytes
 	 */
 	protected final void reserveExactly(int bytes) {
 		if (bytes > this.buffer.length - this.position) {

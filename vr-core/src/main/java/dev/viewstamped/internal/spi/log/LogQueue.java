@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Passes log lines to the logging system on a thread of its own, so that an appender that
  * blocks holds up only that thread. When the queue is full, the oldest line is dropped,
- * because the latest ones say why a replica has stopped.
+ * because the latest lines are the most likely to explain a failure.
  */
 public final class LogQueue {
 
@@ -26,7 +26,10 @@ public final class LogQueue {
 
 	private static final String THREAD = "vr-log";
 
-	/** A log line queued for this long is marked as late, as its timestamp is off. */
+	/**
+	 * The queueing delay from which a log line gets a note that it was written late,
+	 * because its timestamp shows when it was written and not when it was logged.
+	 */
 	private static final long LATE_NANOS = TimeUnit.SECONDS.toNanos(1);
 
 	private static final long IDLE_NANOS = TimeUnit.SECONDS.toNanos(1);
@@ -149,9 +152,9 @@ public final class LogQueue {
 	}
 
 	/**
-	 * Wait until all queued lines are written, for example before the process exits. The
-	 * timeout runs from the start of the current write, if any, so an output that has
-	 * long been blocked causes no wait.
+	 * Wait until all queued lines are written, for example before the process exits. If a
+	 * line is being written, the timeout counts from the start of that write, so this
+	 * returns at once if the appender has already been blocked for longer.
 	 */
 	public synchronized void flush(Duration timeout) {
 		long deadlineNanos = (this.writing ? this.takenNanos : this.nanoTime.getAsLong()) + timeout.toNanos();

@@ -76,9 +76,6 @@ public final class Worker {
 		});
 	}
 
-	/**
-	 * Wake the thread if it is {@linkplain LockSupport#parkNanos(long) parked}.
-	 */
 	public void unpark() {
 		LockSupport.unpark(this.thread);
 	}

@@ -12,28 +12,25 @@ public interface BootstrapGuard {
 
 	/**
 	 * Return whether this guard allows the replica to take part in bootstrapping a new,
-	 * empty group. Called once, when the replica is created, and may block for a few
-	 * seconds. With discovery, it is called after each round of probes that finds no
-	 * group instead.
+	 * empty group. May block for a few seconds. Without discovery, this is called once,
+	 * when the replica is created. With discovery, it is called whenever probing the
+	 * other instances has found no group.
 	 * @return {@code false} if a group already existed
 	 */
 	boolean mayBootstrap();
 
 	/**
-	 * Return whether this guard is authoritative, meaning that no member can know of a
-	 * group that the guard does not. If so, the replica does not wait for other members
-	 * that might know of one.
-	 * @return {@code false} by default
+	 * Return whether this guard is certain to know of any earlier group. If so, a replica
+	 * that may bootstrap need not first wait to hear from members of such a group.
 	 */
 	default boolean isAuthoritative() {
 		return false;
 	}
 
 	/**
-	 * Return whether this guard allows the replica to accept traffic. If commands were
-	 * acknowledged before the guard recorded a new group, and all members then lost their
-	 * state, the loss would go undetected.
-	 * @param replica the replica's report
+	 * Return whether the application may accept traffic. A guard refuses traffic until it
+	 * has recorded the newly formed group. Without that record, it could not detect that
+	 * all members have lost their state, including acknowledged commands.
 	 */
 	default boolean admitsTraffic(ReplicaReport replica) {
 		return true;

@@ -3,30 +3,30 @@ package dev.viewstamped.internal.spi.platform;
 import java.util.List;
 
 /**
- * A bootstrap guard, such as Kubernetes, that can list all instances. DNS may omit some,
- * so this list determines which instances must agree to form a new group, and which are
- * gone after the loss of a majority.
+ * A bootstrap guard that can list all instances by asking the deployment platform, such
+ * as Kubernetes. Unlike DNS, this list omits no instance. It therefore determines which
+ * instances must agree to form a new group, and which are gone after a majority is lost.
  */
 public interface Platform extends BootstrapGuard {
 
 	/**
-	 * Return the addresses of all instances that may be running, without any cache. This
-	 * blocks.
-	 * @param ownAddress the address of this instance, as a pattern for the other
-	 * addresses
+	 * Ask the platform for the addresses of all instances that may be running. Blocks.
+	 * @param ownAddress the address of this instance, whose format the results follow
 	 * @throws RuntimeException if the platform does not answer
 	 */
 	List<String> instances(String ownAddress);
 
 	/**
-	 * Return the {@link #instances} that must all report having no group before a new
-	 * group may be formed.
-	 * @throws RuntimeException if the platform does not answer, or cannot record a group
+	 * Prepare to form a new group, and return the addresses of all instances. The group
+	 * may be formed only if each of them reports that it has no group.
+	 * @throws RuntimeException if the platform does not answer, or would be unable to
+	 * store the record that a group exists
 	 */
 	List<String> prepareBootstrap(String ownAddress);
 
 	/**
-	 * Return whether the latest {@link #prepareBootstrap} found the record of a group.
+	 * Return whether the platform has a record that a group was formed earlier, as of the
+	 * latest call of {@link #prepareBootstrap}.
 	 */
 	boolean hasRecordedGroup();
 

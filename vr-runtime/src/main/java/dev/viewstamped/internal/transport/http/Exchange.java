@@ -35,9 +35,6 @@ public interface Exchange {
 	 */
 	List<String> parameters(String name);
 
-	/**
-	 * Return the IP address of the client.
-	 */
 	String remoteAddress();
 
 	/**
@@ -47,9 +44,6 @@ public interface Exchange {
 		return true;
 	}
 
-	/**
-	 * Return the authenticated user, if there is one.
-	 */
 	default @Nullable Principal user() {
 		return null;
 	}
@@ -68,10 +62,11 @@ public interface Exchange {
 
 	/**
 	 * Begin the response.
-	 * @param headers the headers, with the length of the content
-	 * @param complete whether the content is certain to be sent in full. Otherwise the
-	 * connection is closed afterwards, so that the client does not wait for the rest
-	 * @return the stream for the content
+	 * @param headers the headers, including Content-Length
+	 * @param complete whether the body is certain to be sent in full. If not, the
+	 * connection is closed after the response, so that a client never waits for the rest
+	 * of a truncated body
+	 * @return the stream for the body
 	 */
 	OutputStream respond(int status, HttpHeaders headers, boolean complete) throws IOException;
 

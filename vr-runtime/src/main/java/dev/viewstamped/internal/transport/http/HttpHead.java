@@ -108,7 +108,8 @@ public record HttpHead(String methodOrStatus, String target, HttpHeaders headers
 		private String next() throws IOException {
 			StringBuilder line = new StringBuilder();
 			for (char next = nextChar(); next != '\n'; next = nextChar()) {
-				// Fail on control characters, since TLS data may never have a line break
+				// Reject control characters at once. They indicate binary data, such as a
+				// TLS handshake, in which the end of a line may never come
 				if (next < ' ' && next != '\r' && next != '\t') {
 					throw notHttp();
 				}

@@ -24,8 +24,8 @@ import org.springframework.http.HttpHeaders;
 import org.springframework.http.HttpStatus;
 
 /**
- * Listens on a port, and reads one HTTP request from each connection. Until a request is
- * authenticated, it is bounded in size and time. So is the number of such requests: a new
+ * Listens on a port, and reads one HTTP request from each connection. Unauthenticated
+ * requests are limited in size, duration and number. When there are too many, a new
  * connection evicts the oldest one, so that idle connections cannot keep a peer out.
  */
 public final class PortListener implements AutoCloseable {
@@ -120,7 +120,8 @@ public final class PortListener implements AutoCloseable {
 
 	private synchronized void add(AcceptedConnection connection) throws InterruptedException {
 		while (this.anonymous.size() == MAX_ANONYMOUS) {
-			// Move the oldest connection to the end: if it is slow to exit, evict another
+			// Evict the oldest connection. It stays in the set until its thread exits, so
+			// move it to the end, and the next iteration evicts a different one
 			AcceptedConnection oldest = this.anonymous.iterator().next();
 			this.anonymous.remove(oldest);
 			this.anonymous.add(oldest);

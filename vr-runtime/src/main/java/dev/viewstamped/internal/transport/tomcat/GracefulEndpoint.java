@@ -19,8 +19,9 @@ final class GracefulEndpoint extends NioEndpoint {
 	private @Nullable SocketChannel served;
 
 	/**
-	 * Serve the connection that Tomcat accepted last before a shutdown, instead of
-	 * closing it. Tomcat also calls this method for connections that cannot be served.
+	 * Serve an accepted connection that Tomcat is about to close because a graceful
+	 * shutdown has begun. Tomcat also calls this method if serving a connection has
+	 * failed, and that connection is closed as usual.
 	 */
 	@Override
 	protected void destroySocket(SocketChannel socket) {

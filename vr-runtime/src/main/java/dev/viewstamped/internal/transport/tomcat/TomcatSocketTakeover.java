@@ -46,7 +46,8 @@ public final class TomcatSocketTakeover implements SocketTakeover {
 	}
 
 	private static void failed(AtomicBoolean compatible, Throwable reason) {
-		// An IOException means that the remote side disconnected, not that Tomcat changed
+		// Disable takeovers if this Tomcat is incompatible. An IOException does not show
+		// that, as it only means that the remote side disconnected
 		if (!(reason instanceof IOException) && compatible.getAndSet(false)) {
 			logger.info("Cannot take over sockets from this Tomcat; falling back to its WebSocket implementation: "
 					+ reason);

@@ -83,14 +83,15 @@ public final class TomcatUpgrade implements InternalHttpUpgradeHandler {
 		if (!(socket instanceof NioChannel channel)) {
 			throw new IllegalStateException("Unsupported Tomcat socket type: " + socket.getClass());
 		}
-		// Get the lock now, so that an incompatible Tomcat fails while a fallback is
-		// still possible
+		// Call getLock() now rather than on close, so that a Tomcat version without it is
+		// detected during the takeover, which can fall back to Tomcat's WebSockets
 		Lock lock = socketWrapper.getLock();
 		Consumer<Runnable> closer = (closeChannel) -> close(socketWrapper, lock, closeChannel);
 		if (channel instanceof SecureNioChannel secure) {
 			SSLEngine engine = jdkEngineOf(secure);
-			// Do not prefetch, which could leave half a TLS record in Tomcat's buffer.
-			// That buffer is empty now, because the client awaits the upgrade response
+			// With TLS, do not read through Tomcat, which could leave half a TLS record
+			// in its buffer. No data is lost, because the client sends nothing until it
+			// has the upgrade response
 			return new TlsSocket(new ChannelSocket(channel.getIOChannel(), ChannelSocket.EMPTY, closer), engine);
 		}
 		ByteBuffer prefetched = ByteBuffer.allocate(PREFETCH_BYTES);
@@ -116,9 +117,10 @@ public final class TomcatUpgrade implements InternalHttpUpgradeHandler {
 	}
 
 	/**
-	 * Close a connection under Tomcat's lock, so that Tomcat has registered it first and
-	 * can clean it up. The channel is closed under the lock too, because Tomcat's poller
-	 * may notice a closed channel and release the connection without locking.
+	 * Close a connection while holding Tomcat's lock for its socket. This waits until
+	 * Tomcat has finished the upgrade and registered the connection, so that Tomcat can
+	 * clean it up. Even the channel must not be closed earlier, because Tomcat's poller
+	 * would then release the connection without taking the lock.
 	 */
 	private static void close(SocketWrapperBase<?> socketWrapper, Lock lock, Runnable closeChannel) {
 		lock.lock();
@@ -132,8 +134,9 @@ public final class TomcatUpgrade implements InternalHttpUpgradeHandler {
 	}
 
 	/**
-	 * Return whether the socket was taken over. If so, Tomcat has nothing more to do and
-	 * ignores the result of {@link #upgradeDispatch}.
+	 * Return {@code true} once this library has taken over the socket. That tells Tomcat
+	 * to leave the socket's I/O alone, and to ignore the result of
+	 * {@link #upgradeDispatch}.
 	 */
 	@Override
 	public boolean hasAsyncIO() {

@@ -15,7 +15,7 @@ public final class BufferSize {
 
 	private final int minBytes;
 
-	/** The peak usage over the current series of uses. */
+	/** The most bytes used at once since the last check of whether to shrink. */
 	private int peakBytes;
 
 	private int uses;

@@ -25,8 +25,8 @@ public interface ByteSocket extends Closeable {
 	int read(ByteBuffer buffer) throws IOException;
 
 	/**
-	 * Return whether the last read took all that had arrived. Otherwise there may be
-	 * more, even if the channel is not ready.
+	 * Return whether the last read consumed all the bytes that had arrived. If not, read
+	 * again without waiting for the selector, since the rest may already be buffered.
 	 */
 	boolean isDrained();
 
@@ -36,8 +36,8 @@ public interface ByteSocket extends Closeable {
 	void write(ByteBuffer bytes) throws IOException;
 
 	/**
-	 * Pass on the bytes that this socket has accepted but not sent.
-	 * @return whether none remain
+	 * Try to send the bytes that earlier writes have left in this socket's own buffer.
+	 * @return whether that buffer is now empty
 	 */
 	default boolean flush() throws IOException {
 		return true;

@@ -75,9 +75,6 @@ public final class FrameAssembler {
 		this.length = 0;
 	}
 
-	/**
-	 * Discard the buffered fragments and stop buffering.
-	 */
 	public synchronized void close() {
 		this.closed = true;
 		clear();

@@ -118,7 +118,8 @@ public final class SessionFrameSocket implements FrameSocket {
 	private void closeIfRequested() {
 		CloseStatus status;
 		synchronized (this) {
-			// If another writer has started, let it close the session after its frames
+			// If another thread has started writing, leave the close to it, so that its
+			// frames are sent first
 			status = this.writing ? null : this.closeStatus;
 		}
 		try {

@@ -17,12 +17,13 @@ import javax.net.ssl.SSLHandshakeException;
  */
 public final class TlsSocket implements ByteSocket {
 
-	/** The number of records that one system call can write. */
+	/** The maximum number of TLS records that are batched into one socket write. */
 	private static final int MAX_RECORDS = 3;
 
 	/**
-	 * The maximum number of empty TLS records, such as key updates, per
-	 * {@link #PERIOD_BYTES} of data. A key update costs as much as decrypting many KB.
+	 * The maximum number of TLS records without data, such as key updates, that the
+	 * remote end may send per {@link #PERIOD_BYTES} of data. This keeps it from wasting
+	 * CPU time, since key updates are expensive.
 	 */
 	private static final int MAX_EMPTY_RECORDS = 32;
 
@@ -179,7 +180,8 @@ public final class TlsSocket implements ByteSocket {
 	}
 
 	private synchronized void sendProtocolRecord() throws IOException {
-		// Check again, because a writing thread may have sent the record meanwhile
+		// Check again under the lock, because a concurrent write may already have sent
+		// the pending TLS control record
 		if (this.engine.getHandshakeStatus() == HandshakeStatus.NEED_WRAP) {
 			encrypt(ByteBuffer.allocate(0));
 			flush();

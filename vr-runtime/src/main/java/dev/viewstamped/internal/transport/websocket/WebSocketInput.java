@@ -54,7 +54,8 @@ public final class WebSocketInput {
 	}
 
 	/**
-	 * Read once from a source, after {@link #parse} has asked for more.
+	 * Read once from a source into the buffer. Call this when {@link #parse} has returned
+	 * {@code false}.
 	 * @return the number of bytes read
 	 * @throws EOFException at the end of the stream
 	 */
@@ -63,7 +64,7 @@ public final class WebSocketInput {
 	}
 
 	/**
-	 * Forget the bytes that have been read, because nothing is parsed any more.
+	 * Discard the buffered input. Used while the connection is closing.
 	 */
 	public void discard() {
 		this.in.discard();
@@ -190,9 +191,6 @@ public final class WebSocketInput {
 		 */
 		void onPing(ByteBuffer content);
 
-		/**
-		 * Called when a close frame arrives.
-		 */
 		void onClose(int code);
 
 	}

@@ -31,10 +31,6 @@ public final class Backlog {
 
 	private final SampledQuery<List<EventCounts>> events;
 
-	/**
-	 * Create the backlog of a group.
-	 * @param group a group that has a local replica
-	 */
 	public Backlog(ReplicaGroup group) {
 		this.group = group;
 		this.timers = new SampledQuery<>(group, new CountTimers());

@@ -16,9 +16,10 @@ import org.springframework.boot.availability.ReadinessState;
 import org.springframework.boot.health.application.ReadinessStateHealthIndicator;
 
 /**
- * A {@code readinessState} indicator that stays up during an outage of the group, but
- * keeps a new instance unready until it has caught up or found no state to fetch.
- * Otherwise a rollout would stop the replicas that have the state.
+ * A {@code readinessState} indicator that keeps a new instance unready until it has
+ * caught up with the group, or has found that there is no state to fetch. Otherwise a
+ * rolling update would go on to stop the only replicas that have the state. Once ready,
+ * the instance stays ready during an outage of the group.
  */
 public final class CatchUpReadiness extends ReadinessStateHealthIndicator {
 
@@ -73,7 +74,8 @@ public final class CatchUpReadiness extends ReadinessStateHealthIndicator {
 			return false;
 		}
 		if (condition instanceof Condition.Recovering it && it.phase() == Condition.Recovering.Phase.PROBING) {
-			// Wait for every member that may be running, because it may have state
+			// Conclude that there is no state to fetch only once every member that may be
+			// running has answered
 			return it.done() >= report.connections().stream().filter(CatchUpReadiness::mayRunReplica).count();
 		}
 		boolean restartedFromDisk = condition instanceof Condition.NoQuorum && report.storage() != null

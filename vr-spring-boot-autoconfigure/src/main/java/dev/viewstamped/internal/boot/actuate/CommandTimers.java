@@ -28,9 +28,9 @@ public class CommandTimers implements CommandObserver, SmartInitializingSingleto
 	private final Map<Key, Timer> timers = new ConcurrentHashMap<>();
 
 	/**
-	 * Create an observer that starts to record once all singletons exist. The group
-	 * depends on its observers, and the registry may depend on beans that use the group.
-	 * @param registry supplies the registry
+	 * Create an observer that looks up the registry, and starts recording, only once all
+	 * singletons exist. This avoids a dependency cycle: the group needs this observer,
+	 * and the registry may need beans that use the group.
 	 */
 	public CommandTimers(Supplier<MeterRegistry> registry) {
 		this.registrySupplier = registry;

@@ -27,7 +27,7 @@ public final class ConsoleUrls {
 
 	private final VrConnectionDetails details;
 
-	/** Whether the console is on another port than the members' addresses. */
+	/** Whether the console's port differs from the port in a member's address. */
 	private final boolean otherPort;
 
 	private final String scheme;
@@ -63,7 +63,6 @@ public final class ConsoleUrls {
 
 	/**
 	 * Return the URL of a member's console.
-	 * @param memberId the member ID
 	 * @param address the member's address, as {@code host:port}
 	 * @param addresses the addresses of all members
 	 * @return the URL, or {@code null} if it cannot be derived
@@ -85,7 +84,8 @@ public final class ConsoleUrls {
 					: this.managementAddress;
 			return (anyAddress ? host : bound) + ":" + ports.managementPort(memberId);
 		}
-		// Assume that members use our management port only if each has its own host
+		// Assume that all members use the same management port as this one. That is
+		// impossible if two of them share a host
 		boolean ownHosts = addresses.stream().map(ConsoleUrls::host).distinct().count() == addresses.size();
 		return (anyAddress && ownHosts && this.managementPort > 0) ? host + ":" + this.managementPort : null;
 	}

@@ -147,8 +147,8 @@ public final class GroupOperations {
 	}
 
 	/**
-	 * Return the members of the new configuration. If a replaced member had the same
-	 * address as a new one, the higher ID is the current member.
+	 * Return the members of the new configuration. A replaced member and its replacement
+	 * may share an address, in which case only the one with the higher ID is returned.
 	 */
 	private static List<JsonObject> configured(GroupChange change, Collection<String> addresses) {
 		Map<String, Integer> latest = new HashMap<>();

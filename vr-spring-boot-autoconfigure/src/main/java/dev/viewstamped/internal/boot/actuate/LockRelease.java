@@ -6,8 +6,8 @@ import org.springframework.boot.actuate.endpoint.OperationResponseBody;
 import org.springframework.boot.actuate.endpoint.web.WebEndpointResponse;
 
 /**
- * An {@link EndpointPart} that can release a lock. The endpoint has an operation of its
- * own for that, because it takes query parameters.
+ * An {@link EndpointPart} that can force the release of a distributed lock. This needs a
+ * separate interface, because the generic delete operation takes no query parameters.
  */
 public interface LockRelease {
 

@@ -25,10 +25,6 @@ public final class MapWarnings implements Supplier<Map<String, String>> {
 
 	private final ReplicatedMaps maps;
 
-	/**
-	 * Create the warnings of a group.
-	 * @param group a group that has a local replica
-	 */
 	public MapWarnings(ReplicaGroup group) {
 		this.inventory = new SampledQuery<>(group, new TakeInventory());
 		this.maps = group.maps();
@@ -56,7 +52,8 @@ public final class MapWarnings implements Supplier<Map<String, String>> {
 	}
 
 	/**
-	 * Explain the first missing migration, which keeps the instance out of service.
+	 * Return a message if this release requires a data migration that the group has not
+	 * completed, or else {@code null}. Such an instance stays out of service.
 	 */
 	public @Nullable String missingMigration() {
 		if (this.maps.migrations().stream().allMatch((migration) -> migration.function() != null)) {

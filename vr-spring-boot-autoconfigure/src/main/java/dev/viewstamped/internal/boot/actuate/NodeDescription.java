@@ -199,8 +199,8 @@ public final class NodeDescription {
 	}
 
 	/**
-	 * Describe the protocol version and the application level. The level is omitted if it
-	 * is 0 (unused), and for a witness, which supports all levels.
+	 * Describe the protocol version and the application's feature level. The feature
+	 * level is omitted if the application declares none, and for a witness.
 	 */
 	private static JsonObject versions(Versions versions) {
 		return new JsonObject().with("protocol", versions.protocol())
@@ -225,7 +225,8 @@ public final class NodeDescription {
 	}
 
 	/**
-	 * Describe how many of the given members may fail: any of them, or only backups.
+	 * Describe how many of the given members may fail without an outage. The two numbers
+	 * are for failures that may include the primary, and for failures of backups only.
 	 */
 	private static JsonObject toleratedFailures(QuorumReport quorum, int members) {
 		return new JsonObject().with("anyMembers", Math.max(0, members - quorum.viewChange()))
@@ -312,9 +313,6 @@ public final class NodeDescription {
 		return described.values();
 	}
 
-	/**
-	 * Describe the connection to a peer. For a standby, nothing else is known.
-	 */
 	private static JsonObject peer(int memberId, boolean connected) {
 		return new JsonObject().with("memberId", memberId).with("connected", connected).with("reachable", connected);
 	}

@@ -25,7 +25,8 @@ import org.springframework.web.servlet.HandlerMapping;
 import org.springframework.web.servlet.mvc.method.annotation.RequestBodyAdviceAdapter;
 
 /**
- * Applies the conversion of an {@link ActionBody} in Spring MVC.
+ * Lets {@link ActionBody} rewrite the JSON body of a reconfiguration or recovery request
+ * before Spring MVC reads it.
  */
 @ControllerAdvice
 @Order(Ordered.HIGHEST_PRECEDENCE)

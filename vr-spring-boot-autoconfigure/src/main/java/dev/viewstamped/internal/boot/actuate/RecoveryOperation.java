@@ -105,9 +105,9 @@ final class RecoveryOperation {
 	}
 
 	/**
-	 * Describe the group that a forced recovery replaced, and the outcome of that
-	 * recovery or the reason why an automatic one is waiting.
-	 * @return the description, or {@code null} if there is neither
+	 * Describe the status of forced recovery: the group that this group replaced, if any,
+	 * and the outcome of the latest attempt to recover.
+	 * @return the description, or {@code null} if there is nothing to report
 	 */
 	static @Nullable JsonObject describe(RecoveryReport report) {
 		List<UUID> predecessors = report.ancestry().predecessors();

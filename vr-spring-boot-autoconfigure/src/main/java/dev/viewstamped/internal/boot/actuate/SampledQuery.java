@@ -16,8 +16,8 @@ import org.apache.commons.logging.Log;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A query of the local replica's state for meters and health checks, which must not block
- * for long and which read several values in quick succession.
+ * Queries the local replica's state for meters and health checks. It briefly caches the
+ * result, because they read several values in a row, and it never blocks for long.
  *
  * @param <R> the type of the result
  */

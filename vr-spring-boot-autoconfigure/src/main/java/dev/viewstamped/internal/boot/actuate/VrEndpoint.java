@@ -92,10 +92,6 @@ public class VrEndpoint {
 				() -> "Two features have the part '%s' of the endpoint. Rename one of them".formatted(name));
 	}
 
-	/**
-	 * Return the full status.
-	 * @return the status of this member and its view of the group
-	 */
 	@ReadOperation
 	public OperationResponseBody node() {
 		return describe();
@@ -125,9 +121,10 @@ public class VrEndpoint {
 	}
 
 	/**
-	 * Return one item of a part.
-	 * @param from for a list, the position at which to start
-	 * @param size for a map, the maximum number of entries
+	 * Respond to {@code GET /actuator/vr/<part>/<item>}, where the item is, for example,
+	 * the name of a map.
+	 * @param from the position at which a paged response starts
+	 * @param size the maximum number of map entries to return
 	 * @param path the name of an {@link EndpointPart}, followed by the segments of the
 	 * item's name
 	 * @return the item, or 404 if a name is unknown
@@ -143,7 +140,7 @@ public class VrEndpoint {
 	}
 
 	/**
-	 * Act on one item of a part.
+	 * Respond to {@code POST /actuator/vr/<part>/<item>}.
 	 * @param path the name of an {@link EndpointPart}, followed by the segments of the
 	 * item's name
 	 * @return the outcome, or 404 if a name is unknown
@@ -155,7 +152,7 @@ public class VrEndpoint {
 	}
 
 	/**
-	 * Delete one item of a part.
+	 * Respond to {@code DELETE /actuator/vr/<part>/<item>}.
 	 * @param path the name of an {@link EndpointPart}, followed by the segments of the
 	 * item's name
 	 * @return the outcome, or 404 if a name is unknown
@@ -167,8 +164,10 @@ public class VrEndpoint {
 	}
 
 	/**
-	 * Split a path into a part and an item, and call that part. A separate selector for
-	 * the part does not work, because Spring MVC repeats it in the remaining segments.
+	 * Call the {@link EndpointPart} that the first path segment names, with the other
+	 * segments as the item's name. The first segment cannot have its own
+	 * {@code @Selector}, because Spring MVC would also include it in the remaining
+	 * segments.
 	 */
 	private WebEndpointResponse<OperationResponseBody> callItem(String[] path,
 			BiFunction<EndpointPart, String, WebEndpointResponse<OperationResponseBody>> operation) {

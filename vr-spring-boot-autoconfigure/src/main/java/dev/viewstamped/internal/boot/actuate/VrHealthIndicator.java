@@ -26,12 +26,13 @@ import org.springframework.boot.health.contributor.HealthIndicator;
 
 /**
  * {@link HealthIndicator} that reports {@code UP} while this application can serve
- * requests. A replica must be normal, in contact with a quorum, and able to send commands
- * to the primary. A client-only application must know the primary. A new group is not up
- * until its bootstrap has been recorded, nor an instance until its initializers have
- * succeeded, or while a migration is missing. The status is {@code DOWN} if a fault
- * stopped the replica. Any other problem is considered transient and reported as
- * {@code OUT_OF_SERVICE}.
+ * requests. A client must know the primary. A replica must be in normal status, in
+ * contact with a quorum, and able to send commands to the primary. In addition, any
+ * {@link BootstrapGuard} must have recorded the group, the group initializers must have
+ * succeeded, and the required data migrations must be complete.
+ * <p>
+ * The status is {@code DOWN} if a fault stopped the replica. Any other problem is
+ * considered transient and reported as {@code OUT_OF_SERVICE}.
  */
 public class VrHealthIndicator extends AbstractHealthIndicator {
 

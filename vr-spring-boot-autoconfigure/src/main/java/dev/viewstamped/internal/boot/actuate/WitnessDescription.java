@@ -51,9 +51,6 @@ record WitnessDescription(ReplicaReport replica) {
 		return (kind != null) ? new JsonObject().with("keep", keep(kind)) : null;
 	}
 
-	/**
-	 * Return the number of witnesses among the members.
-	 */
 	long count() {
 		return amongMembers().count();
 	}
@@ -65,7 +62,8 @@ record WitnessDescription(ReplicaReport replica) {
 	}
 
 	/**
-	 * Return how full the log of a witness without state is, from 0 to 1.
+	 * Return how full the log of this replica is, from 0 to 1. Applies to a witness that
+	 * keeps only the log, whose size is limited.
 	 */
 	double logUsage() {
 		return Math.min(1, (double) this.replica.statistics().logBytes() / witness().maxLogBytes());

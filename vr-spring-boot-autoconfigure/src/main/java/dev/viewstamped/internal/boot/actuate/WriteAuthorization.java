@@ -41,7 +41,8 @@ public final class WriteAuthorization implements OperationInvokerAdvisor {
 
 	/**
 	 * Create an instance.
-	 * @param roles the roles, or none to leave the decision to the application's rules
+	 * @param roles the roles that may write. If empty, this class permits every user, and
+	 * only the application's own security rules apply
 	 */
 	public WriteAuthorization(Set<String> roles) {
 		this.roles = roles;

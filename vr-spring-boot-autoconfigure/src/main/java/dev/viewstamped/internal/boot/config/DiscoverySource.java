@@ -95,7 +95,9 @@ final class DiscoverySource {
 	}
 
 	/**
-	 * Return the DNS name that certificates may contain instead of an instance's address.
+	 * Return the DNS name used for discovery, which an instance's TLS certificate may
+	 * name instead of that instance's address. Returns {@code null} if there is no such
+	 * name.
 	 */
 	@Nullable String sharedName() {
 		// A TLS host name may contain neither an underscore nor a trailing dot

@@ -7,8 +7,8 @@ import org.springframework.context.ApplicationListener;
 import org.springframework.context.aot.AbstractAotProcessor;
 
 /**
- * Registers the {@link FrozenSettings} during ahead-of-time processing, which turns their
- * values into code.
+ * Registers a {@link FrozenSettings} bean during ahead-of-time processing, so that the
+ * generated code contains the build-time values of the properties that select beans.
  */
 class FrozenSettingsRecorder implements ApplicationListener<ApplicationContextInitializedEvent> {
 

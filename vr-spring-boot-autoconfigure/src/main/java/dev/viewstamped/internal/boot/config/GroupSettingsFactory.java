@@ -187,9 +187,9 @@ public final class GroupSettingsFactory {
 	}
 
 	/**
-	 * Return the settings with which a removed member rejoins as a new replica, or
-	 * {@code null} outside a StatefulSet, where an operator decides. A removed pod must
-	 * rejoin by itself, because it restarts with unchanged settings.
+	 * Return the settings with which this member rejoins as a new replica if the group
+	 * removes it. Only a StatefulSet pod rejoins automatically, because its properties
+	 * cannot be changed individually. Returns {@code null} elsewhere.
 	 */
 	private @Nullable JoinSettings rejoin(MemberEntry own) {
 		boolean pod = StatefulSetPod.find(this.environment) != null;

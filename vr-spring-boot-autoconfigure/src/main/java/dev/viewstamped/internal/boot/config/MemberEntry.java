@@ -34,9 +34,6 @@ record MemberEntry(String text, String host, int port) {
 		return uriHost() + ":" + this.port;
 	}
 
-	/**
-	 * Return the host as written in a URI, with brackets around an IPv6 address.
-	 */
 	String uriHost() {
 		return (this.host.indexOf(':') < 0) ? this.host : "[" + this.host + "]";
 	}

@@ -17,9 +17,6 @@ import org.springframework.core.env.Environment;
  */
 record MemberIdResolver(Environment environment, Set<String> localHosts) {
 
-	/**
-	 * Resolve the member ID, or fail startup if that is not possible.
-	 */
 	int resolve(List<MemberEntry> members, @Nullable Integer memberId, @Nullable String address) {
 		MemberEntry own = (address != null) ? MemberEntry.parse("vr.address", address, true) : null;
 		if (memberId != null) {

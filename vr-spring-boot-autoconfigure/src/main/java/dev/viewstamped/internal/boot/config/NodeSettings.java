@@ -76,18 +76,23 @@ class NodeSettings {
 
 	private static final Duration CHECKPOINT_PAUSE = Duration.ofMillis(200);
 
-	/** The largest state that is checkpointed at every interval, taking about 1 ms. */
+	/**
+	 * Up to this state size, a checkpoint is so cheap (about 1 ms) that one is taken
+	 * after every checkpoint interval. A larger state is checkpointed less often.
+	 */
 	private static final long SMALL_STATE_BYTES = 1024 * 1024;
 
 	/**
-	 * How often members compare their state digests. This ensures a comparison every ten
-	 * minutes, even if one is skipped while replicated time runs at half speed.
+	 * How often members compare their state digests to detect divergence. It is short
+	 * enough to keep the documented bound of ten minutes, even if a comparison is
+	 * delayed.
 	 */
 	private static final Duration COMPARISON_PERIOD = Duration.ofMinutes(2);
 
 	/**
-	 * The maximum log size as a multiple of the retained size. The excess holds the
-	 * entries of the last two checkpoint intervals.
+	 * The log's memory limit, as a multiple of the memory for old entries that are
+	 * retained for lagging replicas. The rest is for the entries of the last two
+	 * checkpoint intervals.
 	 */
 	private static final int MAX_LOG_TO_RETAINED_RATIO = 5;
 
@@ -131,10 +136,6 @@ class NodeSettings {
 		this.buildProperties = buildProperties;
 	}
 
-	/**
-	 * Return whether the member list comes from the properties.
-	 * @return {@code false} if the application provides its own connection details
-	 */
 	boolean fromProperties() {
 		return this.connectionDetails instanceof PropertiesVrConnectionDetails;
 	}
@@ -426,9 +427,9 @@ class NodeSettings {
 	}
 
 	/**
-	 * Return the SSL bundle for outbound connections. Members normally share their
-	 * settings, so if this replica's port uses TLS, the other members' ports are assumed
-	 * to use it too. This does not apply to a client's port.
+	 * Return the name of the SSL bundle for outbound connections. If none is configured,
+	 * a replica uses its web server's bundle, assuming that the other members are set up
+	 * alike. A client does not, since its web server says nothing about the members.
 	 */
 	private @Nullable String sslBundle() {
 		String bundle = this.properties.transport().sslBundle();

@@ -29,7 +29,8 @@ public class OnDeploymentCondition extends SpringBootCondition {
 	}
 
 	/**
-	 * Fail startup if a bootstrap marker is configured but discovery cannot use it.
+	 * Fail startup if {@code vr.kubernetes.bootstrap-marker} is set, but
+	 * {@code vr.discovery.dns} or the Kubernetes client library is missing.
 	 */
 	static void check(Environment environment, @Nullable ClassLoader classLoader) {
 		if (isSet(environment, MARKER) && environment.getProperty("vr.kubernetes.enabled", Boolean.class, true)

@@ -28,7 +28,6 @@ public final class OnFullReplicaCondition extends SpringBootCondition {
 
 	/**
 	 * Evaluate the condition before there is a context.
-	 * @param binder the binder of the environment
 	 * @return whether the application runs a replica with handlers
 	 */
 	public static boolean matches(Binder binder) {

@@ -29,8 +29,8 @@ public final class PodAddresses {
 
 	/**
 	 * Derive the address pattern from the addresses of the first pods.
-	 * @param first the pod addresses as host:port, by ascending ordinal starting at 0.
-	 * Two or more may be followed by the address of a witness
+	 * @param first the pod addresses as host:port, by ascending ordinal starting at 0. If
+	 * there are at least two pods, the list may end with the address of a witness
 	 * @return the mapping, or {@code null} if the addresses do not belong to the pods of
 	 * a single StatefulSet
 	 */
@@ -59,34 +59,24 @@ public final class PodAddresses {
 		return (end >= 0) ? end : address.length();
 	}
 
-	/**
-	 * Return the name of the StatefulSet.
-	 */
 	public String set() {
 		return this.set;
 	}
 
 	/**
-	 * Return whether an address is the witness's, listed after the initial pods.
-	 * @param address an address as host:port
+	 * Return whether an address is that of the witness, which the initial member list may
+	 * name after the StatefulSet's pods.
 	 */
 	public boolean isWitness(String address) {
 		return address.equals(this.witness);
 	}
 
-	/**
-	 * Return the address of a pod.
-	 * @param ordinal the pod's ordinal
-	 * @return the address as host:port
-	 */
 	public String of(int ordinal) {
 		return new PodName(this.set, ordinal) + this.suffix;
 	}
 
 	/**
-	 * Return the addresses of the first pods.
-	 * @param count the number of pods
-	 * @return the addresses, by ascending ordinal
+	 * Return the addresses of the pods with the ordinals 0 to {@code count - 1}.
 	 */
 	public List<String> first(int count) {
 		return IntStream.range(0, count).mapToObj(this::of).toList();

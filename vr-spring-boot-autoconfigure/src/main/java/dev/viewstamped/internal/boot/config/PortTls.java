@@ -48,7 +48,7 @@ public final class PortTls {
 		if (!isSetOnServer(environment)) {
 			return null;
 		}
-		// As in the web server, only a named bundle is reloaded
+		// Like the web server, pick up renewed certificates only from a named SSL bundle
 		String name = environment.getProperty("server.ssl.bundle");
 		if (name == null && !WebStack.SERVER_PRESENT) {
 			throw StartupException.ofProperty("vr.transport.ssl-bundle", transportBundle,

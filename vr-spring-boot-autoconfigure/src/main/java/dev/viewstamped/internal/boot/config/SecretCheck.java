@@ -26,9 +26,6 @@ public final class SecretCheck {
 		return transport.secret() == null && !transport.trustedNetwork();
 	}
 
-	/**
-	 * Check the members that this application will connect to.
-	 */
 	static void check(Transport transport, List<MemberEntry> others) {
 		if (!isLocalOnly(transport)) {
 			return;

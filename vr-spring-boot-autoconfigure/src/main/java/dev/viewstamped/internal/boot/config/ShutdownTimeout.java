@@ -8,10 +8,10 @@ import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.core.env.Environment;
 
 /**
- * Determines how long running work may take to finish on shutdown. An executor that
- * awaits its termination does so only after the replica has stopped, when locks can no
- * longer be released. Work that needs the group is therefore awaited earlier, with the
- * same timeout.
+ * Determines how long the library waits for running work on shutdown, before it stops the
+ * replica. The timeout covers the await-termination periods of Spring's task executors.
+ * Their own wait comes too late for work that needs the group, for example to release a
+ * lock, because the replica has stopped by then.
  */
 public final class ShutdownTimeout {
 

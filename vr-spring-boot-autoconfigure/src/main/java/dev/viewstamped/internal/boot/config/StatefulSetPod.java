@@ -65,7 +65,8 @@ public record StatefulSetPod(PodName name, List<String> initialMembers) {
 		if (addresses == null) {
 			return this.name.ordinal() >= this.initialMembers.size();
 		}
-		// Compare addresses, because the entry at this pod's ordinal may be a witness
+		// Look for this pod's address instead of comparing its ordinal with the list's
+		// size, because the list's last member may be a witness rather than a pod
 		return !this.initialMembers.contains(addresses.of(this.name.ordinal()));
 	}
 

@@ -8,8 +8,9 @@ import org.springframework.util.StringUtils;
 /**
  * The URL path prefix of a replica's transport and operator endpoints.
  *
- * @param context the context path, which may be empty
- * @param withinContext the path of the dispatcher servlet and {@code vr.transport.path}
+ * @param context the servlet context path, which may be empty
+ * @param withinContext the rest of the prefix: any dispatcher servlet path, followed by
+ * {@code vr.transport.path}
  */
 public record TransportPath(String context, String withinContext) {
 
@@ -30,7 +31,8 @@ public record TransportPath(String context, String withinContext) {
 	}
 
 	/**
-	 * Return the whole path on the application's port, whichever web stack it has.
+	 * Return the transport's full URL path on the application's web server, for either
+	 * Spring MVC or WebFlux.
 	 */
 	static String ofAnyApplication(Environment environment, Transport transport, WebStack stack) {
 		return (stack == WebStack.REACTIVE)

@@ -39,9 +39,6 @@ public record TransportPort(int number, boolean own) {
 			.addFirst(new MapPropertySource("vrTransportPort", Map.of(LOCAL_PROPERTY, number)));
 	}
 
-	/**
-	 * Return the property that sets this port.
-	 */
 	String property() {
 		return this.own ? PROPERTY : "server.port";
 	}

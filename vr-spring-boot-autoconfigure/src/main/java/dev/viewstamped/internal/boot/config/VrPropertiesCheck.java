@@ -181,7 +181,6 @@ public final class VrPropertiesCheck {
 	/**
 	 * Check the value of {@code vr.embedded.groups}, which is needed before the
 	 * properties are bound.
-	 * @param groups the number of groups
 	 */
 	public static void checkEmbeddedGroups(int groups) {
 		checkRange("vr.embedded.groups", groups, 1, Directory.MAX_GROUPS, NUMBER_ACTION);

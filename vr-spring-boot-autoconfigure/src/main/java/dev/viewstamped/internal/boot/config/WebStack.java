@@ -30,8 +30,8 @@ public enum WebStack {
 
 	public static WebStack of(ApplicationContext context) {
 		if (context instanceof WebApplicationContext servlet) {
-			// Detect a mock environment by its servlet context, because a WAR deployment
-			// has no embedded server either
+			// Recognize a test's mock environment by its MockServletContext. The lack of
+			// an embedded server would not tell it apart from a WAR deployment
 			ClassLoader loader = context.getClassLoader();
 			return (ClassUtils.isPresent(MOCK_CONTEXT, loader)
 					&& ClassUtils.resolveClassName(MOCK_CONTEXT, loader).isInstance(servlet.getServletContext())) ? MOCK

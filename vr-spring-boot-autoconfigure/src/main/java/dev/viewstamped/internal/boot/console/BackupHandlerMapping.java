@@ -44,7 +44,8 @@ public final class BackupHandlerMapping implements HandlerMapping, Ordered {
 		this.endpoint = endpoint;
 		this.authorization = authorization;
 		this.group = group;
-		// The pool needs no limit, because concurrent backups are refused immediately
+		// The pool needs no limit, because only one backup runs at a time and further
+		// requests are refused at once
 		this.downloads = group.threads().cachedPool("download");
 		this.order = order;
 	}

@@ -37,8 +37,8 @@ public final class ConsoleFiles extends ResourceHttpRequestHandler {
 		this.aliases = Map.of("", resource(LOCATION + "index.html"), "lib/uplot.js", resource(uplot + "uPlot.esm.js"),
 				"lib/uplot.css", resource(uplot + "uPlot.min.css"));
 		setLocations(List.of(resource(LOCATION)));
-		// Browsers revalidate by content, because reproducible builds give all releases
-		// the same modification time
+		// Use ETags instead of Last-Modified, because reproducible builds give the files
+		// of all releases the same modification time
 		setCacheControl(CacheControl.noCache());
 		setUseLastModified(false);
 		setEtagGenerator(ConsoleFiles::digest);

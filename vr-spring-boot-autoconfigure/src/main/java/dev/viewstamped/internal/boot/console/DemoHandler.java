@@ -30,11 +30,11 @@ import org.springframework.web.servlet.HandlerMapping;
 import org.springframework.web.servlet.handler.SimpleUrlHandlerMapping;
 
 /**
- * Serves the {@link Demo} below the path of the {@code vr} endpoint, so that the
- * application's security rules for the endpoint apply. It is not an operation of the
- * endpoint, because an operation would also be available over JMX, could not act after
- * its response, and would be 405 rather than 404 where there is no demo and the endpoint
- * is read-only.
+ * Serves the requests of the {@link Demo}, such as crashing a replica. They are mapped
+ * below the {@code vr} endpoint's path, so that its security rules apply.
+ * <p>
+ * This is not an Actuator operation, because it must not be exposed over JMX, must be
+ * able to act after responding, and must answer 404 whenever there is no demo.
  */
 public final class DemoHandler implements HttpRequestHandler {
 

@@ -51,10 +51,6 @@ public final class EligibilityReporter
 
 	private boolean hasWarned;
 
-	/**
-	 * Create the reporter.
-	 * @param replica the local replica, or {@code null} in a client
-	 */
 	public EligibilityReporter(@Nullable ReplicaRuntime replica, GroupThreads threads, ApplicationContext context) {
 		this.replica = replica;
 		this.context = context;
@@ -88,8 +84,9 @@ public final class EligibilityReporter
 		this.accepting = event.getState() == ReadinessState.ACCEPTING_TRAFFIC;
 		this.worker.unpark();
 		try {
-			// Wait briefly for eligibility, because code that runs right after startup
-			// may send a command that only a primary of the new release knows
+			// Delay the end of startup briefly until this replica may become the primary.
+			// Code that runs next may send a command that is new in this release, which a
+			// primary of the old release would reject
 			if (this.accepting && !this.eligible.await(CHECK_INTERVAL.toNanos(), TimeUnit.NANOSECONDS)) {
 				logger.info(
 						"This instance becomes eligible for a vote and the leadership once the health indicators of its readiness group are up");

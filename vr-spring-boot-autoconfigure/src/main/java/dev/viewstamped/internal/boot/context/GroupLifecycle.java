@@ -12,8 +12,8 @@ import org.springframework.context.SmartLifecycle;
 public class GroupLifecycle implements SmartLifecycle {
 
 	/**
-	 * The phase of the service stage, which starts once the web server is listening, and
-	 * stops after the server has completed its in-flight requests.
+	 * The phase in which the replica or client itself runs. It starts once the web server
+	 * is listening, and stops after the server has completed its in-flight requests.
 	 */
 	static final int SERVICE_PHASE = WebServerApplicationContext.GRACEFUL_SHUTDOWN_PHASE - 512;
 
@@ -30,9 +30,10 @@ public class GroupLifecycle implements SmartLifecycle {
 	public int getPhase() {
 		return switch (this.stage) {
 			case SERVICE -> SERVICE_PHASE;
-			// The traffic stage stops before the web server refuses requests
+			// Stopping this stage drains the replica, which must happen before the web
+			// server refuses requests
 			case TRAFFIC -> WebServerApplicationContext.GRACEFUL_SHUTDOWN_PHASE + 512;
-			// The application stage starts last and stops first
+			// This stage needs the whole application, so it starts last and stops first
 			case APPLICATION -> DEFAULT_PHASE;
 		};
 	}
@@ -43,9 +44,9 @@ public class GroupLifecycle implements SmartLifecycle {
 	}
 
 	/**
-	 * Stop the stage. The group bounds the wait itself, because
-	 * {@code spring.lifecycle.timeout-per-shutdown-phase} starts counting only after this
-	 * method returns.
+	 * Stop the stage, blocking for at most the group's own timeouts. Spring's
+	 * {@code spring.lifecycle.timeout-per-shutdown-phase} does not apply to a blocking
+	 * stop.
 	 */
 	@Override
 	public void stop() {
@@ -58,8 +59,8 @@ public class GroupLifecycle implements SmartLifecycle {
 	}
 
 	/**
-	 * Let a test framework pause only the application stage, because a replica cannot be
-	 * restarted.
+	 * When a test framework pauses the context, stop only {@link Stage#APPLICATION}. The
+	 * other stages run the replica, which cannot be restarted.
 	 */
 	@Override
 	public boolean isPauseable() {

@@ -110,7 +110,8 @@ public final class GroupReadyPublisher implements GroupExtension {
 				return;
 			}
 			catch (Exception | Error ex) {
-				// Check the flag, because the initializer may have swallowed an interrupt
+				// Do not retry after a stop, even if the initializer swallowed the
+				// interrupt
 				if (this.stopped) {
 					throw new InterruptedException();
 				}
@@ -156,8 +157,8 @@ public final class GroupReadyPublisher implements GroupExtension {
 	}
 
 	/**
-	 * Return whether the event is still to be published, or its listeners are running.
-	 * @return {@code false} once the listeners have returned
+	 * Return {@code true} until the {@link GroupReadyEvent} has been published and its
+	 * listeners have returned.
 	 */
 	public boolean isPending() {
 		return this.worker.isAlive();

@@ -37,13 +37,17 @@ import org.springframework.core.io.support.ResourcePatternResolver;
 import org.springframework.core.type.classreading.MetadataReaderFactory;
 
 /**
- * Finds handlers and listeners that are not visible in a bean's declared type, by eagerly
- * creating the singletons that are likely to have them. If any other bean turns out to
- * have such methods, its creation fails.
+ * Finds handler and listener methods that a bean's declared type does not show, as when a
+ * {@code @Bean} method returns an interface. It eagerly creates the singletons that are
+ * likely to have such methods. If another bean later turns out to have some, its creation
+ * fails, since they would not be registered.
  */
 public final class HiddenMethods implements BeanPostProcessor {
 
-	/** Marks a bean definition whose bean must not be created just to find its class. */
+	/**
+	 * A bean definition attribute that prevents the bean from being created early just to
+	 * look for its handler methods.
+	 */
 	public static final String KEEP_LAZY = HiddenMethods.class.getName() + ".keepLazy";
 
 	private static final List<Class<? extends Annotation>> ANNOTATIONS = List.of(ReplicatedCommand.class,
@@ -51,13 +55,16 @@ public final class HiddenMethods implements BeanPostProcessor {
 
 	private final ConfigurableListableBeanFactory beanFactory;
 
-	/** The classes with annotated methods that have been instantiated, by bean name. */
+	/** The class of each created bean with handler or listener methods, by bean name. */
 	private final Map<String, Class<?>> created = new ConcurrentHashMap<>();
 
-	/** Caches, by package name, the names of the superclasses of its classes. */
+	/** For each scanned package, the names of the classes that its classes extend. */
 	private final Map<String, Set<String>> superclasses = new HashMap<>();
 
-	/** The names of the beans with registered methods; null before registration. */
+	/**
+	 * The names of the beans whose handler and listener methods are registered with the
+	 * group, or {@code null} before that registration.
+	 */
 	private volatile @Nullable Set<String> registered;
 
 	public HiddenMethods(ConfigurableListableBeanFactory beanFactory) {
@@ -65,7 +72,8 @@ public final class HiddenMethods implements BeanPostProcessor {
 	}
 
 	/**
-	 * Return the candidate with the bean's actual class, creating the bean if necessary.
+	 * Replace a bean's declared type with its actual class if that class may have handler
+	 * or listener methods. This creates the bean if it does not exist yet.
 	 * @param packages the application's base packages
 	 */
 	CandidateBean reveal(CandidateBean bean, List<String> packages) {
@@ -130,7 +138,8 @@ public final class HiddenMethods implements BeanPostProcessor {
 	}
 
 	/**
-	 * Fail if any bean but the given ones has annotated methods, now or when created.
+	 * Record the beans that are registered with the group. Any other bean with handler or
+	 * listener methods causes a failure, now or when it is created.
 	 */
 	void allowOnly(List<CandidateBean> beans) {
 		this.registered = beans.stream()
@@ -151,7 +160,8 @@ public final class HiddenMethods implements BeanPostProcessor {
 	}
 
 	/**
-	 * Check the products of a {@link FactoryBean}, which get only this callback.
+	 * Also check the objects that a {@link FactoryBean} creates, for which Spring does
+	 * not call {@link #postProcessBeforeInitialization}.
 	 */
 	@Override
 	public Object postProcessAfterInitialization(Object bean, String name) {

@@ -30,8 +30,8 @@ public final class LivenessReporter implements ApplicationListener<ApplicationRe
 	}
 
 	/**
-	 * Repeat an earlier report, because Spring Boot resets the liveness state to correct
-	 * once the application has started.
+	 * Set the liveness state to {@code BROKEN} again if it was set during startup,
+	 * because Spring Boot sets it to {@code CORRECT} once the application has started.
 	 */
 	@Override
 	public void onApplicationEvent(ApplicationReadyEvent event) {

@@ -12,8 +12,8 @@ import dev.viewstamped.internal.spi.actuate.Meters;
 import io.micrometer.core.instrument.binder.BaseUnits;
 
 /**
- * Binds the meters of backups. Without a schedule, the age and the interval are NaN, so
- * that an alert on them concerns only the groups that expect backups.
+ * Binds the meters for backup files. If no backups are scheduled, the gauges
+ * {@code vr.backup.age} and {@code vr.backup.interval} are NaN, so that no alert fires.
  */
 final class BackupMeters {
 

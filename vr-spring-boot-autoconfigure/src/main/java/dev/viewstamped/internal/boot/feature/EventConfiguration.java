@@ -29,8 +29,9 @@ import org.springframework.core.env.Environment;
 public final class EventConfiguration {
 
 	/**
-	 * Add events after the locks. The outbox uses the group's own locks, not those of
-	 * group 0 or of another bean.
+	 * Add replicated events to the group. This is ordered after the lock feature, because
+	 * the outbox uses that feature's locks of this group, rather than the application's
+	 * lock bean.
 	 */
 	@Bean
 	@Order(70)

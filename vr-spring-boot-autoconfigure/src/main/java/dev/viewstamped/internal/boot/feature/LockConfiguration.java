@@ -33,8 +33,8 @@ import org.springframework.core.env.Environment;
 public final class LockConfiguration {
 
 	/**
-	 * Add the locks. A witness has them too, because the application's beans may inject
-	 * them.
+	 * Add distributed locks to the group. Unlike most features, they are also set up on a
+	 * witness, because the application's beans may inject {@link ReplicatedLocks}.
 	 */
 	@Bean
 	@Order(60)

@@ -45,8 +45,8 @@ final class LockOperations implements EndpointPart, LockRelease {
 	@Override
 	public WebEndpointResponse<OperationResponseBody> read(ReadRequest request) {
 		String from = request.from();
-		// If lock names are masked, page by offset. A name in 'next' would be revealed,
-		// and a name in 'from' would let the caller search for other names
+		// If the caller may not see lock names, the page cursor is an offset. A name as
+		// the cursor would leak in 'next', and could be probed through 'from'
 		if (!request.showValues() && from != null && !from.matches("\\d{1,9}")) {
 			return EndpointPart.messageResponse(WebEndpointResponse.STATUS_BAD_REQUEST,
 					"'from' is malformed. Use the value of 'next' from the previous page");

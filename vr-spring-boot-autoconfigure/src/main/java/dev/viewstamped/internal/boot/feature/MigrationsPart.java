@@ -66,7 +66,9 @@ final class MigrationsPart implements EndpointPart {
 			}
 		}
 		catch (CommandFailedException ex) {
-			// Record the message rather than return it, because it contains a map key
+			// The message contains a map key, which this caller may not be allowed to
+			// see. Store it with the migration, where reads mask it, instead of returning
+			// it
 			this.operations.execute(new RecordFailure(job, String.valueOf(ex.getMessage())));
 			return refuse(job, "has failed again. See /actuator/vr/migrations, or the log of the primary");
 		}

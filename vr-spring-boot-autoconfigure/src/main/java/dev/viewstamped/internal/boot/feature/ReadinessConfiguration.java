@@ -10,7 +10,8 @@ import org.springframework.context.annotation.Configuration;
 import org.springframework.core.annotation.Order;
 
 /**
- * Configuration of the signals between the application and its group that each is ready.
+ * Configuration of the extensions that tell the group when the application is ready, and
+ * tell the application when the group is ready.
  */
 @Configuration(proxyBeanMethods = false)
 public final class ReadinessConfiguration {

@@ -81,8 +81,8 @@ final class ShardOverview {
 	}
 
 	/**
-	 * Return the directory of groups. A client tracks it only on demand, so fall back to
-	 * the directory that its own group reported, and start tracking.
+	 * Return the list of the application's groups. A client may not have fetched it yet.
+	 * In that case, use the list in the given response, and keep it updated from now on.
 	 */
 	private @Nullable Directory directory(@Nullable ShardDescription own) {
 		Directory known = this.partitioning.topology().directory();
@@ -117,8 +117,9 @@ final class ShardOverview {
 	}
 
 	/**
-	 * Return the owner of a slot: the group that reports its highest version, or else its
-	 * last known owner if that group did not respond.
+	 * Return the number of the group that owns a slot. If several groups claim the slot,
+	 * the claim with the highest slot version wins. If none does, return the last known
+	 * owner, provided that it is a group that did not respond.
 	 */
 	private int findOwner(int slot) {
 		int owner = UNKNOWN_OWNER;

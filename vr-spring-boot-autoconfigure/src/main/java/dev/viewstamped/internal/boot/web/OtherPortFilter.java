@@ -12,9 +12,10 @@ import jakarta.servlet.http.HttpServletResponse;
 import org.springframework.web.filter.OncePerRequestFilter;
 
 /**
- * Responds to discovery probes on the application's port that the replica uses a
- * dedicated port. Otherwise an instance with a different {@code vr.transport.port} could
- * conclude that this one does not run the library, and form a second group.
+ * Answers discovery probes on the application's port with a status that says that the
+ * replica listens on a dedicated port. Otherwise an instance with a different
+ * {@code vr.transport.port} could conclude that this one does not run the library, and
+ * form a second group.
  */
 public final class OtherPortFilter extends OncePerRequestFilter {
 

@@ -17,8 +17,9 @@ import org.springframework.util.ClassUtils;
 /**
  * Fails startup if an application's WebFlux routes or filters would be silently ignored
  * because the starter has made it a Spring MVC application. If WebFlux is present but
- * there are no such beans, logs that Spring MVC is in use. It runs before any other bean,
- * because Spring Cloud Gateway fails with a message that does not name the starter.
+ * there are no such beans, logs that Spring MVC is in use. The check runs before regular
+ * beans are created. Otherwise Spring Cloud Gateway's own check would fail first, with a
+ * message that does not name this library's starter as the cause.
  */
 public class WebFluxCheck implements BeanFactoryPostProcessor {
 

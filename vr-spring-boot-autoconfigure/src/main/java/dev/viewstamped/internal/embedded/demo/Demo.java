@@ -26,9 +26,9 @@ import org.apache.commons.logging.Log;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lets a person crash and restart the replicas of this JVM, but not in a way that loses
- * the state or the console. All replicas share one instance, which decides on one request
- * at a time.
+ * Lets a user of the web console crash and restart the replicas of this JVM. It refuses a
+ * crash that would lose the replicated state or leave no replica to serve the console.
+ * All replicas share one instance, which handles one request at a time.
  */
 public final class Demo {
 
@@ -41,20 +41,13 @@ public final class Demo {
 	private final DemoLoad load;
 
 	/**
-	 * The latest crash of each member that has not been asked to restart, which may be in
-	 * progress.
+	 * The crashed members, each with a future that completes when it has gone down. A
+	 * member is removed when its restart is requested.
 	 */
 	private final Map<Integer, CompletableFuture<?>> crashes = new HashMap<>();
 
 	private final Set<Integer> restarting = new HashSet<>();
 
-	/**
-	 * Create a demo.
-	 * @param replicas the replicas
-	 * @param executor runs crashes and restarts, which block
-	 * @param scheduler runs the load, on a single thread
-	 * @param nanoTime the monotonic clock
-	 */
 	public Demo(LocalReplicas replicas, Executor executor, ScheduledExecutorService scheduler, LongSupplier nanoTime) {
 		this.replicas = replicas;
 		this.executor = executor;

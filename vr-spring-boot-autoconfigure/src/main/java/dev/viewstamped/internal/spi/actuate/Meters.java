@@ -13,8 +13,8 @@ import io.micrometer.core.instrument.TimeGauge;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Registers meters that share their tags and unit. A meter refers to its source weakly,
- * and to a supplier strongly.
+ * Registers Micrometer meters that share their tags and unit. A meter holds only a weak
+ * reference to a {@code source} object, but a strong one to a {@link Supplier}.
  */
 public record Meters(MeterRegistry registry, Tags tags, @Nullable String unit) {
 

@@ -39,7 +39,7 @@ public final class Activity implements CommandObserver {
 
 	private final Deque<Sample> samples = new ArrayDeque<>();
 
-	/** The previous report, if the replica was following the group at that time. */
+	/** The previous report, or {@code null} if no rate can be computed from it. */
 	private @Nullable ReplicaReport previous;
 
 	private long previousNanos;
@@ -80,8 +80,8 @@ public final class Activity implements CommandObserver {
 			commands = Math
 				.round((replica.appliedNumber() - before.appliedNumber()) * 1e9 / (nowNanos - this.previousNanos));
 		}
-		// Keep the baseline when the quorum is lost, because the rate is then known to be
-		// 0. A starting replica gets no baseline until it has caught up
+		// Keep this report for the next rate if the replica is available, or has just
+		// yielded a rate. So a lost quorum shows as 0, and a startup as no value
 		this.previous = (replica != null && (replica.available() || commands != null)) ? replica : null;
 		Load load = (replica != null)
 				? this.loadMeter.sample(replica.statistics().queue(), executedNanos, nowNanos - this.previousNanos)

@@ -1,7 +1,8 @@
 package dev.viewstamped.internal.feature.backup;
 
 /**
- * Thrown to refuse a kind of backup that would be impossible to restore.
+ * Thrown if a backup of an application with several groups is requested from a witness,
+ * or with stale consistency.
  */
 @SuppressWarnings("serial")
 public final class BackupRefusedException extends IllegalStateException {

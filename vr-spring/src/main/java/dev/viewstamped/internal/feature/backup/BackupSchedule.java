@@ -34,14 +34,17 @@ public final class BackupSchedule {
 
 	private static final Duration SHORT_WAIT = Duration.ofMillis(100);
 
-	/** The number of distinct retry delays for replicas whose backups collided. */
+	/**
+	 * Replicas that start a backup at the same time retry after different delays, chosen
+	 * by the member ID modulo this number.
+	 */
 	private static final int TURNS = 7;
 
 	private static final Duration MAX_RETRY_WAIT = Duration.ofSeconds(30);
 
 	/**
-	 * How far the clocks of replicas may differ, and how long another replica's draft may
-	 * stay unchanged before this one stops waiting for it.
+	 * How far in the future a backup may be dated, to allow for clock skew. Also how long
+	 * another replica's partial backup file may stay unchanged before it is ignored.
 	 */
 	private static final Duration TOLERANCE = Duration.ofMinutes(1);
 
@@ -167,7 +170,7 @@ public final class BackupSchedule {
 	}
 
 	/**
-	 * Stop counting failures, because the replica is about to end the running backup.
+	 * Stop reporting failures, because the shutdown is about to abort any running backup.
 	 */
 	void stop() {
 		this.stopped = true;

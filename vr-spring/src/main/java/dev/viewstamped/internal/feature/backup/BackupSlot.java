@@ -7,9 +7,9 @@ import dev.viewstamped.ReplicaUnavailableException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Admits one backup at a time. A thread that is blocked in a write cannot be made to
- * return, so a backup that makes no progress loses the slot to the next one, and fails
- * when it continues.
+ * Lets one backup run at a time. A backup that makes no progress for
+ * {@link #STALL_TIMEOUT} can be displaced by a new one, because a thread that is blocked
+ * in a write cannot be aborted. The displaced backup fails if it ever continues.
  */
 final class BackupSlot {
 
@@ -26,7 +26,7 @@ final class BackupSlot {
 	}
 
 	/**
-	 * Claim the slot.
+	 * Claim the right to take a backup.
 	 * @throws BackupBusyException if another backup is making progress
 	 */
 	synchronized Claim claim() {

@@ -19,8 +19,8 @@ final class BackupThrottle {
 	private static final long PAUSE_NANOS_PER_ENTRY = TimeUnit.MILLISECONDS.toNanos(4);
 
 	/**
-	 * The most pause time that carries over to later slices of the backup. It carries
-	 * over because a busy replica applies its entries in bursts.
+	 * The cap on pause time that is owed but not yet taken. Owed time carries over, so
+	 * that a burst of applied log entries slows the backup for more than one pause.
 	 */
 	private static final long MAX_OWED_NANOS = 8 * MAX_PAUSE_NANOS;
 

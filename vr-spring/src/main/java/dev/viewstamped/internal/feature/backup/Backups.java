@@ -136,7 +136,7 @@ public final class Backups {
 	}
 
 	/**
-	 * Build the backup of a state of this group.
+	 * Encode a captured state of this group as a backup, and pass it to the target.
 	 * @param onProgress is called regularly, and throws if the backup must end
 	 */
 	BackupHeader write(CapturedState state, Runnable onProgress, Target target) throws IOException {
@@ -204,7 +204,8 @@ public final class Backups {
 	}
 
 	/**
-	 * Get a linearizable read position. Bypasses the template, to work on a witness.
+	 * Return the log position that a linearizable read must wait for. Uses the low-level
+	 * client, because {@code VrOperations} is not usable on a witness.
 	 */
 	private ReadToken readIndex() {
 		try {

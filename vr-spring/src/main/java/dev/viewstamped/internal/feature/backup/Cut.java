@@ -62,8 +62,8 @@ final class Cut {
 	/**
 	 * Create a backup that has not started.
 	 * @param groups all groups, in the order of their numbers
-	 * @param timeout the longest pause, and the time for which a group may refuse to
-	 * supply the next chunk
+	 * @param timeout how long the groups may stay paused, and how long a request that a
+	 * group rejects is retried
 	 * @param onProgress is called before each request, and throws if the backup must end
 	 */
 	Cut(ShardAdmin admin, List<ShardEntry> groups, Duration timeout, Time time, Runnable onProgress) {
@@ -103,7 +103,8 @@ final class Cut {
 	}
 
 	/**
-	 * Reserve every group before pausing any, so that a refusal causes no pause.
+	 * Reserve every group for this backup before pausing any, so that no group is paused
+	 * in vain if one of them is busy with another backup.
 	 */
 	private void reserve() {
 		for (ShardEntry group : this.groups) {
@@ -115,9 +116,9 @@ final class Cut {
 	}
 
 	/**
-	 * Pause all groups, capture their states, and resume them. Fails unless each group
-	 * confirms that its pause lasted until then. A group whose pause timed out may have
-	 * committed a transaction that is in another group's part but not in its own.
+	 * Pause the transactions of all groups, capture their states, and resume them. Fails
+	 * if a group's pause timed out before it was resumed, because the captured states
+	 * could then contain a transaction in one group but not in another.
 	 */
 	private void capture() {
 		List<ShardEntry> paused = new ArrayList<>();
@@ -159,7 +160,8 @@ final class Cut {
 	}
 
 	/**
-	 * Send a cleanup request to some groups, which would otherwise wait for a timeout.
+	 * Send a request that ends this backup's pause or reservation to each of the given
+	 * groups, so that they need not wait for it to time out.
 	 * @return the groups that have not answered with {@code true}
 	 */
 	private List<ShardEntry> end(List<ShardEntry> targets, Function<ShardEntry, CompletableFuture<Boolean>> request) {
@@ -199,8 +201,9 @@ final class Cut {
 	}
 
 	/**
-	 * Periodically extend each group's reservation for this backup. A failure is ignored
-	 * here, because reading that group's part then fails too.
+	 * Periodically renew the reservation that each group holds for this backup, so that
+	 * it does not time out. A failed renewal is ignored: if a reservation is lost,
+	 * reading that group's data fails later.
 	 */
 	private void keepAlive() {
 		if (this.time.monotonicNanos() - this.keptAliveNanos > KEEP_ALIVE_NANOS) {
@@ -218,9 +221,6 @@ final class Cut {
 				"A backup needs all groups, but group %s cannot supply its part: %s".formatted(group.number(), reason));
 	}
 
-	/**
-	 * Wait for a request, which has a timeout of its own.
-	 */
 	static <T> T await(CompletableFuture<T> reply) {
 		try {
 			return reply.get();

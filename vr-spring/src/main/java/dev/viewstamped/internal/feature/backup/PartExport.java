@@ -20,8 +20,9 @@ import org.apache.commons.logging.Log;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Supplies this group's part of one backup at a time. A thread captures the state and
- * encodes it, and stays one chunk ahead of the reader. It gives up if the reader has not
+ * Serves this group's state, in chunks, to the process that writes a backup of all
+ * groups. It serves one backup at a time. A background thread captures and encodes the
+ * state, one chunk ahead of the reading process, and gives up if that process has not
  * been in contact for {@link BackupSlot#STALL_TIMEOUT}.
  * <p>
  * The methods never block, and any call may be repeated. If this replica cannot serve a
@@ -99,10 +100,10 @@ final class PartExport {
 	}
 
 	/**
-	 * Return the next bytes of the part. The first ones include its header.
-	 * @param opNumber the op-number in that header, or 0 if the caller has yet to read it
-	 * @param offset the number of bytes that the caller has
-	 * @return the bytes, or none if they are not ready
+	 * Return the next chunk of this group's backup data, which starts with a header.
+	 * @param opNumber the op-number in the header, or 0 if the caller has yet to read it
+	 * @param offset the number of bytes that the caller has already received
+	 * @return the chunk, or an empty array if it is not ready
 	 */
 	synchronized byte[] read(UUID cut, long opNumber, long offset) {
 		checkOpen();

@@ -14,8 +14,8 @@ import dev.viewstamped.internal.shard.model.ShardState;
 import dev.viewstamped.internal.shard.routing.ShardAdmin;
 
 /**
- * The queries with which the process that writes a backup calls the {@link PartExport} of
- * each group. The futures fail as those of the {@link ShardAdmin} do.
+ * The queries with which the process that writes a backup of all groups calls the
+ * {@link PartExport} of each group.
  *
  * @param admin sends the queries
  * @param cut the ID of the backup

@@ -20,12 +20,13 @@ import dev.viewstamped.internal.runtime.HeapBudget;
  * @param number the number of the group, which selects its part of the file
  * @param supported the newest versions that this process supports
  * @param heap the replica's share of the heap
- * @param resetsTime whether to set the time back to the clocks
+ * @param resetsTime whether the new group's replicated time starts at the current time,
+ * even if the backup's time is later
  */
 public record RestoreFile(Path file, int number, Versions supported, HeapBudget heap,
 		boolean resetsTime) implements BackupSource {
 
-	/** A backup may fill half of the heap. The log and the application need the rest. */
+	/** A restored state may fill only half of the heap, leaving room for the log. */
 	private static final int HEAP_PER_BACKUP = 2;
 
 	private static final long MEGABYTE = 1 << 20;

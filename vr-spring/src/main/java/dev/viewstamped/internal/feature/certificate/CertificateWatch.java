@@ -28,7 +28,10 @@ public final class CertificateWatch implements GroupExtension {
 
 	private static final Duration MAX_NOTICE = Duration.ofDays(14);
 
-	/** Warn only in the last fifth of the lifetime. Renewals usually leave a third. */
+	/**
+	 * Warn only in the last fifth of a certificate's lifetime. Automatic renewal usually
+	 * happens earlier, when a third is left.
+	 */
 	private static final int NOTICE_DIVISOR = 5;
 
 	private final Supplier<List<X509Certificate>> certificates;
@@ -39,10 +42,6 @@ public final class CertificateWatch implements GroupExtension {
 
 	private Instant remindAt = Instant.MIN;
 
-	/**
-	 * Create a watch.
-	 * @param certificates supplies the current certificates, which may be reloaded
-	 */
 	public CertificateWatch(Supplier<List<X509Certificate>> certificates, Supplier<Instant> clock,
 			GroupThreads threads) {
 		this.certificates = certificates;
@@ -57,9 +56,6 @@ public final class CertificateWatch implements GroupExtension {
 		}
 	}
 
-	/**
-	 * Log a warning if a certificate is about to expire, or has expired.
-	 */
 	public void check() {
 		Instant now = this.clock.get();
 		X509Certificate first = certificates().filter(this::isExpiring)

@@ -72,7 +72,8 @@ final class ChangePollers {
 	}
 
 	/**
-	 * Return the group with a number. If there is none, unregister its thread.
+	 * Return the group that now has the given number. If there is none, unregister the
+	 * polling thread for that number, which is about to end.
 	 */
 	private synchronized @Nullable ShardEntry nextGroup(int number) {
 		ShardEntry entry = Objects.requireNonNull(this.calls.topology().directory()).entry(number);

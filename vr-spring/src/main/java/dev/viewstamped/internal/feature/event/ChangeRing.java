@@ -21,8 +21,8 @@ final class ChangeRing {
 	private static final int MAX_RETAINED_AFTER_READ = 1 << 12;
 
 	/**
-	 * Changes that all listeners have read may use only an eighth of the byte limit,
-	 * because they also hold their deserialized objects.
+	 * Changes that all listeners have read are dropped once the ring exceeds its byte
+	 * limit divided by this. They retain deserialized objects, which the limit omits.
 	 */
 	private static final int READ_BYTES_DIVISOR = 8;
 
@@ -69,17 +69,14 @@ final class ChangeRing {
 		return this.group;
 	}
 
-	/**
-	 * Change the size limit, which takes effect with the next change.
-	 */
 	void setMaxBytes(long maxBytes) {
 		this.maxBytes = maxBytes;
 	}
 
 	/**
-	 * Record that slots have moved to another group. A reader may already have seen that
-	 * group's later changes to them.
-	 * @param opNumber the op-number up to which the ring has the group's changes to them
+	 * Record that slots have moved from this ring's group to another, so that listeners
+	 * are told to reload. They may have seen the two groups' changes out of order.
+	 * @param opNumber the op-number up to which this group may have changed those slots
 	 */
 	void slotsMovedAway(long opNumber) {
 		this.lastMove = new EventsMissed(opNumber, this.group);
@@ -87,8 +84,9 @@ final class ChangeRing {
 	}
 
 	/**
-	 * Return the notification for the latest {@link #slotsMovedAway move}. Each move has
-	 * its own instance. Call this before {@link #end()}.
+	 * Return the event for the latest {@link #slotsMovedAway slot move}, which is a new
+	 * object for each move. Read it before {@link #end()}, so that all changes that
+	 * precede the move are delivered before the event.
 	 */
 	@Nullable EventsMissed lastMove() {
 		return this.lastMove;
@@ -111,8 +109,8 @@ final class ChangeRing {
 	}
 
 	/**
-	 * Record how far all local listeners have read, so that those changes can be dropped.
-	 * Otherwise the garbage collector would copy them repeatedly.
+	 * Record how far all local listeners have read, so that those changes can be dropped
+	 * early. Keeping them alive would make garbage collections more expensive.
 	 * @param position the first position that at least one listener has not yet read
 	 */
 	void readUpTo(long position) {
@@ -120,7 +118,8 @@ final class ChangeRing {
 	}
 
 	/**
-	 * Set whether clients also read from the ring. Their positions are not known.
+	 * Set whether remote processes also read from the ring. If so, changes are kept after
+	 * the local listeners have read them.
 	 */
 	void setShared(boolean withClients) {
 		if (this.shared != withClients) {
@@ -129,8 +128,8 @@ final class ChangeRing {
 	}
 
 	/**
-	 * Drop all changes and record a gap of unknown changes. Does nothing if nothing has
-	 * changed since the previous restart.
+	 * Empty the ring and record a gap, which tells readers that they have missed changes.
+	 * Does nothing if the ring already holds only a gap for this op-number.
 	 * @param opNumber the op-number up to which anything may have changed
 	 */
 	void restart(long opNumber) {
@@ -159,7 +158,8 @@ final class ChangeRing {
 			this.bytes -= dropped.bytes();
 			this.droppedNumber = dropped.change().opNumber();
 		}
-		// Advance before modifying the slot, so that readers can detect the drop
+		// Advance the start before clearing the array element, so that a concurrent
+		// reader can tell that the change was dropped
 		this.start = first + 1;
 		this.slots.setRelease(slot(first), null);
 	}
@@ -189,16 +189,16 @@ final class ChangeRing {
 	}
 
 	/**
-	 * Return whether only a gap of unknown changes lies between the position and
-	 * {@link #start()}. If so, the reader did not miss anything by being slow.
+	 * Return whether a reader at this position is behind {@link #start()} only because of
+	 * the latest {@link #restart}, and not because it was too slow.
 	 */
 	boolean isAtGap(long position) {
 		return position == this.gap;
 	}
 
 	/**
-	 * Return the op-number up to which changes were dropped. Call this after
-	 * {@link #start()}.
+	 * Return the op-number up to which changes were dropped. Read {@link #start()} first,
+	 * so that the result covers every change before that position.
 	 */
 	long droppedNumber() {
 		return this.droppedNumber;

@@ -4,8 +4,9 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /**
- * Holds a {@link ChangeRing} for each group whose changes listeners receive. The rings of
- * the other groups share a size limit equal to that of the local ring. Thread-safe.
+ * Holds a {@link ChangeRing} for each group whose changes listeners receive. The local
+ * group's ring may use {@code maxBytes}, and all other rings together may use the same
+ * amount again. Thread-safe.
  */
 final class ChangeRings {
 
@@ -20,10 +21,6 @@ final class ChangeRings {
 
 	private final long maxBytes;
 
-	/**
-	 * Create the ring of this process's group.
-	 * @param maxBytes the maximum total size of its keys and values
-	 */
 	ChangeRings(int group, long maxBytes) {
 		this.maxBytes = maxBytes;
 		this.own = new ChangeRing(group, this.signal, MAX_CHANGES, maxBytes);
@@ -58,9 +55,6 @@ final class ChangeRings {
 		return this.all;
 	}
 
-	/**
-	 * Return the signal that is raised when any ring has something to read.
-	 */
 	Signal signal() {
 		return this.signal;
 	}

@@ -47,7 +47,8 @@ public final class EventExtension implements GroupExtension {
 	private final Duration stopTimeout;
 
 	/**
-	 * The callbacks to run once the listeners are registered, or null after that.
+	 * The consumers passed to {@link #forEachOutboxListener} before the listeners were
+	 * registered, or {@code null} once they are registered.
 	 */
 	private @Nullable List<BiConsumer<String, Number>> listenerConsumers = new ArrayList<>();
 
@@ -86,8 +87,8 @@ public final class EventExtension implements GroupExtension {
 	}
 
 	/**
-	 * Declare the maps of events, with the outbox's share of the quota. The events of the
-	 * latest command do not count, because the next publishing command replaces them.
+	 * Declare the internal maps of events, and the outbox's share of the state quota. The
+	 * map of published events needs no share, because it holds only one command's events.
 	 */
 	public static List<Maps> maps(int outboxPercent) {
 		StateArea outbox = new StateArea(2, "outbox", outboxPercent, Reserve.ON_REMOVAL, false, StateArea.REJECTED,
@@ -110,8 +111,9 @@ public final class EventExtension implements GroupExtension {
 	}
 
 	/**
-	 * Return whether the replica has stopped following the group. A removed replica has,
-	 * even while it is {@code transitioning}. No event reports when it then retires.
+	 * Return whether the replica has stopped applying the group's log. A replica that was
+	 * removed from the group counts as soon as it knows that, because no status event
+	 * follows when it finally retires.
 	 */
 	private static boolean isDetached(@Nullable ReplicaReport replica) {
 		if (replica == null) {

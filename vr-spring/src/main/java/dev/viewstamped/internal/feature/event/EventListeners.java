@@ -95,10 +95,6 @@ final class EventListeners {
 		this.groupThreads = threads;
 	}
 
-	/**
-	 * Discover and validate all listeners.
-	 * @throws StartupException if an annotated method is not a valid listener
-	 */
 	void register(List<CandidateBean> beans) {
 		BeanMethod.find(beans, ReplicatedEventListener.class, "an event listener")
 			.stream()
@@ -258,18 +254,10 @@ final class EventListeners {
 		}
 	}
 
-	/**
-	 * Return the number of changes that listener beans missed because they were too slow.
-	 * @return the total since startup, counting a change once for each bean that missed
-	 * it
-	 */
 	long missed() {
 		return this.missed.sum();
 	}
 
-	/**
-	 * Pass each outbox listener's ID and its counter of failed attempts to a consumer.
-	 */
 	void forEachOutboxListener(BiConsumer<String, Number> consumer) {
 		this.deliveries.forEach((id, delivery) -> consumer.accept(id, delivery.failures()));
 	}
@@ -323,9 +311,6 @@ final class EventListeners {
 		stop(STOP_TIMEOUT, outboxTimeout);
 	}
 
-	/**
-	 * Interrupt the listeners without waiting for them.
-	 */
 	void kill() {
 		stop(Duration.ZERO, Duration.ZERO);
 	}

@@ -60,12 +60,6 @@ public final class EventPublisher implements Publisher {
 		return publisher;
 	}
 
-	/**
-	 * Register the observer that is notified of each event from within the publishing
-	 * command.
-	 * @param newObserver the observer, which is called on the primary as part of the
-	 * command
-	 */
 	public void observe(Observer newObserver) {
 		this.observer = newObserver;
 	}
@@ -77,8 +71,8 @@ public final class EventPublisher implements Publisher {
 	}
 
 	private void publish(CallContext command, Publication all, Event event) {
-		// The value is serialized when the command ends. Put it for every event anyway,
-		// so that calls from other threads are rejected
+		// One put would do, as the value is serialized only when the command ends. It is
+		// repeated because put() rejects calls from outside the command's thread
 		this.map.put("", all);
 		all.events().add(event);
 		this.observer.published(command, all, all.events().size() - 1);
@@ -107,10 +101,6 @@ public final class EventPublisher implements Publisher {
 		}
 	}
 
-	/**
-	 * Return the class of a published event.
-	 * @return the class, or {@code null} if this process does not have it
-	 */
 	@Nullable Class<?> classOf(Event event) {
 		return this.types.classOf(event);
 	}
@@ -128,7 +118,9 @@ public final class EventPublisher implements Publisher {
 	}
 
 	/**
-	 * Variant of {@link #read} for a stored event, which must not lose a property.
+	 * Variant of {@link #read} that fails if the JSON has a property that this release
+	 * does not know. An outbox event is deleted after delivery, so that data would be
+	 * lost.
 	 */
 	Object readAll(Class<?> type, Event event) {
 		return codecFor(type, event).decodeAll(event.json().getBytes(StandardCharsets.UTF_8));

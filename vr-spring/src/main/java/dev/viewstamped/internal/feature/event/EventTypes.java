@@ -89,9 +89,6 @@ final class EventTypes {
 		return this.byName.values().stream().filter((type) -> type.getSimpleName().equals(name)).toList();
 	}
 
-	/**
-	 * Return the class of an event, or {@code null} if this process does not have it.
-	 */
 	@Nullable Class<?> classOf(Event event) {
 		return this.resolved
 			.computeIfAbsent(new Key(event.type(), event.className()), (key) -> Optional.ofNullable(resolve(key)))
@@ -118,8 +115,9 @@ final class EventTypes {
 	}
 
 	/**
-	 * Return whether the published class has the candidate's simple name, but another
-	 * enclosing class, and is thus a different event. The package alone may differ.
+	 * Return whether two event classes have the same simple name but are nested in
+	 * differently named classes, such as {@code Order.Created} and {@code User.Created}.
+	 * Those are different events, whereas a class that only changed its package is not.
 	 */
 	private static boolean isNestedElsewhere(String published, Class<?> candidate) {
 		return published.contains("$") && candidate.isMemberClass() && TypeNames.explicit(candidate) == null

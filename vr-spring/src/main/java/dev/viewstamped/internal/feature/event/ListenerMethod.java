@@ -46,10 +46,6 @@ final class ListenerMethod {
 
 	private final Map<Class<?>, Boolean> accepted = new ConcurrentHashMap<>();
 
-	/**
-	 * Validate the given method and create a listener for it.
-	 * @throws StartupException if the method is not a valid listener
-	 */
 	ListenerMethod(BeanMethod method) {
 		this.method = method;
 		ReplicatedEventListener found = AnnotatedElementUtils.findMergedAnnotation(method.method(),

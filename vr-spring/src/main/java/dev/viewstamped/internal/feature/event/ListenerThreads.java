@@ -40,11 +40,6 @@ final class ListenerThreads {
 
 	private volatile boolean stopped;
 
-	/**
-	 * Create an instance without starting any threads.
-	 * @param rings the buffers of changes to deliver to the subscribers
-	 * @param threads creates the threads
-	 */
 	ListenerThreads(List<Subscriber> subscribers, ChangeRings rings, GroupThreads threads) {
 		this.subscribers = subscribers;
 		this.rings = rings;
@@ -58,7 +53,8 @@ final class ListenerThreads {
 
 	private void dispatch() {
 		while (!this.stopped) {
-			// Stay awake for a pending slot move, which is reported after a delay
+			// Sleep only if nothing is pending. A delayed notification of a slot move
+			// counts as pending, because no signal is raised when its delay ends
 			this.rings.signal()
 				.await(() -> this.stopped || !this.due.isEmpty()
 						|| this.subscribers.stream().anyMatch(Subscriber::isDueSoon), Long.MAX_VALUE);

@@ -46,11 +46,6 @@ final class Outbox {
 
 	private final int maxParked;
 
-	/**
-	 * Create the outbox.
-	 * @param state the replicated state
-	 * @param maxParked the maximum number of parked events for each listener
-	 */
 	Outbox(ReplicatedState state, int maxParked) {
 		this.events = state.map("vr.outbox", Key.class, StoredEvent.class);
 		this.parked = state.map("vr.outbox.parked", Key.class, StoredEvent.class);
@@ -111,7 +106,8 @@ final class Outbox {
 		if (event == null) {
 			return this.parked.containsKey(key) ? Consequence.PARKED : Consequence.GONE;
 		}
-		// Safe to exempt: only parked events and one event per listener hold a failure
+		// Exempt from the state quota, because the growth is bounded: a failure is stored
+		// only with parked events and with each listener's current event
 		InternalCommandContext.of(context).exemptFromQuota();
 		StoredEvent failed = event.with(new Attempts(event.opNumber(key), command.attempt(),
 				new FailedAttempt(context.time(), command.code(), command.message())));
@@ -130,9 +126,6 @@ final class Outbox {
 		return (count(this.parked, listener) < this.maxParked) ? Consequence.PARKED : Consequence.TOO_MANY_PARKED;
 	}
 
-	/**
-	 * Return the number of events that a map holds for a listener.
-	 */
 	static long count(ReplicatedMap<Key, StoredEvent> events, String listener) {
 		return events.startingWith(listener).keys().count();
 	}

@@ -112,11 +112,6 @@ final class OutboxDelivery implements Runnable {
 
 	private volatile boolean stopped;
 
-	/**
-	 * Create a relay without starting it.
-	 * @param primary whether the local replica is the primary
-	 * @param nanoTime a monotonic clock
-	 */
 	OutboxDelivery(ListenerMethod listener, int group, EventPublisher publisher, ContextPropagation propagation,
 			VrOperations operations, ReplicatedLocks locks, BooleanSupplier primary, LongSupplier nanoTime) {
 		this.listener = listener;
@@ -132,9 +127,6 @@ final class OutboxDelivery implements Runnable {
 		this.lastSent = this.first;
 	}
 
-	/**
-	 * Return whether the listener accepts events of the given class.
-	 */
 	boolean accepts(@Nullable Class<?> type) {
 		return this.listener.accepts(type);
 	}
@@ -180,8 +172,9 @@ final class OutboxDelivery implements Runnable {
 	 * Return whether the listener has handled all its events, or waits for a retry.
 	 */
 	boolean isSettled() {
-		// Read the flags before the activity, because the delivery thread resets them
-		// after it leaves the back-off
+		// Check for an interrupted back-off before reading the activity. The delivery
+		// thread changes the activity first and then clears the interruption, so the
+		// reverse order could see a back-off that has already ended
 		boolean interrupted = isBackoffInterrupted();
 		return switch (this.activity) {
 			case IDLE -> !this.primary.getAsBoolean() || !hasPending();
@@ -254,7 +247,8 @@ final class OutboxDelivery implements Runnable {
 		this.lastSent = this.first;
 		this.activity = Activity.DELIVERING;
 		try {
-			// Read linearizably, to see the previous lock holder's acknowledgement
+			// Make the first read linearizable, so that it does not return events that
+			// the previous primary has already delivered and removed
 			this.outdated = true;
 			for (List<Next> events = read(); !events.isEmpty(); events = read()) {
 				for (Next event : events) {

@@ -26,7 +26,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The queries and commands with which operators inspect, retry and discard the events in
- * the {@link Outbox}. They have explicit names, because a client has no outbox.
+ * the {@link Outbox}. Their names are declared on the message types, so that a client,
+ * which does not register these handlers, can send them.
  */
 public final class OutboxOperations {
 
@@ -85,9 +86,9 @@ public final class OutboxOperations {
 	}
 
 	/**
-	 * Reset the attempts of a failed event, so that it is retried. A parked event goes to
-	 * the end of its listener's queue, because an acknowledgement removes all events up
-	 * to a key.
+	 * Reset the attempts of a failed event, so that it is retried. A parked event gets a
+	 * new key at the end of its listener's queue. At its old position, the
+	 * acknowledgement of a later event could remove it undelivered.
 	 */
 	@ReplicatedCommand
 	OperatorOutcome retry(RetryEvent command, CommandContext context) {

@@ -45,16 +45,9 @@ final class RecentChanges {
 	/** The time at which the last client subscription expires. */
 	private volatile long sharedUntilNanos;
 
-	/** The names of the partitioned maps, once a client has asked. */
+	/** The names of the partitioned maps, computed on first use. */
 	private volatile @Nullable List<String> partitioned;
 
-	/**
-	 * Create a buffer that does not observe any maps yet.
-	 * @param maps the maps of this application
-	 * @param feed the feed of changes that the local replica applies, if there is one
-	 * @param maxBytes the maximum total size of the buffered keys and values
-	 * @param nanoTime a monotonic clock
-	 */
 	RecentChanges(ReplicatedMaps maps, ChangeFeed feed, long maxBytes, LongSupplier nanoTime) {
 		this.rings = new ChangeRings(feed.group(), maxBytes);
 		this.ring = this.rings.own();
@@ -161,7 +154,8 @@ final class RecentChanges {
 		}
 		List<EncodedChange> changes = new ArrayList<>();
 		long last = read(query, upTo, changes);
-		// Check for dropped changes last, because some may be dropped during the read
+		// Ask the ring buffer what it has dropped only after reading from it, because it
+		// may drop changes during the read
 		incomplete = Math.max(incomplete, this.ring.droppedNumber());
 		boolean missed = query.after() < incomplete;
 		EventsMissed move = this.ring.lastMove();

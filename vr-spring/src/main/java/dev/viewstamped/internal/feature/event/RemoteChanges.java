@@ -39,7 +39,8 @@ final class RemoteChanges {
 	private static final long RETRY_MILLIS = 100;
 
 	/**
-	 * The timeout for subscribing. It is short, since it holds up later commands.
+	 * The timeout of the command that subscribes to changes. It is short, because this
+	 * process's later commands may be queued behind it.
 	 */
 	private static final Duration SUBSCRIBE_TIMEOUT = Duration.ofMillis(250);
 
@@ -83,7 +84,7 @@ final class RemoteChanges {
 	 * @param ring receives the changes
 	 * @param observed the names of the maps to fetch
 	 * @param operations sends calls to that group
-	 * @param onPartitioned called for each page if the application has partitioned maps
+	 * @param onPartitioned called after each poll that reports partitioned maps
 	 */
 	RemoteChanges(ChangeRing ring, List<String> observed, ReplicatedMaps maps, VrOperations operations,
 			Runnable onPartitioned, LongSupplier nanoTime) {

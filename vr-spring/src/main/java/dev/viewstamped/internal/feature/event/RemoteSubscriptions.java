@@ -25,12 +25,6 @@ final class RemoteSubscriptions {
 
 	private final RecentChanges recent;
 
-	/**
-	 * Create the subscription list.
-	 * @param state the replicated state that stores the list
-	 * @param feed the feed of changes that the local replica applies
-	 * @param recent the buffer of recent changes
-	 */
 	RemoteSubscriptions(ReplicatedState state, ChangeFeed feed, RecentChanges recent) {
 		ReplicatedMap<String, Boolean> subscribed = state.map("vr.subscriptions", String.class, Boolean.class);
 		this.maps = subscribed;

@@ -13,9 +13,6 @@ final class Signal {
 
 	private volatile @Nullable Thread waiting;
 
-	/**
-	 * Wake the waiting thread, if there is one.
-	 */
 	void raise() {
 		Thread thread = this.waiting;
 		if (thread != null) {

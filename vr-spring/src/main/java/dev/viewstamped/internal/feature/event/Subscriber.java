@@ -20,10 +20,10 @@ import org.jspecify.annotations.Nullable;
  * Delivers changes and events in order to the listener methods of one bean, tracking its
  * position in the {@link ChangeRing} of each group. Runs on only one thread at a time.
  * <p>
- * There is no order between groups. After a slot has moved, a change of its old owner may
- * therefore overwrite a later one of the new owner in the bean's data. The old owner's
- * {@link EventsMissed} follows all of its changes to the slot, so the reload repairs
- * that.
+ * Changes from different groups are not ordered. After a slot has moved, the bean may
+ * thus receive an older change from the old group after a newer one from the new group.
+ * To repair that, it receives an {@link EventsMissed} after the old group's last change
+ * to the slot, which tells it to reload its data.
  */
 final class Subscriber implements Runnable {
 
@@ -35,7 +35,7 @@ final class Subscriber implements Runnable {
 
 	private static final long MAX_BACKOFF_MILLIS = 10_000;
 
-	/** The minimum time between two notifications that slots have moved. */
+	/** The minimum time between two {@link EventsMissed} caused by slot moves. */
 	static final long MOVE_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(1);
 
 	private final Signal stopping = new Signal();
@@ -81,11 +81,6 @@ final class Subscriber implements Runnable {
 
 	private long missedSinceWarning;
 
-	/**
-	 * Create a subscriber that starts at the very first change.
-	 * @param missed the counter for changes that slow subscribers missed
-	 * @param nanoTime a monotonic clock
-	 */
 	Subscriber(String beanName, ChangeRings rings, EventPublisher publisher, LongAdder missed, LongSupplier nanoTime) {
 		this.beanName = beanName;
 		this.rings = rings;
@@ -166,7 +161,7 @@ final class Subscriber implements Runnable {
 	}
 
 	/**
-	 * Return whether the current run has taken longer than the given time.
+	 * Return whether {@link #run} has been executing for longer than the given time.
 	 */
 	boolean isSlow(long nanos) {
 		return this.state == State.RUNNING && this.nanoTime.getAsLong() - this.runningSinceNanos > nanos;
@@ -252,9 +247,10 @@ final class Subscriber implements Runnable {
 	}
 
 	/**
-	 * Skip the missed changes and notify the bean. A slow bean that rebuilds its derived
-	 * state resumes after the latest change, because the oldest one would be dropped
-	 * before the rebuild completes.
+	 * Skip the changes that the ring buffer no longer has, and send the bean an
+	 * {@link EventsMissed}. If the bean was too slow and listens for that event, skip all
+	 * buffered changes too: it will reload its data, and would fall behind again if it
+	 * resumed at the oldest change.
 	 * @return the new position
 	 */
 	private long skipMissed(ChangeRing ring, long from) {

@@ -16,9 +16,6 @@ final class Digests {
 
 	private final MessageDigest sha256;
 
-	/**
-	 * Create an instance, for use by one thread.
-	 */
 	Digests() {
 		try {
 			this.sha256 = MessageDigest.getInstance("SHA-256");

@@ -44,16 +44,17 @@ import org.springframework.util.Assert;
 import org.springframework.util.ReflectionUtils;
 
 /**
- * Computes fingerprints that tell whether two calls have the same arguments. The order of
- * sets, maps and properties makes no difference, unless the declared type keeps it.
- * Neither do properties that are {@code null}, but a map's entry with {@code null} does.
- * A fingerprint covers the decoded objects, field by field as in {@link RoundTripCheck},
- * because a module may write other JSON each time.
+ * Computes fingerprints that tell whether two calls have the same arguments. It hashes
+ * the decoded objects field by field, as {@link RoundTripCheck} compares them, because a
+ * custom serializer may write different JSON for equal objects. Fields that are
+ * {@code null} are ignored, and so is the order of fields, sets and maps, unless the
+ * declared type is a {@code LinkedHashSet} or {@code LinkedHashMap}.
  * <p>
- * Another release may know a property or an enum constant by another name. The digest
- * therefore contains a <em>label</em> instead of each name, and is followed by a table
- * with the label of each name and alias. The comparing release takes its labels from that
- * table, so it is enough that the two releases have one name in common.
+ * A fingerprint must still match after a release renames a property or enum constant. The
+ * digest therefore covers a numeric <em>label</em> instead of each name, and is followed
+ * by a table that maps each name and JSON alias to its label. A release that compares a
+ * call with the fingerprint looks up its own names and aliases in that table, so one name
+ * in common is enough.
  * <p>
  * Fingerprints are stored, so the format must never change.
  */
@@ -76,7 +77,7 @@ final class Fingerprints {
 
 	/**
 	 * Create an instance.
-	 * @param plainMapper the mapper without the application's modules
+	 * @param plainMapper a mapper without the application's Jackson modules
 	 * @param applicationMapper the mapper that decodes the arguments
 	 */
 	Fingerprints(JsonMapper plainMapper, JsonMapper applicationMapper) {
@@ -159,8 +160,9 @@ final class Fingerprints {
 	}
 
 	/**
-	 * Return the JSON of a value whose fields are hidden, such as a time. The
-	 * application's modules are used only if they are needed.
+	 * Serialize a value that cannot be hashed field by field, such as an {@code Instant}.
+	 * The application's mapper is used only if the plain mapper fails or writes a JSON
+	 * object.
 	 */
 	private byte[] jsonOf(Object value) {
 		try {
@@ -180,9 +182,9 @@ final class Fingerprints {
 	}
 
 	/**
-	 * One pass over a message. Each method returns the canonical form of a value, which
-	 * is a tag followed by the value itself or by the digest of its parts. The parameter
-	 * {@code place} is the label of the property that contains the value.
+	 * One pass over a call's arguments, which reduces each value to canonical bytes for
+	 * hashing: a type tag, followed by the value itself or by the digest of its parts.
+	 * The {@code place} parameters identify the property that contains the value.
 	 */
 	private final class Traversal {
 
@@ -194,7 +196,10 @@ final class Fingerprints {
 
 		private final Map<Integer, Integer> labels = new TreeMap<>();
 
-		/** The depth of each enclosing object, and {@link #LEFT} for earlier objects. */
+		/**
+		 * The nesting depth of each object that is being traversed, to detect cycles. An
+		 * object whose traversal has finished maps to {@link #LEFT}.
+		 */
 		private final IdentityHashMap<Object, Integer> depths = new IdentityHashMap<>();
 
 		private int depth;
@@ -323,7 +328,9 @@ final class Fingerprints {
 		}
 
 		/**
-		 * Return the label of a property or constant, and enter it into the table.
+		 * Return the number that stands for a property or enum constant in the digest,
+		 * and record it under each of the names. When comparing with a stored
+		 * fingerprint, reuse the number that it has for any of these names.
 		 * @param names the name, followed by the aliases
 		 */
 		private int label(List<String> names, int place) {
@@ -336,7 +343,7 @@ final class Fingerprints {
 				.filter(Objects::nonNull)
 				.findFirst()
 				.orElse(hashes.get(0));
-			// A name takes precedence over the same alias of another property
+			// If one property's name is also another property's alias, the name wins
 			hashes.forEach((hash) -> this.labels.putIfAbsent(hash, label));
 			this.labels.put(hashes.get(0), label);
 			return label;

@@ -43,10 +43,10 @@ import org.springframework.util.Assert;
  * Runs the commands that have an {@link IdempotencyKey}, and remembers their results in a
  * replicated map with a time to live.
  * <p>
- * The lookup and the update are part of the command's own unit of work. A result is
- * therefore committed if and only if the handler's changes are. A concurrent duplicate
- * finds the result in the speculative state, and its own entry, which changes nothing,
- * can be committed only after the first one.
+ * The result is stored in the same log entry as the handler's changes, so both are
+ * committed or neither is. A duplicate that arrives before the commit finds the result in
+ * the primary's uncommitted state. It gets a later log entry without changes, so it is
+ * answered only after the original has been committed.
  */
 public final class IdempotencyStore implements Deduplicator {
 
@@ -165,8 +165,9 @@ public final class IdempotencyStore implements Deduplicator {
 	}
 
 	/**
-	 * Derive the ID of a call from its scope and key. A header that is absent contributes
-	 * nothing, so declaring it does not affect the callers that never send it.
+	 * Derive the ID under which a call is remembered from its command, idempotency key,
+	 * user, scope headers and partition. An absent header contributes nothing, so adding
+	 * a scope header does not change the IDs of callers that never send it.
 	 */
 	private UUID idOf(String command, String key, KeyDeclaration declaration, CallerContext caller,
 			@Nullable Partition owner) {

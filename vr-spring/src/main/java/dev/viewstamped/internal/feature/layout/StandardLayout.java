@@ -14,17 +14,19 @@ import dev.viewstamped.internal.protocol.state.StateArea.Reserve;
 import dev.viewstamped.internal.protocol.state.StateLayout;
 
 /**
- * The {@link StateLayout} of every group. It limits the library's features to shares of
- * the quota, so that none of them can crowd out the application. It also declares the
- * maps of integrations, because every member must compute the same quota, whichever
- * modules it has.
+ * The {@link StateLayout} of every group. It limits HTTP sessions, the outbox and timers
+ * to shares of the state quota, so that none can crowd out the application's data. The
+ * maps of optional integrations, such as Spring Session, are declared here so that all
+ * members compute the same quota usage, whatever is on their classpath.
  */
 public final class StandardLayout {
 
-	/** The invalidations of caches. Their size is bounded, so the quota ignores them. */
+	/**
+	 * The maps of cache invalidations. They are bounded, so they are in no quota area.
+	 */
 	private static final Maps CACHE = new Maps("vr.cache.", null, false);
 
-	/** The layout with the default shares. */
+	/** The layout with the default quota shares for sessions, outbox and timers. */
 	public static final StateLayout DEFAULT = of(75, 10, 15);
 
 	private StandardLayout() {

@@ -51,7 +51,10 @@ final class Candidate implements Runnable {
 
 	private volatile boolean stopped;
 
-	/** The thread to interrupt on stop, or {@code null} while it is stopping beans. */
+	/**
+	 * The candidate's thread, which {@link #stop} interrupts, or {@code null} while that
+	 * thread is stopping the leader beans and must not be interrupted.
+	 */
 	private @Nullable Thread interruptible;
 
 	Candidate(String role, List<LeaderLifecycle> beans, ReplicatedLocks locks, Duration lease, ThreadFactory threads) {
@@ -126,9 +129,9 @@ final class Candidate implements Runnable {
 	}
 
 	/**
-	 * Wait until enough of the lease remains. A partitioned process can reacquire a
-	 * cached lock whose lease is about to expire, and would then start its beans only to
-	 * stop them again.
+	 * Wait until at least half of the lock's lease remains. A process that is cut off
+	 * from the group can reacquire a locally cached lock whose lease is about to expire,
+	 * and would then start its leader beans only to stop them again.
 	 * @return {@code false} if the lock is lost
 	 */
 	private boolean awaitRenewal(HeldLock leadership) throws InterruptedException {

@@ -23,8 +23,8 @@ import org.apache.commons.logging.Log;
 
 /**
  * Application-level leader election by distributed locks. Runs one candidate for each
- * role of this instance's {@link LeaderLifecycle} beans. A stopping instance resigns
- * first, while everything that those beans use still works.
+ * role of this instance's {@link LeaderLifecycle} beans. On shutdown, the instance gives
+ * up its roles before the group stops, so that the beans can still use it as they stop.
  */
 public final class LeaderElection implements GroupExtension {
 

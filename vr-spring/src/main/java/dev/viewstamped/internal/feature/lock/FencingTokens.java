@@ -44,8 +44,9 @@ public final class FencingTokens {
 	public static final class Stored implements FeatureLayout.Counters {
 
 		/**
-		 * Raise the last token above every token that the old group can have issued
-		 * since. Tokens then increase even if the time is set back.
+		 * Raise the last token above every token that the old group can have issued after
+		 * this state was captured. The new group's tokens are then higher even if its
+		 * replicated time is set back.
 		 */
 		@Override
 		public Snapshot afterSkipping(Snapshot maps, long timestampNanos, long skipped) {

@@ -22,8 +22,9 @@ final class GrantedLock implements HeldLock {
 	private final Executor lossCallbacks;
 
 	/**
-	 * Whether this handle has been released. This object also serves as the monitor that
-	 * guards the following fields, because users may synchronize on the handle itself.
+	 * Whether this handle has been released. The {@code AtomicBoolean} is also the
+	 * monitor that guards {@code actions} and {@code lost}. The handle itself is not used
+	 * for that, because application code may synchronize on it.
 	 */
 	private final AtomicBoolean released = new AtomicBoolean();
 

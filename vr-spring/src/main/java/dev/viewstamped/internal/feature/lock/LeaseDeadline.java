@@ -25,17 +25,14 @@ record LeaseDeadline(long sinceNanos, long sinceWallNanos, long usableNanos) {
 
 	private static final long MAX_NANOS = Long.MAX_VALUE / 2;
 
-	/**
-	 * Return the deadline for a lease that is requested now.
-	 */
 	static LeaseDeadline startingNow(Duration lease, Time time) {
 		long nanos = lease.toNanos();
 		return new LeaseDeadline(time.monotonicNanos(), time.wallClockNanos(), nanos - nanos / DRIFT_DIVISOR);
 	}
 
 	/**
-	 * Return how long the replicas wait before they expire a lease. Any length is
-	 * accepted, because clients choose it and no replica may fail on it.
+	 * Return how long the replicas wait before they expire a lease: its length plus a
+	 * margin for clock drift. An excessive length is capped, so that it cannot overflow.
 	 */
 	static long expiryNanos(long leaseMillis) {
 		long nanos = Math.min(TimeUnit.MILLISECONDS.toNanos(leaseMillis), MAX_NANOS);
@@ -51,10 +48,6 @@ record LeaseDeadline(long sinceNanos, long sinceWallNanos, long usableNanos) {
 		return Math.max(1, millis - millis / (DRIFT_DIVISOR + 1));
 	}
 
-	/**
-	 * Return the remaining time.
-	 * @return the time in nanoseconds, or 0 if the lease has expired
-	 */
 	long remainingNanos(Time time) {
 		long elapsed = Math.max(time.monotonicNanos() - this.sinceNanos, time.wallClockNanos() - this.sinceWallNanos);
 		return Math.max(0, this.usableNanos - elapsed);

@@ -41,7 +41,10 @@ public final class LeaseWatch implements ChangeListener<LockRequestId, LockLease
 	/** How long to wait for an expiry command to take effect before resending it. */
 	private static final long RESEND_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-	/** The largest factor by which another member's slow clock can prolong a lease. */
+	/**
+	 * The cap on the factor by which the wait for a lease's expiry is extended when
+	 * another member's clock runs slower than the local one.
+	 */
 	private static final double MAX_LEAD = 2;
 
 	private final VrOperations operations;

@@ -38,7 +38,10 @@ final class LeasedLocks implements ReplicatedLocks {
 	/** How long to wait for another process to report whether it uses a cached lock. */
 	private static final long RESPONSE_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-	/** How often to poll for a lock holder's answer after the wait time has elapsed. */
+	/**
+	 * How often to check whether another process has given up a cached lock, once the
+	 * caller's own wait time has elapsed.
+	 */
 	private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
 
 	/** How long a timed acquisition waits for the group beyond its timeout. */
@@ -54,12 +57,6 @@ final class LeasedLocks implements ReplicatedLocks {
 
 	private final Time time;
 
-	/**
-	 * Create the locks for a process. No work is done until the first lock is requested.
-	 * @param requests the lock requests of this process
-	 * @param operations the client for the group
-	 * @param time the clocks
-	 */
 	LeasedLocks(LocalLockRequests requests, VrOperations operations, Time time) {
 		this.requests = requests;
 		this.operations = operations;
@@ -142,8 +139,8 @@ final class LeasedLocks implements ReplicatedLocks {
 	}
 
 	/**
-	 * Create the exception for a lock that was not acquired. That is certain even if the
-	 * request's outcome is unknown, because the request is withdrawn.
+	 * Create the exception for a lock that was not acquired. It reports a definite
+	 * failure even if the cause is an unknown outcome, because the request is withdrawn.
 	 */
 	private static ReplicaUnavailableException unavailable(String lock, VrException cause) {
 		ReplicaUnavailableException unavailable = new ReplicaUnavailableException(
@@ -184,7 +181,8 @@ final class LeasedLocks implements ReplicatedLocks {
 			LockResponse response = result.value();
 			if (response.isWaiting()) {
 				response = await(request, response, result.viewstamp().opNumber(), endNanos, deadline);
-				// An explicit lease starts now, not when it was requested
+				// If the caller asked for a lease of its own, start it now with a
+				// renewal, so that the time spent waiting does not count against it
 				granted = response.isGranted() && this.requests.granted(request, response, false)
 						&& (explicitLease == null || this.requests.renew(request, explicitLease, deadline));
 			}

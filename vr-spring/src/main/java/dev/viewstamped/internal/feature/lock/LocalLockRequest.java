@@ -33,7 +33,7 @@ final class LocalLockRequest {
 	/** The latest notification from the change feed that has not been consumed yet. */
 	private final AtomicReference<@Nullable Change<LockRequestId, LockRequest>> latest = new AtomicReference<>();
 
-	/** The op-number of the latest change. */
+	/** The op-number at which the group last changed this request. */
 	private volatile long changed;
 
 	private volatile long fencingToken;
@@ -76,10 +76,10 @@ final class LocalLockRequest {
 
 	private volatile @Nullable GrantedLock user;
 
-	/** Whether the lock has been used since the last maintenance round. */
+	/** Whether the lock has been used since {@link #isUnusedFor} last checked. */
 	private volatile boolean used;
 
-	/** The time of the last maintenance round that found the lock used. */
+	/** When {@link #isUnusedFor} last found that the lock had been used. */
 	private long usedNanos;
 
 	/**
@@ -129,17 +129,14 @@ final class LocalLockRequest {
 	}
 
 	/**
-	 * Discard the latest notification, which may be outdated because the replica's state
-	 * was restored.
+	 * Discard the pending change notification for this request and wake the waiting
+	 * thread. The replica has replaced its state, so the notification may be outdated.
 	 */
 	void onRestored() {
 		this.latest.set(null);
 		wake();
 	}
 
-	/**
-	 * Wake the thread that is waiting for the lock, so that it rechecks the request.
-	 */
 	void wake() {
 		this.changeSignal.release();
 	}
@@ -169,7 +166,8 @@ final class LocalLockRequest {
 	/**
 	 * Record that the lock was granted.
 	 * @param grant the response that granted the lock
-	 * @param asRecallable whether the lock was granted as recallable
+	 * @param asRecallable whether the group will notify this process when another one
+	 * wants the lock, which allows caching it
 	 */
 	void granted(LockResponse grant, boolean asRecallable) {
 		this.recallable = asRecallable;
@@ -195,8 +193,8 @@ final class LocalLockRequest {
 	}
 
 	/**
-	 * Record that the group renewed the explicit lease. The group rejects earlier
-	 * renewals from then on.
+	 * Adopt the deadline of a renewal that the group has confirmed, unless a later
+	 * renewal has been sent since.
 	 */
 	synchronized void onRenewed(long number, LeaseDeadline explicitLease) {
 		if (number == this.renewals) {
@@ -205,8 +203,8 @@ final class LocalLockRequest {
 	}
 
 	/**
-	 * Adopt the deadline of a pending renewal if it is earlier than the current one,
-	 * because the group may already have applied that renewal.
+	 * Adopt the deadline of a renewal that is about to be sent, if the renewal shortens
+	 * the lease. The group may apply it even if no response arrives.
 	 */
 	synchronized void shorten(LeaseDeadline other) {
 		if (other.remainingNanos(this.time) < remainingNanos()) {
@@ -215,7 +213,8 @@ final class LocalLockRequest {
 	}
 
 	/**
-	 * Return whether the lock was granted with an explicit lease.
+	 * Return whether the lock was granted with a lease of its own, and so remains held
+	 * when the process's lock session ends.
 	 */
 	boolean outlastsSession() {
 		return this.leaseDeadline != null && this.fencingToken != 0;
@@ -244,8 +243,9 @@ final class LocalLockRequest {
 	}
 
 	/**
-	 * Return whether the release need not wait for the group, because a request that
-	 * arrives before it would wait for this holder instead of being refused.
+	 * Return whether releasing the lock may return before the group confirms it. This is
+	 * safe for a lock that the group treats as possibly cached: a competing request that
+	 * overtakes the release is queued rather than refused.
 	 */
 	boolean isReleasedWithoutWaiting() {
 		return this.recallable && !this.repeated && !this.contended;
@@ -278,17 +278,13 @@ final class LocalLockRequest {
 		this.free.set(true);
 	}
 
-	/**
-	 * Take the cached lock if it is available.
-	 * @return whether the lock was taken
-	 */
 	boolean tryTake() {
 		return this.free.get() && this.free.compareAndSet(true, false);
 	}
 
 	/**
-	 * Return whether the lock has been unused for the given time. Must be called in every
-	 * maintenance round.
+	 * Return whether the lock has been unused for the given time. Must be called
+	 * periodically, because the time of the last use is only recorded here.
 	 */
 	boolean isUnusedFor(long nanos) {
 		long now = this.time.monotonicNanos();
@@ -324,8 +320,9 @@ final class LocalLockRequest {
 	}
 
 	/**
-	 * Return whether the lock is in use, or has an unconfirmed release that ending the
-	 * session would not perform.
+	 * Return whether shutdown must wait for this request. It must if the lock is in use,
+	 * or if the group has yet to confirm a release that is delayed or is for a lock with
+	 * its own lease. Ending the lock session takes care of all other releases.
 	 */
 	boolean isBusy() {
 		return (this.user != null && isHeld())

@@ -44,7 +44,6 @@ final class LocalLockRequests {
 	/** The maximum time for which a release waits for the group. */
 	private static final long RELEASE_MILLIS = 1000;
 
-	/** The interval at which shutdown checks whether locks are still in use. */
 	private static final long POLL_MILLIS = 10;
 
 	private final VrOperations operations;
@@ -158,7 +157,8 @@ final class LocalLockRequests {
 
 	/**
 	 * Record that a request was granted.
-	 * @param recallable whether the lock was granted as recallable
+	 * @param recallable whether the group will notify this process when another one wants
+	 * the lock
 	 * @return whether the lock is still held
 	 */
 	boolean granted(LocalLockRequest request, LockResponse response, boolean recallable) {
@@ -232,13 +232,12 @@ final class LocalLockRequests {
 		});
 	}
 
-	/** Release unused locks in batches. */
 	private void abandon(List<LocalLockRequest> unused) {
 		for (int first = 0; first < unused.size(); first += LockCache.BATCH_SIZE) {
 			List<LocalLockRequest> batch = unused.subList(first, Math.min(unused.size(), first + LockCache.BATCH_SIZE));
 			batch.forEach(LocalLockRequest::abandon);
-			// Submit within a future, so that an exception (for example inside a handler)
-			// is retried like any other failure
+			// Submit within a future, so that an exception thrown by submit() also leads
+			// to a retry of the release
 			CompletableFuture.completedFuture(new ReleaseLocks(batch.stream().map(LocalLockRequest::id).toList()))
 				.thenCompose(this.operations::submit)
 				.whenComplete((released, failure) -> batch.forEach((request) -> onReleaseCompleted(request, failure)));
@@ -256,8 +255,8 @@ final class LocalLockRequests {
 	}
 
 	/**
-	 * Release a lock on behalf of its user.
-	 * @return {@code true} if no other holder can have had the lock
+	 * Release a lock that the application has finished using, or keep it in the cache.
+	 * @return whether this process held the lock without interruption until now
 	 */
 	boolean release(LocalLockRequest request) {
 		if (request.isCacheable() && mayCache() && (this.cache.contains(request) || retain(request))) {
@@ -274,13 +273,13 @@ final class LocalLockRequests {
 			return false;
 		}
 		CompletableFuture<Boolean> released = sendRelease(request, held);
-		// Skip the wait if contenders recall the lock: this thread sees the contention,
-		// or onContended sees the release. Also skip it on threads that must not block
+		// Do not wait for the confirmation if the group queues competing requests for
+		// this lock instead of refusing them, or if this thread must not block
 		if (request.isReleasedWithoutWaiting() || NonBlockingThreads.isCurrent()) {
 			return held;
 		}
-		// Time out a copy: completing the stage itself would skip its handler, which
-		// retries or drops the request
+		// Put the timeout on a copy of the future. Completing the original would skip the
+		// callback in sendRelease, which retries a failed release
 		return released.copy().completeOnTimeout(held, RELEASE_MILLIS, TimeUnit.MILLISECONDS).join();
 	}
 
@@ -373,13 +372,13 @@ final class LocalLockRequests {
 			abandon(request);
 		}
 		else if (!request.hasExplicitLease() && !request.session().isOpen()) {
-			// A request with an explicit lease may have been granted even though no
-			// response arrived. It would outlive the session, so it is retained until the
-			// group confirms its release.
+			// The lock session has ended, so the request is lost. A request with its own
+			// lease is exempt: the group may have granted it, and would then keep it
 			lose(request);
 		}
 		else if (request.hasExpiredInUse()) {
-			// Only report the loss, because the holder may still renew or release
+			// Notify the holder, but do not mark the request as lost for good: the holder
+			// may still renew the expired lease or release the lock
 			this.requests.remove(request.id());
 			request.notifyLoss();
 		}

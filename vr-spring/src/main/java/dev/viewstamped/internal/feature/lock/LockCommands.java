@@ -53,8 +53,8 @@ final class LockCommands {
 	 * @param lock the name of the lock
 	 * @param owner the requester that operators see
 	 * @param waits whether to wait if the lock is in use
-	 * @param recallable whether another request has to ask the process if it uses the
-	 * lock, which lets the process cache the lock or release it without waiting
+	 * @param recallable whether the process may keep the lock cached after use. If so,
+	 * the group notifies the process when another request wants the lock
 	 * @param leaseMillis the length of an explicit lease, or 0 if the lock lasts as long
 	 * as the session
 	 */
@@ -142,8 +142,8 @@ final class LockCommands {
 	}
 
 	/**
-	 * Query which of a session's requests need attention, because their locks are
-	 * contended or were force-released. Returns the sequence numbers of those requests.
+	 * Long-poll query for the lock requests of a lock session whose locks another process
+	 * wants or an operator has force-released. Returns their sequence numbers.
 	 *
 	 * @param session the session ID
 	 * @param known the sequence numbers that the process already knows of

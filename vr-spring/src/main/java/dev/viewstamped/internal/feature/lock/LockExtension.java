@@ -20,11 +20,12 @@ import dev.viewstamped.internal.thread.GroupThreads;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Adds {@link ReplicatedLocks} to a group, in every mode. On a witness, each request for
- * a lock is rejected.
+ * Adds {@link ReplicatedLocks} to a group. On a witness, each request for a lock is
+ * rejected.
  * <p>
- * The application's locks are those of group 0, which the other groups use as clients.
- * Each of those also has its own locks, for work that must go on without group 0.
+ * With several groups, group 0 grants all of the application's locks. Each other group
+ * also grants {@link #groupLocks() locks of its own}, for internal work that must
+ * continue while group 0 is unavailable.
  */
 public final class LockExtension implements GroupExtension {
 
@@ -69,8 +70,9 @@ public final class LockExtension implements GroupExtension {
 	}
 
 	/**
-	 * Return the locks that exclude only the members and clients of this process's group.
-	 * @return the locks, which in group 0 are those of the application
+	 * Return the locks that this process's own group grants, which processes of other
+	 * groups do not see.
+	 * @return the locks, which in group 0 are the same as {@link #locks()}
 	 */
 	public ReplicatedLocks groupLocks() {
 		return this.groupLocks;
@@ -82,9 +84,9 @@ public final class LockExtension implements GroupExtension {
 	}
 
 	/**
-	 * Release the locks while the group is still reachable. Spring waits for scheduled
-	 * tasks only after the group has stopped, so this method waits for those that hold
-	 * locks.
+	 * Wait for the locks in use to be released, and release the rest while the group is
+	 * still reachable. The wait is needed because a {@code @Scheduled} task may still
+	 * hold a lock: Spring waits for such tasks only after the group has stopped.
 	 */
 	@Override
 	public void stop() {

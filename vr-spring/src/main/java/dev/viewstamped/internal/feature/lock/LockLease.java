@@ -7,8 +7,8 @@ package dev.viewstamped.internal.feature.lock;
  * @param holder the holder that operators see
  * @param millis the length of the lease
  * @param renewed the op-number of the latest renewal
- * @param lateUpTo the highest sequence number that is rejected as late in a new request
- * of the session
+ * @param lateUpTo the highest sequence number that the session withdrew before the group
+ * had seen its request. New requests up to that number are rejected
  * @param ended whether the lease has expired and its requests are being removed
  */
 record LockLease(String holder, long millis, long renewed, long lateUpTo, boolean ended) {

@@ -70,7 +70,10 @@ record LockResponse(Outcome outcome, long fencingToken, long grantedAt, boolean 
 		/** The request does not exist, or no longer exists. */
 		NONE,
 
-		/** The request arrived after a later one was withdrawn, and must be repeated. */
+		/**
+		 * The request arrived after its process had withdrawn it or a later request. It
+		 * must be repeated with a new ID.
+		 */
 		LATE,
 
 		/**

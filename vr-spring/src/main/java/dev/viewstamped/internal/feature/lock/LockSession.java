@@ -59,11 +59,6 @@ final class LockSession {
 		this.usedNanos = leaseDeadline.sinceNanos();
 	}
 
-	/**
-	 * Open a session.
-	 * @param id a unique session ID
-	 * @param process the process name that operators see
-	 */
 	static CompletableFuture<LockSession> open(UUID id, String process, Duration lease, VrOperations operations,
 			Time time) {
 		LeaseDeadline leaseDeadline = LeaseDeadline.startingNow(lease, time);
@@ -95,8 +90,8 @@ final class LockSession {
 	long remainingNanos() {
 		long left = this.ended ? 0 : this.leaseDeadline.remainingNanos(this.time);
 		if (left == 0) {
-			// The caller acts on the expiry, so a late renewal response must not revive
-			// the session
+			// Make the expiry final. The caller now treats the locks as lost, so a late
+			// renewal response must not revive the session
 			this.ended = true;
 		}
 		return left;
@@ -106,9 +101,6 @@ final class LockSession {
 		return remainingNanos() > 0;
 	}
 
-	/**
-	 * Renew the lease if a renewal is due.
-	 */
 	void renew() {
 		LeaseDeadline next = LeaseDeadline.startingNow(this.lease, this.time);
 		if (!this.failed && next.sinceNanos() - this.sentNanos < this.lease.toNanos() / RENEWALS_PER_LEASE) {

@@ -45,8 +45,9 @@ import org.jspecify.annotations.Nullable;
  * {@link LeaseWatch} decides when a lease has expired. Only a lock with a delayed release
  * also expires by replicated time.
  * <p>
- * A forced recovery keeps the table, so locks with an explicit lease survive. If entries
- * may be lost, it ends all sessions, and starts a {@link RecoveryPause}.
+ * A forced recovery keeps the table, so locks with a lease of their own survive. If the
+ * recovery may have lost log entries, it ends all lock sessions and starts a
+ * {@link RecoveryPause}.
  * <p>
  * The state quota limits only new requests. The other commands add a bounded amount of
  * state per process or request, and rejecting them would cost holders their locks.
@@ -71,8 +72,8 @@ public final class LockTable {
 	private final ReplicatedMap<LockRequestId, LockLease> leases;
 
 	/**
-	 * For each session, the sequence numbers of the requests that need its process's
-	 * attention.
+	 * For each lock session, the sequence numbers of its requests whose locks another
+	 * process wants or an operator has force-released.
 	 */
 	private final ReplicatedMap<UUID, List<Long>> recalled;
 
@@ -137,8 +138,8 @@ public final class LockTable {
 	}
 
 	/**
-	 * Return whether a session is over. A forced recovery ends all sessions, because
-	 * their processes may hold locks that the table has lost.
+	 * Return whether a lock session is over. A forced recovery ends all earlier sessions,
+	 * because their processes may hold locks that were granted in lost log entries.
 	 */
 	private boolean hasEnded(LockLease session) {
 		return session.ended() || this.pause.follows(session.renewed());
@@ -241,7 +242,8 @@ public final class LockTable {
 			return false;
 		}
 		if (command.reacquires() && this.pause.follows(request.queuePosition())) {
-			// Refuse, since the lock may have been regranted in lost log entries
+			// Do not revive a lease that expired and dates from before a forced recovery.
+			// The lost log entries may have granted the lock to another holder
 			return false;
 		}
 		if (command.number() <= request.renewals()) {
@@ -252,9 +254,9 @@ public final class LockTable {
 		this.requests.put(command.id(), renewed);
 		lease(command.id(), renewed, context);
 		if (command.last()) {
-			// Also end the lease by a timer, because a restarted replica would time it
-			// from the beginning. An early timer is safe, because the holder has released
-			// the lock
+			// This is a delayed release. Schedule a replicated timer for it, because
+			// LeaseWatch starts counting from zero when a replica restarts. The timer may
+			// safely fire early, since the holder no longer uses the lock
 			context.schedule(context.time().plusNanos(LeaseDeadline.expiryNanos(command.leaseMillis())),
 					new EndLease(command.id(), context.opNumber()));
 		}
@@ -290,7 +292,8 @@ public final class LockTable {
 	boolean end(EndLease command, CommandContext context) {
 		InternalCommandContext.of(context).exemptFromQuota();
 		if (InternalCommandContext.of(context).isScheduled() && this.timeShift.isMoved()) {
-			// A test has moved the time, so leave it to LeaseWatch to end the lease
+			// Ignore the timer: a test clock may have fired it early, and leases follow
+			// real time. LeaseWatch will end the lease
 			return false;
 		}
 		if (command.id().equals(RecoveryPause.ID)) {

@@ -27,8 +27,8 @@ final class LockWatcher implements ChangeListener<LockRequestId, LockRequest> {
 	private static final Log logger = NonBlockingLog.of(LockWatcher.class);
 
 	/**
-	 * The long-poll timeout, and therefore how long a partitioned replica can stay
-	 * silent.
+	 * The long-poll timeout. It bounds how long a poll waits on a replica that is cut off
+	 * from the group.
 	 */
 	private static final long WAIT_MILLIS = 1000;
 
@@ -49,12 +49,11 @@ final class LockWatcher implements ChangeListener<LockRequestId, LockRequest> {
 	/** The session whose requests are being watched. */
 	private volatile @Nullable LockSession session;
 
-	/** Whether the latest poll failed. */
 	private volatile boolean failing;
 
 	/**
-	 * Whether to process the next response in full, including the requests that are
-	 * already known.
+	 * Whether the next poll response triggers {@code onContended} for every request that
+	 * it lists, and not only for those that the previous response lacked.
 	 */
 	private boolean rechecking;
 
@@ -163,10 +162,10 @@ final class LockWatcher implements ChangeListener<LockRequestId, LockRequest> {
 	}
 
 	/**
-	 * Catch up on changes that the process may have missed. The local replica may be cut
-	 * off from the group. The group may also flag the same request twice between two
-	 * polls, and it does not flag requests whose session has ended. Must be called
-	 * periodically, from the background thread.
+	 * Check this process's locks again, to find contention or loss that was not reported.
+	 * A report can be missed if the local replica is cut off from the group, if a lock is
+	 * contended twice between two polls, or if a lock has outlived its lock session. Must
+	 * be called periodically, from the background thread.
 	 */
 	void recheck() {
 		LockSession openSession = this.session;

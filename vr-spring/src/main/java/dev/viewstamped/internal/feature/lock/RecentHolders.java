@@ -11,7 +11,7 @@ import java.util.UUID;
  */
 final class RecentHolders {
 
-	/** The last holder's session by the hash of the lock's name, oldest grant first. */
+	/** The lock session that last held each lock, keyed by the hash of the lock name. */
 	private final Map<Integer, UUID> sessions = new LinkedHashMap<>();
 
 	/** Record a grant, and return whether the same session held the lock last. */

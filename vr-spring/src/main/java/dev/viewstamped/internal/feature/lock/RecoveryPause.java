@@ -10,11 +10,12 @@ import dev.viewstamped.internal.feature.lock.LockCommands.ListedLease;
 import dev.viewstamped.internal.protocol.state.StateLayout;
 
 /**
- * Keeps a group from granting locks for one lease after a forced recovery. The lost part
- * of the log may have granted any lock, and its holder relies on it until its lease ends.
+ * Keeps a group from granting locks for one lease period after a forced recovery. The
+ * lost log entries may have granted any lock, and such a holder keeps using the lock
+ * until its lease ends.
  * <p>
- * The pause is listed as a lease, so that the {@link LeaseWatch} ends it by the monotonic
- * clock.
+ * The pause appears in the list of leases, so that {@link LeaseWatch} times it and ends
+ * it like any other lease.
  */
 final class RecoveryPause {
 
@@ -23,7 +24,7 @@ final class RecoveryPause {
 
 	private final ReplicatedValue<Long> recovered;
 
-	/** The op-number of the latest recovery whose pause has ended. */
+	/** The op-number of the latest forced recovery after which grants have resumed. */
 	private final ReplicatedValue<Long> resumed;
 
 	private final Duration lease;

@@ -30,8 +30,8 @@ enum RequestState {
 	LEAVING,
 
 	/**
-	 * The request's explicit lease has expired, but it still holds the lock because no
-	 * other request wanted it. Its process may renew it within one session lease period.
+	 * The request's own lease has expired, but no other request wants the lock. The
+	 * request is kept for one more lock session lease, so that its process can renew it.
 	 */
 	EXPIRED
 

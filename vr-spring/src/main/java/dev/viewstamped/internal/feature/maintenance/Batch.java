@@ -7,8 +7,8 @@ import dev.viewstamped.internal.map.key.Partition;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The budget of one batch of a job, in entries, bytes and time. A batch always has room
- * for its first entry.
+ * Limits how many map entries one command of a background job, such as a migration,
+ * processes: by count, bytes and time. The first entry is always allowed.
  */
 final class Batch {
 
@@ -52,8 +52,8 @@ final class Batch {
 	}
 
 	/**
-	 * Return how many entries would take the given time, at the pace of this batch so
-	 * far.
+	 * Estimate how many map entries can be processed in the given time, at the pace of
+	 * this batch so far.
 	 */
 	int entriesWithin(long nanos) {
 		return (int) ((double) this.entries * nanos / Math.max(1, elapsedNanos()));
@@ -64,8 +64,8 @@ final class Batch {
 	}
 
 	/**
-	 * Return whether the batch must end before an entry, because a transaction has locked
-	 * it.
+	 * Return whether the batch must end before a map entry in the given partition,
+	 * because a transaction has locked that partition. Records the result.
 	 */
 	boolean endsAt(Ownership ownership, @Nullable Partition partition) {
 		this.blocked = ownership.isLocked(partition);
@@ -78,7 +78,7 @@ final class Batch {
 	}
 
 	/**
-	 * Return the locked partition at which the batch has ended, if any.
+	 * Return the partition whose transaction lock ended this batch early, if any.
 	 */
 	@Nullable Partition awaited() {
 		return this.awaited;

@@ -30,20 +30,16 @@ public final class DropCommands {
 
 	private final MaintenanceCommands maintenance;
 
-	/**
-	 * Create the handlers.
-	 * @param maintenance provides the budget of a batch
-	 */
 	public DropCommands(ReplicatedMaps maps, MaintenanceCommands maintenance) {
 		this.maps = maps;
 		this.maintenance = maintenance;
 	}
 
 	/**
-	 * Remove one batch of a map's entries. Each batch leaves a valid map, in case a
-	 * release declares it again: indexes are marked stale first, an entry is removed with
-	 * its expiry time, and the status is removed last, because an index without a status
-	 * counts as empty.
+	 * Remove one batch of a map's entries. The map stays consistent between batches, in
+	 * case a release declares it again before the drop completes. Its indexes are
+	 * therefore marked stale first, and the record of their status is removed only after
+	 * their data.
 	 */
 	@ReplicatedCommand
 	DropOutcome dropMap(DropMap command) {
@@ -144,7 +140,8 @@ public final class DropCommands {
 	 *
 	 * @param map the name of the map
 	 * @param name the name of the index
-	 * @param declaredTrees the trees of the map's indexes that the sender declares
+	 * @param declaredTrees the storage names of the map's indexes that the sender's
+	 * release declares, which must not be dropped
 	 */
 	@ReplicatedName("vr.maps.drop-index")
 	public record DropIndex(String map, String name, List<String> declaredTrees) implements Command<DropOutcome> {

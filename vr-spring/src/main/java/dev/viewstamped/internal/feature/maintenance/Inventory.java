@@ -65,7 +65,7 @@ public record Inventory(List<MapSummary> maps, List<IndexSummary> indexes, List<
 		for (Cursor cursor = KeyRange.ALL.cursor(state.tree(MapStatus.MAP)); cursor.next();) {
 			statuses.put(new String(cursor.key(), StandardCharsets.UTF_8), MapStatus.decode(cursor.value()));
 		}
-		// The trees of indexes and expiry times are reported as part of their map
+		// Indexes and expiry times are stored like maps. Do not list them as such
 		Map.copyOf(statuses).forEach((name, status) -> {
 			statuses.remove(ExpiryTimes.treeName(name));
 			status.indexes().keySet().forEach(statuses::remove);
@@ -215,8 +215,8 @@ public record Inventory(List<MapSummary> maps, List<IndexSummary> indexes, List<
 		WAITING, RUNNING, FAILED, COMPLETED,
 
 		/**
-		 * The map is not served, because this release requires the migration, but cannot
-		 * run it.
+		 * The map has entries that need this migration, but this release no longer has
+		 * the migration's code, so it cannot read them.
 		 */
 		MISSING
 

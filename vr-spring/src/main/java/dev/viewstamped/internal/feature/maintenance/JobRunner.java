@@ -18,11 +18,12 @@ import org.apache.commons.logging.Log;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends the batches of the pending jobs while the local replica is the primary. It adapts
- * the size of each job's batches, and decides when a job that failed is tried again: an
- * index periodically, because the application may fix the entry, and a migration only by
- * the next primary, which may run a fixed release. A job that the quota refuses is also
- * recorded as failed, but is always tried again. One thread at a time may use it.
+ * Sends the batches of the pending maintenance jobs while the local replica is the
+ * primary, and adapts their size. Not thread-safe.
+ * <p>
+ * A failed index build is retried periodically, because the application may fix the
+ * offending map entry. A failed migration is retried only by the next primary, which may
+ * run a fixed release. A job that the state quota refuses is always retried.
  */
 final class JobRunner {
 
@@ -50,10 +51,6 @@ final class JobRunner {
 
 	private final Map<Job, Attempts> attempts = new HashMap<>();
 
-	/**
-	 * Create a runner.
-	 * @param wallClockNanos the group's time, in nanoseconds since the Unix epoch
-	 */
 	JobRunner(VrOperations operations, LongSupplier wallClockNanos) {
 		this.operations = operations;
 		this.wallClockNanos = wallClockNanos;
@@ -79,7 +76,8 @@ final class JobRunner {
 			return Long.MAX_VALUE;
 		}
 		if (this.wallClockNanos.getAsLong() < known.lastNanos) {
-			// Skip the pause, which a clock that was set back would otherwise prolong
+			// The clock was set back, so ignore the retry delay, which would last too
+			// long
 			return pending.dueNanos();
 		}
 		return Math.max(pending.failed() ? known.lastNanos + RETRY_NANOS : pending.dueNanos(), known.notBeforeNanos);
@@ -114,8 +112,8 @@ final class JobRunner {
 	}
 
 	/**
-	 * Run a batch.
-	 * @return the time to wait before the next one
+	 * Run one batch of a job, and return how long to wait before the next, in
+	 * nanoseconds.
 	 */
 	private long runBatch(PendingJob pending, Attempts known) {
 		Job job = pending.job();
@@ -170,7 +168,7 @@ final class JobRunner {
 
 		private long backoffNanos;
 
-		/** Whether the last attempt has stopped a migration. */
+		/** Whether the job is a migration that failed, which this primary won't retry. */
 		private boolean stopped;
 
 		/** The kind of the last failure, kept so that repeats are not logged again. */

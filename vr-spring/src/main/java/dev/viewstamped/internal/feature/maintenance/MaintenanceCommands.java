@@ -45,8 +45,8 @@ public final class MaintenanceCommands {
 	private static final int BATCHES_PER_TIME_LIMIT = 10;
 
 	/**
-	 * How many times its own budget a batch may take, including the serialization of its
-	 * changes.
+	 * The time that a batch may take including the serialization of its changes, as a
+	 * multiple of the time that its handler may take.
 	 */
 	private static final int TOTAL_TIME_FACTOR = 5;
 
@@ -59,17 +59,12 @@ public final class MaintenanceCommands {
 	private final LongSupplier nanoTime;
 
 	/**
-	 * The maximum size of each job's next batch, estimated from its last batch. A batch
-	 * cannot rely on its time limit alone, because index functions run after it has
-	 * ended.
+	 * The maximum number of map entries in each job's next batch, estimated from the
+	 * duration of its last batch. Checking the time within the handler is not enough,
+	 * because indexes are updated only after the handler has returned.
 	 */
 	private final transient Map<Job, Integer> affordableEntries = new ConcurrentHashMap<>();
 
-	/**
-	 * Create the handlers.
-	 * @param commandTimeoutNanos the time limit of a command
-	 * @param nanoTime the clock that measures a batch
-	 */
 	public MaintenanceCommands(ReplicatedMaps maps, long commandTimeoutNanos, LongSupplier nanoTime) {
 		this.maps = maps;
 		this.maxBatchNanos = Math.min(MAX_BATCH_TIME.toNanos(), commandTimeoutNanos / BATCHES_PER_TIME_LIMIT);
@@ -112,7 +107,8 @@ public final class MaintenanceCommands {
 			if (ownership.isForeign(partition) || ownership.isLocked(partition)) {
 				return true;
 			}
-			// Count the value too, because the cost of updating indexes grows with it
+			// If the map has indexes, count the value's size towards the batch limit,
+			// because updating the indexes takes longer for a large value
 			byte[] indexed = map.indexes().isEmpty() ? null : entries.get(key);
 			boolean added = batch.tryAdd(key.length + ((indexed != null) ? indexed.length : 0));
 			if (added) {
@@ -127,7 +123,8 @@ public final class MaintenanceCommands {
 		MapIndex<?, ?, ?> index = map.indexStoredIn(job.name());
 		IndexStatus status = map.status(work).indexes().get(job.name());
 		if (status == null || status.phase() == Phase.STALE) {
-			// Let the index build start, so that it can report a full quota
+			// Use the quota's reserve, so that the index build can start even if the
+			// state is full, and can then report that as its failure
 			InternalCommandContext.of(context).useQuotaReserve();
 			if (removeAll(work, job.name(), map.isPartitioned(), batch)) {
 				setStatus(work, job, (index != null)
@@ -244,7 +241,8 @@ public final class MaintenanceCommands {
 	}
 
 	/**
-	 * Return the migration of a job, provided that it is the one to run now.
+	 * Return the migration that a job stands for, or {@code null} unless it is the next
+	 * migration to run.
 	 */
 	private @Nullable Migration<?, ?> ifNext(UnitOfWork work, Job job) {
 		Migration<?, ?> next = PendingJob.nextMigration(work, this.maps);
@@ -276,24 +274,18 @@ public final class MaintenanceCommands {
 	}
 
 	/**
-	 * Performs the next batch of a job, and returns the number of entries in it.
-	 *
-	 * @param job the job
-	 * @param maxEntries the maximum number of entries
+	 * Performs the next batch of a job, and returns the number of map entries processed.
 	 */
 	@ReplicatedName("vr.maps.batch")
 	public record RunBatch(Job job, int maxEntries) implements Command<Integer> {
 
-		/** The result of a batch that has ended at a locked partition. */
+		/** The result of a batch that had to stop because a partition is locked. */
 		static final int BLOCKED = -1;
 
 	}
 
 	/**
-	 * Records why a batch failed, which the failed command itself could not do.
-	 *
-	 * @param job the job
-	 * @param failure the description for the operator
+	 * Records why a batch of a job failed, which the failed command itself could not do.
 	 */
 	@ReplicatedName("vr.maps.failure")
 	public record RecordFailure(Job job, String failure) implements Command<Void> {

@@ -137,7 +137,8 @@ public final class MaintenanceExtension implements GroupExtension {
 	private Duration maintain() {
 		long startNanos = System.nanoTime();
 		try {
-			// Do not sleep on outdated jobs, since runDue may have consumed the wake-up
+			// Do not sleep if the job list must be recomputed: runDue blocks, and so may
+			// have consumed the unpark that announced the change
 			if (!runDue() && !(this.outdated && this.monitor.status().isPrimary())) {
 				LockSupport.parkNanos(Math.min(MAX_SLEEP_NANOS, nextAttemptNanos() - this.groupTimeNanos.getAsLong()));
 				startNanos = System.nanoTime();

@@ -58,7 +58,8 @@ public final class MapQueries {
 		if (kind == MapKind.LIBRARY || (kind == MapKind.UNDECLARED && tree.size() == 0)) {
 			return null;
 		}
-		// Page by offset if the caller may not see keys, which a position would reveal
+		// A page cursor normally contains the last key. If the caller may not see keys,
+		// use a numeric offset instead
 		long offset = query.values() ? 0 : parseOffset(query.from());
 		Cursor cursor = KeyRange.ALL.afterPosition(query.values() ? query.from() : null).cursor(tree);
 		boolean more = cursor.next();
@@ -98,7 +99,7 @@ public final class MapQueries {
 			return (map != null) ? JsonMapper.shared().writeValueAsString(map.keyCodec().decode(key)) : null;
 		}
 		catch (IllegalArgumentException | JacksonException ex) {
-			// The key has another release's type, so the caller lists its raw bytes
+			// This release cannot decode the key, so it is listed as raw bytes instead
 			return null;
 		}
 	}
@@ -134,8 +135,8 @@ public final class MapQueries {
 			boolean values) implements LocalQuery<@Nullable Listing<ListedEntry>> {
 
 		/**
-		 * Return whether {@code from} has the right form: a key position if values are
-		 * requested, or else an offset.
+		 * Return whether {@code from} is a valid page cursor: an encoded key if values
+		 * are requested, and a numeric offset otherwise.
 		 */
 		public boolean hasValidPosition() {
 			return this.from == null || this.from.isEmpty()

@@ -57,8 +57,8 @@ public record PendingJob(Job job, long dueNanos, boolean failed) {
 						status != null && status.failure() != null));
 			}
 		}
-		// A stale index is useless to any release, so it is removed even if it is not
-		// declared
+		// Remove indexes that have missed changes even if this release does not declare
+		// them, because no release can use their contents
 		statuses.forEach((tree, status) -> {
 			if (status.phase() == Phase.STALE && map.indexStoredIn(tree) == null) {
 				jobs.add(new PendingJob(new Job(Job.Kind.INDEX, map.name(), tree), 0, false));

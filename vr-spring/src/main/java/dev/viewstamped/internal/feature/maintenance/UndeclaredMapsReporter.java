@@ -57,7 +57,8 @@ public final class UndeclaredMapsReporter implements GroupExtension {
 	private boolean tryReport() {
 
 		try {
-			// Read locally, because a replica with another release might answer a query
+			// Read the local state instead of sending a query, which a replica that runs
+			// another release might answer
 			Inventory inventory = this.operations.read(ReadOptions.linearizable(),
 					() -> Inventory.of(this.maps.handlers().forReading(MapStatus.MAP), this.maps));
 			inventory.missingMigrations().forEach(logger::error);

@@ -13,8 +13,9 @@ import org.jspecify.annotations.Nullable;
  * @param scheduled the timer's value in the queue
  * @param stored the encoded form of that value
  * @param handler the handler for the command
- * @param loss why the handler would not receive all of the command, if it would not
- * @param sinceNanos the time by which it is ordered among the requests for a lock
+ * @param loss describes the command's JSON properties that this release does not know, or
+ * {@code null} if there are none
+ * @param sinceNanos the timer's priority for partition locks; the oldest time wins
  * @param suspicious whether the command may have caused an earlier primary to fail
  * @param history what the state says about earlier failures
  */

@@ -108,8 +108,9 @@ final class FailedTimers {
 	}
 
 	/**
-	 * Add the changes that reschedule, park or discard a failed timer to an empty write
-	 * set. They are exempt from the quota, because the timer already counts towards it.
+	 * Add the changes that reschedule, park or discard a failed timer to the failed
+	 * command's log entry. The changes are exempt from the quota, because the timer
+	 * already counts towards it.
 	 */
 	void fail(DueTimer timer, FailureCause cause, byte[] reply, Invocation invocation, StateQuota quota,
 			WriteSetWriter record) {
@@ -151,7 +152,7 @@ final class FailedTimers {
 
 	private FailedAttempt describe(byte[] reply, Instant now, StateQuota quota) {
 		CommandFailedException failure = Objects.requireNonNull(this.mapper.failureIn(reply));
-		// Omit the error message if the timers' quota is full, to bound its overrun
+		// Failure records may exceed the timers' quota, so omit the message if it is full
 		StateArea area = Objects.requireNonNull(quota.layout().areaOf(this.failures.name()));
 		boolean fits = quota.used().bytes(area) < quota.limitBytes(area);
 		return new FailedAttempt(now, failure.getCode(), fits ? FailedAttempt.abbreviate(failure.getMessage()) : "");

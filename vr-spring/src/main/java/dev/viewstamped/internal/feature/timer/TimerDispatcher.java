@@ -33,7 +33,7 @@ public final class TimerDispatcher implements LongConsumer {
 	 */
 	private static final long TAKEOVER_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
 
-	/** The shortest pause after a trigger that came too early. */
+	/** The shortest pause after an attempt to fire timers has found none due. */
 	private static final long MIN_BACKOFF_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
 
 	private static final int MAX_BATCH_SIZE = 64;
@@ -56,7 +56,10 @@ public final class TimerDispatcher implements LongConsumer {
 	/** Whether the timers have changed since the last batch was sent. */
 	private volatile boolean changed;
 
-	/** Whether the due timers ran out during the last batch of trigger commands. */
+	/**
+	 * Whether the last batch has fired all due timers, so that it may have had more
+	 * trigger commands than were needed.
+	 */
 	private volatile boolean exhausted;
 
 	private volatile @Nullable Thread thread;
@@ -70,8 +73,8 @@ public final class TimerDispatcher implements LongConsumer {
 	private volatile long sentNanos;
 
 	/**
-	 * The shortest batch duration since the last single-timer batch, as an estimate of
-	 * the commit latency.
+	 * An estimate of the commit latency: the shortest time that a batch of timers has
+	 * taken, counting from the last batch that had only one timer.
 	 */
 	private long commitNanos;
 
@@ -106,16 +109,13 @@ public final class TimerDispatcher implements LongConsumer {
 	}
 
 	/**
-	 * Return when a trigger command is due next, according to the applied state.
+	 * Return when to try to fire the next timer, according to the applied state.
 	 * @return nanoseconds since the Unix epoch, or {@link Long#MAX_VALUE} for never
 	 */
 	public long dueNanos() {
 		return this.dueNanos;
 	}
 
-	/**
-	 * Make the dispatcher read the clock again.
-	 */
 	public void wake() {
 		LockSupport.unpark(this.thread);
 	}
@@ -169,9 +169,9 @@ public final class TimerDispatcher implements LongConsumer {
 	}
 
 	/**
-	 * Return the pause after a batch that had no effect. If the batch succeeded, the
-	 * group's time was behind its estimate, usually by milliseconds. The pause then
-	 * starts short, and doubles with the time for which the timer seems overdue.
+	 * Return how long to pause after a batch of trigger commands has fired no timer. If
+	 * the batch failed, this is the maximum. Otherwise the local clock is probably just
+	 * ahead of the replicated time, so the pause starts short and grows with each try.
 	 */
 	private long backoffNanos() {
 		return this.batch.isCompletedExceptionally() ? MAX_WAIT_NANOS
@@ -179,15 +179,15 @@ public final class TimerDispatcher implements LongConsumer {
 	}
 
 	/**
-	 * Return the size of the next batch, such that it takes only slightly longer than two
-	 * commits. Two are allowed because the first timer may start a disk flush that the
-	 * others must wait for, which does not delay other commands.
+	 * Return how many timers to fire in the next batch, so that it takes at most twice
+	 * the commit latency plus {@link #MAX_DELAY_NANOS}. This limits how long the
+	 * application's commands wait behind timers.
 	 * @param elapsedNanos the duration of the last batch
 	 */
 	private int nextSize(long elapsedNanos) {
 		this.commitNanos = (this.size == 1) ? elapsedNanos : Math.min(this.commitNanos, elapsedNanos);
 		if (this.exhausted) {
-			// Shrink the batch, since a trigger without a timer costs a log entry
+			// Shrink the batch: a trigger command that fires no timer wastes a log entry
 			return Math.max(1, this.size / 2);
 		}
 		long allowedNanos = 2 * this.commitNanos + MAX_DELAY_NANOS;
@@ -196,7 +196,8 @@ public final class TimerDispatcher implements LongConsumer {
 	}
 
 	/**
-	 * Send one trigger command. May be called on any thread.
+	 * Send one trigger command, which makes the primary execute the next due timer. May
+	 * be called on any thread.
 	 * @return a future that completes when the command has been executed
 	 */
 	public CompletableFuture<?> submit() {

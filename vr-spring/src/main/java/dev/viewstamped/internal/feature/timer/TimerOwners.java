@@ -40,7 +40,8 @@ final class TimerOwners {
 	}
 
 	/**
-	 * Variant of {@link #remove(Partition, UUID)} for a command that has failed.
+	 * Variant of {@link #remove(Partition, UUID)} that writes the removal directly to the
+	 * log entry, because a command that has failed can no longer access the state.
 	 */
 	void remove(@Nullable Partition owner, UUID timer, WriteSetWriter record) {
 		if (owner != null) {

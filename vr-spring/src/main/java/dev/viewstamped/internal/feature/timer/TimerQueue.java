@@ -32,15 +32,14 @@ import org.springframework.util.Assert;
 
 /**
  * Priority queue of timers in the replicated state. A timer's ID starts with its due
- * time, so the map is ordered by time. Its entries are attached to those of the
- * {@link TimerOwners}, so that a timer moves with its partition.
+ * time, so the map is ordered by time. The keys do not contain a partition, so {@link
+ * TimerOwners} lists the timers that must move with a partition to another group.
  */
 final class TimerQueue implements AttachedEntries {
 
 	/**
-	 * The ID bits that number the timers of one command. The rest of the 62 bits hold the
-	 * command's op-number, of which a restored group may lose the highest bits. IDs then
-	 * still differ, unless two timers are scheduled exactly 2^48 op-numbers apart.
+	 * The number of bits in a timer's ID that count the timers scheduled by one command.
+	 * The 48 bits above them hold the low bits of that command's op-number.
 	 */
 	private static final int NUMBER_BITS = 14;
 
@@ -204,9 +203,10 @@ final class TimerQueue implements AttachedEntries {
 			return false;
 		}
 		Partition owner = found.owner();
-		// Decode the partition from the command, so that an error can name its key
+		// The stored owner is only a key prefix, so decode the command to get a partition
+		// key that an error message can show
 		Partition named = (owner != null) ? firstPartitionOf(found.command()) : null;
-		// Throws unless the timer is global, or left over from a partition that has moved
+		// Check that the running command has declared the state that the timer belongs to
 		viewOf(Objects.equals(named, owner) ? named : owner, PayloadMapper.nameIn(found.command()));
 		return owner == null && remove(timer, null);
 	}
@@ -217,8 +217,8 @@ final class TimerQueue implements AttachedEntries {
 	}
 
 	/**
-	 * Variant of {@link #cancel} for a timer whose owner is known, which the running
-	 * command need not have declared.
+	 * Remove a pending or failed timer. Unlike {@link #cancel}, this does not check that
+	 * the running command has declared the timer's partition.
 	 */
 	boolean remove(UUID timer, @Nullable Partition owner) {
 		this.owners.remove(owner, timer);
@@ -243,7 +243,8 @@ final class TimerQueue implements AttachedEntries {
 	}
 
 	/**
-	 * Describes an access to a timer, which is formatted only if it is refused.
+	 * Names a timer in the error for a command that has not declared the timer's
+	 * partition. The text is built only if that error occurs.
 	 */
 	private record Use(@Nullable String command, @Nullable Partition owner) {
 

@@ -36,8 +36,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Selects the timer that the primary runs next: the first one in the {@link TimerQueue}
- * that is due and that it has no reason to skip. The reasons exist only in memory, and
- * end with the view. Used on the loop.
+ * that is due and that it has no reason to skip. Skipped timers are remembered only in
+ * memory, until the next view change. Used on the loop.
  * <p>
  * A timer is skipped if the state quota refuses its command, if the command cannot be
  * served yet, if its partitions are locked or belong to another group, or if this release
@@ -68,24 +68,21 @@ final class TimerSelector {
 	private final PayloadMapper mapper;
 
 	/**
-	 * The key at which the scan resumes. The timers before it were skipped because this
-	 * process cannot execute them now. A new timer sorts before this key only if it comes
-	 * from another group, because the skipped timers were already due when it was
-	 * created.
+	 * The queue key at which the search for a due timer resumes, or {@code null} for the
+	 * head of the queue. The timers before it were skipped, because they cannot run now.
 	 */
 	private byte @Nullable [] start;
 
 	private final Set<@Nullable String> unknown = new HashSet<>();
 
 	/**
-	 * When to rescan the skipped timers. For example, the newer release that they were
-	 * left for may be gone.
+	 * When to examine the skipped timers again, as they may be able to run by then.
 	 */
 	private long rescanNanos = Long.MAX_VALUE;
 
 	/**
-	 * The time of the first scan in this view. Timers that were due by then may have
-	 * caused an earlier primary to fail.
+	 * The time of the first search for due timers in this view. A timer that was already
+	 * due then may have crashed the previous primary.
 	 */
 	private long viewStartNanos = Long.MAX_VALUE;
 
@@ -97,7 +94,7 @@ final class TimerSelector {
 
 	private final WaitingTimers waiting = new WaitingTimers();
 
-	/** When {@link #start} was last reset. */
+	/** When the scan for due timers last restarted from the head of the queue. */
 	private long rewoundNanos;
 
 	/** The time of the latest call to {@link #next}. */
@@ -145,8 +142,8 @@ final class TimerSelector {
 	}
 
 	/**
-	 * Return the position of the first timer that has not been skipped, or no longer
-	 * waits.
+	 * Return the queue key of the next timer to examine: the next one in the scan, or an
+	 * earlier one that was skipped and has since been woken.
 	 */
 	private @Nullable UUID first(Tree queue) {
 		Cursor cursor = queue.cursor(this.start, null);
@@ -192,13 +189,14 @@ final class TimerSelector {
 			DueTimer timer = new DueTimer(id, scheduled, stored, handler,
 					this.mapper.lossInCommand(command, handler.type()), this.waiting.sinceNanos(id, nowNanos),
 					TimerQueue.dueNanos(id) <= this.viewStartNanos, this.failed.historyOf(id, this.service::headTree));
-			// Run a partly unreadable timer, which then fails, only if it can be parked
-			// and no newer release could read it
+			// If this release cannot read all of the command, running the timer makes it
+			// fail. Allow that only if it can be parked and no member runs a newer
+			// release
 			if (timer.loss() == null || (!invocation.newerElsewhere() && this.failed.canPark(timer))) {
 				return timer;
 			}
-			// Postpone the rescan until all unreadable timers are skipped, because
-			// executable timers may follow them
+			// Delay the next scan from the head of the queue, so that this scan can reach
+			// the executable timers behind the unreadable ones
 			this.rescanNanos = nowNanos + RESCAN_NANOS;
 		}
 		this.waiting.remove(id);
@@ -210,9 +208,6 @@ final class TimerSelector {
 		return new DecodedCall(handler, command, this.mapper).footprint().partitions();
 	}
 
-	/**
-	 * Advance the scan past a timer, unless the scan is already further.
-	 */
 	private void pass(byte[] key) {
 		if (this.start == null || Arrays.compareUnsigned(key, this.start) >= 0) {
 			this.start = KeyRange.successor(key);
@@ -220,8 +215,8 @@ final class TimerSelector {
 	}
 
 	/**
-	 * Return whether all timers that were due at the last rewind have been examined.
-	 * Rewinding earlier could starve them.
+	 * Return whether the scan has passed all timers that were due when it last restarted
+	 * from the head of the queue. Restarting sooner could starve the later timers.
 	 */
 	private boolean isPassComplete(Tree queue) {
 		Cursor cursor = queue.cursor(this.start, null);
@@ -238,9 +233,6 @@ final class TimerSelector {
 				&& quota.check(refusal.growth(), false) != null;
 	}
 
-	/**
-	 * Skip the timer whose command the quota refused.
-	 */
 	void onRefused(DueTimer timer, QuotaRefusal refusal) {
 		if (this.refusals.isEmpty()) {
 			logger.warn("Timer %s is due but is delayed until the state has capacity for its changes. %s"
@@ -294,7 +286,8 @@ final class TimerSelector {
 	}
 
 	/**
-	 * Skip a timer whose partitions are not available, until a signal or the next rescan.
+	 * Skip a timer whose partitions are not available. It is examined again when the
+	 * signal fires, or at the next periodic rescan of the queue.
 	 */
 	void await(DueTimer timer, @Nullable ChangeSignal signal) {
 		UUID position = timer.position();
@@ -396,16 +389,13 @@ final class TimerSelector {
 	}
 
 	/**
-	 * The effect that a timer's command would have had, and the time at which the quota
-	 * refused it.
+	 * How much a timer's command would have grown the state, and when the quota refused
+	 * it.
 	 */
 	private record Refusal(StateGrowth growth, long atNanos) {
 
 	}
 
-	/**
-	 * For how long, and until when, a timer is skipped.
-	 */
 	private record Postponement(long delayNanos, long untilNanos) {
 
 	}

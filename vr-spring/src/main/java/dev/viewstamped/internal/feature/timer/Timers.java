@@ -61,8 +61,8 @@ public final class Timers implements CommandScheduler {
 	 * Declare the maps of timers, with their share of the quota.
 	 */
 	public static List<Maps> maps(int percent) {
-		// Timers that session and lock commands add skip the quota check, because the
-		// sessions and leases that they expire bound their number
+		// The quota is not checked for timers that expire sessions and lock leases,
+		// because the number of sessions and leases is already limited
 		return List.of(new Maps("vr.timer", new StateArea(3, "timers", percent, Reserve.ON_REMOVAL, true,
 				StateArea.REJECTED, "Cancel timers, retry or discard parked ones"), true));
 	}
@@ -114,9 +114,6 @@ public final class Timers implements CommandScheduler {
 		this.selector.listen(listener);
 	}
 
-	/**
-	 * Create the handlers with which operators manage timers.
-	 */
 	public TimerOperations operations() {
 		return this.queue.operations();
 	}
@@ -166,8 +163,9 @@ public final class Timers implements CommandScheduler {
 	}
 
 	/**
-	 * One attempt to run a timer. Only success and failure remove the timer from its
-	 * position. In any other case it stays there, and is skipped for a while.
+	 * One attempt to run a timer. If its command succeeds or fails, the timer leaves its
+	 * place in the queue. If the command is refused or deferred, the timer stays there
+	 * and is skipped for a while.
 	 */
 	private final class Firing implements CommandOrigin {
 

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class WaitingTimers {
 
-	/** How many timers may request a partition's lock at once. A few keep it busy. */
+	/** How many timers may request the lock of one partition at the same time. */
 	private static final int MAX_ASKING = 4;
 
 	private final Map<UUID, Waiting> byPosition = new HashMap<>();
@@ -37,13 +37,17 @@ final class WaitingTimers {
 	/** The timers that had to queue behind other timers for a partition. */
 	private final Set<UUID> overtaken = new HashSet<>();
 
-	/** When each timer that had to queue first requested its partitions' locks. */
+	/**
+	 * When each timer that was queued behind other timers first got its turn to request
+	 * its partition locks.
+	 */
 	private final Map<UUID, Long> askedNanos = new HashMap<>();
 
 	/**
-	 * Return the time by which a timer is ordered among the requests for a lock. That is
-	 * its due time, unless it has queued, because a backlog of timers would then starve
-	 * all calls.
+	 * Return a timer's priority for partition locks, as a time: the oldest request gets a
+	 * lock first. This is normally the due time. A timer that was queued behind other
+	 * timers uses the time at which its turn came, because a backlog of overdue timers
+	 * would otherwise always win against the application's calls.
 	 */
 	long sinceNanos(UUID position, long nowNanos) {
 		if (this.overtaken.remove(position)) {
@@ -53,7 +57,8 @@ final class WaitingTimers {
 	}
 
 	/**
-	 * Variant of {@link #remove} for a timer that has left its position.
+	 * Remove a timer that is no longer stored under this queue key. Unlike {@link
+	 * #remove}, this also drops its priority for partition locks.
 	 */
 	void forget(UUID position) {
 		remove(position);
@@ -101,9 +106,6 @@ final class WaitingTimers {
 		}
 	}
 
-	/**
-	 * Return the first timer that should be examined again, if any.
-	 */
 	@Nullable UUID firstReady() {
 		return this.ready.isEmpty() ? null : this.ready.first();
 	}
@@ -112,9 +114,6 @@ final class WaitingTimers {
 		this.ready.remove(position);
 	}
 
-	/**
-	 * Return whether a timer's retry delay is still running.
-	 */
 	boolean isPaused(UUID position, long nowNanos) {
 		Waiting waiting = this.byPosition.get(position);
 		return waiting != null && nowNanos < waiting.untilNanos;
@@ -133,7 +132,8 @@ final class WaitingTimers {
 		}
 		Waiting known = this.byPosition.get(position);
 		if (known != null && !known.partitions.isEmpty()) {
-			// A timer that already waits for one partition joins no other queue
+			// The timer already waits for a partition, so only report whether it is still
+			// queued there
 			return Objects.requireNonNull(this.turns.get(known.partitions.iterator().next())).queued.contains(position);
 		}
 		for (Partition partition : this.turns.isEmpty() ? Set.<Partition>of() : partitions.get()) {
@@ -211,7 +211,7 @@ final class WaitingTimers {
 	}
 
 	/**
-	 * The timers that need one partition.
+	 * The timers that are requesting one partition's lock, and those queued behind them.
 	 */
 	private static final class Turns {
 

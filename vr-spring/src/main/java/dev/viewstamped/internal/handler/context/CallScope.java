@@ -18,14 +18,8 @@ public interface CallScope extends AutoCloseable {
 
 	};
 
-	/**
-	 * Record that the call has failed.
-	 */
 	void failed(Throwable failure);
 
-	/**
-	 * End the call.
-	 */
 	@Override
 	void close();
 

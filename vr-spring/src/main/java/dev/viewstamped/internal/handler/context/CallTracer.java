@@ -39,9 +39,6 @@ public interface CallTracer {
 	 */
 	@Nullable String currentSpan();
 
-	/**
-	 * Return the ID of this thread's trace.
-	 */
 	@Nullable String currentTraceId();
 
 }

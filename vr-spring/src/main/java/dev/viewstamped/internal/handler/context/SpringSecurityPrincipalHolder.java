@@ -121,7 +121,7 @@ public final class SpringSecurityPrincipalHolder implements PrincipalHolder {
 			.stream()
 			.map(SpringSecurityPrincipalHolder::toGrantedAuthority)
 			.toList();
-		// Some tokens accept no empty name, and an anonymous one needs an authority
+		// Wrap an empty name in an object, because some tokens reject an empty string
 		Object user = principal.name().isEmpty() ? (AuthenticatedPrincipal) principal::name : principal.name();
 		if (principal.kind() == Kind.ANONYMOUS) {
 			return new AnonymousAuthenticationToken(KEY, user,

@@ -42,12 +42,13 @@ public final class CallIds {
 	}
 
 	/**
-	 * Derive the ID of an item that belongs to a call.
+	 * Derive a further ID from the ID of a call, with a different result for each index.
 	 * @param id the ID of the call
 	 * @param index the index of the item within the call
 	 */
 	public static UUID derive(UUID id, int index) {
-		// Use SPREAD cubed, so as not to collide with timer, request and session IDs
+		// Multiply by SPREAD cubed, because the IDs of other calls already differ from
+		// this one by multiples of 1, SPREAD or SPREAD squared
 		long lower = id.getLeastSignificantBits() + index * SPREAD * SPREAD * SPREAD;
 		return new UUID(id.getMostSignificantBits(), IETF_VARIANT | (lower & MASK_62));
 	}

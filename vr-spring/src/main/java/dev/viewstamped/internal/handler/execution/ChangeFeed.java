@@ -79,8 +79,6 @@ public final class ChangeFeed implements ChangeObserver {
 	 * starts misses no changes.
 	 * @param map a map of this application
 	 * @param listener the listener, which is called on the replica's loop
-	 * @param <K> the key type
-	 * @param <V> the value type
 	 * @return the op-number of the last command that the listener may have missed
 	 */
 	public <K, V> long listen(ReplicatedMap<K, V> map, ChangeListener<K, V> listener) {
@@ -114,7 +112,8 @@ public final class ChangeFeed implements ChangeObserver {
 	}
 
 	/**
-	 * Register a listener for when the state or the agreed versions are replaced.
+	 * Register a listener that is called when the whole state is replaced, or when the
+	 * group moves to another protocol version or application feature level.
 	 * @param listener the listener, which is called on the replica's loop
 	 */
 	public void onReplaced(Runnable listener) {
@@ -122,10 +121,8 @@ public final class ChangeFeed implements ChangeObserver {
 	}
 
 	/**
-	 * Return the current keys of a small map. May be called only from within a listener.
-	 * @param map a map of this application
-	 * @param <K> the key type
-	 * @return the keys, in order
+	 * Return the current keys of a small map, in order. May be called only from within a
+	 * listener.
 	 */
 	public <K> List<K> keys(ReplicatedMap<K, ?> map) {
 		List<K> keys = new ArrayList<>();
@@ -198,7 +195,8 @@ public final class ChangeFeed implements ChangeObserver {
 	}
 
 	/**
-	 * Called with the time and the agreed versions of the applied state.
+	 * Record the replicated time of the applied state, and the protocol version and
+	 * application feature level that the group has agreed on.
 	 */
 	void reached(long newTimeNanos, Versions newVersions) {
 		this.timeNanos = newTimeNanos;
@@ -240,9 +238,6 @@ public final class ChangeFeed implements ChangeObserver {
 		this.awaited.changed(map, key);
 	}
 
-	/**
-	 * A listener and the map that it listens to.
-	 */
 	private record Subscription<K, V>(TypedMap<K, V> map, ChangeListener<K, V> listener) {
 
 		private Runnable changed(int group, long opNumber, byte[] key, byte @Nullable [] before,

@@ -68,9 +68,6 @@ public interface ChangeListener<K, V> {
 		 * Create a change from its serialized form, as received from another process.
 		 * @param map the local declaration of the map
 		 * @param group the number of the group that made the change
-		 * @param encoded the serialized change
-		 * @param <K> the key type
-		 * @param <V> the value type
 		 */
 		public static <K, V> Change<K, V> of(ReplicatedMap<K, V> map, int group, EncodedChange encoded) {
 			return new Change<>((TypedMap<K, V>) map, group, encoded.opNumber(), encoded.key(), encoded.before(),
@@ -79,7 +76,6 @@ public interface ChangeListener<K, V> {
 
 		/**
 		 * Return this change in a form that can be sent to another process.
-		 * @return the serialized change
 		 */
 		public EncodedChange encoded() {
 			return new EncodedChange(map(), this.opNumber, this.encodedKey, this.encodedBefore, this.encodedAfter);
@@ -138,8 +134,8 @@ public interface ChangeListener<K, V> {
 		}
 
 		/**
-		 * Return the size of this change, for callers that buffer changes.
-		 * @return the total size of the key and values in bytes
+		 * Return the total size of the key and values in bytes, for callers that buffer
+		 * changes.
 		 */
 		public int bytes() {
 			return this.encodedKey.length + ((this.encodedBefore != null) ? this.encodedBefore.length : 0)

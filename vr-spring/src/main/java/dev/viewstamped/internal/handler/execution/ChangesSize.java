@@ -15,14 +15,17 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ChangesSize implements ChangeObserver {
 
-	/** The limit for all changes. In Base64, it fits the lowest command size limit. */
+	/**
+	 * The limit for all changes of one command. It is chosen so that the changes, encoded
+	 * as Base64, can be sent to another group even with the lowest command size limit.
+	 */
 	public static final int MAX_BYTES = 700 * 1024;
 
 	private long bytes;
 
 	/**
-	 * Return the size of a change. Changes to map metadata count as zero, because they
-	 * depend on what else a group stores.
+	 * Return the size of a change. Changes to map metadata count as zero, so that a
+	 * command has the same size no matter which groups store its partitions.
 	 */
 	public static long of(String tree, byte[] key, byte @Nullable [] after) {
 		if (PartitionedMaps.describesMaps(tree)) {

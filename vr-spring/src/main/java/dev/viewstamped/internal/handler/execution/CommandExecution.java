@@ -69,7 +69,7 @@ final class CommandExecution {
 	/**
 	 * Prepare a command that has been admitted.
 	 * @param transaction its locks in other groups, if it has any
-	 * @param head the state that the whole log produces
+	 * @param head the state including all uncommitted log entries
 	 * @param quota the quota, with the size of that state
 	 */
 	CommandExecution(CommandOrigin origin, DecodedCall call, Invocation invocation, @Nullable Transaction transaction,
@@ -202,7 +202,8 @@ final class CommandExecution {
 
 	/**
 	 * Discard a command whose changes exceed the quota only because of transactions in
-	 * progress. A call with partition keys is deferred for a retry. Others are refused.
+	 * progress. A command with partition keys is retried automatically, and any other is
+	 * refused.
 	 */
 	private byte[] awaitRoom() {
 		if (this.call.footprint().partitions().isEmpty()) {
@@ -217,8 +218,8 @@ final class CommandExecution {
 	}
 
 	/**
-	 * Discard the handler's outcome and return the transaction's deferral, even if the
-	 * handler has caught the exception of a failed fetch from another group.
+	 * Discard the handler's result, and tell the caller to retry. This also applies if
+	 * the handler has caught the exception from a failed read of another group's data.
 	 */
 	private byte[] defer() {
 		return defer(Objects.requireNonNull(Objects.requireNonNull(this.transaction).deferral()));
@@ -261,7 +262,8 @@ final class CommandExecution {
 		if (failure instanceof Error) {
 			return failureRecord(reply, FailureCause.ERROR);
 		}
-		// An interrupt means a timeout, because a command on the loop cannot be aborted
+		// A command on the event loop is interrupted when it exceeds its time limit, so
+		// report an exception after an interrupt as a timeout
 		return failureRecord(reply, this.interrupted ? FailureCause.TIMEOUT : FailureCause.EXCEPTION);
 	}
 
@@ -294,7 +296,8 @@ final class CommandExecution {
 		if (this.transaction != null) {
 			this.transaction.appended(opNumber);
 		}
-		// The entry of an aborted command records a timeout, so ignore a later outcome
+		// An aborted command was logged as timed out, so ignore any outcome that its
+		// handler has set since
 		Outcome logged = this.aborted ? Outcome.COMPLETED : this.outcome;
 		this.origin.appended(opNumber, entry, logged);
 		Transactions.Claim reservation = this.aborted ? null : this.context.reservation();

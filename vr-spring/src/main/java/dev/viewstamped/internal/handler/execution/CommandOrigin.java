@@ -42,17 +42,20 @@ public interface CommandOrigin {
 	boolean isScheduled();
 
 	/**
-	 * Return whether the command may have caused an earlier primary to fail.
+	 * Return whether an earlier primary may have crashed while executing this command, as
+	 * is possible for a resent request or an overdue timer.
 	 */
 	boolean isSuspicious();
 
 	/**
-	 * Return the state that the command uses, given what its handler declares.
+	 * Return the partitions and global state that the command may access. A timer adds
+	 * the partition that it is stored in to those that the command declares.
 	 */
 	Footprint footprint(Footprint declared);
 
 	/**
-	 * Return a key that identifies the command across its attempts to get partitions.
+	 * Return a key that stays the same each time this command requests its partition
+	 * locks, so that a repeated request is recognized.
 	 */
 	Object claimKey();
 
@@ -80,8 +83,8 @@ public interface CommandOrigin {
 	}
 
 	/**
-	 * Add the consequences of a failure to the command's entry, which has no other
-	 * changes. May be called on any thread, and cannot read the state.
+	 * Add the changes that record a failure, such as a timer's retry, to the failed
+	 * command's log entry. May be called on any thread, and cannot read the state.
 	 */
 	default void failed(FailureCause cause, byte[] reply, WriteSetWriter record) {
 	}

@@ -9,8 +9,9 @@ import dev.viewstamped.internal.protocol.state.StateQuota;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Stores the commands that handlers schedule, and supplies them when they are due. A
- * scheduled command runs in place of a trigger command, which has no handler.
+ * Stores the commands that handlers schedule, and supplies them when they are due. To
+ * fire one, the primary is sent an empty trigger command, and executes the next due
+ * command in its place.
  */
 public interface CommandScheduler {
 
@@ -28,12 +29,14 @@ public interface CommandScheduler {
 	boolean cancel(UUID id);
 
 	/**
-	 * Return the name of the placeholder command that makes a due command run.
+	 * Return the name of the empty command that asks the primary to execute the next
+	 * scheduled command that is due.
 	 */
 	String triggerName();
 
 	/**
-	 * Select the command to run in place of a trigger. Called on the loop.
+	 * Select the next scheduled command that is due, which the primary executes in place
+	 * of the empty trigger command that it has received. Called on the loop.
 	 * @param quota the quota, with the size of the state that the command will see
 	 * @return the command, or {@code null} if none is due
 	 */

@@ -36,7 +36,7 @@ public final class CommandWatchdog {
 	/** The command that the previous call to {@link #watch()} found on the loop. */
 	private @Nullable CommandExecution watched;
 
-	/** The number of subsequent checks that found the same command. */
+	/** How many further calls to {@link #watch()} found the same command running. */
 	private int checks;
 
 	private final AtomicBoolean scheduled = new AtomicBoolean();
@@ -48,9 +48,6 @@ public final class CommandWatchdog {
 		this.failures = failures;
 	}
 
-	/**
-	 * Run a command on the calling thread, which is the loop.
-	 */
 	byte[] runOnLoop(CommandExecution execution) {
 		this.onLoop = execution;
 		schedule();

@@ -64,9 +64,6 @@ public final class DecodedCall {
 		return (this.message != null) ? this.message : this.mapper.decode(this.payload, this.handler.type());
 	}
 
-	/**
-	 * Invoke the handler, and serialize its result.
-	 */
 	byte[] invoke(@Nullable CallContext context) throws Throwable {
 		return this.mapper.encodeResult(this.handler.type(), this.handler.invoke(message(), context));
 	}

@@ -15,7 +15,10 @@ import tools.jackson.databind.json.JsonMapper;
  */
 public record Deferral(Kind kind, String reason, CallRouting.@Nullable Retry retry) {
 
-	/** The deferral for changes that fit the quota only once other transactions end. */
+	/**
+	 * The "try again" reply for a command whose changes will fit into the state quota
+	 * only after the transactions in progress have ended.
+	 */
 	public static final Deferral NO_ROOM = busy("transactions in progress hold the rest of the state quota");
 
 	/** The first byte of an encoded deferral, distinct from success and failure. */
@@ -30,9 +33,8 @@ public record Deferral(Kind kind, String reason, CallRouting.@Nullable Retry ret
 	}
 
 	/**
-	 * Decode a result.
-	 * @param result the result of a command or query
-	 * @return the deferral, or {@code null} if the result is something else
+	 * Decode the result of a command or query as a deferral, or return {@code null} if it
+	 * is not one.
 	 */
 	public static @Nullable Deferral in(byte[] result) {
 		return (result.length > 0 && result[0] == STATUS)

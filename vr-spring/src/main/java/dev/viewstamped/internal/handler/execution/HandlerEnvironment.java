@@ -33,8 +33,9 @@ record HandlerEnvironment(PayloadMapper mapper, HandlerFailures failures, Curren
 	}
 
 	/**
-	 * Return whether a call can skip the ownership and lock checks of
-	 * {@link Transactions}. The library's own calls use the receiving group's state.
+	 * Return whether a call can run without checking that this group owns its partitions
+	 * and that they are not locked. This applies to calls without partitions. A call that
+	 * uses the global state must also be in group 0, or be one of the library's own.
 	 */
 	boolean isUnrestricted(Handler handler, Footprint footprint, CallEnvelope envelope) {
 		return footprint == Footprint.NONE || (footprint == Footprint.GLOBAL && envelope.routing() == CallRouting.NONE

@@ -19,7 +19,8 @@ import org.jspecify.annotations.Nullable;
  * which the query was forwarded answers it as an unknown query.
  * <p>
  * The latest snapshot stays available until the next entry is applied. No snapshot is
- * taken unless a thread asks for one, because each one makes later changes copy pages.
+ * taken unless a thread asks for one, because the state is copy-on-write, so a snapshot
+ * makes later writes more expensive.
  */
 public final class LocalSnapshots {
 
@@ -33,8 +34,8 @@ public final class LocalSnapshots {
 	private final CurrentHandler handlers;
 
 	/**
-	 * The open requests, by the identity of their payloads. A payload that came over the
-	 * network is a copy, and so matches none.
+	 * The pending snapshot requests, keyed by the identity of the query's byte array. A
+	 * query from another process is a different array, and so is never found here.
 	 */
 	@SuppressWarnings("ArrayAsKeyOfSetOrMap")
 	private final Map<byte[], Request> requests = new ConcurrentHashMap<>();
@@ -42,18 +43,11 @@ public final class LocalSnapshots {
 	/** The applied state, or {@code null} if nobody has asked for it since it changed. */
 	private volatile @Nullable Captured latest;
 
-	/**
-	 * Create an instance.
-	 * @param applied returns a view of the applied state, on the loop
-	 */
 	LocalSnapshots(Supplier<StateView> applied, CurrentHandler handlers) {
 		this.applied = applied;
 		this.handlers = handlers;
 	}
 
-	/**
-	 * Return the cached snapshot of the applied state, or {@code null} if there is none.
-	 */
 	public @Nullable LocalSnapshot latest() {
 		Captured captured = this.latest;
 		return (captured != null) ? captured.snapshot : null;
@@ -88,9 +82,10 @@ public final class LocalSnapshots {
 	}
 
 	/**
-	 * Answer a query on the loop. Each request captures the state only once, so that the
-	 * snapshot is never paired with the log position of a retransmission's reply.
-	 * @return the result, or {@code null} if the query is not an open request
+	 * Capture the applied state for a snapshot query of this process. Called on the loop.
+	 * A retransmitted query captures nothing, because its reply may report a later log
+	 * position than that of the snapshot.
+	 * @return the result, or {@code null} if the query is not a pending snapshot request
 	 */
 	byte @Nullable [] answer(byte[] query) {
 		Request request = this.requests.remove(query);
@@ -128,7 +123,10 @@ public final class LocalSnapshots {
 
 	private static final class Request {
 
-		/** A marker, compared by identity, for the reply that captured the state. */
+		/**
+		 * The result that the local replica returns for this request. If the reply holds
+		 * this very array, it belongs to the execution that captured the snapshot.
+		 */
 		private final byte[] result = new byte[0];
 
 		private volatile @Nullable Captured captured;

@@ -26,9 +26,8 @@ public record PartialResult(BitSet slots, byte[] result) {
 	static final int MAX_RESULT_BYTES = QueryReply.MAX_RESULT_BYTES - HEADER_BYTES;
 
 	/**
-	 * Decode a result.
-	 * @param result the result of a query
-	 * @return the partial result, or {@code null} if the result is something else
+	 * Decode the result of a query as a partial result, or return {@code null} if it is
+	 * not one.
 	 */
 	public static @Nullable PartialResult in(byte[] result) {
 		return (result.length >= HEADER_BYTES && result[0] == STATUS)

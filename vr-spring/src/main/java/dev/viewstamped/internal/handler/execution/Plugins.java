@@ -69,7 +69,7 @@ public final class Plugins {
 	}
 
 	/**
-	 * Return the number of entries in all backlogs.
+	 * Return the number of entries in all trees registered with {@link #addBacklog}.
 	 * @param state returns a tree by its name
 	 */
 	public long backlogSize(Function<String, Tree> state) {

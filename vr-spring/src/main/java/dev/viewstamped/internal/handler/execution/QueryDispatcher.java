@@ -23,9 +23,9 @@ import dev.viewstamped.internal.spi.LongPoll;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Selects the handler, the time and the thread for a query. A query runs on another
- * thread, unless its type is faster to run than to dispatch. A long poll also runs on the
- * loop, so that it cannot miss a change.
+ * Finds the handler for a query, and decides when and on which thread it runs. A query
+ * runs on the event loop if its handler is faster than a switch to another thread. A long
+ * poll always runs on the loop, so that it cannot miss a change.
  *
  * @param registry the handlers
  * @param maps the replicated maps of the handlers
@@ -117,8 +117,7 @@ record QueryDispatcher(HandlerRegistry registry, ReplicatedMaps maps, ChangeFeed
 			return (poll.waitMillis() > 0) ? poll : null;
 		}
 		catch (UnreadableJsonException ex) {
-			// The query then runs as an ordinary one, which reports the error to its
-			// caller
+			// Run it as an ordinary query instead, which reports the decoding error
 			return null;
 		}
 	}

@@ -33,9 +33,6 @@ final class ServiceReader {
 		this.envelope = envelope;
 	}
 
-	/**
-	 * Run a query and return its encoded result or failure.
-	 */
 	byte[] runQuery(DecodedCall query) {
 		Handler handler = query.handler();
 		CallScope scope = CallScope.NONE;
@@ -44,7 +41,8 @@ final class ServiceReader {
 			scope = this.environment.propagation().receive(HandlerKind.QUERY, handler.name(), this.envelope);
 			traceId = (scope != CallScope.NONE) ? this.environment.propagation().traceId() : null;
 			byte[] result = call(handler, () -> query.invoke(null));
-			// Apply the command limit, as a multi-partition query may run as a command
+			// A query on several partitions runs as a command if they are in different
+			// groups. Apply the size limit of commands here too, so that both cases agree
 			int maxBytes = this.environment.maxPayloadBytes();
 			return (result.length > maxBytes && query.footprint().maySpanGroups()) ? this.environment.failures()
 				.resultTooLarge(new FailedCall(handler, true, traceId), result.length, maxBytes) : result;

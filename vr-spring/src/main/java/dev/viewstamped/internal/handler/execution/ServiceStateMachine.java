@@ -176,7 +176,8 @@ public final class ServiceStateMachine implements StateMachine {
 	}
 
 	/**
-	 * Return the application level of the applied state. Must be called on the loop.
+	 * Return the application's feature level that the group has agreed on in rolling
+	 * upgrades, as of the applied state. Must be called on the loop.
 	 */
 	public int level() {
 		return this.changes.versions().level();
@@ -207,9 +208,6 @@ public final class ServiceStateMachine implements StateMachine {
 		return this.propagation;
 	}
 
-	/**
-	 * Return the source of snapshots for reads on other threads.
-	 */
 	public LocalSnapshots snapshots() {
 		return this.snapshots;
 	}

@@ -14,9 +14,9 @@ import org.jspecify.annotations.Nullable;
 public interface Transaction {
 
 	/**
-	 * Return whether the handler may have to fetch entries, and so must not run on the
-	 * loop.
-	 * @return {@code true} if a participant has left entries out of its reply
+	 * Return whether the handler may block to read map entries from another group, and so
+	 * must not run on the event loop. That is the case if a group did not send all
+	 * entries of a partition when it granted the lock.
 	 */
 	boolean mayFetch();
 
@@ -35,9 +35,9 @@ public interface Transaction {
 	@Nullable StateQuota quotaOf(Partition partition, StateLayout layout);
 
 	/**
-	 * Return the deferral that replaces the handler's result if a fetch from another
-	 * group has failed, or if a quota has no space for the changes yet.
-	 * @return the deferral, or {@code null} if the handler's result stands
+	 * Return the "try again" reply that replaces the handler's result if reading from
+	 * another group has failed, or if a state quota has no space for the changes yet.
+	 * @return the reply, or {@code null} if the handler's result is valid
 	 */
 	@Nullable Deferral deferral();
 
@@ -49,12 +49,11 @@ public interface Transaction {
 	long collect(long localBytes);
 
 	/**
-	 * Add a decision record for each participant that has changes. The commit of the
-	 * entry is the commit point of the transaction, unless there is a {@link #deferral()}
-	 * afterwards.
-	 * @param record the command's entry
-	 * @param quota the local quota
-	 * @throws RuntimeException if a participant could not apply its changes
+	 * Add the commit decision for each other group that has changes to the command's log
+	 * entry. The transaction commits when that log entry commits. If {@link #deferral()}
+	 * returns a value after this call, the caller must discard the log entry instead.
+	 * @param record the command's log entry
+	 * @throws RuntimeException if another group could not apply its changes
 	 */
 	void decide(WriteSetWriter record, StateQuota quota);
 

@@ -55,21 +55,17 @@ public interface Transactions {
 	}
 
 	/**
-	 * Return whether the named command continues or ends a transaction, a slot move or a
-	 * pause, as opposed to requesting new locks.
+	 * Return whether the named command is one that groups send each other, other than a
+	 * request for new partition locks. Such commands let work in progress finish.
 	 */
 	default boolean isEssential(String name) {
 		return false;
 	}
 
 	/**
-	 * Execute a command that this instance {@link #handles}.
-	 * @param name the name of the command
-	 * @param command the command
-	 * @param invocation the position and time of its entry
-	 * @param head the state that the whole log produces
-	 * @param quota the quota of that state
-	 * @return the payload of the entry, or the signal to wait for
+	 * Execute a command that another group has sent.
+	 * @param head the state including all uncommitted log entries
+	 * @return the payload of the log entry, or the signal to wait for
 	 */
 	default HandlerResult execute(String name, byte[] command, Invocation invocation, SpeculativeState head,
 			StateQuota quota) {
@@ -77,21 +73,17 @@ public interface Transactions {
 	}
 
 	/**
-	 * Answer a query that this instance {@link #handles}.
-	 * @param name the name of the query
-	 * @param query the query
-	 * @param applied the applied state
+	 * Answer a query that another group has sent.
 	 */
 	default HandlerResult answer(String name, byte[] query, StateView applied) {
 		throw new IllegalStateException("No handler for the query '%s'".formatted(name));
 	}
 
 	/**
-	 * Decide whether a command of the application can run. If it can, its entry is the
-	 * next one.
-	 * @param claim the command
-	 * @param head the state that the whole log produces
-	 * @return the decision
+	 * Decide whether a command of the application can run. If it can, it is executed
+	 * next.
+	 * @param claim the command's request for the partitions that it declares
+	 * @param head the state including all uncommitted log entries
 	 */
 	default Admission admit(Claim claim, SpeculativeState head) {
 		return Admission.LOCAL;
@@ -104,7 +96,8 @@ public interface Transactions {
 	 * @param slots the slots that a part of {@code queryAll} asks for, or {@code null}.
 	 * Those that this group does not own are cleared
 	 * @param applied the applied state
-	 * @param sinceOpNumber the last entry whose lock the query must wait for
+	 * @param sinceOpNumber the query waits only for partition locks that were taken at or
+	 * before this op-number
 	 * @return the decision, which never has a transaction
 	 */
 	default Admission admit(Footprint footprint, @Nullable UUID groupId, @Nullable BitSet slots, StateView applied,
@@ -113,10 +106,10 @@ public interface Transactions {
 	}
 
 	/**
-	 * Reserve partitions for a background job, so that it is the next to use them. This
-	 * replaces the job's previous reservation.
-	 * @param claim the job
-	 * @param head the state that the whole log produces
+	 * Reserve the partitions that a background job is waiting for, so that the job gets
+	 * their locks next. This replaces the job's earlier request.
+	 * @param claim the job's request for the partitions
+	 * @param head the state including all uncommitted log entries
 	 */
 	default void reserve(Claim claim, SpeculativeState head) {
 	}
@@ -143,7 +136,7 @@ public interface Transactions {
 	 * @param footprint what it declares
 	 * @param groupId the ID that the caller expects this group to have, if any
 	 * @param sinceNanos when the call first asked. Older calls get a lock first
-	 * @param nowNanos the group's time. Both are in nanoseconds since the Unix epoch
+	 * @param nowNanos the replicated time, in nanoseconds since the Unix epoch
 	 * @param late whether the caller cannot wait any longer
 	 */
 	record Claim(Object key, String command, Footprint footprint, @Nullable UUID groupId, long sinceNanos,

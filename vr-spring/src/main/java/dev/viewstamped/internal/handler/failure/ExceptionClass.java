@@ -40,7 +40,7 @@ final class ExceptionClass {
 	private final SingletonSupplier<Constructor<?>> constructor = SingletonSupplier.of(this::messageConstructor);
 
 	/**
-	 * Inspect a class.
+	 * Find the fields of an exception class that can be sent.
 	 * @throws RuntimeException if a field is not accessible, as in some JDK exceptions
 	 */
 	ExceptionClass(Class<?> type, JsonMapper mapper, AllowedExceptions allowed) {
@@ -51,7 +51,8 @@ final class ExceptionClass {
 	}
 
 	/**
-	 * Collect the fields to send, by name, so that they may move to a superclass later.
+	 * Collect the fields to send. They are identified by name alone, so that a later
+	 * release can move a field to a superclass.
 	 */
 	private void addFields(Class<?> declaring, JsonMapper mapper) {
 		if (declaring == Throwable.class) {
@@ -63,7 +64,8 @@ final class ExceptionClass {
 				field.setAccessible(true);
 				String name = field.getName();
 				while (this.fields.containsKey(name)) {
-					// Make the name unique, as this field hides one of a superclass
+					// A superclass has a field with the same name, so make this name
+					// unique
 					name += "'";
 				}
 				this.fields.put(name, new SentField(field, codecOf(field, mapper)));
@@ -87,9 +89,6 @@ final class ExceptionClass {
 				: FieldCodec.of(mapper, field.getGenericType()).withEnumsOf(field.getType(), this.allowed);
 	}
 
-	/**
-	 * Return whether the class overrides {@link Throwable#getMessage()}.
-	 */
 	boolean computesMessage() {
 		return this.computesMessage;
 	}

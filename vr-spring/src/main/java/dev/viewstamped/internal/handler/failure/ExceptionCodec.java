@@ -31,7 +31,10 @@ final class ExceptionCodec {
 
 	static final int MAX_BYTES = 8 * 1024;
 
-	/** The length to truncate to. At 3 bytes per character, class names still fit. */
+	/**
+	 * The length to which an exception's message is truncated. Even at 3 bytes per
+	 * character, this leaves space for the class names within {@link #MAX_BYTES}.
+	 */
 	private static final int MAX_MESSAGE_LENGTH = MAX_BYTES / 4;
 
 	private static final Log logger = NonBlockingLog.of(ExceptionCodec.class);
@@ -51,8 +54,8 @@ final class ExceptionCodec {
 
 	/**
 	 * Serialize an exception.
-	 * @param expected whether the application expects the caller to receive it, and
-	 * should be told if that is impossible
+	 * @param expected whether the exception is meant for the caller, so that a warning is
+	 * logged if it cannot be sent completely
 	 * @return the bytes, or {@code null} if none of its classes can be written
 	 */
 	byte @Nullable [] write(Throwable exception, boolean expected) {
@@ -123,8 +126,8 @@ final class ExceptionCodec {
 
 	/**
 	 * Rebuild an exception.
-	 * @param description the message for a superclass, in case the original class
-	 * computed its message
+	 * @param description the message to use if a superclass is built instead of the
+	 * original class, and the original stored no message
 	 * @return the exception, or {@code null} if none of its classes is allowed and can be
 	 * built
 	 */
@@ -156,7 +159,8 @@ final class ExceptionCodec {
 			Exception exception = exceptionClass.build(
 					(message != null || exceptionClass.computesMessage()) ? message : fallbackMessage, fields,
 					(reason) -> reportOmission(type, reason));
-			// These calls fail if they depend on a field that was not sent
+			// Check that the rebuilt exception works without the fields that were not
+			// sent
 			exception.getMessage();
 			if (HttpError.WEB_PRESENT) {
 				WebErrors.checkComplete(exception);

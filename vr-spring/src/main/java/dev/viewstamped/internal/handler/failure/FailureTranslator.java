@@ -43,10 +43,6 @@ public final class FailureTranslator {
 
 	private final ExceptionCodec exceptions;
 
-	/**
-	 * Create a translator.
-	 * @param mapper the mapper for the fields of exceptions
-	 */
 	public FailureTranslator(JsonMapper mapper) {
 		this.exceptions = new ExceptionCodec(this.allowed, mapper);
 	}
@@ -72,7 +68,8 @@ public final class FailureTranslator {
 	}
 
 	/**
-	 * Return whether a throws clause would make an exception a refusal.
+	 * Return whether declaring this exception in the handler's throws clause would make
+	 * it count as a deliberate refusal of the call, instead of an unexpected failure.
 	 */
 	public static boolean canBeDeclaredAsRefusal(Throwable thrown) {
 		return AllowedExceptions.isSpecific(thrown.getClass()) && HttpError.of(thrown).status() == 0;
@@ -123,7 +120,8 @@ public final class FailureTranslator {
 			return new CommandFailedException(code, description, standIn);
 		}
 		if (standIn != null && HttpError.of(rebuilt).status() == 0 && Denial.of(rebuilt) == Denial.NONE) {
-			// Restore the HTTP status or denial of a cause or subclass that was not sent
+			// The HTTP status or security denial came from a cause or subclass that was
+			// not sent, so add a substitute cause that carries it
 			rebuilt.initCause(standIn);
 		}
 		if (details.refusal()) {

@@ -107,9 +107,9 @@ record FieldCodec(Function<Object, byte[]> writer, Function<byte[], @Nullable Ob
 	}
 
 	/**
-	 * Create a codec for one of Spring's types, which is sent in a simpler form. That
-	 * form may contain values for an HTTP response, so it is written with Jackson's
-	 * defaults.
+	 * Create a codec that converts a field of one of Spring's types to a simpler class
+	 * for sending. It uses Jackson's default mapper, because the field may hold arbitrary
+	 * values that are meant for an HTTP response.
 	 */
 	static <T, F> FieldCodec via(Class<T> type, Class<F> form, Function<T, F> toForm, Function<F, T> fromForm) {
 		return new FieldCodec((value) -> JsonMapper.shared().writeValueAsBytes(toForm.apply(type.cast(value))),

@@ -7,10 +7,6 @@ import org.springframework.util.StringUtils;
 /**
  * A mismatch that {@link RoundTripCheck} found between an object and the result of its
  * JSON round trip, with the path and a suggested fix.
- *
- * @param path the path to the mismatch
- * @param problem a description of the mismatch
- * @param remedy the suggested fix
  */
 public record Difference(String path, String problem, String remedy) {
 

@@ -65,17 +65,14 @@ public final class JsonCheck {
 	}
 
 	/**
-	 * Check a type.
-	 * @return a description of the problem, or {@code null} if there is none
+	 * Return a description of why Jackson cannot handle a type, or {@code null} if it
+	 * can.
 	 */
 	public @Nullable String problemWith(JavaType type) {
 		Problem problem = find(type);
 		return (problem != null) ? problem.toString() : null;
 	}
 
-	/**
-	 * Return the suggested fix for the problem that was found.
-	 */
 	public String remedy() {
 		String name = (this.refused != null) ? this.refused.getName() : "";
 		if (name.equals(KOTLIN_RESULT)) {
@@ -150,7 +147,10 @@ public final class JsonCheck {
 		return null;
 	}
 
-	/** Check a property. A constructor parameter needs an instantiable collection. */
+	/**
+	 * Check that Jackson can deserialize a property. If it is a constructor parameter of
+	 * an abstract collection type, Jackson must know an implementation of that type.
+	 */
 	private @Nullable Problem problemOf(SettableBeanProperty property) {
 		JavaType type = property.getType();
 		if (property.isCreatorProperty() && type.isContainerType() && type.isAbstract()

@@ -152,8 +152,8 @@ public final class RoundTripCheck {
 	}
 
 	/**
-	 * Return whether a read-only copy may have another collection class. Its consumer
-	 * sees only the declared interface, unless the declared type is {@code Object}.
+	 * Return whether it is acceptable that a collection was deserialized as another kind
+	 * of collection. It can be if the result is only read through its declared type.
 	 */
 	private boolean isEquivalentForReading(Object written, Object read) {
 		if (this.purpose == Purpose.READ && written instanceof Collection && read instanceof List) {
@@ -167,7 +167,8 @@ public final class RoundTripCheck {
 		if (written instanceof Pattern pattern && pattern.flags() != ((Pattern) read).flags()) {
 			return false;
 		}
-		// Compare as strings: URL.equals does a DNS lookup, and others lack equals
+		// Compare these types as strings, because URL.equals does a DNS lookup, and types
+		// such as Pattern and AtomicLong do not override equals
 		boolean byString = written instanceof CharSequence || written instanceof URL || written instanceof Pattern
 				|| written instanceof JsonNode
 				|| written.getClass().getPackageName().equals("java.util.concurrent.atomic");
@@ -208,7 +209,8 @@ public final class RoundTripCheck {
 		boolean same = !traits.isPlain() && traits.behaviour().equals(others.behaviour())
 				&& areAlike(traits.comparator(), others.comparator());
 		boolean modifiable = !this.purpose.isReadOnly() && !written.getClass().getName().contains("$Unmodifiable");
-		// Report lost behaviour, except for read-only lists, which all behave alike
+		// Report if deserialization lost a trait such as a comparator. Lists that are
+		// never modified are exempt, because only their elements matter
 		if (!same && !traits.isReplaceableBy(others, modifiable) && (modifiable || !(written instanceof List))) {
 			return Difference.ofBehaviour(traits.isPlain() ? "is in insertion order" : traits.behaviour());
 		}
@@ -233,7 +235,8 @@ public final class RoundTripCheck {
 	}
 
 	/**
-	 * Run a trial comparison, whose objects are recorded as compared only if they match.
+	 * Run a comparison that is allowed to fail. The objects that it visits count as
+	 * already compared only if it succeeds, so that a later attempt checks them again.
 	 */
 	private @Nullable Difference attempt(boolean exactly, Function<RoundTripCheck, @Nullable Difference> comparison) {
 		RoundTripCheck scope = new RoundTripCheck(this, exactly);
@@ -287,7 +290,8 @@ public final class RoundTripCheck {
 
 	/**
 	 * Match each written element with an element that was read back, in any order.
-	 * @param inOrder what to report for an element that resembles no copy
+	 * @param inOrder the difference that a comparison in order has found, which is
+	 * reported if an element has no counterpart
 	 */
 	private @Nullable Difference compareInAnyOrder(Collection<?> written, Collection<?> read, boolean entries,
 			@Nullable Difference inOrder) {
@@ -314,7 +318,8 @@ public final class RoundTripCheck {
 	}
 
 	/**
-	 * Remove a candidate that matches an element, or return how the first one differs.
+	 * Remove from the deserialized candidates one that equals the original element.
+	 * @return {@code null} if one was found, or else the difference from the first one
 	 */
 	private @Nullable Difference removeMatch(@Nullable Object element, List<Object> candidates, boolean entry,
 			int index, boolean exactly) {
@@ -395,19 +400,22 @@ public final class RoundTripCheck {
 	 */
 	public enum Purpose {
 
-		/** The copy may be stored and modified. */
+		/** The deserialized value may be stored and modified. */
 		STORE,
 
-		/** The copy is a query, a result or an event, which is only read. */
+		/** The deserialized value is a query, result or event, and is only read. */
 		READ,
 
 		/**
-		 * The copy is only read, but part of the value is declared as {@code Object} and
-		 * will be cast.
+		 * The deserialized value is only read, but a part of it is declared as {@code
+		 * Object}, so the application may cast that part to its original class.
 		 */
 		READ_UNTYPED,
 
-		/** The copy is the stored value, deserialized again for dirty checking. */
+		/**
+		 * The copy is the stored value, which is deserialized again to find out whether a
+		 * command has modified the original object.
+		 */
 		DIRTY_CHECK;
 
 		boolean isReadOnly() {

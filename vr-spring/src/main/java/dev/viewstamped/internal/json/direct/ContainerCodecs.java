@@ -58,7 +58,8 @@ final class ContainerCodecs {
 			Collection<@Nullable Object> read = this.factory.get();
 			in.open('[');
 			while (in.separate()) {
-				// Leave duplicates to Jackson, as the field's own set may keep them
+				// Fall back to Jackson if a set drops a duplicate, because the target
+				// field's own set may compare elements differently and keep it
 				NotDirectException.require(read.add(this.elements.readNullable(in)));
 			}
 			in.close(']');
@@ -139,9 +140,7 @@ final class ContainerCodecs {
 	}
 
 	/**
-	 * Codec for the numeric keys of a map, which JSON has as strings.
-	 *
-	 * @param number the codec for the number
+	 * Codec for the numeric keys of a map, which JSON represents as strings.
 	 */
 	record OfNumericKey(DirectCodec number) implements DirectCodec {
 
@@ -165,8 +164,6 @@ final class ContainerCodecs {
 
 	/**
 	 * Codec for {@link Optional}.
-	 *
-	 * @param content the codec for the content
 	 */
 	record OfOptional(DirectCodec content) implements DirectCodec {
 

@@ -11,9 +11,6 @@ import tools.jackson.databind.json.JsonMapper;
  * {@link DirectCodec} that lets Jackson read and write a single token, so that one
  * uncommon property, such as a {@code ZonedDateTime}, does not slow down the rest of its
  * value.
- *
- * @param writer writes the token
- * @param reader reads the token
  */
 record DelegatingCodec(ObjectWriter writer, ObjectReader reader) implements DirectCodec {
 

@@ -16,7 +16,7 @@ public interface DirectCodec {
 	/**
 	 * Write a value.
 	 * @return a copy equal to what reading the JSON would return, for the round-trip
-	 * check. It shares immutable parts with the value, which is cheaper than parsing
+	 * check. Building it while writing is cheaper than parsing the JSON
 	 */
 	Object write(Object value, JsonOutput out) throws Exception;
 

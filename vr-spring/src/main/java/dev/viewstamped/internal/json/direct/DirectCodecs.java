@@ -128,7 +128,7 @@ public final class DirectCodecs {
 		if (serializerOf(type) instanceof BeanSerializerBase) {
 			return ofObject(type);
 		}
-		// Leave Object and JsonNode to Jackson, as they are rarely a single JSON token
+		// DelegatingCodec reads only scalars, so it does not suit Object or JsonNode
 		NotDirectException.require(raw != Object.class && !JsonNode.class.isAssignableFrom(raw));
 		return new DelegatingCodec(this.mapper, type);
 	}
@@ -170,7 +170,7 @@ public final class DirectCodecs {
 		NotDirectException.require(deserializers.contains(deserializer.getClass()));
 		ValueInstantiator instantiator = ((ValueInstantiator.Gettable) deserializer).getValueInstantiator();
 		NotDirectException.require(instantiator.canCreateUsingDefault() && !instantiator.canCreateUsingDelegate());
-		// Sharing the context is safe, as the instantiator uses it only for errors
+		// Threads may share this context, as Jackson uses it here only to report errors
 		DeserializationContext context = this.reading;
 		return () -> (C) instantiator.createUsingDefault(context);
 	}
@@ -191,7 +191,7 @@ public final class DirectCodecs {
 		List<SealedCodec.Subtype> subtypes = new ArrayList<>();
 		for (Class<?> permitted : permittedBy(type.getRawClass())) {
 			JavaType subtype = types.getTypeIdResolver().typeFromId(this.reading, permitted.getSimpleName());
-			// Jackson handles the values of other classes, such as enums and singletons
+			// Leave subtypes that are not plain beans (enums, singletons) to Jackson
 			if (subtype != null && subtype.hasRawClass(permitted) && SingletonDeserializer.of(permitted) == null
 					&& serializerOf(subtype) instanceof BeanSerializerBase) {
 				subtypes.add(new SealedCodec.Subtype(permitted, permitted.getSimpleName(), ofObject(subtype)));
@@ -257,7 +257,8 @@ public final class DirectCodecs {
 	 */
 	private static boolean isSettable(SettableBeanProperty property) {
 		if (property instanceof InitializedCollection collection && collection.isFinalField()) {
-			// Allow only these types, as others could reorder the elements in transit
+			// The elements pass through a temporary collection of the declared type, so
+			// allow only types that keep their order
 			return Set.of(List.class, Set.class, Map.class, Collection.class)
 				.contains(property.getType().getRawClass());
 		}

@@ -79,9 +79,6 @@ public final class JsonInput {
 		return true;
 	}
 
-	/**
-	 * Check that a string comes next, without consuming it.
-	 */
 	void expectString() throws NotDirectException {
 		NotDirectException.require(peek() == '"');
 	}

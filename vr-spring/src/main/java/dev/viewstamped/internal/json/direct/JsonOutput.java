@@ -56,9 +56,6 @@ public final class JsonOutput extends ByteWriter {
 		writeByte(bracket);
 	}
 
-	/**
-	 * Write a comma, unless this is the first element or property.
-	 */
 	void separate() {
 		byte last = buffer()[position() - 1];
 		if (last != '[' && last != '{') {

@@ -74,11 +74,9 @@ public final class JsonStrings {
 	}
 
 	/**
-	 * Return the index of the first byte that needs escaping or equals the additional
-	 * search byte. Subtracting a limit from a smaller byte sets its high bit through the
-	 * borrow. The same happens when one is subtracted from a byte that the XOR has
-	 * zeroed. The borrow may also flag later bytes, which is harmless because only the
-	 * first match counts.
+	 * Return the index of the first byte that needs escaping or equals the byte that is
+	 * repeated in {@code others}. Tests eight bytes at a time with the usual "has a zero
+	 * byte" bit trick, whose false positives occur only after the first real match.
 	 */
 	private static int scan(long others, byte[] bytes, int from, int end) {
 		int index = from;

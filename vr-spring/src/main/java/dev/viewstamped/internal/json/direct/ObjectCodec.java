@@ -46,13 +46,12 @@ final class ObjectCodec implements DirectCodec {
 	/** The properties, added after construction because the type may be recursive. */
 	private Property[] properties = {};
 
-	/** Whether this is a record all of whose components are written from their fields. */
+	/**
+	 * Whether the type is a record that Jackson serializes by reading exactly its fields,
+	 * without calling accessors.
+	 */
 	private boolean transparent;
 
-	/**
-	 * Create a codec that has no properties yet.
-	 * @param creator the constructor or factory method
-	 */
 	ObjectCodec(Class<?> type, Executable creator) throws IllegalAccessException {
 		this.type = type;
 		this.arguments = creator.getParameterCount();
@@ -196,8 +195,8 @@ final class ObjectCodec implements DirectCodec {
 	 * @param getter reads that member
 	 * @param argument its index among the creator's arguments, or -1
 	 * @param setter sets it, or {@code null} if it is an argument of the creator
-	 * @param collection set if the field's initializer may determine the kind of
-	 * collection
+	 * @param collection deserializes into the kind of collection that the field's
+	 * initializer creates, or {@code null} for an ordinary property
 	 */
 	private record Property(byte[] label, DirectCodec codec, boolean primitive, boolean omitsNull, Member source,
 			MethodHandle getter, int argument, @Nullable MethodHandle setter,

@@ -65,7 +65,6 @@ enum ScalarCodec implements DirectCodec {
 	DECIMAL(BigDecimal.class) {
 		@Override
 		public Object read(JsonInput in) throws NotDirectException {
-			// The check calls toString(), which BigDecimal caches for the next write
 			return readLiteral(in, BigDecimal::new);
 		}
 	},
@@ -120,9 +119,6 @@ enum ScalarCodec implements DirectCodec {
 		this.type = type;
 	}
 
-	/**
-	 * Return the codec for a class, or {@code null} if there is none.
-	 */
 	static @Nullable ScalarCodec of(Class<?> type) {
 		return Arrays.stream(values()).filter((codec) -> codec.type == type).findFirst().orElse(null);
 	}

@@ -8,8 +8,6 @@ import dev.viewstamped.internal.json.mapper.NotDirectException;
 
 /**
  * {@link DirectCodec} for a sealed type, whose first property names the class.
- *
- * @param subtypes the permitted classes
  */
 record SealedCodec(List<Subtype> subtypes) implements DirectCodec {
 

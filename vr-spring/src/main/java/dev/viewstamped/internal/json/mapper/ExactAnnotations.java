@@ -65,7 +65,8 @@ public final class ExactAnnotations extends JacksonAnnotationIntrospector {
 	/**
 	 * Always include every property, because an omitted empty list would be deserialized
 	 * as {@code null}. The exception is a {@code null} {@link Optional} outside a record.
-	 * It would be read back as empty, which means something else in a patch object.
+	 * It is omitted, because Jackson would read it back as {@code Optional.empty()}, and
+	 * a class may distinguish the two ("leave unchanged" and "clear").
 	 */
 	@Override
 	public JsonInclude.Value findPropertyInclusion(MapperConfig<?> config, Annotated annotated) {
@@ -85,9 +86,10 @@ public final class ExactAnnotations extends JacksonAnnotationIntrospector {
 	}
 
 	/**
-	 * Include properties that are ignored in only one direction. Unknown properties never
-	 * cause a failure, but must still be reported so that {@link UnknownProperties} can
-	 * preserve them.
+	 * Override {@code @JsonIgnoreProperties} where it would lose data. A property with
+	 * {@code allowGetters} or {@code allowSetters} is both written and read.
+	 * {@code ignoreUnknown} is turned off, so that Jackson reports unknown properties and
+	 * {@link UnknownProperties} can preserve them.
 	 */
 	@Override
 	public JsonIgnoreProperties.Value findPropertyIgnoralByName(MapperConfig<?> config, Annotated annotated) {

@@ -63,7 +63,7 @@ public final class ExactJson {
 	}
 
 	/**
-	 * Create a mapper with the application's modules.
+	 * Create a mapper to which the application's customizers are applied.
 	 */
 	public static JsonMapper mapper(List<Consumer<JsonMapper.Builder>> customizers) {
 		JsonMapper.Builder builder = builder();
@@ -72,9 +72,9 @@ public final class ExactJson {
 	}
 
 	/**
-	 * Return whether a mapper has the application's modules. A module can change how any
-	 * type is written, in ways that no inspection reveals, and may write other bytes each
-	 * time. Optimizations that predict the JSON must then be disabled.
+	 * Return whether a mapper was built with the application's customizers. They can add
+	 * Jackson modules that write any type differently, even from one call to the next, so
+	 * optimizations that predict the JSON must then be disabled.
 	 */
 	public static boolean isCustomized(JsonMapper mapper) {
 		return mapper instanceof CustomizedMapper;
@@ -132,9 +132,6 @@ public final class ExactJson {
 		return path.toString();
 	}
 
-	/**
-	 * Describe a serialization or deserialization failure, including its path.
-	 */
 	public static String describe(JacksonException ex) {
 		String path = pathOf(ex);
 		return path.isEmpty() ? ex.getOriginalMessage() : path + ": " + ex.getOriginalMessage();

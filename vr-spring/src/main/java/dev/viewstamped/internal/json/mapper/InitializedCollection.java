@@ -82,7 +82,7 @@ public final class InitializedCollection extends SettableBeanProperty.Delegating
 	 * Variant of {@link #deserializeAndSet} for a {@code DirectCodec}.
 	 * @param read the deserialized collection
 	 * @param setter sets the property
-	 * @return {@code false} if the property is to be set like any other
+	 * @return {@code false} if nothing was set, so the caller must set the property
 	 * @throws NotDirectException if a final field does not start with an empty collection
 	 * of its own
 	 */
@@ -157,7 +157,8 @@ public final class InitializedCollection extends SettableBeanProperty.Delegating
 
 	/**
 	 * Convert a deserialized collection to the kind that the field's initializer creates,
-	 * if that preserves its elements and order. The field may have held another kind.
+	 * such as a sorted set. Skip this if it would change the elements or their order,
+	 * because the application may have assigned another kind to the field.
 	 */
 	@SuppressWarnings("unchecked")
 	private void restoreBehaviour(Object initial, Object instance) {

@@ -26,7 +26,7 @@ public final class EnumNames {
 	}
 
 	/**
-	 * Return the stored name of a constant, which no customizer affects.
+	 * Return the stored name of a constant, which JSON mapper customizers do not affect.
 	 */
 	public static String of(Enum<?> constant) {
 		return of(constant, PLAIN);
@@ -62,10 +62,10 @@ public final class EnumNames {
 
 	/**
 	 * Check that each enum constant in a key type has the same name in JSON values as in
-	 * keys, and no alias. Otherwise a rename could keep values readable but hide keys.
-	 * @param keyType a valid key type
+	 * keys, and no {@code @JsonAlias}. Keys ignore aliases, so after a rename with an
+	 * alias, values would stay readable but lookups would miss the old keys.
 	 * @param values the mapper for the values
-	 * @throws IllegalArgumentException if there is another name
+	 * @throws IllegalArgumentException if a constant has a second name
 	 */
 	public static void checkAgreement(Class<?> keyType, JsonMapper values) {
 		if (keyType.isRecord()) {
@@ -92,7 +92,8 @@ public final class EnumNames {
 						+ "have '%s'. Name the constant with @JsonProperty in the enum itself, or use a string instead")
 					.formatted(subject, inValues, name));
 		for (String alias : (aliases != null) ? aliases : new String[0]) {
-			// Allow the Java name as an alias: it prepares a rename, and no key uses it
+			// Allow the constant's Java name as an alias. If it differs from the stored
+			// name, no key contains it, so no lookup can miss an entry
 			Assert.isTrue(name.equals(alias) || constant.name().equals(alias),
 					() -> ("%s has the alias '%s', but keys and indexes find a constant under one name only. If entries "
 							+ "were stored with that name, replace the alias with @JsonProperty(\"%2$s\"). "

@@ -47,8 +47,6 @@ public final class KeyCodec<K> implements RangeDecoder<K> {
 
 	/**
 	 * Create the codec for a partitioned map. Its keys are ordered within each partition.
-	 * @param <K> the type of the keys
-	 * @param type the class of the keys
 	 * @throws IllegalArgumentException if the type is not supported
 	 */
 	public static <K> KeyCodec<K> partitioned(Class<K> type) {
@@ -56,9 +54,9 @@ public final class KeyCodec<K> implements RangeDecoder<K> {
 	}
 
 	/**
-	 * Return the position of the {@link Partition} in the encoded keys. The library's own
-	 * maps have a partition as the first component of a record, after its presence byte.
-	 * @return the position, or -1 if the entries do not belong to partitions
+	 * Return the byte offset of the {@link Partition} in the encoded keys.
+	 * @return 0 for a partitioned map of the application, 1 for a library map whose key
+	 * is a record that starts with a partition (after a null-marker byte), or else -1
 	 */
 	public int partitionOffset() {
 		if (this.partitioned != null) {
@@ -96,7 +94,8 @@ public final class KeyCodec<K> implements RangeDecoder<K> {
 	}
 
 	/**
-	 * Encode a key of a partitioned map so that it is ordered across partitions.
+	 * Encode a key of a partitioned map so that it sorts by its value, unlike the stored
+	 * form, which sorts by slot first.
 	 * @return bytes that can be compared with those of {@link #ordered(byte[])}
 	 */
 	public byte[] encodeOrdered(K key) {
@@ -104,9 +103,8 @@ public final class KeyCodec<K> implements RangeDecoder<K> {
 	}
 
 	/**
-	 * Convert a stored key of a partitioned map so that it is ordered across partitions.
-	 * @param stored the result of {@link #encode}
-	 * @return the result of {@link #encodeOrdered}
+	 * Convert a stored key of a partitioned map, which sorts by slot first, to the result
+	 * of {@link #encodeOrdered}, which sorts by the key's value.
 	 */
 	public byte[] ordered(byte[] stored) {
 		return partitionedKeys().toOrdered(stored, 0, stored.length);
@@ -145,7 +143,7 @@ public final class KeyCodec<K> implements RangeDecoder<K> {
 
 	/**
 	 * Encode a value for an index, so that no encoding is a prefix of another, and more
-	 * bytes can follow. It is never decoded, so 1.0 and 1.00 have the same encoding.
+	 * bytes can follow. The scale of a decimal is omitted, so 1.0 and 1.00 match.
 	 * @throws IllegalArgumentException in the same cases as {@link #encode}
 	 */
 	public byte[] encodeIndexed(K value) {

@@ -47,10 +47,6 @@ final class KeyInput {
 		return new String(bytes.toByteArray(), StandardCharsets.UTF_8);
 	}
 
-	/**
-	 * Read a {@code long}.
-	 * @throws ArithmeticException if the number does not fit into 64 bits
-	 */
 	long readLong() {
 		int first = readByte();
 		boolean negative = first < KeyOutput.ZERO;

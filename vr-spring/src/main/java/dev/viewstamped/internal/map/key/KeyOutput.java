@@ -20,8 +20,8 @@ final class KeyOutput {
 	static final int ZERO = 0x80;
 
 	/**
-	 * Marks a number of at least this many bytes, whose exact length follows as a
-	 * separate number.
+	 * The largest length that the first byte of an encoded number can express. For a
+	 * number with at least this many bytes, the exact length follows that byte.
 	 */
 	static final int LONG_NUMBER = 0x7f;
 
@@ -36,8 +36,8 @@ final class KeyOutput {
 
 	/**
 	 * Create an output.
-	 * @param scales whether to write the scales of decimal numbers, without which they
-	 * cannot be read
+	 * @param scales whether to write the scale of each {@code BigDecimal}, which is
+	 * needed only to decode it
 	 */
 	KeyOutput(boolean scales) {
 		this.scales = scales;

@@ -76,10 +76,10 @@ public record KeyRange(byte[] from, byte @Nullable [] to, boolean descending) {
 	}
 
 	/**
-	 * Return the part of this range that follows a position.
+	 * Return the part of this range that follows a paging cursor.
 	 * @param position a result of {@link #position}, or {@code null} or an empty string
 	 * for the whole range
-	 * @throws InvalidCursorException if the string is not a position
+	 * @throws InvalidCursorException if the string is not such a result
 	 */
 	public KeyRange afterPosition(@Nullable String position) {
 		if (position == null || position.isEmpty()) {
@@ -94,7 +94,7 @@ public record KeyRange(byte[] from, byte @Nullable [] to, boolean descending) {
 	}
 
 	/**
-	 * Encode a key as a URL-safe string, which is not empty even if the key is.
+	 * Encode a key as a paging cursor: a URL-safe string that is never empty.
 	 */
 	public static String position(byte[] key) {
 		return "c" + Base64.getUrlEncoder().withoutPadding().encodeToString(key);

@@ -15,10 +15,6 @@ import org.jspecify.annotations.Nullable;
 /**
  * Order-preserving encoding of scalar map keys, such as strings, numbers, times and
  * enums.
- *
- * @param writer encodes a value
- * @param reader decodes a value
- * @param <T> the scalar type
  */
 record KeyScalar<T>(BiConsumer<T, KeyOutput> writer, Function<KeyInput, T> reader) implements KeyFormat<T> {
 
@@ -49,10 +45,6 @@ record KeyScalar<T>(BiConsumer<T, KeyOutput> writer, Function<KeyInput, T> reade
 		KNOWN.put(type, new KeyScalar<>(writer, reader));
 	}
 
-	/**
-	 * Return the format for a type.
-	 * @return the format, or {@code null} if the type is not a scalar
-	 */
 	static @Nullable KeyScalar<?> of(Class<?> type) {
 		return type.isEnum() ? EnumNames.format(type) : KNOWN.get(type);
 	}

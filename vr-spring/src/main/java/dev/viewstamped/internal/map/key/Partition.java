@@ -38,7 +38,7 @@ public final class Partition {
 
 	private final byte[] prefix;
 
-	/** The partition key, for messages. It is unknown if the partition was decoded. */
+	/** The partition key, or {@code null} if only its encoded bytes are known. */
 	private final @Nullable Object key;
 
 	private Partition(byte[] prefix, @Nullable Object key) {
@@ -88,8 +88,6 @@ public final class Partition {
 
 	/**
 	 * Return the partition whose prefix is part of a stored key.
-	 * @param stored the key
-	 * @param offset the position of the prefix
 	 */
 	public static Partition at(byte[] stored, int offset) {
 		int length = (stored[offset + 2] & 0xff) << Byte.SIZE | (stored[offset + 3] & 0xff);
@@ -111,16 +109,14 @@ public final class Partition {
 	}
 
 	/**
-	 * Return the partition key.
-	 * @return the key, or {@code null} if the partition was decoded
+	 * Return the partition key, or {@code null} if only its encoded bytes are known.
 	 */
 	public @Nullable Object key() {
 		return this.key;
 	}
 
 	/**
-	 * Return whether a prefix is that of a whole slot.
-	 * @param prefix the prefix of a partition or a slot
+	 * Return whether a key prefix selects a whole slot, as opposed to one partition.
 	 */
 	public static boolean isSlot(byte[] prefix) {
 		return prefix.length == Short.BYTES;

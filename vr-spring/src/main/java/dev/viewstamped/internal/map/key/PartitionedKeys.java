@@ -7,12 +7,12 @@ import org.springframework.util.Assert;
 import org.springframework.util.ClassUtils;
 
 /**
- * Converts the keys of a partitioned map between their <em>ordered</em> encoding, which
- * is the one that any record component has, and their stored form. The ordered encoding
- * begins with one presence byte for each record around the partition key. The stored form
- * has the header of the {@link Partition} instead.
+ * Converts the keys of a partitioned map between two encodings. The <em>ordered</em> one
+ * sorts by the key's value, and begins with one null-marker byte for each record that
+ * encloses the partition key. The <em>stored</em> one replaces these bytes with the
+ * header of the {@link Partition}, so it sorts by slot first.
  *
- * @param depth the number of records around the partition key
+ * @param depth the number of nested records that enclose the partition key
  * @param partitionKeyType the type of the partition key
  */
 record PartitionedKeys(int depth, Class<?> partitionKeyType) {

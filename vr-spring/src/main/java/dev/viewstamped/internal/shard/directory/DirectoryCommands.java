@@ -232,8 +232,9 @@ public final class DirectoryCommands {
 	}
 
 	/**
-	 * End the pause for a backup. A restored group stays paused until it has registered,
-	 * because the pause record identifies the backup that it was restored from.
+	 * End the pause for a backup. A group that was restored from that backup starts
+	 * paused, and stays so until it has registered with group 0, because it needs the
+	 * backup's ID from the pause record to register.
 	 */
 	private HandlerResult resume(UUID cut, ShardCommand command) {
 		Pause pause = command.head().pause();
@@ -250,8 +251,9 @@ public final class DirectoryCommands {
 			PartitionedMaps.updateLevel(command.changes(), directory.commonLevel(), command.invocation().opNumber());
 		}
 		else {
-			// Remove the common level, because a release without partitioned maps would
-			// never raise it
+			// With one group left, remove the lowest application level of all groups. A
+			// later release without partitioned maps would never update it, and so would
+			// be stuck at that level
 			command.set(PartitionedMaps.LEVEL, KeyRange.MIN_KEY, null);
 		}
 	}

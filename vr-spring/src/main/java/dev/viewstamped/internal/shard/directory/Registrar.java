@@ -26,8 +26,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps the directory's entry for the local group and the group's copy of the directory
- * up to date. It also retires the group once it is drained, and ends a pause that has
- * lasted too long. One message is in flight at a time, chosen from the applied state.
+ * up to date. It also retires the group once it is drained, and ends a pause for a backup
+ * that has lasted too long. One message is in flight at a time, chosen from the applied
+ * state.
  */
 public final class Registrar {
 
@@ -131,7 +132,9 @@ public final class Registrar {
 		}
 		else if (!listed.addresses().equals(own.addresses()) || listed.level() < own.level()
 				|| (answering != null && !answering.equals(stored.firstId()))) {
-			// Registering also tells a group 0 that lost its state that others exist
+			// Register again if the addresses or the application level have changed. Also
+			// do so if group 0 has a new ID: it has lost its state, and must learn that
+			// other groups exist
 			register(new Register(own, Register.Claim.LISTED, null), stored.firstId());
 		}
 		else if (own.number() == 0 && stored.complete()) {
@@ -140,8 +143,8 @@ public final class Registrar {
 	}
 
 	/**
-	 * Push the directory from group 0 to another group. That group also polls for it, but
-	 * cannot once all the members of group 0 that it knows have been replaced.
+	 * Push the directory from group 0 to another group. That group's own polling is not
+	 * enough, because all the addresses that it knows for group 0 may be outdated.
 	 */
 	private void announce(Directory directory, ShardEntry group) {
 		int number = group.number();

@@ -12,14 +12,12 @@ import org.jspecify.annotations.Nullable;
 public interface LocalShard {
 
 	/**
-	 * Return the number of the group.
-	 * @return the value of {@code vr.groups.number}
+	 * Return the number of the group, which is the value of {@code vr.groups.number}.
 	 */
 	int number();
 
 	/**
-	 * Return the ID of the group.
-	 * @return the ID, or {@code null} if it is not known yet
+	 * Return the ID of the group, or {@code null} if it is not known yet.
 	 */
 	@Nullable UUID id();
 
@@ -30,8 +28,7 @@ public interface LocalShard {
 	boolean isPrimary();
 
 	/**
-	 * Return the addresses of the current members.
-	 * @return addresses to which other processes can connect
+	 * Return the addresses at which other processes can reach the current members.
 	 */
 	List<String> addresses();
 

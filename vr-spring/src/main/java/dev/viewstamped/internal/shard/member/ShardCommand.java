@@ -42,7 +42,7 @@ public final class ShardCommand {
 	}
 
 	/**
-	 * Return the state that the whole log produces, without the changes of this command.
+	 * Return the state as of the latest log entry, committed or not, before this command.
 	 */
 	public ShardState head() {
 		return this.head;

@@ -49,22 +49,16 @@ public final class ShardStatistics {
 	}
 
 	/**
-	 * Return how often a handler has waited for entries from another group.
+	 * Return how often a handler has had to fetch locked entries from another group.
 	 */
 	public long fetches() {
 		return this.fetches.get();
 	}
 
-	/**
-	 * Return the number of requests that have waited for a lock.
-	 */
 	public long waits() {
 		return this.waits.get();
 	}
 
-	/**
-	 * Return the number of slots that this replica has moved into its group.
-	 */
 	public long movedSlots() {
 		return this.movedSlots.get();
 	}

@@ -26,11 +26,6 @@ public record Directory(long version, List<ShardEntry> groups, @Nullable UUID cu
 
 	public static final String TREE = "vr.group.directory";
 
-	/**
-	 * Read the directory of a state.
-	 * @param state returns a tree by its name
-	 * @return the directory, or {@code null} if the state has none
-	 */
 	public static @Nullable Directory in(Function<String, Tree> state) {
 		byte[] stored = state.apply(TREE).get(KeyRange.MIN_KEY);
 		return (stored != null) ? ShardJson.read(stored, Directory.class) : null;

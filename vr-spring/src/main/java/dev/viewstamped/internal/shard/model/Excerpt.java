@@ -28,7 +28,8 @@ public record Excerpt(List<Part> trees, byte[] entries) {
 
 	/**
 	 * Copy the locked partitions into an excerpt, omitting those that are too large.
-	 * @param partitions the prefixes of the locked partitions, or none for a move
+	 * @param partitions the prefixes of the locked partitions, or none for a slot move,
+	 * which fetches its entries later
 	 */
 	public static Excerpt of(List<byte[]> partitions, LockedEntries source) {
 		ShardState state = source.state();
@@ -71,7 +72,8 @@ public record Excerpt(List<Part> trees, byte[] entries) {
 	 * @param tree the tree
 	 * @param size the number of its entries, in all partitions
 	 * @param sizeBytes their size
-	 * @param omitted the positions, within the lock, of the partitions that are left out
+	 * @param omitted the partitions that are left out, as indexes into the lock request's
+	 * list of partitions
 	 */
 	public record Part(PartitionTree tree, long size, long sizeBytes, List<Integer> omitted) {
 	}

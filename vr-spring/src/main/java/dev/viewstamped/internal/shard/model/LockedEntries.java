@@ -19,19 +19,19 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Reads the entries of locked partitions for another group. Each entry is copied together
- * with its {@link AttachedEntries}.
+ * with the auxiliary entries that it has in other trees ({@link AttachedEntries}).
  *
  * @param state the state to read
- * @param plugins knows the attached entries
+ * @param plugins locates the auxiliary entries
  */
 public record LockedEntries(ShardState state, Plugins plugins) {
 
-	/** The most bytes that one move transfers, unless a single slot is larger. */
+	/** The most bytes that one slot move transfers, unless a single slot is larger. */
 	private static final int MAX_MOVE_BYTES = 1024 * 1024;
 
 	/**
-	 * Answer a fetch, provided that its lock still keeps the entries from changing.
-	 * @return a {@link Chunk} or a {@link Deferral}
+	 * Return the entries that a coordinator requests, if it still holds their lock.
+	 * @return a {@link Chunk}, or a {@link Deferral} if the lock has been released
 	 */
 	public Object fetch(Fetch fetch) {
 		Holder holder = this.state.holder(fetch.attempt());
@@ -72,7 +72,7 @@ public record LockedEntries(ShardState state, Plugins plugins) {
 	}
 
 	/**
-	 * Return the keys in other trees that belong to an entry.
+	 * Return the keys of the auxiliary entries that an entry has in other trees.
 	 */
 	public List<StoredKey> attachedTo(String tree, byte[] key) {
 		AttachedEntries attached = this.plugins.attachedTo(tree);

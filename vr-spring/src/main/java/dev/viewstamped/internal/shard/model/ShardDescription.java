@@ -25,13 +25,15 @@ import org.jspecify.annotations.Nullable;
  * @param number the number of the group
  * @param id its ID, or {@code null} if it has none yet
  * @param directory its copy of the directory, or {@code null} if it has none
- * @param slotVersions the version of each slot, or 0 if the group does not serve the slot
+ * @param slotVersions the ownership version of each slot, which each move increases, or 0
+ * if the group does not serve the slot
  * @param entries the number of entries in its partitioned maps, including those of slots
  * that are moving in or have just moved away
  * @param locks the number of transactions and moves that hold a lock
  * @param oldestLocks the oldest of these locks
  * @param moves the locks on slots that are moving away
- * @param decisions the number of decisions that a participant has yet to acknowledge
+ * @param decisions the number of commit decisions that a participant has yet to
+ * acknowledge
  * @param backlog the number of pending items that only this group can process
  * @param obstacle why no slot can move to or from the group, as a clause
  * @param pausedFor the ID of the backup for which the group is paused, if any
@@ -85,9 +87,6 @@ public record ShardDescription(int number, @Nullable UUID id, @Nullable Director
 				: state.stall();
 	}
 
-	/**
-	 * Return the number of slots that the group serves.
-	 */
 	public int slots() {
 		return (int) Arrays.stream(this.slotVersions).filter((version) -> version > 0).count();
 	}

@@ -44,8 +44,9 @@ public final class ShardJson {
 	}
 
 	/**
-	 * Writes a {@code long[]} with run-length encoding. Each poll of a group returns a
-	 * version for every slot, and neighbouring slots usually have the same version.
+	 * Writes a {@code long[]} with run-length encoding. This shrinks a group's status,
+	 * which has a version for each of the 4,096 slots, because neighbouring slots usually
+	 * have the same version.
 	 */
 	private static final class NumbersSerializer extends ValueSerializer<long[]> {
 

@@ -43,10 +43,11 @@ public sealed interface ShardMessage<R> {
 	}
 
 	/**
-	 * The {@link StateGrowth} for which a lock should reserve quota.
+	 * The space that a participant should reserve in its state quota for a transaction.
 	 *
-	 * @param bytes the growth of each area of the quota
-	 * @param removesEntries whether the command removes an entry of the application
+	 * @param bytes the bytes needed in each separately limited part of the state
+	 * @param removesEntries whether the command removes an entry of the application, and
+	 * may therefore exceed the quota slightly
 	 */
 	record Need(long[] bytes, boolean removesEntries) {
 
@@ -61,16 +62,18 @@ public sealed interface ShardMessage<R> {
 	}
 
 	/**
-	 * The reply to {@link Lock}.
+	 * A participant's reply when it grants a {@link Lock}.
 	 *
-	 * @param opNumber the op-number of the lock. With the participant's ID, it is the
-	 * <em>pset</em> entry of the 1988 paper
+	 * @param opNumber the op-number of the log entry that granted the lock. With the
+	 * participant's ID, it is what Oki and Liskov (1988) call a <em>pset</em> entry
 	 * @param timeNanos the time of the lock on the participant's clock
-	 * @param excerpt what the coordinator can read without a fetch
-	 * @param quotaBytes the participant's quota
-	 * @param usedBytes how much of it each area uses, apart from transactions in progress
-	 * @param roomBytes how much all commands under the lock may add to each area
-	 * @param slotVersion the highest version among the slots
+	 * @param excerpt the locked entries that are small enough to be sent with this reply
+	 * @param quotaBytes the participant's state quota
+	 * @param usedBytes the usage of each separately limited part of the state, without
+	 * transactions in progress
+	 * @param roomBytes how much the commands under the lock may add to each such part
+	 * @param slotVersion the highest ownership version among the slots that the lock
+	 * affects
 	 */
 	record Grant(long opNumber, long timeNanos, Excerpt excerpt, long quotaBytes, long[] usedBytes, long[] roomBytes,
 			long slotVersion) {
@@ -84,7 +87,8 @@ public sealed interface ShardMessage<R> {
 	 * @param sequence the number of Commits that precede it under this lock
 	 * @param last whether it also releases the lock
 	 * @param changes the {@link RawEntries}
-	 * @param indexes for each map with changes, the indexes that they maintain
+	 * @param indexes for each map with changes, the indexes that the coordinator has
+	 * updated. The participant marks the map's other indexes as stale
 	 */
 	record Commit(UUID attempt, long opNumber, int sequence, boolean last, byte[] changes,
 			Map<String, List<String>> indexes) implements ShardMessage<Boolean> {
@@ -110,8 +114,6 @@ public sealed interface ShardMessage<R> {
 
 	/**
 	 * Deletes the records of commit decisions that the participants have acknowledged.
-	 *
-	 * @param decisions the keys of the records
 	 */
 	record Forget(List<byte[]> decisions) implements ShardMessage<Boolean> {
 	}
@@ -141,8 +143,6 @@ public sealed interface ShardMessage<R> {
 
 	/**
 	 * Asks the owner of slots which of them fit into the size limit of one move.
-	 *
-	 * @param slots the candidates
 	 */
 	record Measure(int[] slots) implements ShardMessage<int[]> {
 	}
@@ -180,10 +180,13 @@ public sealed interface ShardMessage<R> {
 			/** The group has never stored a directory. */
 			NEW,
 
-			/** The group has been listed, so it must not be added again. */
+			/** The group is already in the directory, so it must not be added again. */
 			LISTED,
 
-			/** The sender is a backup, and only asks whether its number is taken. */
+			/**
+			 * The sender is not the primary, and only checks if its group number is
+			 * taken.
+			 */
 			UNKNOWN
 
 		}
@@ -192,16 +195,12 @@ public sealed interface ShardMessage<R> {
 
 	/**
 	 * Stores a copy of the directory.
-	 *
-	 * @param directory the directory
 	 */
 	record Store(Directory directory) implements ShardMessage<Boolean> {
 	}
 
 	/**
 	 * Marks a group as draining in the directory.
-	 *
-	 * @param number the number of the group
 	 */
 	record Drain(int number) implements ShardMessage<Directory> {
 	}
@@ -214,9 +213,6 @@ public sealed interface ShardMessage<R> {
 
 	/**
 	 * Removes a retired group from the directory.
-	 *
-	 * @param number the number of the group
-	 * @param id its ID
 	 */
 	record Leave(int number, UUID id) implements ShardMessage<Boolean> {
 	}
@@ -233,16 +229,14 @@ public sealed interface ShardMessage<R> {
 
 	/**
 	 * Lets a group that was paused for a backup take part in transactions again.
-	 *
-	 * @param cut the ID of the backup
 	 */
 	record Resume(UUID cut) implements ShardMessage<Boolean> {
 	}
 
 	/**
-	 * A query between groups whose format and answer an optional library feature defines.
+	 * Carries a query of an optional library feature from one group to another.
 	 *
-	 * @param query the feature's encoding of it
+	 * @param query the query, in a format that the feature defines
 	 */
 	record FeatureQuery(byte[] query) implements ShardMessage<byte[]> {
 	}

@@ -91,9 +91,6 @@ public final class ShardState {
 		return this.directory;
 	}
 
-	/**
-	 * Return the directory of a group that {@linkplain #isListed() is listed}.
-	 */
 	public Directory listing() {
 		return Objects.requireNonNull(this.directory);
 	}
@@ -106,8 +103,8 @@ public final class ShardState {
 	}
 
 	/**
-	 * Return whether the stored directory lists this group and is complete. After a
-	 * restore, that is false until all groups have registered again.
+	 * Return whether the stored directory lists this group with its current ID. After a
+	 * restore, the result is false until all groups have registered again.
 	 */
 	public boolean isListed() {
 		return this.directory != null && this.directory.lists(this.number, this.id) && this.directory.complete();
@@ -135,8 +132,8 @@ public final class ShardState {
 		if (this.directory == null) {
 			return "group %s has not registered with group 0. The log of its primary says why".formatted(this.number);
 		}
-		// Only the directory of group 0 shows which groups have registered since the
-		// restore
+		// A complete directory here predates the restore, so it cannot show which groups
+		// have registered again. Report all of them as missing
 		boolean stale = this.directory.complete();
 		List<Integer> missing = this.directory.groups()
 			.stream()
@@ -217,7 +214,7 @@ public final class ShardState {
 	}
 
 	/**
-	 * Return how many Commits have been applied under a lock that is held.
+	 * Return how many Commit messages have been applied under an attempt's lock.
 	 */
 	public int commits(UUID attempt) {
 		return ByteBuffer.wrap(Objects.requireNonNull(tree(LOCKS).get(keyOf(attempt)))).getInt(Holder.BYTES);
@@ -262,7 +259,7 @@ public final class ShardState {
 
 	/**
 	 * The record of a committed transaction for one participant. It corresponds to the
-	 * {@code committing} record of the 1988 paper.
+	 * {@code committing} record of Oki and Liskov (1988).
 	 *
 	 * @param participant the number of the participant's group
 	 * @param participantId the ID of that group

@@ -45,15 +45,16 @@ import org.jspecify.annotations.Nullable;
 /**
  * One move of slots into the local group, which coordinates it as a transaction. The move
  * removes leftover entries of the slots, locks the slots at their source, and imports
- * their entries in chunks. A final log entry takes ownership, and {@link Commit} ends the
- * source's ownership.
+ * their entries in chunks. A final log entry makes the local group the owner, and
+ * {@link Commit} ends the source's ownership.
  * <p>
  * Each local step runs as an {@link Advance} command, which looks up the move in the
- * primary's memory. An aborted move therefore changes nothing more.
+ * primary's memory. A delayed command of an aborted move finds nothing there, and so has
+ * no effect.
  */
 final class Move {
 
-	/** The name under which operators see the lock. */
+	/** The command name under which operators see the lock of a slot move. */
 	private static final String COMMAND = "vr.move";
 
 	private static final int CHUNK_BYTES = 128 * 1024;
@@ -106,9 +107,6 @@ final class Move {
 		return this.slots;
 	}
 
-	/**
-	 * Return the time since the lock was requested.
-	 */
 	long lockedNanos() {
 		return this.context.nowNanos() - this.lockedSinceNanos;
 	}
@@ -126,7 +124,8 @@ final class Move {
 	}
 
 	/**
-	 * Remove old local entries of the slots, so that deleted entries cannot reappear.
+	 * Remove the entries that remain here from an earlier move of these slots, so that
+	 * entries which their owner has since deleted cannot reappear.
 	 */
 	private void clearLeftovers() {
 		append((command) -> command.head().hasUnfinishedJob()
@@ -272,8 +271,9 @@ final class Move {
 			if (own != null && !migrated && sourceMaps.contains(map)) {
 				return awaiting(this.source.number(), migration);
 			}
-			// Wait until all groups have the migration's level, because a new group
-			// completes its migrations before it learns their levels
+			// Wait until all groups have reached the migration's application level. A new
+			// group may have completed the migration early, before it knew that other
+			// groups were at a lower level
 			if (own != null && migration.map().isPartitioned() && migration.level() > head.listing().commonLevel()) {
 				return Deferral.busy("not all groups have reached the level of the %s".formatted(migration));
 			}

@@ -6,8 +6,8 @@ import dev.viewstamped.internal.shard.transaction.LockResolver;
 
 /**
  * Chooses how many slots a move takes, so that calls wait only briefly for its lock. The
- * first move takes a single slot, and each takes at most twice as many as the one before,
- * because a process that has just started is slow.
+ * first move takes a single slot, because a process that has just started is slow. Each
+ * later move takes at most twice as many as the one before.
  */
 final class MoveSize {
 
@@ -15,7 +15,8 @@ final class MoveSize {
 	private static final int MAX_SLOTS = 256;
 
 	/**
-	 * The smallest target size, so that a slow network does not cause many tiny moves.
+	 * The number of slots below which slow moves do not shrink the next one, so that a
+	 * slow network does not cause many tiny moves.
 	 */
 	static final int MIN_SLOTS = 16;
 

@@ -27,7 +27,7 @@ public final class Sweeper {
 
 	private final ShardContext context;
 
-	/** Whether another batch is needed, because leftover entries may remain. */
+	/** Whether entries of slots that the group does not own may remain to be removed. */
 	private boolean due = true;
 
 	private boolean sweeping;

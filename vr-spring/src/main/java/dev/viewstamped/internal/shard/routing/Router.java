@@ -62,11 +62,7 @@ public final class Router {
 
 	/**
 	 * Create a router.
-	 * @param topology the estimate of which group owns each slot
-	 * @param links the links to all groups
-	 * @param scheduler runs the retries
-	 * @param nanoTime the monotonic clock
-	 * @param random the source of jitter, which must be thread-safe
+	 * @param random the source of jitter for retries, which must be thread-safe
 	 */
 	public Router(Topology topology, ShardLinks links, Scheduler scheduler, LongSupplier nanoTime,
 			RandomGenerator random) {
@@ -77,17 +73,12 @@ public final class Router {
 		this.random = random;
 	}
 
-	/**
-	 * Return whether the application is known to have several groups.
-	 */
 	public boolean hasSeveralGroups() {
 		return this.topology.directory() != null || this.links.first() != this.links.local();
 	}
 
 	/**
 	 * Execute a command at the lowest-numbered group that it involves.
-	 * @param footprint what the command declares
-	 * @param payload the command
 	 * @param timeout the time for all requests together
 	 * @param blocking whether the caller only blocks on the future
 	 * @return the reply, or a failure as {@link VrClient#submit} describes it
@@ -101,8 +92,6 @@ public final class Router {
 	/**
 	 * Run a query at the group that owns all of its partitions. If they span groups, run
 	 * it as a read-only transaction.
-	 * @param footprint what the query declares
-	 * @param payload the query
 	 * @param consistency the consistency. A causal read with the token of another group
 	 * is linearizable
 	 * @param token the token of a causal read
@@ -118,7 +107,6 @@ public final class Router {
 
 	/**
 	 * Run a query on every slot exactly once.
-	 * @param payload the query
 	 * @param timeout the time for all requests together
 	 * @return the results of the handler
 	 */
@@ -129,8 +117,8 @@ public final class Router {
 	}
 
 	/**
-	 * Run a query on as many unread slots as fit into one page of results.
-	 * @param payload the query
+	 * Run one page of {@code queryAllInPages}: query as many of the slots that have not
+	 * been read yet as fit into a page.
 	 * @param unread the slots to choose from
 	 * @param timeout the time for all requests together
 	 * @return the result of the handler, and the slots that it has seen
@@ -181,8 +169,6 @@ public final class Router {
 	/**
 	 * A call, from its first request to its outcome. One request or retry is in flight at
 	 * a time.
-	 *
-	 * @param <T> the type of the outcome
 	 */
 	private abstract class Call<T> {
 
@@ -241,8 +227,9 @@ public final class Router {
 		}
 
 		/**
-		 * Postpone the call if the target is a remote group without a primary. Once sent,
-		 * a request could not be redirected if another group turned out to be the owner.
+		 * Postpone the call if the target is a remote group without a primary. Another
+		 * group may own the partition by now, and a request cannot be redirected once it
+		 * has been sent.
 		 * @return whether the call must not be sent now
 		 */
 		final boolean waitsFor(Target target) {
@@ -263,7 +250,8 @@ public final class Router {
 
 		final void retry(Deferral deferral) {
 			if (deferral.kind() == Deferral.Kind.NEEDS_GROUP_ZERO) {
-				// Retry at group 0: a client cannot see @UsesGlobalState on a handler
+				// Retry at group 0, which has the global state. A client cannot know this
+				// in advance, because it lacks the handler with @UsesGlobalState
 				this.footprint = new Footprint(this.footprint.partitions(), true);
 			}
 			else if (deferral.kind() != Deferral.Kind.BUSY || Router.this.topology.directory() == null) {
@@ -392,7 +380,7 @@ public final class Router {
 	}
 
 	/**
-	 * Reads one page from the group that owns the first unread slot.
+	 * Runs one page of {@code queryAllInPages} at the owner of the first unread slot.
 	 */
 	private final class PageCall extends Call<PartialResult> {
 
@@ -415,7 +403,7 @@ public final class Router {
 					retry(deferral);
 				}
 				else {
-					// A result that is not a PartialResult is the query's failure
+					// Any other reply is an encoded failure. Pass it on with no slots
 					this.result.complete(Objects.requireNonNullElseGet(PartialResult.in(reply.result()),
 							() -> new PartialResult(new BitSet(), reply.result())));
 				}
@@ -466,7 +454,7 @@ public final class Router {
 					reason = deferral;
 				}
 				else {
-					// The query has failed
+					// Any other reply is an encoded failure, which the caller decodes
 					this.result.complete(List.of(reply));
 					return;
 				}

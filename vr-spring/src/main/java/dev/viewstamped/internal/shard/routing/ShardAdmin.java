@@ -33,12 +33,6 @@ public final class ShardAdmin {
 
 	private final ShardCodec codec;
 
-	/**
-	 * Create an instance.
-	 * @param topology the known groups
-	 * @param links the links to all groups
-	 * @param mac computes a MAC with the members' secret
-	 */
 	public ShardAdmin(Topology topology, ShardLinks links, ShardCodec.Mac mac) {
 		this.topology = topology;
 		this.links = links;
@@ -58,7 +52,6 @@ public final class ShardAdmin {
 	 * their states for which {@link #cutOf} returns the given ID form a consistent backup
 	 * (a <em>cut</em>). Never repeat the request with the same ID, because a delayed
 	 * duplicate could pause a group that has already resumed.
-	 * @param group the group
 	 * @param cut a new ID for the cut
 	 * @param maxTime the time after which the group resumes by itself
 	 * @return completes when the pause is committed
@@ -69,18 +62,16 @@ public final class ShardAdmin {
 
 	/**
 	 * Let a group that was paused for a backup take part in transactions again.
-	 * @param group the group
-	 * @param cut the ID of the cut
-	 * @return whether the group was still paused for it
+	 * @return whether the group was still paused for the backup with the given ID
 	 */
 	public CompletableFuture<Boolean> resume(ShardEntry group, UUID cut) {
 		return send(this.links.to(group), group.id(), new Resume(cut));
 	}
 
 	/**
-	 * Send a feature's query to a group. The query is linearizable so that successive
-	 * queries reach the same replica, the primary. Stale queries would switch to another
-	 * replica whenever an answer is late.
+	 * Send a library feature's query to a group. It is linearizable only so that
+	 * successive queries reach the same replica, the primary. With stale consistency, the
+	 * client would switch to another replica whenever an answer is late.
 	 */
 	public CompletableFuture<byte[]> query(ShardEntry group, byte[] query) {
 		FeatureQuery message = new FeatureQuery(query);

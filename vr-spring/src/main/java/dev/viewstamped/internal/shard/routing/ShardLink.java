@@ -23,14 +23,13 @@ public interface ShardLink {
 	VrClient calls();
 
 	/**
-	 * Return the client for requests that never wait for a lock. It has its own session,
-	 * so that a waiting request cannot block the request that releases the lock.
+	 * Return the client for requests that never wait for a lock. It has its own client
+	 * session, so that a waiting request cannot block the request that releases the lock.
 	 */
 	VrClient settlements();
 
 	/**
 	 * Return whether the group had a primary a moment ago.
-	 * @return {@code false} if a request would probably have to wait for one
 	 */
 	boolean hasPrimary();
 
@@ -44,9 +43,7 @@ public interface ShardLink {
 
 	/**
 	 * Run a causal query, and block the thread of a handler until it is answered.
-	 * @param query the query
 	 * @param afterOpNumber the op-number that the state must have reached
-	 * @param timeout the maximum time to wait
 	 * @throws VrException if there is no reply
 	 */
 	default QueryReply fetch(byte[] query, long afterOpNumber, Duration timeout) {

@@ -78,17 +78,12 @@ public final class Topology {
 	}
 
 	/**
-	 * Return the latest directory.
-	 * @return the directory, or {@code null} if only one group is known
+	 * Return the latest directory of groups, or {@code null} if only one group is known.
 	 */
 	public @Nullable Directory directory() {
 		return this.directory;
 	}
 
-	/**
-	 * Return the groups of the latest directory.
-	 * @return the groups, or none if there is no directory
-	 */
 	public List<ShardEntry> groups() {
 		Directory current = this.directory;
 		return (current != null) ? current.groups() : List.of();
@@ -127,13 +122,13 @@ public final class Topology {
 	}
 
 	/**
-	 * Ask a group whether it is one of several. This needs no topology.
-	 * @param group the client of the group
+	 * Ask a group whether the application has other groups besides it.
 	 * @return the answer, or a failure as {@link VrClient#query} describes it
 	 */
 	public static CompletableFuture<Boolean> isOneOfSeveral(VrClient group) {
 		return group.query(ShardCodec.UNSIGNED.encode(null, new Describe()), Consistency.LINEARIZABLE, 0, TIMEOUT)
-			// A release without partitions does not know the query
+			// A release that does not support partitions fails the query, and is one
+			// group
 			.thenApply((reply) -> Failure.in(reply.result()) == null && descriptionIn(reply).directory() != null);
 	}
 
@@ -158,7 +153,8 @@ public final class Topology {
 	}
 
 	/**
-	 * Poll the groups soon, because the estimate has proved wrong. Never blocks.
+	 * Poll the groups for the owners of slots, unless a poll has just started. Never
+	 * blocks.
 	 */
 	public void refresh() {
 		synchronized (this) {
@@ -224,9 +220,9 @@ public final class Topology {
 	}
 
 	/**
-	 * Return whether an offered directory replaces the current one. With the same ID of
-	 * group 0, the higher version wins. Otherwise, as after a restore, only the local
-	 * group's directory is accepted.
+	 * Return whether a directory that a group has reported replaces the current one. If
+	 * both have the same ID for group 0, the higher version wins. Otherwise, as after a
+	 * restore, versions are not comparable, and only the local group is trusted.
 	 */
 	private boolean supersedes(Directory offered, boolean local) {
 		Directory current = this.directory;

@@ -29,12 +29,16 @@ import org.jspecify.annotations.Nullable;
  * there is no deadlock.
  * <p>
  * Commands that need the same locks may share an attempt, and then each has its
- * {@link Turn}. They join before the first lock is requested, so no command sees a time
- * or a level from before its call.
+ * {@link Turn}. They join before the first lock is requested, because a lock fixes the
+ * time and the application level that handlers see for its group, and those must not
+ * predate a command's call.
  */
 final class Attempt {
 
-	/** The most commands that share an attempt. Their sequence number must fit a byte. */
+	/**
+	 * The most commands that share an attempt. A command's position among them is stored
+	 * as one byte in the key of its commit decision.
+	 */
 	private static final int MAX_TURNS = 64;
 
 	/**
@@ -71,10 +75,10 @@ final class Attempt {
 
 	private @Nullable Deferral failure;
 
-	/** Whether a handler has started, and its entry is not in the log. */
+	/** Whether a handler has started, and its command is not in the log yet. */
 	private boolean running;
 
-	/** The number of commands that have started, and whose entry is not applied. */
+	/** The number of commands that have started, but have not been applied yet. */
 	private int unsettled;
 
 	private @Nullable Long firstTurnNanos;
@@ -102,9 +106,6 @@ final class Attempt {
 		this.waiting.add(turn);
 	}
 
-	/**
-	 * Start to lock, unless the attempt has been aborted.
-	 */
 	void start() {
 		this.started = true;
 		if (this.failure == null) {
@@ -141,9 +142,6 @@ final class Attempt {
 		lockNext();
 	}
 
-	/**
-	 * Abort the attempt if it is taking too long.
-	 */
 	void tick() {
 		if (this.running || !isAlive()) {
 			return;
@@ -167,9 +165,6 @@ final class Attempt {
 		return Deferral.busy("group %s has no reachable primary".formatted(group.number()));
 	}
 
-	/**
-	 * Give up on all commands whose handler has not started.
-	 */
 	private void abort(Deferral reason) {
 		if (this.failure != null) {
 			return;
@@ -183,9 +178,6 @@ final class Attempt {
 		this.wakeup.fire();
 	}
 
-	/**
-	 * Give up on one command whose handler has not started.
-	 */
 	void abort(Turn turn, Deferral reason) {
 		if (this.failure != null) {
 			return;
@@ -233,7 +225,7 @@ final class Attempt {
 	}
 
 	/**
-	 * Record that the entry of a command has been applied, and its decisions are sent.
+	 * Record that a command has been applied, and its commit decisions have been sent.
 	 */
 	void settled() {
 		this.unsettled--;
@@ -241,9 +233,9 @@ final class Attempt {
 	}
 
 	/**
-	 * Release the locks once the attempt has ended and all its entries are applied. If a
-	 * lock that covers only reads were released earlier, a later command could overwrite
-	 * that data and complete first.
+	 * Release the locks once the attempt has ended and all its commands are applied. This
+	 * includes locks on partitions that were only read. Otherwise, a later command could
+	 * overwrite what this transaction has read, and complete before it.
 	 */
 	private void releaseIfDone() {
 		if (!isAlive() && this.unsettled == 0) {
@@ -295,9 +287,6 @@ final class Attempt {
 
 	/**
 	 * The partitions of a command that one group owns.
-	 *
-	 * @param group the group
-	 * @param partitions the partitions
 	 */
 	record Step(ShardEntry group, Set<Partition> partitions) {
 

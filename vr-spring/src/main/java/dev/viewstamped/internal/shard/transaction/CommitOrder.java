@@ -14,8 +14,8 @@ import dev.viewstamped.internal.shard.model.ShardMessage.Release;
 
 /**
  * Delays a Commit or Release message that has overtaken an earlier Commit under the same
- * lock. The wait is short, because the message occupies the client session's request
- * window, which the missing Commit may need in order to be resent.
+ * lock. The wait is short, because the sender can have only a limited number of requests
+ * in flight, so waiting messages could keep it from resending the missing Commit.
  */
 final class CommitOrder {
 

@@ -36,7 +36,7 @@ public final class CommitSender {
 
 	private final ShardContext context;
 
-	/** The keys of the decisions that are in flight or have been acknowledged. */
+	/** The keys of the commit decisions that are in flight or acknowledged. */
 	private final Set<ByteBuffer> sent = new HashSet<>();
 
 	private final Deque<byte[]> acknowledged = new ArrayDeque<>();
@@ -69,7 +69,8 @@ public final class CommitSender {
 						(wasLocked) -> this.acknowledged.add(key), (failure) -> retry(key));
 		}
 		else {
-			// The participant has retired, so it has already applied every decision
+			// The participant has left the directory, which a group does only after it
+			// has applied every decision for it
 			this.acknowledged.add(key);
 		}
 	}

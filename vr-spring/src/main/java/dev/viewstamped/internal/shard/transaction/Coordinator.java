@@ -28,8 +28,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Decides when a command with partition keys runs at the primary, and coordinates it if
  * other groups own some of its partitions. This is strict two-phase locking, with the
- * two-phase commit of Oki and Liskov (1988). The commit of the command's own entry is the
- * commit point.
+ * two-phase commit of Oki and Liskov (1988). The commit of the command's own log entry is
+ * the commit point.
  * <p>
  * A lock is held until each group has committed, which would limit the throughput of a
  * partition. While one attempt is acquiring its locks, further commands that need the
@@ -108,8 +108,8 @@ public final class Coordinator {
 
 	/**
 	 * Start or join an attempt to lock a command's partitions, and make the command wait.
-	 * @param dismissed whether a shared attempt ended before it ran this command, which
-	 * therefore gets an attempt of its own
+	 * @param dismissed whether the command has already shared an attempt with other
+	 * commands and did not get to run. It then gets an attempt of its own
 	 */
 	private Admission begin(Claim claim, ShardState head, boolean dismissed) {
 		if (this.pending.size() >= MAX_PENDING) {
@@ -218,7 +218,8 @@ public final class Coordinator {
 	}
 
 	/**
-	 * Return whether the next transaction to settle is applied as of an op-number.
+	 * Return whether the oldest transaction whose outcome the participants have yet to be
+	 * told is in the log at or before the given op-number, which has been applied.
 	 */
 	public boolean hasApplied(long opNumber) {
 		return !this.appended.isEmpty() && this.appended.peek().opNumber() <= opNumber;
@@ -247,7 +248,8 @@ public final class Coordinator {
 		this.undecided.values().forEach(Attempt::tick);
 		this.undecided.values().removeIf((attempt) -> !attempt.isAlive());
 		this.latest.values().removeIf((attempt) -> !attempt.isLocking());
-		// Keep an aborted command long enough for its request to see the failure
+		// Keep the command of an aborted attempt for a while, so that its waiting request
+		// still finds the reason when it wakes up
 		long retainedNanos = 2 * this.context.commandTimeout().toNanos();
 		this.pending.values().removeIf((turn) -> turn.ageNanos() > retainedNanos && !turn.attempt().isAlive());
 	}

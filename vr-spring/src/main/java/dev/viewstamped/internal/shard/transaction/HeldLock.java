@@ -57,7 +57,8 @@ final class HeldLock {
 	}
 
 	/**
-	 * Return the changes of all decisions, with {@code null} for removed entries.
+	 * Return the changes of all commands that have run under this lock, by tree name,
+	 * with {@code null} for removed entries.
 	 */
 	Map<String, NavigableMap<byte[], byte @Nullable []>> changes() {
 		return this.changes;
@@ -71,9 +72,10 @@ final class HeldLock {
 	}
 
 	/**
-	 * Record a commit decision that is in the log. Quota that its changes free is not
-	 * added to the reservation, because the participant may give it to other requests.
-	 * @param last whether its Commit releases the lock
+	 * Record a commit decision that is in the log, and deduct the space that its changes
+	 * need from the state quota that this lock has reserved. Space that they free is not
+	 * added back, because the participant may give it to other requests.
+	 * @param last whether the decision's Commit message releases the lock
 	 */
 	void decided(ParticipantChanges decided, StateSize growth, boolean last) {
 		this.decisions++;

@@ -32,16 +32,19 @@ import dev.viewstamped.internal.shard.member.ShardContext;
 public final class LockQueue {
 
 	/**
-	 * The lower bound of a request's wait for a lock. A request waits twice as long as
-	 * its call has been trying, or up to the upper bound while its queue advances. Waits
-	 * start short because they occupy the client's request window, and grow so that a
-	 * call that needs many partitions does not starve.
+	 * The shortest timeout for a request that waits for a lock. The timeout is twice the
+	 * age of the call, including its retries, or {@link #MAX_WAIT_NANOS} while other
+	 * waiters are being served. It starts short because a client can have only a limited
+	 * number of requests in flight, and grows so that no call starves.
 	 */
 	private static final long MIN_WAIT_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
 	private static final long MAX_WAIT_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-	/** How long a timed-out waiter is kept, so that its request is rejected on waking. */
+	/**
+	 * How long a waiter that has timed out is remembered, so that its request is rejected
+	 * when it asks again, instead of starting a new wait.
+	 */
 	private static final long REMEMBERED_NANOS = TimeUnit.SECONDS.toNanos(5);
 
 	private static final int MAX_WAITERS = 8192;
@@ -68,7 +71,7 @@ public final class LockQueue {
 
 	private long sequence;
 
-	/** When the next move may start. */
+	/** The earliest time at which the next slot move may start. */
 	private long movesFromNanos;
 
 	public LockQueue(ShardContext context) {
@@ -98,9 +101,9 @@ public final class LockQueue {
 
 	/**
 	 * Decide whether a request can use partitions or slots now.
-	 * @param key identifies the request each time it asks
-	 * @param sinceNanos when its call first asked
-	 * @param nowNanos the group's time
+	 * @param key identifies the request, which calls this method again after waiting
+	 * @param sinceNanos when the call was first tried, in replicated time
+	 * @param nowNanos the current replicated time
 	 */
 	public Admission admit(Object key, List<byte[]> prefixes, long sinceNanos, long nowNanos, Ownership head) {
 		Waiter known = this.waiters.get(key);
@@ -131,7 +134,8 @@ public final class LockQueue {
 			.anyMatch((prefix) -> head.locked().contains(Partition.slotPrefix(Partition.slotOf(prefix))))) {
 			delayedByMove(prefixes, sinceNanos, nowNanos);
 		}
-		// Reject instead of waiting if the lock is too old to be released soon
+		// Reject the request if its wait has timed out, if the queue is full, or if the
+		// lock has been held for so long that it is unlikely to be released soon
 		if (waiter.expired || lockedSinceNanos < nowNanos - Math.max(LockResolver.OVERDUE_NANOS, waiter.maxWaitNanos)
 				|| (known == null && this.waiters.size() >= MAX_WAITERS)) {
 			leave(key);
@@ -152,9 +156,6 @@ public final class LockQueue {
 				(prefix) -> this.queues.computeIfAbsent(prefix, (absent) -> new TreeSet<>(OLDEST_FIRST)).add(waiter));
 	}
 
-	/**
-	 * Remove a request from the queue, if it is waiting there.
-	 */
 	public void leave(Object key) {
 		Waiter waiter = this.waiters.remove(key);
 		if (waiter != null && !waiter.expired) {
@@ -232,7 +233,7 @@ public final class LockQueue {
 
 		private Wakeup wakeup = new Wakeup();
 
-		/** Whether the request has left the queues. */
+		/** Whether the request has stopped waiting, for example after a timeout. */
 		private boolean expired;
 
 		Waiter(List<byte[]> prefixes, long sinceNanos, long sequence, long arrivedNanos, long maxWaitNanos) {

@@ -74,7 +74,8 @@ public final class Participant {
 		}
 		StateQuota quota = command.quota();
 		StateQuota settled = ShardState.settled(quota, head::tree);
-		// Lock even if the growth can never fit: the coordinator then rejects the call
+		// If the requested space can never fit into the quota, grant the lock without it.
+		// The coordinator then rejects the call for good instead of retrying
 		StateGrowth need = (lock.need() != null) ? lock.need().growth() : NO_GROWTH;
 		need = (settled.check(need, false) == null) ? need : NO_GROWTH;
 		if (quota.check(need, false) != null) {
@@ -116,7 +117,9 @@ public final class Participant {
 			return obstacle;
 		}
 		int number = this.context.local().number();
-		// Only listed coordinators get locks, so one that is unlisted later has retired
+		// Refuse a coordinator that the directory does not list yet. If a lock's
+		// coordinator is later missing from the directory, it must then have retired, and
+		// the lock can be released
 		if (!head.listing().lists(lock.coordinator(), lock.coordinatorId())) {
 			this.context.topology().refresh();
 			return Deferral.busy("group %s does not know group %s yet".formatted(number, lock.coordinator()));

@@ -23,8 +23,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The changes of a transaction in one other group. A value that was put without fetching
- * the old value counts as a new entry, so the sizes are upper bounds until they are
- * {@linkplain #refine refined}.
+ * the old value counts as a new entry, so sizes are overestimated until {@link #refine}
+ * fetches the old values.
  */
 final class ParticipantChanges implements ChangeObserver {
 
@@ -61,7 +61,7 @@ final class ParticipantChanges implements ChangeObserver {
 	}
 
 	/**
-	 * Return the {@link ChangesSize}.
+	 * Return the size of the changes, as {@link ChangesSize} measures it.
 	 */
 	long bytes() {
 		return this.changes.stream().mapToLong(Change::bytes).sum();

@@ -16,9 +16,10 @@ import dev.viewstamped.internal.shard.model.ShardState;
  * Decides whether a query can run on the applied state. A locked partition may lack the
  * changes of a transaction that the caller already knows to be committed.
  * <p>
- * A query on one partition waits for the lock that it found, but not for later ones,
- * because it can be ordered before those. A query on several partitions cannot, so it
- * must take locks itself if any of its partitions is locked.
+ * A query on one partition waits only for the lock that was held when it arrived.
+ * Transactions that lock the partition later are concurrent with it, so it may miss their
+ * changes. A query on several partitions could see only part of such a transaction, so it
+ * takes locks itself if any of its partitions is locked.
  *
  * @param changes signals that a lock has been released
  * @param number the number of the local group

@@ -121,7 +121,9 @@ final class RemotePartitions {
 		addTree(part, excerpt, part.omitted().stream().map(this.lock.prefixes()::get).toList());
 		AttachedEntries attached = this.context.service().plugins().attachedTo(part.tree().name());
 		if (attached != null && !part.omitted().isEmpty()) {
-			// Always fetch attached entries, whose keys do not reveal their partition
+			// The auxiliary entries in other trees do not have the partition in their
+			// keys, so it is unknown which of them the excerpt omits. Fetch them all on
+			// demand
 			attached.trees()
 				.forEach((map) -> addTree(
 						new Excerpt.Part(new PartitionTree(map, map, 0), part.size(), part.sizeBytes(), List.of()),
@@ -154,9 +156,6 @@ final class RemotePartitions {
 		throw new DeferredException(failure);
 	}
 
-	/**
-	 * Collect the changes, once the handler has returned.
-	 */
 	void collect() {
 		if (this.work != null) {
 			WriteSetWriter record = new WriteSetWriter("", new byte[0]);
@@ -200,8 +199,9 @@ final class RemotePartitions {
 	}
 
 	/**
-	 * Charge the growth to the quota that the lock has reserved in the participant.
-	 * @return whether the growth fits, which it must, as a Commit cannot be refused
+	 * Record how much the changes grow the participant's state.
+	 * @return whether that fits into the quota that the lock has reserved there. If not,
+	 * the transaction must not commit, because a participant cannot refuse a Commit
 	 */
 	boolean takeRoom(StateGrowth needed) {
 		this.growth = needed.size();
@@ -232,8 +232,8 @@ final class RemotePartitions {
 
 	/**
 	 * Record, on the loop, that the {@link #decision()} has been appended to the log.
-	 * @return whether another command may run under this lock, which is not the case if
-	 * it would see an outdated status of an index or a migration
+	 * @return whether another command may run under this lock. It may not if the status
+	 * of an index or a migration can change, because the status was copied with the lock
 	 */
 	boolean decided() {
 		this.held.decided(this.changes, this.growth, this.last);

@@ -93,7 +93,8 @@ final class RemoteTree implements Tree {
 	}
 
 	/**
-	 * {@inheritDoc} A handler's range lies within one partition.
+	 * {@inheritDoc} The range must lie within one partition, because its lower bound
+	 * alone decides whether the entries are fetched or read from the excerpt.
 	 */
 	@Override
 	public Cursor cursor(byte @Nullable [] fromInclusive, byte @Nullable [] toExclusive, boolean descending) {

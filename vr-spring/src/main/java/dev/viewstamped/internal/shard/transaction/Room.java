@@ -9,26 +9,26 @@ import dev.viewstamped.internal.protocol.state.StateQuota;
 import dev.viewstamped.internal.protocol.state.StateSize;
 
 /**
- * Chooses how much of the quota a lock reserves before its handler runs. While plenty is
- * free, a lock reserves the maximum size of changes for each of its commands, and
- * otherwise a small share of what is free. A command that exceeds the reservation is
- * deferred, and its next attempt requests the size that it needs.
+ * Chooses how much of a participant's state quota is reserved when it grants a lock,
+ * before the size of the transaction's changes is known. If plenty is free, the largest
+ * allowed size is reserved for each command, and otherwise a small share of the free
+ * space. A command that needs more is retried with a request for the size that it needs.
  */
 final class Room {
 
-	/** A lock reserves at most 1/SHARES of the free quota beyond its known need. */
+	/** Beyond the requested size, a lock reserves at most 1/SHARES of the free quota. */
 	private static final int SHARES = 8;
 
 	private Room() {
 	}
 
 	/**
-	 * Return how much of the quota a new lock reserves.
-	 * @param quota the quota, in which earlier reservations count as used
-	 * @param need the growth that is known to fit
+	 * Return how much of the state quota to reserve for a transaction's new lock.
+	 * @param quota the quota, in which the space reserved for other locks counts as used
+	 * @param need the space that the coordinator has requested, which is known to fit
 	 * @param turns the number of commands that share the lock
-	 * @param areas the areas that have entries of partitions
-	 * @param locks the number of earlier locks
+	 * @param areas the separately limited parts of the state that hold partitioned maps
+	 * @param locks the number of locks that are already held
 	 */
 	static StateSize of(StateQuota quota, StateSize need, int turns, List<StateArea> areas, long locks) {
 		StateSize room = takenBy(need);
@@ -44,7 +44,8 @@ final class Room {
 	}
 
 	/**
-	 * Return the quota that a growth consumes, counting areas that shrink as zero.
+	 * Return how much quota a change in the state's size consumes. Parts of the state
+	 * that shrink count as zero.
 	 */
 	static StateSize takenBy(StateSize growth) {
 		return StateSize.of(LongStream.of(growth.toArray()).map((bytes) -> Math.max(0, bytes)).toArray());

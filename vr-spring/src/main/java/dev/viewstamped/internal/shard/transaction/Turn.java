@@ -38,7 +38,10 @@ final class Turn implements Transaction {
 
 	private final long startedNanos;
 
-	/** The local partitions, if they come last in the lock order and so need no lock. */
+	/**
+	 * The command's partitions in the local group, if that group would be locked last.
+	 * They need no lock, because the command runs as soon as they are free.
+	 */
 	private final List<byte[]> unlocked;
 
 	private final Consumer<Turn> onAppended;
@@ -50,7 +53,10 @@ final class Turn implements Transaction {
 	/** The keys of the decision records in the command's entry. */
 	private final List<byte[]> decisions = new ArrayList<>();
 
-	/** The growth of each group's state, set if the locks reserved too little quota. */
+	/**
+	 * The state quota that the command needs in each group, by group number. Set only if
+	 * too little was reserved, so that the retry can request enough.
+	 */
 	private volatile Map<Integer, Need> unmetNeeds = Map.of();
 
 	/** Set if the handler finished but its changes are discarded; holds the reason. */
@@ -163,7 +169,8 @@ final class Turn implements Transaction {
 	@Override
 	public void decide(WriteSetWriter record, StateQuota quota) {
 		if (remoteBytes() > ChangesSize.MAX_BYTES) {
-			// Only a single-partition command can be this large, so retry at its owner
+			// Only a command with a single partition may have changes this large. It
+			// needs no transaction, so let the caller retry at the partition's owner
 			this.discarded = Deferral.moved("its partition belongs to another group");
 			return;
 		}
@@ -174,7 +181,9 @@ final class Turn implements Transaction {
 			needs.put(remote.groupNumber(), Need.of(growth));
 			reserved &= remote.takeRoom(growth);
 		}
-		// Decision records need quota too, but are exempt if no others are pending
+		// Retry later if a participant has reserved too little quota, or if the decision
+		// records do not fit into the local quota. The latter is checked only while
+		// earlier records exist, whose deletion will free space
 		if (!reserved || (addDecisions(record) && this.followsDecisions
 				&& quota.check(record.growth(quota.layout()), true) != null)) {
 			this.unmetNeeds = needs;
@@ -198,8 +207,8 @@ final class Turn implements Transaction {
 	}
 
 	/**
-	 * {@inheritDoc} The decisions are read back from the log, because a command may fail
-	 * or time out after {@link #decide}.
+	 * {@inheritDoc} Checks which commit decisions have really reached the log, because
+	 * the command may have failed or timed out after {@link #decide} added them.
 	 */
 	@Override
 	public void appended(long entryOpNumber) {

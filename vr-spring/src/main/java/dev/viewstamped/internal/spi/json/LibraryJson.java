@@ -6,8 +6,6 @@ import dev.viewstamped.internal.json.mapper.ExactJson;
 /**
  * Converts a type of an integration to and from JSON. The application's Jackson modules
  * do not affect the result, so every application of a group can read it.
- *
- * @param <V> the type of the values
  */
 public final class LibraryJson<V> {
 

@@ -12,7 +12,6 @@ import dev.viewstamped.CommandFailedException;
 import dev.viewstamped.CommandOutcomeUnknownException;
 import dev.viewstamped.CommandRejectedException;
 import dev.viewstamped.IdempotencyKey;
-import dev.viewstamped.InvalidCursorException;
 import dev.viewstamped.ReplicaUnavailableException;
 import dev.viewstamped.VrException;
 import jakarta.servlet.http.HttpServletResponse;
@@ -28,7 +27,8 @@ import org.springframework.web.ErrorResponse;
 /**
  * A problem detail (RFC 9457) for one of the library's exceptions. Its text is fixed,
  * because the message of an exception may name the keys of a map or internal addresses.
- * It bypasses the error page, which might itself need the unavailable group.
+ * It is written directly to the response, because rendering the application's error page
+ * could call the group, which may be unavailable.
  *
  * @param status the HTTP status
  * @param code a machine-readable code
@@ -39,20 +39,16 @@ public record Problem(HttpStatus status, String code, String detail) {
 	private static final Pattern HEADERS_OF_REPLACED_CONTENT = Pattern
 		.compile("(?i)content-(?!security).*|location|etag|last-modified|expires|cache-control|retry-after");
 
-	/** The problem for an {@link InvalidCursorException}. */
 	public static final Problem INVALID_CURSOR = new Problem(HttpStatus.BAD_REQUEST, "invalid-cursor",
 			"The cursor is not valid.");
 
-	/** The problem for a {@link UniqueIndexViolationException}. */
 	public static final Problem DUPLICATE = new Problem(HttpStatus.CONFLICT, "unique-index-violation",
 			"A value that must be unique is already in use.");
 
-	/** The problem for an {@link InvalidIdempotencyKeyException}. */
 	public static final Problem INVALID_KEY = new Problem(HttpStatus.BAD_REQUEST, "invalid-idempotency-key",
 			"The idempotency key must not be blank, and must have at most %s characters."
 				.formatted(IdempotencyKey.MAX_LENGTH));
 
-	/** The problem for an {@link IdempotencyKeyReusedException}. */
 	public static final Problem REUSED_KEY = new Problem(HttpStatus.UNPROCESSABLE_CONTENT, "idempotency-key-reused",
 			"The idempotency key was already used for a different request.");
 
@@ -91,10 +87,6 @@ public record Problem(HttpStatus status, String code, String detail) {
 		return new Problem(HttpStatus.INTERNAL_SERVER_ERROR, code, "The request failed.");
 	}
 
-	/**
-	 * Convert this problem to a response.
-	 * @param failure the exception that it describes
-	 */
 	public ErrorResponse toResponse(Throwable failure) {
 		ErrorResponse.Builder response = ErrorResponse.builder(failure, this.status, this.detail)
 			.property("code", this.code);

@@ -4,8 +4,8 @@ import dev.viewstamped.VrException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Identifies the failures of a request's HTTP session. Spring MVC leaves them to the
- * session filter, which knows whether the request may be repeated.
+ * Recognizes failures to load or save a request's HTTP session. In Spring MVC they
+ * propagate to the session filter, which knows whether the request may be repeated.
  */
 public interface SessionFailures {
 

@@ -9,8 +9,9 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
 import org.springframework.util.ClassUtils;
 
 /**
- * Repeats a cache invalidation when the caller's transaction has completed. Until then,
- * other callers may cache the old value, or the transaction a value that it rolls back.
+ * Repeats a cache invalidation when the caller's database transaction has completed.
+ * While it is open, other callers may cache the old value again, and the transaction
+ * itself may cache a value that is then rolled back.
  */
 final class AfterTransaction {
 

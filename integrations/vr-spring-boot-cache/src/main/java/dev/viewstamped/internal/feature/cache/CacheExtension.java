@@ -10,8 +10,8 @@ import dev.viewstamped.internal.spi.thread.Worker;
 import org.springframework.cache.interceptor.CacheErrorHandler;
 
 /**
- * Adds {@link ReplicatedCaches} to a group, with the thread that keeps them current. A
- * witness sends no calls, so it always bypasses the caches.
+ * Adds {@link ReplicatedCaches} to a group, with the thread that polls for invalidations.
+ * A witness cannot poll the group, so it always bypasses the caches.
  */
 public final class CacheExtension implements GroupExtension {
 

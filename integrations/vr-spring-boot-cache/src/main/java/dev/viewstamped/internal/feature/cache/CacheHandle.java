@@ -16,13 +16,14 @@ import org.springframework.cache.interceptor.CacheErrorHandler;
 import org.springframework.cache.support.SimpleValueWrapper;
 
 /**
- * One caller's access to a cache.
+ * The cache object returned by one call of {@code CacheManager.getCache}.
  * <p>
  * Spring calls {@link #put} both for a value that {@code @Cacheable} has loaded, which
- * concerns only this instance, and for one that {@code @CachePut} has changed. But it
- * asks for the cache again for each operation of each call. A put is therefore a load if
- * all that its handle has done before is to miss that key. Any other put invalidates the
- * other instances, which is always safe.
+ * concerns only this instance, and for one that {@code @CachePut} has changed. The two
+ * can be told apart because Spring obtains a new handle for each annotation on each
+ * method call. A put is a load if the handle's only earlier operation was a miss of the
+ * same key. Any other put invalidates the key on the other instances, which is always
+ * safe.
  */
 final class CacheHandle extends CaffeineCache {
 
@@ -91,13 +92,15 @@ final class CacheHandle extends CaffeineCache {
 		return this.local.find(key);
 	}
 
-	/** Wrap a value, or refuse {@code null} if the cache does not allow it. */
 	private ValueWrapper wrap(@Nullable Object value) {
 		toStoreValue(value);
 		return new SimpleValueWrapper(value);
 	}
 
-	/** Look up through {@code get}, because the superclass's native cache is a view. */
+	/**
+	 * Delegate to {@code get}, so that the lookup reads the local values instead of the
+	 * {@link NativeCacheView} that the superclass would use.
+	 */
 	@Override
 	protected @Nullable Object lookup(Object key) {
 		ValueWrapper found = get(key);

@@ -86,12 +86,13 @@ public final class InvalidationLog implements GroupExtension {
 	}
 
 	/**
-	 * Tells the other instances to drop values.
+	 * Command that tells the other instances to evict cached values.
 	 *
-	 * @param origin the sender, which has dropped its own
+	 * @param origin the sending instance, which has already evicted the values
 	 * @param cache the hash code of the cache's name
 	 * @param key the {@link KeyHash}, or {@code null} for all keys
-	 * @param direct whether the application has called {@code put} itself
+	 * @param direct whether the cause is a direct call of {@code Cache.put}, not an
+	 * annotation
 	 */
 	@UsesGlobalState
 	record Invalidation(UUID origin, int cache, @Nullable Long key,
@@ -117,7 +118,11 @@ public final class InvalidationLog implements GroupExtension {
 
 	}
 
-	/** The answer to a poll, with the names of the caches if the caller lacks some. */
+	/**
+	 * The cache invalidations since an instance's last poll. {@code missed} is set if
+	 * some are no longer available. {@code names} lists all caches, or is {@code null} if
+	 * the instance already knows them.
+	 */
 	record Page(long next, boolean missed, List<Invalidation> invalidations, @Nullable List<String> names) {
 	}
 

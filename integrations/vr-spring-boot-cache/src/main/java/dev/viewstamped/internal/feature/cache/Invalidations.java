@@ -36,12 +36,18 @@ final class Invalidations {
 
 	private static final Log logger = NonBlockingLog.of(Invalidations.class);
 
-	/** Polls are kept short, so that two and a failover fit in the maximum staleness. */
+	/**
+	 * A long poll waits at most the maximum staleness divided by this number, so that two
+	 * polls and a failover can complete before the caches count as stale.
+	 */
 	private static final int POLLS_PER_STALENESS = 5;
 
 	private static final Duration RETRY_INTERVAL = Duration.ofMillis(100);
 
-	/** How often other instances must evict local puts before a warning is logged. */
+	/**
+	 * A warning is logged once this many values that the application has {@code put} into
+	 * a cache were evicted by another instance's {@code put} of the same key.
+	 */
 	private static final int CONTESTED_PUTS = 20;
 
 	private final VrOperations operations;
@@ -56,7 +62,10 @@ final class Invalidations {
 
 	private final UUID origin;
 
-	/** The caches with an invalidation that the other instances may not have. */
+	/**
+	 * The names of the caches for which sending an invalidation failed or was deferred.
+	 * They are cleared on the other instances after the next successful poll.
+	 */
 	private final Set<String> unsent = ConcurrentHashMap.newKeySet();
 
 	private final Map<String, Integer> contestedPuts = new HashMap<>();
@@ -125,7 +134,8 @@ final class Invalidations {
 	 * Replicate an invalidation. If that fails, or the application is still creating its
 	 * beans, the whole cache is invalidated as soon as the group responds.
 	 * @param key the hash of the key, or {@code null} for all keys
-	 * @param direct whether the application has called {@code put} itself
+	 * @param direct whether the cause is a direct call of {@code Cache.put}, not an
+	 * annotation
 	 */
 	void send(String cache, @Nullable Long key, boolean direct) {
 		if (!this.started) {
@@ -134,7 +144,8 @@ final class Invalidations {
 		}
 		Invalidation invalidation = new Invalidation(this.origin, cache.hashCode(), key, direct);
 		if (NonBlockingThreads.isCurrent()) {
-			// Do not block, because Spring may evict for a reactive method on this thread
+			// Send asynchronously, because this thread (such as a Reactor event loop)
+			// must not block
 			this.operations.submit(invalidation).whenComplete((result, failure) -> {
 				if (failure != null) {
 					onSendFailed();
@@ -152,8 +163,9 @@ final class Invalidations {
 	}
 
 	/**
-	 * Invalidate all caches, because the exception may keep Spring from the other
-	 * evictions of the same method.
+	 * Handle a failure to send an invalidation by clearing all caches, here at once and
+	 * on the other instances later. One cache is not enough, because the exception may
+	 * make Spring skip the remaining evictions of the same annotated method.
 	 */
 	private void onSendFailed() {
 		this.caches.values().forEach(LocalCache::clear);
@@ -192,7 +204,8 @@ final class Invalidations {
 		Page page = result.value();
 		UUID responding = ReadToken.parse(result.token()).groupId();
 		boolean otherGroup = this.groupId != null && !this.groupId.equals(responding);
-		// Also clear after an outage, in which other instances may have lost evictions
+		// Clear the caches if invalidations were missed, the group was replaced, or it
+		// was unreachable, in which case other instances may have failed to send theirs
 		if (page.missed() || otherGroup || !isCurrent()) {
 			this.caches.values().forEach(LocalCache::clear);
 		}

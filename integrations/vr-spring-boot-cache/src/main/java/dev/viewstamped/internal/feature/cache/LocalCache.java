@@ -17,16 +17,20 @@ import org.springframework.cache.Cache.ValueWrapper;
 import org.springframework.cache.caffeine.CaffeineCache;
 
 /**
- * This instance's values of one cache. They are in a Caffeine cache as the application
- * has configured it, and an index finds them by the hashes that invalidations have.
+ * This instance's values of one cache. They are stored in the Caffeine cache that the
+ * application has configured. Invalidations carry only the hash of a key, so an index
+ * maps hashes to keys.
  * <p>
- * Each invalidation raises the version. A value is stored only if its key has not been
- * invalidated since the version at which its caller began to compute it. Hits take no
- * lock.
+ * A counter, the <em>version</em>, increases with each invalidation. A caller reads it
+ * before computing a value, and the value is stored only if its key has not been
+ * invalidated since. Cache hits take no lock.
  */
 final class LocalCache {
 
-	/** A version that precedes every invalidation, so that no value is stored with it. */
+	/**
+	 * A value of the invalidation counter ({@link #version}) that precedes every
+	 * invalidation, so that a write which passes it stores nothing.
+	 */
 	private static final long OUTDATED = -1;
 
 	private static final int STRIPES = 1024;
@@ -43,14 +47,17 @@ final class LocalCache {
 	private final long maxEntries;
 
 	/**
-	 * The stored keys by their hash, or by themselves if they have none, oldest first.
-	 * Caffeine may have dropped some of them.
+	 * Maps the hash of each cached key (or the key itself, if it has no hash) to that
+	 * key, oldest first. It may still list keys that Caffeine has evicted.
 	 */
 	private final Map<Object, Stored> index = new LinkedHashMap<>();
 
 	private final Map<Key, CompletableFuture<ValueWrapper>> loading = new HashMap<>();
 
-	/** The version of the last invalidation in each hash bucket of keys. */
+	/**
+	 * For each hash bucket of keys, the value of the invalidation counter
+	 * ({@link #version}) when a key in that bucket was last invalidated.
+	 */
 	private final long[] invalidated = new long[STRIPES];
 
 	private volatile long version;
@@ -60,8 +67,8 @@ final class LocalCache {
 
 	/**
 	 * Create a cache.
-	 * @param current whether invalidations are known to arrive at a given time. Otherwise
-	 * no value is returned
+	 * @param current tests whether, at a given time, this instance has recently received
+	 * the group's invalidations. If not, every lookup is a miss
 	 */
 	LocalCache(CaffeineCache values, CacheSettings settings, LongSupplier nanoTime, LongPredicate current) {
 		Policy<Object, Object> policy = values.getNativeCache().policy();
@@ -105,7 +112,8 @@ final class LocalCache {
 	/**
 	 * Register a load for a key, unless the key is cached or already being loaded. An
 	 * invalidation unregisters the load, so later callers do not wait for a stale value.
-	 * @return the value that the key already has
+	 * @return the cached value or the load in progress, or {@code null} if the given load
+	 * was registered
 	 */
 	synchronized @Nullable CompletableFuture<ValueWrapper> addIfAbsent(Key key, CompletableFuture<ValueWrapper> value) {
 		if (isUsable()) {
@@ -127,7 +135,10 @@ final class LocalCache {
 		}
 	}
 
-	/** Store a loaded value, unless its key was invalidated after the given version. */
+	/**
+	 * Store a loaded value, unless its key was invalidated during the load.
+	 * @param sinceVersion the invalidation counter when the load began
+	 */
 	synchronized void store(Key key, @Nullable Object value, long sinceVersion) {
 		if (isUnchanged(key, sinceVersion)) {
 			put(key, value, false);
@@ -135,10 +146,12 @@ final class LocalCache {
 	}
 
 	/**
-	 * Invalidate a key, and store its new value. If another write has overlapped, their
-	 * order is unknown, so nothing is stored.
-	 * @param direct whether the application has called {@code put} itself
-	 * @return the version with which to repeat the write
+	 * Invalidate a key, and store its new value. Nothing is stored if the key was also
+	 * invalidated concurrently, because it is then unknown which write came last.
+	 * @param sinceVersion the invalidation counter before the value was computed
+	 * @param direct whether the caller is {@code Cache.put} rather than an annotation
+	 * @return the {@code sinceVersion} for repeating this write after a transaction
+	 * commits
 	 */
 	synchronized long replace(Key key, @Nullable Object value, long sinceVersion, boolean direct) {
 		boolean unchanged = isUnchanged(key, sinceVersion);
@@ -177,7 +190,8 @@ final class LocalCache {
 	}
 
 	/**
-	 * Return whether a slot has a value for which the application has called {@code put}.
+	 * Return whether the value for a key hash was stored by a direct call of
+	 * {@code Cache.put}, rather than by a cache annotation or a loader.
 	 */
 	synchronized boolean hasDirectPut(Object slot) {
 		Stored stored = this.index.get(slot);
@@ -185,7 +199,8 @@ final class LocalCache {
 	}
 
 	/**
-	 * Evict a key, even if the application has stored it in the Caffeine cache itself.
+	 * Evict a key through the index, and also from Caffeine, because the index lacks keys
+	 * that the application has put into the Caffeine cache directly.
 	 */
 	@SuppressWarnings("ShortCircuitBoolean") // Both evictions must happen
 	synchronized boolean evictKey(Key key) {

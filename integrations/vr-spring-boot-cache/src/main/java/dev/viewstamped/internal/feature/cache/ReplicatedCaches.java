@@ -78,7 +78,10 @@ public final class ReplicatedCaches extends CaffeineCacheManager {
 		return registered;
 	}
 
-	/** Use the synchronous view, because the cache handles load asynchronously anyway. */
+	/**
+	 * Adapt an asynchronous Caffeine cache through its synchronous view, because
+	 * {@link CacheHandle} implements asynchronous loading itself.
+	 */
 	@Override
 	protected Cache adaptCaffeineCache(String name, AsyncCache<Object, Object> cache) {
 		return adaptCaffeineCache(name, cache.synchronous());

@@ -36,12 +36,18 @@ public final class BootstrapMarker implements BootstrapGuard {
 
 	private final ReconcilerStatus status = new ReconcilerStatus("bootstrap-marker");
 
-	/** The ID of the group for which the marker needs no further update. */
+	/**
+	 * The ID of the group that is already recorded in the bootstrap ConfigMap, or that
+	 * needs no record because the ConfigMap does not exist.
+	 */
 	private volatile @Nullable UUID settled;
 
 	private volatile @Nullable String refusal;
 
-	/** The marker that a new group may overwrite, as read before the bootstrap. */
+	/**
+	 * The content of the bootstrap ConfigMap just before a new group was formed. The new
+	 * group may overwrite the record of the group that it names, but of no other.
+	 */
 	private volatile @Nullable Marker replaceable;
 
 	/**
@@ -89,8 +95,8 @@ public final class BootstrapMarker implements BootstrapGuard {
 	}
 
 	/**
-	 * Read the marker, and allow a newly formed group to overwrite the group that it
-	 * records now, but not a group that is recorded later.
+	 * Read the bootstrap ConfigMap, and allow a newly formed group to overwrite the group
+	 * ID that it holds now, but not an ID that is written later.
 	 */
 	void allowReplacement() {
 		this.replaceable = this.store.readMarker();
@@ -110,9 +116,8 @@ public final class BootstrapMarker implements BootstrapGuard {
 	}
 
 	/**
-	 * Record in the marker that the group was bootstrapped, once the group can serve. A
-	 * forced recovery replaces the record of its predecessor.
-	 * @param node the report of the local node
+	 * Write the group's ID to the bootstrap ConfigMap once the group can serve. A group
+	 * that a forced recovery has created overwrites the ID of the group that it replaced.
 	 * @return the reason why the marker cannot be updated, or
 	 * {@link ReconcilerAction#NONE}
 	 */
@@ -152,9 +157,6 @@ public final class BootstrapMarker implements BootstrapGuard {
 		return node.status().isPrimary() ? recordBootstrap(marker, report.groupId(), unrelated) : ReconcilerAction.NONE;
 	}
 
-	/**
-	 * Update the marker if necessary, and record the outcome in the status.
-	 */
 	void reconcile(NodeReport node) {
 		try {
 			this.status.recordDecision(advance(node));

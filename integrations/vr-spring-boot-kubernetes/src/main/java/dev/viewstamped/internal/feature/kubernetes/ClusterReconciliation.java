@@ -52,16 +52,6 @@ final class ClusterReconciliation implements GroupControllers {
 
 	private long notBeforeNanos;
 
-	/**
-	 * Create a reconciliation loop.
-	 * @param node the replica in this pod
-	 * @param cluster the StatefulSet and its pods
-	 * @param marker the marker that records the bootstrap of the group
-	 * @param addresses the addresses of the pods
-	 * @param gracePeriodNanos how long scaling waits for an unhealthy member before it
-	 * proceeds without it
-	 * @param nanoTime a monotonic clock
-	 */
 	ClusterReconciliation(VrNode node, Cluster cluster, BootstrapMarker marker, PodAddresses addresses,
 			long gracePeriodNanos, LongSupplier nanoTime) {
 		this.node = node;
@@ -73,9 +63,6 @@ final class ClusterReconciliation implements GroupControllers {
 		this.notBeforeNanos = nanoTime.getAsLong();
 	}
 
-	/**
-	 * Run one reconciliation pass, which takes at most one step.
-	 */
 	void reconcile() {
 		this.marker.reconcile(this.node.report());
 		if (isRequestInFlight() || this.nanoTime.getAsLong() - this.notBeforeNanos < 0) {

@@ -91,8 +91,8 @@ public final class DeploymentPods implements Platform {
 	}
 
 	/**
-	 * {@inheritDoc} Always {@code true}, even if the marker records an earlier group,
-	 * because the pods of a Deployment cannot come back with lost state.
+	 * {@inheritDoc} Always {@code true}, even if the ConfigMap records an earlier group.
+	 * A Deployment's pods never return with their state, so there is nothing to wait for.
 	 */
 	@Override
 	public boolean mayBootstrap() {

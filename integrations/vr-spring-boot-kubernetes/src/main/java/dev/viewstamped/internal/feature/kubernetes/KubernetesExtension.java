@@ -26,12 +26,6 @@ public final class KubernetesExtension implements GroupExtension {
 
 	private final Worker worker;
 
-	/**
-	 * Create the extension for a StatefulSet.
-	 * @param cluster the StatefulSet and its pods
-	 * @param marker records that the group was bootstrapped
-	 * @param addresses the addresses of the pods
-	 */
 	public KubernetesExtension(GroupContext group, Cluster cluster, BootstrapMarker marker, PodAddresses addresses) {
 		ClusterReconciliation reconciliation = new ClusterReconciliation(group.node(), cluster, marker, addresses,
 				GRACE_PERIOD.toNanos(), System::nanoTime);

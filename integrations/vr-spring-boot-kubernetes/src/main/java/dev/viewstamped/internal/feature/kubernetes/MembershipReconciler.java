@@ -57,7 +57,8 @@ final class MembershipReconciler {
 					+ set.firstOrdinal() + ", but its first pod must be member 0. Remove 'spec.ordinals'");
 		}
 		for (Member member : view.members()) {
-			// Check the address too: a restarted primary may not know an offline witness
+			// Also recognize a witness by its address, because a restarted primary may
+			// not have learned that an offline member is a witness
 			if (view.witness().isWitness(member.memberId()) || this.addresses.isWitness(member.address())) {
 				return rest(set, view, member);
 			}

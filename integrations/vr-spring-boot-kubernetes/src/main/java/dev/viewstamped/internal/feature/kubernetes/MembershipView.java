@@ -21,11 +21,6 @@ import org.jspecify.annotations.Nullable;
  */
 record MembershipView(ReplicaReport report) {
 
-	/**
-	 * Create the view from a replica's report.
-	 * @param report the report of the primary, or {@code null} on any other replica
-	 * @return the view, or {@code null} if there is no report
-	 */
 	static @Nullable MembershipView of(@Nullable ReplicaReport report) {
 		return (report != null) ? new MembershipView(report) : null;
 	}
@@ -55,7 +50,7 @@ record MembershipView(ReplicaReport report) {
 	}
 
 	/**
-	 * Return whether another member last showed normal status.
+	 * Return whether another member's last known protocol status is {@code NORMAL}.
 	 */
 	boolean isNormal(Member member) {
 		return this.report.peers()
@@ -72,9 +67,6 @@ record MembershipView(ReplicaReport report) {
 		return phase != Phase.NONE && phase != Phase.COMPLETE;
 	}
 
-	/**
-	 * Describe what the reconfiguration in progress is waiting for.
-	 */
 	String change() {
 		String waitingFor = this.report.membership().change().waitingFor();
 		return "A reconfiguration is in progress (epoch " + this.report.membership().change().epoch() + ")"

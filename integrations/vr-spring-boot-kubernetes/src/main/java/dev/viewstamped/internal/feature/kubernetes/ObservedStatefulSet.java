@@ -37,11 +37,6 @@ public record ObservedStatefulSet(String resourceVersion, int replicas, @Nullabl
 		pods = List.copyOf(pods);
 	}
 
-	/**
-	 * Return the pod with the given ordinal.
-	 * @param ordinal the pod's ordinal
-	 * @return the pod, or {@code null} if there is none
-	 */
 	public @Nullable ObservedPod pod(int ordinal) {
 		for (ObservedPod pod : this.pods) {
 			if (pod.name().ordinal() == ordinal) {
@@ -51,10 +46,6 @@ public record ObservedStatefulSet(String resourceVersion, int replicas, @Nullabl
 		return null;
 	}
 
-	/**
-	 * Return whether a pod still needs to be replaced.
-	 * @param pod the pod to check
-	 */
 	public boolean isOutdated(ObservedPod pod) {
 		return pod.name().ordinal() < this.replicas && !this.updateRevision.isEmpty()
 				&& !Objects.equals(pod.revision(), this.updateRevision);

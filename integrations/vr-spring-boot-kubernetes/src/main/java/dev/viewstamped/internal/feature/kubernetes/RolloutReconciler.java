@@ -14,8 +14,7 @@ import org.jspecify.annotations.Nullable;
  * Runs on the primary and decides which outdated pod a rolling update evicts next. Pods
  * are evicted one at a time, and all members must be normal again before the next
  * eviction. Unhealthy pods go first. The primary's own pod goes last, and transfers
- * leadership as it shuts down. An earlier transfer would not work, because an older
- * release would transfer leadership back.
+ * leadership as it shuts down.
  * <p>
  * This reconciler acts only on a StatefulSet with the {@code OnDelete} update strategy.
  * The built-in rolling update continues even while a member is down, which can cost the

@@ -34,10 +34,6 @@ public final class AttributeSerializer {
 		this.conversionService = conversionService;
 	}
 
-	/**
-	 * Serialize a value.
-	 * @throws IllegalArgumentException if the value cannot be serialized
-	 */
 	byte[] write(String name, Object value) {
 		try {
 			return (byte[]) Objects.requireNonNull(this.conversionService.convert(value, OBJECT, BYTES));

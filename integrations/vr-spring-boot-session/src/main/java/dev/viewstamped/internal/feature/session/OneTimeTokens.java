@@ -22,7 +22,8 @@ final class OneTimeTokens {
 	private static final int MAX_USER_BYTES = 254;
 
 	/**
-	 * One token of up to 400 bytes is allowed per this many bytes of the sessions' quota.
+	 * Limits the number of stored one-time tokens to one for each 16 KiB of the state
+	 * quota for HTTP sessions. A token takes at most 400 bytes.
 	 */
 	private static final int SHARE_BYTES_PER_TOKEN = 16 * 1024;
 

@@ -8,10 +8,11 @@ import dev.viewstamped.internal.spi.codec.ByteWriter;
 import dev.viewstamped.internal.spi.codec.MalformedDataException;
 
 /**
- * The identifiers by which an identity provider can end a session. It is set as a session
- * attribute, but is then stored in the session's metadata instead.
+ * The identifiers by which an OIDC provider's back-channel logout finds an HTTP session.
+ * This object is set as a session attribute, but is stored in the session's metadata
+ * instead.
  *
- * @param tags a {@link Digests digest} of each name
+ * @param tags a {@link Digests digest} of each identifier
  */
 public record ProviderLogin(List<UUID> tags) {
 

@@ -27,15 +27,16 @@ public final class SessionAttribute {
 	private byte @Nullable [] plain;
 
 	/**
-	 * The serialized form of the unmodified value, or {@code null} if it was not needed
-	 * yet. It may differ from {@link #plain}, for example after a change of its class.
+	 * The result of serializing the unmodified value again, which is the baseline for
+	 * dirty checking, or {@code null} if not needed yet. It may differ from the stored
+	 * bytes, for example if the value's class has changed since they were written.
 	 */
 	private byte @Nullable [] unmodified;
 
 	/** The most recent bytes that were verified to be readable. */
 	private byte @Nullable [] checked;
 
-	/** The uncompressed bytes of the latest change. */
+	/** The uncompressed bytes of the value that was last sent to the group. */
 	private byte @Nullable [] sent;
 
 	private @Nullable Object value;
@@ -72,7 +73,8 @@ public final class SessionAttribute {
 		byte[] bytes = this.loaded ? null : unpack();
 		if (bytes != null) {
 			Decoded decoded = this.serializer.read(this.name, bytes);
-			// Serialize now to detect later changes, unless decoding again is repeatable
+			// Serialize the value now as the baseline for dirty checking, unless the same
+			// baseline can be computed later from the stored bytes
 			this.unmodified = decoded.repeatable() ? null : write(decoded.value());
 			this.value = decoded.value();
 		}
@@ -144,7 +146,8 @@ public final class SessionAttribute {
 		if (Arrays.equals(bytes, this.unmodified)) {
 			return false;
 		}
-		// If serializing twice gives different bytes, as with encryption, compare objects
+		// The bytes differ, but that proves a change only if serialization is
+		// deterministic. If it is not (as with encryption), compare the objects instead
 		return this.assigned || Arrays.equals(bytes, write(current))
 				|| !Objects.deepEquals(current, this.serializer.read(this.name, before).value());
 	}

@@ -79,11 +79,13 @@ public final class SessionCommands {
 	}
 
 	/**
-	 * The login state of a session when a request loaded or last saved it.
+	 * What a request knew of its HTTP session when it last loaded or saved it, used to
+	 * detect concurrent changes.
 	 *
-	 * @param id the session ID, which is needed only to change it
-	 * @param logouts how many logins had ended. The changes of a request that has missed
-	 * a logout are ignored, because they could restore the login
+	 * @param id the session ID at that time, or {@code null} unless the request changes
+	 * it
+	 * @param logouts the session's logout count at that time. If the count has changed
+	 * since, the request's changes are ignored, because they could undo the logout
 	 */
 	public record Loaded(@Nullable String id, int logouts) {
 
@@ -102,8 +104,9 @@ public final class SessionCommands {
 	 * The result of a {@link SaveSession}.
 	 *
 	 * @param outcome what has become of the changes
-	 * @param logouts the number of logouts that the sender knows of now
-	 * @param provider what a new session must inherit, if one is needed
+	 * @param logouts the logout count that the sender passes with its next save
+	 * @param provider with {@code NEEDS_NEW_SESSION}, the identity provider login to copy
+	 * to the new session
 	 */
 	public record SaveResult(Outcome outcome, int logouts, @Nullable ProviderLogin provider) {
 
@@ -112,9 +115,9 @@ public final class SessionCommands {
 		}
 
 		/**
-		 * The outcome of a save. Of concurrent requests, only one can change the
-		 * session's ID, because the others could otherwise get an ID for a login that is
-		 * not theirs.
+		 * The outcome of a save. If concurrent requests change the ID of one HTTP
+		 * session, only the first succeeds. Otherwise, a later request could obtain a
+		 * valid ID for the session in which the first has just logged in.
 		 */
 		public enum Outcome {
 
@@ -122,8 +125,9 @@ public final class SessionCommands {
 			SAVED,
 
 			/**
-			 * The new session ID was not saved. The session has ended, or another request
-			 * got ahead. The other changes may have been saved.
+			 * Any new session ID was not saved. If the session has ended or was logged
+			 * out, nothing was saved. If another request changed the ID first, the other
+			 * changes were saved.
 			 */
 			ID_NOT_SAVED,
 

@@ -13,8 +13,8 @@ import dev.viewstamped.internal.feature.session.SessionCommands.ExpireSessions;
 
 /**
  * Index of the HTTP sessions by the earliest time at which they can expire, with one
- * timer for the first of them. An access only postpones the expiry, so it leaves the
- * index alone.
+ * timer for the first of them. An access to a session does not update the index. Instead,
+ * the timer indexes the session again if it finds that it has not expired.
  */
 final class SessionExpiry {
 
@@ -24,12 +24,15 @@ final class SessionExpiry {
 	 */
 	private static final Duration MAX_DELAY = Duration.ofMinutes(1);
 
-	/** The longest delay of the timer, since a session timeout can exceed its range. */
+	/**
+	 * The furthest ahead that the expiry timer is scheduled, because a session timeout
+	 * can be longer than timers support.
+	 */
 	private static final Duration MAX_WAIT = Duration.ofDays(365);
 
 	/**
-	 * The least time between two runs of the timer, in which listeners catch up with a
-	 * mass expiry.
+	 * The minimum time between two runs of the expiry timer, which lets event listeners
+	 * keep up when many HTTP sessions expire at once.
 	 */
 	private static final long PAUSE_MILLIS = 100;
 
@@ -45,8 +48,9 @@ final class SessionExpiry {
 	}
 
 	/**
-	 * Index a live session, so that the timer examines it by the time it expires.
-	 * @return the session with its time in the index
+	 * Add a live HTTP session to the expiry index, so that the timer checks it no later
+	 * than when it expires.
+	 * @return the session, with {@code dueMillis} set to the time of that check
 	 */
 	StoredSession track(UUID key, StoredSession session, CommandContext context) {
 		Instant expiry = session.expiry();
@@ -76,7 +80,7 @@ final class SessionExpiry {
 			.toList();
 	}
 
-	/** Replace the timer with one for the first session that is left. */
+	/** Reschedule the expiry timer for the earliest HTTP session in the index. */
 	void restart(CommandContext context) {
 		cancel(context);
 		long earliestMillis = context.time().toEpochMilli() + PAUSE_MILLIS;

@@ -24,9 +24,9 @@ final class SessionProblem {
 	}
 
 	/**
-	 * Return the problem for a failure.
-	 * @param writeAfterServlet whether the application may have acted on the request, so
-	 * that the client must not be invited to repeat it
+	 * Return the problem detail for a failure to load or save an HTTP session.
+	 * @param writeAfterServlet whether saving failed after the application may have
+	 * processed the request, so that the response must not suggest a retry
 	 */
 	static Problem of(VrException failure, boolean writeAfterServlet) {
 		HttpStatus status = Problem.of(failure).status();
@@ -40,7 +40,8 @@ final class SessionProblem {
 			return new Problem(HttpStatus.INTERNAL_SERVER_ERROR, "session-not-saved",
 					"The request may have taken effect, but the session may not have been saved.");
 		}
-		// Even if the outcome of a save is unknown, the request itself had no effect
+		// Respond with 503 instead of 504 (outcome unknown): the failure is only that of
+		// the session, not of a save after the application processed the request
 		return new Problem((status == HttpStatus.GATEWAY_TIMEOUT) ? HttpStatus.SERVICE_UNAVAILABLE : status,
 				"session-unavailable", "Sessions are temporarily unavailable.");
 	}

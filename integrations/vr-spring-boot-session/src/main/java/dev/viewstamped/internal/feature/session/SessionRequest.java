@@ -30,7 +30,10 @@ public final class SessionRequest implements SessionFailures {
 
 	private static final ThreadLocal<SessionRequest> CURRENT = new ThreadLocal<>();
 
-	/** The framework code that this thread is running, or null in application code. */
+	/**
+	 * Which kind of framework code is looking up HTTP sessions on this thread, or
+	 * {@code null} while application code runs.
+	 */
 	private static final ThreadLocal<@Nullable Caller> CALLER = new ThreadLocal<>();
 
 	private volatile @Nullable HttpServletRequest request;
@@ -75,7 +78,8 @@ public final class SessionRequest implements SessionFailures {
 	}
 
 	/**
-	 * Run a call that may load the request's own session. May be called from any thread.
+	 * Run a call such as {@code getSession()} with this request bound to the current
+	 * thread, so that the HTTP session that it loads is cached for this request.
 	 */
 	<T extends @Nullable Object> T resolve(Supplier<T> call) {
 		Runnable unbind = bind();
@@ -117,7 +121,6 @@ public final class SessionRequest implements SessionFailures {
 		}
 	}
 
-	/** Return the request's own session if it has the given ID. */
 	public @Nullable ReplicatedSession own(String id) {
 		ReplicatedSession own = this.session;
 		return (own != null && own.getId().equals(id)) ? own : null;
@@ -134,9 +137,10 @@ public final class SessionRequest implements SessionFailures {
 	}
 
 	/**
-	 * Find a session. The application gets the stored session, but Spring Session gets
-	 * the request's cached one. Spring Session repeats the lookup on each commit, and
-	 * would send the old ID to the browser if a concurrent login had replaced it.
+	 * Find an HTTP session. Application code gets it from the group, but Spring Session's
+	 * filter gets the one cached for this request. The filter repeats its lookup when the
+	 * response is committed. If a concurrent login had changed the ID, a fresh lookup
+	 * would fail, and the filter would send the outdated ID to the browser.
 	 */
 	public @Nullable ReplicatedSession find(String id, Function<String, @Nullable ReplicatedSession> loader) {
 		ReplicatedSession own = own(id);
@@ -159,9 +163,10 @@ public final class SessionRequest implements SessionFailures {
 	}
 
 	/**
-	 * Record that a session was saved or deleted, so that its old ID needs no lookup.
-	 * @param before its ID in the group before that, if it had one
-	 * @param after its ID now, if it has one
+	 * Record that an HTTP session was saved or deleted, so that this request treats a
+	 * replaced ID as invalid without asking the group.
+	 * @param before the previous ID, or {@code null} if there was none
+	 * @param after the current ID, or {@code null} if there is none
 	 */
 	public void onIdChanged(@Nullable String before, @Nullable String after) {
 		if (before != null) {

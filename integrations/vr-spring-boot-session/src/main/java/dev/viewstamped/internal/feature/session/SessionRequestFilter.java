@@ -81,7 +81,8 @@ public final class SessionRequestFilter implements Filter {
 		Runnable unbind = state.bind();
 		try {
 			if (errorPage) {
-				// Skip Spring Session's filter, which the container runs for errors
+				// Do not call Spring Session's filter here, because the servlet container
+				// itself runs that filter for an error dispatch
 				Caller outer = SessionRequest.enter(Caller.LOOKUP);
 				try {
 					chain.doFilter(request, response);
@@ -116,8 +117,9 @@ public final class SessionRequestFilter implements Filter {
 		try {
 			this.sessionFilter.get().doFilter(request, response, (wrapped, wrappedResponse) -> {
 				if (state.hasOwnSession()) {
-					// Make Spring Session cache this answer now. After an asynchronous
-					// dispatch, a commit in application code would ask for it
+					// Make Spring Session cache whether the session ID is valid.
+					// Otherwise it would look the ID up again if application code commits
+					// the response after an asynchronous dispatch
 					((HttpServletRequest) wrapped).isRequestedSessionIdValid();
 				}
 				SessionRequest.enter(null);
@@ -175,7 +177,8 @@ public final class SessionRequestFilter implements Filter {
 
 		@Override
 		public void onStartAsync(AsyncEvent event) {
-			// The dispatch that starts the next cycle adds a new listener
+			// No need to register again: doFilter adds a listener for each asynchronous
+			// cycle
 		}
 
 	}

@@ -15,8 +15,9 @@ import org.jspecify.annotations.Nullable;
 final class SessionRequestWrapper extends HttpServletRequestWrapper {
 
 	/**
-	 * Spring MVC looks up the session in these methods for every request, and the first
-	 * lookup cannot be disabled. Both methods work without a session.
+	 * The Spring MVC methods that look up the HTTP session on every request, but also
+	 * work without one. If the group is unavailable, they get no session instead of an
+	 * exception.
 	 */
 	private static final Set<String> INCIDENTAL_CALLERS = Set.of(
 			"org.springframework.web.servlet.support.AbstractFlashMapManager.retrieveAndUpdate",

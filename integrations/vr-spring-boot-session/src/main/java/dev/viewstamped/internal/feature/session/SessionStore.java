@@ -54,18 +54,24 @@ import org.springframework.util.Assert;
  */
 public final class SessionStore implements GroupExtension {
 
-	/** Anonymous sessions may use a third of the sessions' share of the quota. */
+	/** Anonymous HTTP sessions may use a third of the state quota for all sessions. */
 	private static final int SHARE_PER_ANONYMOUS_SHARE = 3;
 
 	/** The most sessions that one command ends, so that it does not hold up others. */
 	private static final int MAX_BATCH_SESSIONS = 64;
 
-	/** Limits the attribute bytes, and so the events, of sessions ended together. */
+	/**
+	 * Limits the total attribute size of the HTTP sessions that one command ends, because
+	 * each session's attributes are copied into an event.
+	 */
 	private static final int MAX_BATCH_BYTES = 128 * 1024;
 
 	private static final String SESSIONS = "vr.sessions";
 
-	/** How many of a user's other sessions a lookup compares, which bounds its cost. */
+	/**
+	 * How many of a user's other HTTP sessions a lookup examines to tell whether the
+	 * requested session is the most recently used one.
+	 */
 	private static final int MAX_COMPARED_SESSIONS = 16;
 
 	/** The smallest UUID in key order. */
@@ -143,8 +149,9 @@ public final class SessionStore implements GroupExtension {
 		if (loaded != null && loaded.logouts() != before.logouts()) {
 			return ignored;
 		}
-		// Detect a concurrent change of the ID. If the session already has the requested
-		// ID, this is only a retry
+		// Detect whether another request has changed the session ID since this one loaded
+		// it. If the session already has the requested ID, this is a retry and no
+		// conflict
 		boolean idConflict = loaded != null && command.id() != null && !before.id().equals(loaded.id())
 				&& !before.id().equals(command.id());
 		if (idConflict && command.setsLogin()) {
@@ -181,7 +188,6 @@ public final class SessionStore implements GroupExtension {
 		return after.logouts();
 	}
 
-	/** Apply the attribute changes, and return the stored size of all attributes. */
 	private int changeAttributes(SaveSession command) {
 		long changeBytes = StoredAttributes.plainBytes(command.attributes());
 		if (changeBytes > this.maxChangeBytes) {
@@ -201,13 +207,15 @@ public final class SessionStore implements GroupExtension {
 	}
 
 	/**
-	 * Evict anonymous sessions until a new or growing session fits. If that is not
-	 * enough, only a user who is already logged in may use the reserve.
+	 * Evict anonymous HTTP sessions until a new or growing session fits into the state
+	 * quota. If that is not enough, only the session of a user who is already logged in
+	 * may use the part of the quota that is held in reserve.
 	 */
 	private void makeRoom(UUID key, @Nullable StoredSession before, StoredSession after,
 			InternalCommandContext context) {
 		long anonymousLimit = context.shareBytes(SESSIONS) / SHARE_PER_ANONYMOUS_SHARE;
-		// An excess that existed before does not count against this command
+		// Free the bytes by which anonymous sessions exceed their limit, but no more than
+		// this command has added
 		long excessBytes = Math.min(this.anonymous.bytes() - anonymousLimit,
 				after.anonymousBytes() - ((before != null) ? before.anonymousBytes() : 0));
 		List<UUID> evicted = new ArrayList<>();
@@ -227,11 +235,11 @@ public final class SessionStore implements GroupExtension {
 	}
 
 	/**
-	 * Remove expired sessions, and then the tokens of users without a session, until the
-	 * command fits.
+	 * Remove expired HTTP sessions, and then the OAuth2 tokens of users without a
+	 * session, until the command's changes fit into the state quota.
 	 * @param user the user who needs the space
-	 * @param evictMore frees further bytes if there are no such tokens, and returns
-	 * whether it has
+	 * @param evictMore called last with the number of bytes still needed. Returns whether
+	 * it has freed them
 	 */
 	private void fitIntoQuota(String user, LongPredicate evictMore, InternalCommandContext context) {
 		if (context.quotaExcessBytes() == 0) {
@@ -331,7 +339,8 @@ public final class SessionStore implements GroupExtension {
 		InternalCommandContext internal = InternalCommandContext.of(context);
 		boolean hasSession = hasSession(command.user());
 		if (command.packed() == null || this.tokens.find(command.user(), command.client()) != null) {
-			// Never refuse a removal or a refresh, since the old tokens may be revoked
+			// Accept the removal or refresh of OAuth2 tokens even if the state quota is
+			// full, because the provider may already have revoked the stored tokens
 			internal.exemptFromQuota();
 		}
 		this.tokens.save(command, hasSession, context.time());
@@ -353,7 +362,8 @@ public final class SessionStore implements GroupExtension {
 		InternalCommandContext internal = InternalCommandContext.of(context);
 		IssuedToken token = this.oneTimeTokens.issue(command, context.time(), internal.shareBytes(SESSIONS));
 		fitIntoQuota("", (bytes) -> false, internal);
-		// Use the reserve, because one-time tokens may not evict anonymous sessions
+		// A one-time token must not evict HTTP sessions to make room, so let it use the
+		// part of the state quota that is held in reserve
 		internal.useQuotaReserve();
 		return token;
 	}
@@ -408,7 +418,6 @@ public final class SessionStore implements GroupExtension {
 		return (found != null) ? found.value() : null;
 	}
 
-	/** Store a session, or end it if it has already expired. */
 	private void storeOrExpire(UUID key, StoredSession session, CommandContext context) {
 		if (session.hasExpired(context.time())) {
 			end(Kind.EXPIRED, key, session, context);
@@ -430,9 +439,6 @@ public final class SessionStore implements GroupExtension {
 		context.publish(ReplicatedSessionEvent.of(kind, session.id(), withAttributes(key, session, false)));
 	}
 
-	/**
-	 * Update the indexes for a session that was created, changed or removed.
-	 */
 	private void updateIndexes(UUID key, @Nullable StoredSession before, @Nullable StoredSession after,
 			CommandContext context) {
 		if (before == null || after == null || !before.id().equals(after.id())) {

@@ -10,8 +10,9 @@ import dev.viewstamped.internal.spi.codec.MalformedDataException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The attributes of an HTTP session. They are one entry, because each entry has an
- * overhead, and a request reads all of them. The log holds only the part that changes.
+ * The attributes of an HTTP session. They are stored as one value of a replicated map,
+ * because each map entry has an overhead and a request reads all attributes anyway. A log
+ * entry holds only the part of the value that has changed.
  *
  * @param packed each {@link PackedAttribute} by its name, in the order of their creation
  */

@@ -23,8 +23,8 @@ import org.jspecify.annotations.Nullable;
  * @param user the name of the logged-in user, or an empty string for an anonymous session
  * @param logouts how many logins have ended in this session
  * @param attributeBytes the size of the attributes as they are stored
- * @param dueMillis the session's time in the {@link SessionExpiry}, or 0 if it has none
- * @param provider the names under which an identity provider can end the session
+ * @param dueMillis when {@link SessionExpiry} next checks the session, or 0 for never
+ * @param provider the identifiers by which an OIDC logout finds the session
  */
 public record StoredSession(String id, Instant createdAt, Instant usedAt, long timeoutMillis, String user, int logouts,
 		int attributeBytes, long dueMillis, ProviderLogin provider) implements BinaryValue {
@@ -62,7 +62,6 @@ public record StoredSession(String id, Instant createdAt, Instant usedAt, long t
 		this.provider.writeTo(out);
 	}
 
-	/** Return the empty session that a command creates before its changes apply. */
 	static StoredSession createdBy(SaveSession command) {
 		return new StoredSession(Objects.requireNonNull(command.id()), Objects.requireNonNull(command.createdAt()),
 				Instant.EPOCH, 0, "", 0, 0, 0, ProviderLogin.NONE);

@@ -23,7 +23,10 @@ import org.jspecify.annotations.Nullable;
  */
 final class UserTokens {
 
-	/** How long new tokens are safe from eviction, until the login saves its session. */
+	/**
+	 * How long new OAuth2 tokens of a user without an HTTP session are protected from
+	 * eviction. A login stores the tokens before it saves the session.
+	 */
 	private static final Duration LOGIN_TIME = Duration.ofMinutes(1);
 
 	/**
@@ -102,10 +105,10 @@ final class UserTokens {
 	}
 
 	/**
-	 * All tokens of a user.
+	 * All OAuth2 tokens of a user.
 	 *
-	 * @param orphanSinceMillis from when they may be evicted, or 0 if the user has a
-	 * session
+	 * @param orphanSinceMillis the time from which the tokens may be evicted, or 0 while
+	 * the user has an HTTP session
 	 */
 	record Tokens(long orphanSinceMillis, StoredAttributes byClient) implements BinaryValue {
 

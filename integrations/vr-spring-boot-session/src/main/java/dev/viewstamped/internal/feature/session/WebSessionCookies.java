@@ -10,9 +10,11 @@ import org.springframework.web.server.WebSession;
 import org.springframework.web.server.session.DefaultWebSessionManager;
 
 /**
- * Finds the session of a WebFlux request, and maintains its cookie. Unlike its
- * superclass, which Spring Security requires, it sends only saved IDs, and keeps a cookie
- * with an unknown ID, because the browser may by now have the ID of a new login.
+ * Finds the session of a WebFlux request, and maintains its cookie. It extends the
+ * default manager because Spring Security requires that type, but differs in two ways. It
+ * sets the cookie only to an ID that has been saved. And it does not expire a cookie with
+ * an unknown ID, because a concurrent login may just have given the browser a new cookie,
+ * which would be deleted.
  */
 public final class WebSessionCookies extends DefaultWebSessionManager {
 

@@ -82,12 +82,10 @@ public final class WebSessionRequest implements SessionFailures {
 		return send(call).doOnError((ex) -> this.writeFailed = true);
 	}
 
-	/** Execute a command on behalf of the request in the Reactor context. */
 	public static <R> Mono<R> execute(VrOperations vr, Command<R> command) {
 		return with((request) -> request.send(call(() -> vr.submit(command)).mapNotNull(CommandResult::value)));
 	}
 
-	/** Run a query on behalf of the request in the Reactor context. */
 	public static <R> Mono<R> query(VrOperations vr, Query<R> query) {
 		return with((request) -> request
 			.send(call(() -> vr.submitQuery(query, ReadOptions.lease())).mapNotNull(QueryResult::value)));
@@ -101,7 +99,6 @@ public final class WebSessionRequest implements SessionFailures {
 		return Mono.fromFuture(call, true).publishOn(Schedulers.parallel());
 	}
 
-	/** Return the request's own session if it has the given ID. */
 	public @Nullable WebSession own(String id) {
 		WebSession own = this.session;
 		return (own != null && own.getId().equals(id)) ? own : null;

@@ -7,20 +7,19 @@ import dev.viewstamped.internal.protocol.state.Checkpoint;
 
 /**
  * Decides when a replica takes a checkpoint that no member has asked for. The paper takes
- * one after each interval (§5.1). That is cheap only for a small state: in a large one,
- * nearly every command changes another page, which would be encoded and digested for a
- * checkpoint that nobody reads.
+ * one at regular intervals (§5.1). That is done here only for a small state, because
+ * encoding and hashing the changed parts of a large state is expensive.
  * <p>
- * A large state therefore gets a checkpoint when the journal has outgrown it, and when
- * the members are due to compare their digests. They are due at the first entry of each
- * period of replicated time, and when the group has become idle. In both cases all
- * members arrive at the same op-number without coordination.
+ * A large state gets a checkpoint when the journal has outgrown it, and when the members
+ * are due to compare digests to detect divergence. They compare at the first log entry of
+ * each comparison period, and when the group has become idle. In both cases all members
+ * choose the same op-number without coordination.
  */
 final class CheckpointPolicy {
 
 	/**
-	 * The number of view-change timeouts without an entry after which a skipped
-	 * checkpoint is taken.
+	 * The idle time, in view-change timeouts, after which a replica takes a checkpoint
+	 * that it skipped under load.
 	 */
 	private static final int IDLE_TIMEOUTS = 10;
 
@@ -38,7 +37,7 @@ final class CheckpointPolicy {
 
 	private long idleSinceNanos;
 
-	/** Whether a checkpoint interval or comparison period ended without a checkpoint. */
+	/** Whether a scheduled checkpoint was skipped, and none has been started since. */
 	private boolean omitted;
 
 	CheckpointPolicy(ReplicaState state) {
@@ -48,12 +47,11 @@ final class CheckpointPolicy {
 		this.idleSinceNanos = this.startedNanos;
 	}
 
-	/**
-	 * Account for an applied entry.
-	 */
 	Due onApplied(Entry entry, boolean endsInterval) {
 		long periodNanos = this.options.comparisonNanos();
-		// Skip the first period, so that a short run does not depend on the time of day
+		// Periodic digest comparisons are aligned to the clock. Skip them until this
+		// replica has run for a full period, so that short runs behave the same at any
+		// time of day
 		boolean startsPeriod = this.state.nowNanos() - this.startedNanos >= periodNanos
 				&& CheckpointSchedule.slotsBetween(this.timestampNanos, entry.timestampNanos(), periodNanos) != 0;
 		this.timestampNanos = entry.timestampNanos();
@@ -71,8 +69,9 @@ final class CheckpointPolicy {
 	}
 
 	/**
-	 * Return whether an idle replica is due to announce the digest of its state. It does
-	 * so again in each comparison period, because an announcement can be lost.
+	 * Return whether an idle replica should now send the digest of its state to the other
+	 * members, which use it to detect divergence. It does so periodically, because the
+	 * message can be lost.
 	 */
 	boolean pollIdle() {
 		long idleNanos = this.state.nowNanos() - this.idleSinceNanos;
@@ -108,7 +107,7 @@ final class CheckpointPolicy {
 		/** A checkpoint is due, unless one is in progress. */
 		CHECKPOINT,
 
-		/** A digest of exactly this state is due, for comparison with other members. */
+		/** The state at this op-number must be hashed, to compare it across members. */
 		COMPARISON
 
 	}

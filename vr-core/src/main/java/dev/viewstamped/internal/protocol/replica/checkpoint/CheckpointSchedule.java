@@ -4,23 +4,22 @@ import dev.viewstamped.internal.protocol.model.Entry;
 import dev.viewstamped.internal.protocol.replica.port.CheckpointOptions;
 
 /**
- * Divides the log into intervals. The division depends only on the applied log, so
- * replicas that take a checkpoint at the end of an interval can compare it.
+ * Divides the log into checkpoint intervals. The division depends only on the applied
+ * log, so all replicas end an interval at the same entry and can compare checkpoints.
  * <p>
- * Op-numbers, command bytes and replicated time are each divided into slots of the
- * configured length. An interval ends when the time has entered a new slot and so has
- * either the op-number or the byte count. Slot boundaries are absolute, so members whose
- * settings differed for a while agree again once their settings match. Replicated time
- * can be slow while it is ahead of the clocks, so an interval also ends after many slots
- * of op-numbers or bytes.
+ * An interval ends once the replicated time has passed a multiple of its configured
+ * length, and the op-number or the total of command bytes has done the same. Multiples
+ * are absolute, so members whose settings differed for a while agree again once their
+ * settings match. Replicated time can run slowly, so an interval also ends after many
+ * multiples of op-numbers or bytes, regardless of the time.
  */
 final class CheckpointSchedule {
 
 	private static final int OVERDUE_SLOTS = 64;
 
 	/**
-	 * The number of byte slots after which an interval ends regardless of the time. It is
-	 * low because all commands of an interval are held in memory.
+	 * A checkpoint interval ends early once its commands reach about this multiple of the
+	 * configured size. The factor is low because those commands are held in memory.
 	 */
 	private static final int OVERDUE_SLOTS_OF_BYTES = 4;
 
@@ -54,9 +53,6 @@ final class CheckpointSchedule {
 		return this.lastOpNumber;
 	}
 
-	/**
-	 * Return the op-number at which the interval before the last one ended.
-	 */
 	long previousOpNumber() {
 		return this.previousOpNumber;
 	}
@@ -81,7 +77,7 @@ final class CheckpointSchedule {
 	}
 
 	/**
-	 * Start an interval after the given entry.
+	 * Start a checkpoint interval after the log entry with the given op-number.
 	 */
 	void restart(long opNumber, long timestampNanos, long bytes) {
 		this.payloadBytes = bytes;

@@ -35,9 +35,9 @@ import org.jspecify.annotations.Nullable;
  * The log in memory is truncated after each interval of the {@link CheckpointSchedule},
  * with or without a checkpoint and without coordination, because the applied state can
  * become a checkpoint whenever another member or the disk needs one. A checkpoint is
- * released once the log has moved past it, since it retains the old version of every page
- * that changes. A witness that keeps only the log takes no checkpoints, and leaves its
- * log to a {@link WitnessLog}.
+ * dropped from memory once the log is truncated beyond it, because it keeps old versions
+ * of changed data alive. A witness that keeps only the log takes no checkpoints, and
+ * leaves its log to a {@link WitnessLog}.
  */
 public final class Checkpoints {
 
@@ -53,7 +53,7 @@ public final class Checkpoints {
 	 */
 	private static final int FETCHER_MEMORY_DIVISOR = 3;
 
-	/** A log below this size always retains the last complete interval. */
+	/** A log up to this size is never truncated further than usual to save memory. */
 	private static final long LARGE_LOG_BYTES = 8L << 20;
 
 	private static final long NONE = Long.MAX_VALUE;
@@ -76,7 +76,7 @@ public final class Checkpoints {
 
 	private final @Nullable WitnessLog witnessLog;
 
-	/** The latest checkpoint, until it is released. */
+	/** The latest checkpoint, or {@code null} once it has been dropped to save memory. */
 	private @Nullable Checkpoint latest;
 
 	private @Nullable CheckpointId latestId;
@@ -113,8 +113,8 @@ public final class Checkpoints {
 
 	/**
 	 * Take a checkpoint and truncate the log, if either is due after the applied entry.
-	 * No checkpoint is taken while the replica is catching up, because each would force
-	 * copies of the pages that change next.
+	 * No checkpoint is taken while the replica is catching up, because the state is
+	 * copy-on-write and each checkpoint would slow down the following writes.
 	 */
 	public void onApplied(Entry entry) {
 		if (this.witnessLog != null) {
@@ -135,8 +135,8 @@ public final class Checkpoints {
 	}
 
 	/**
-	 * Take a checkpoint if the disk needs the whole state again, or if the replica is
-	 * idle and due to compare its state with the others.
+	 * Take a checkpoint if the storage must rewrite its files, for example after losing
+	 * them, or if the replica is idle and due to compare its digest with other members.
 	 */
 	public void tick() {
 		if (this.state.durability().awaitsCheckpoint()) {
@@ -172,8 +172,8 @@ public final class Checkpoints {
 	}
 
 	/**
-	 * Return whether the log would be full with only the given fraction of its memory
-	 * limit.
+	 * Return whether the log would be full if its memory limit were multiplied by the
+	 * given fraction.
 	 */
 	public boolean isLogFull(double fraction) {
 		boolean fullyApplied = this.applier.appliedNumber() == this.state.log().opNumber();
@@ -208,9 +208,6 @@ public final class Checkpoints {
 		return last;
 	}
 
-	/**
-	 * Return the retained checkpoint with the given ID, if any.
-	 */
 	public @Nullable Checkpoint find(CheckpointId id) {
 		Checkpoint last = this.latest;
 		return (last != null && idOf(last).equals(id)) ? last : null;
@@ -257,9 +254,6 @@ public final class Checkpoints {
 		this.divergence.onCheckpoint(idOf(checkpoint));
 	}
 
-	/**
-	 * Compare another member's checkpoint with the local one.
-	 */
 	public void on(CheckpointTaken message) {
 		this.divergence.onCheckpoint(message.header().from(), message.checkpoint());
 	}
@@ -295,7 +289,8 @@ public final class Checkpoints {
 	}
 
 	/**
-	 * Return the applied state as a checkpoint, whose pages a transfer need not fetch.
+	 * Capture the applied state as a checkpoint, so that a state transfer can reuse the
+	 * parts that this replica already has instead of fetching them.
 	 * @return a slow computation that any thread may run
 	 */
 	public Supplier<List<Checkpoint>> localPages() {
@@ -306,9 +301,6 @@ public final class Checkpoints {
 		return () -> List.of(captured.toCheckpoint());
 	}
 
-	/**
-	 * Start a checkpoint of the applied state, unless one is in progress.
-	 */
 	private void take() {
 		long opNumber = this.applier.appliedNumber();
 		if (isInProgress() || opNumber == 0 || this.witnessLog != null) {
@@ -364,8 +356,9 @@ public final class Checkpoints {
 	}
 
 	/**
-	 * Return the log position to which a witness that keeps only the log may skip. It is
-	 * the last applied entry, because the witness may be needed to commit later ones.
+	 * Build the message that lets a log-only witness skip ahead to this replica's last
+	 * applied entry. It must not skip further, because its acknowledgement may be needed
+	 * to commit later entries.
 	 */
 	NewBase appliedBase(Header header) {
 		long opNumber = this.applier.appliedNumber();
@@ -404,11 +397,10 @@ public final class Checkpoints {
 	}
 
 	/**
-	 * Truncate the log, but retain the entries that fetching members need next, as far as
-	 * memory allows. The limit prevents a member that never receives its responses from
-	 * pinning the log forever.
-	 * @param maxOpNumber the op-number of a new checkpoint; all later entries are
-	 * retained
+	 * Truncate the log, but retain the entries that lagging members are about to fetch.
+	 * That retention is limited, so that a member that makes no progress cannot prevent
+	 * truncation forever.
+	 * @param maxOpNumber the highest op-number that may be removed
 	 */
 	private void truncateLog(long maxOpNumber) {
 		long through = Math.min(maxOpNumber, dispensableOpNumber());
@@ -428,11 +420,12 @@ public final class Checkpoints {
 	}
 
 	/**
-	 * Return the op-number after which the log is retained in full.
+	 * Return the highest op-number that truncation may remove from the log.
 	 */
 	private long dispensableOpNumber() {
 		if (logExceeds(0.5) && this.state.log().bytes() > LARGE_LOG_BYTES) {
-			// Retain only one checkpoint interval: two would leave no room for the next
+			// The log is over half of its memory limit, so keep only the current
+			// checkpoint interval and not the previous one
 			return this.schedule.lastOpNumber();
 		}
 		Checkpoint wanted = this.fetching.wantsCheckpoint() ? this.latest : null;

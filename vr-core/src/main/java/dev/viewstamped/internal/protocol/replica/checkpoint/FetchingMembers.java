@@ -15,9 +15,9 @@ import org.jspecify.annotations.Nullable;
  * (§5.1) and log entries (§5.2) that they still need. Without this, a member that fetches
  * more slowly than checkpoints are taken would never complete one, or would find the
  * subsequent log already truncated. At most one checkpoint is pinned per member, and only
- * a few in total. A pin expires soon after the member stops sending requests. A member
- * that only repeats a request does not receive the responses, so only a limited part of
- * the log is retained for it.
+ * a few in total. A pin expires soon after the member stops sending requests. Repeating
+ * the same request does not count as progress, and only a limited part of the log is
+ * retained for a member that makes none.
  */
 public final class FetchingMembers {
 
@@ -43,7 +43,7 @@ public final class FetchingMembers {
 	}
 
 	/**
-	 * Record that a member has asked for state and needs any checkpoint.
+	 * Record that a member needs a checkpoint, but has not asked for a specific one.
 	 * @param offer the checkpoint offered to it, or {@code null} if one is being taken
 	 */
 	void onDemand(@Nullable CheckpointId offer) {
@@ -75,9 +75,6 @@ public final class FetchingMembers {
 		}
 	}
 
-	/**
-	 * Record a member's request for entries.
-	 */
 	void onRequest(int memberId, long fromOpNumber) {
 		this.entries.put(memberId, new Pin(null, null, fromOpNumber, this.state.nowNanos()));
 	}
@@ -90,9 +87,6 @@ public final class FetchingMembers {
 		this.entries.remove(memberId);
 	}
 
-	/**
-	 * Return the pinned checkpoint with the given ID, if any.
-	 */
 	@Nullable Checkpoint find(CheckpointId id) {
 		for (Pin pin : this.pages.values()) {
 			if (pin.pinned() != null && Checkpoints.idOf(pin.pinned()).equals(id)) {

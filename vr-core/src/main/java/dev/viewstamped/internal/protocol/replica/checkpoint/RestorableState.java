@@ -25,19 +25,21 @@ import org.jspecify.annotations.Nullable;
  * <p>
  * The group inherits the maps, the agreed versions, and the time as a lower bound unless
  * the operator resets it. It does not inherit the members and the client table, which
- * belong to the old group, nor the lock table. That table would know the session of a
- * client that lived through the restore, but not the locks that it acquired after the
- * backup. Its renewals would succeed, and it would never learn that others can acquire
- * those locks.
+ * belong to the old group, nor the distributed locks. If lock sessions were restored, a
+ * client that is still running could renew its session, and would believe that it still
+ * holds the locks that it acquired after the backup was taken.
  */
 public final class RestorableState {
 
 	/**
-	 * The fewest op-numbers that a restore skips, in case the clocks are wrong.
+	 * The minimum gap between a backup's op-number and the restored group's first one. It
+	 * prevents the reuse of op-numbers even if the clocks understate the backup's age.
 	 */
 	private static final long MIN_SKIPPED_OPS = 1_000_000_000;
 
-	/** A lower bound on the average time in which any group commits an op. */
+	/**
+	 * No group is assumed to sustain more than one log entry per this many nanoseconds.
+	 */
 	private static final long NANOS_PER_OP = 1000;
 
 	private final BackupHeader header;
@@ -58,7 +60,8 @@ public final class RestorableState {
 	 * @throws IllegalArgumentException if the protocol's section cannot be read
 	 */
 	public RestorableState(BackupFile backup, StateLayout layout) {
-		// Read the checkpoint, not the header: founders compare only its digest
+		// Take the time and versions from the checkpoint, not the file header, because
+		// only the checkpoint is verified to be the same on all founders
 		ProtocolSection section = Checkpoints.section(backup.checkpoint());
 		this.header = backup.header();
 		this.id = Checkpoints.idOf(backup.checkpoint());
@@ -69,8 +72,8 @@ public final class RestorableState {
 	}
 
 	/**
-	 * Take what a witness that keeps only the log needs from the header of a backup. The
-	 * full members verify the state, and propose the position and the time.
+	 * Create the state of a log-only witness, which needs only the header of the backup.
+	 * The full members verify the backup's contents.
 	 */
 	public RestorableState(BackupHeader header) {
 		this.header = header;
@@ -90,17 +93,16 @@ public final class RestorableState {
 	}
 
 	/**
-	 * Choose the op-number and time at which the restored group starts. It skips every
-	 * op-number that the old group can have used since the backup, plus a fixed margin.
-	 * Restoring the same backup again thus also skips the op-numbers of the earlier
-	 * restore.
+	 * Choose the op-number and time at which the restored group starts. To avoid reusing
+	 * op-numbers, it skips as many as any group could have used since the backup was
+	 * taken, plus a fixed margin.
 	 * @param nowNanos the time that a majority of the founders' clocks has reached
 	 * @param resetsTime whether to start at that time even if the backup's is later
 	 */
 	public Founding foundingAt(long nowNanos, boolean resetsTime) {
 		long startNanos = resetsTime ? nowNanos : Math.max(this.timestampNanos, nowNanos);
-		// Date the backup by its header if its replicated time was ahead of the clocks.
-		// Headers may differ between founders, but only one founder proposes the start
+		// Replicated time can be ahead of the wall clock, which would understate the
+		// backup's age. Use the file header's wall-clock time if that is earlier
 		long takenNanos = Math.min(this.timestampNanos, Instant.EPOCH.until(this.header.takenAt(), ChronoUnit.NANOS));
 		return new Founding(this.id, this.id.opNumber() + skippedOps(nowNanos - takenNanos), startNanos);
 	}
@@ -113,8 +115,8 @@ public final class RestorableState {
 	}
 
 	/**
-	 * Build the founding checkpoint, which is identical on all founders with state. The
-	 * cost per map is constant, because the pages of a backup already have their digests.
+	 * Build the restored group's first checkpoint, which is identical on all founders
+	 * with state. This is fast, because it reuses the digests computed for the backup.
 	 * @param founders the first configuration of the new group
 	 */
 	public Checkpoint checkpoint(Founding founding, Configuration founders) {

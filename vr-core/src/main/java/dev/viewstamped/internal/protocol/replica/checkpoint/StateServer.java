@@ -43,12 +43,10 @@ public final class StateServer {
 	}
 
 	/**
-	 * Handle another member's request for log entries. If they have been truncated, the
-	 * member is directed to the checkpoint that covers them. So is a member with an empty
-	 * log, which then need not replay the whole log, and cannot diverge again by
-	 * replaying it after a repair. While that checkpoint is being taken, there is no
-	 * response, and the member asks again. A witness that keeps only the log has no
-	 * checkpoint to offer, so the member asks elsewhere.
+	 * Handle another member's request for log entries. The member is offered a checkpoint
+	 * instead if the entries have been truncated, or if its log is empty and it would
+	 * have to replay the whole log. If this replica has no checkpoint to offer yet, it
+	 * does not respond, and the member asks again or elsewhere.
 	 */
 	public void on(GetState message) {
 		Log log = this.state.log();
@@ -58,7 +56,8 @@ public final class StateServer {
 			return;
 		}
 		if (from < log.firstOpNumber() && this.state.kind().keepsState() && isStartingView(message.header().from())) {
-			// Tell the new primary now that the entries are gone, so it can yield early
+			// The requester is the new primary and needs truncated entries. Tell it at
+			// once, so that it can leave the role to another member
 			this.state.send(message.header().from(),
 					new NewState(headerOfLog(), log.base().viewstamp(), List.of(), this.state.commitNumber()));
 		}
@@ -78,9 +77,9 @@ public final class StateServer {
 	}
 
 	/**
-	 * Let a witness skip the entries that it lacks if they are truncated, or exceed its
-	 * limit. This is safe: an entry that was committed without the witness is at a
-	 * replication quorum of full members, and so are all entries before it.
+	 * Let a log-only witness skip the entries that it lacks, if they are truncated here
+	 * or would exceed its log size limit. This is safe, because entries that were
+	 * committed without the witness are held by a replication quorum of full members.
 	 * @return whether the witness was sent a position to skip to
 	 */
 	private boolean offersBase(GetState request) {

@@ -27,8 +27,8 @@ import org.jspecify.annotations.Nullable;
  * The state and the remaining log of a replica that has survived a lost majority. A
  * forced recovery builds its founding checkpoint from this. Immutable. Not in the paper.
  * <p>
- * Every entry counts, committed or not, because the lost members may have acknowledged
- * it. As in a {@linkplain RestorableState restore}, the client table is dropped and
+ * Uncommitted log entries are applied too, because the lost members may have committed
+ * them. As in a {@linkplain RestorableState restore}, the client table is dropped and
  * op-numbers are skipped. The locks are kept, because their holders are still running.
  *
  * @param groupId the ID of the group
@@ -120,7 +120,8 @@ public record SurvivingState(UUID groupId, Snapshot state, Membership membership
 				founders, new ClientTableSnapshot(List.of()));
 		Snapshot kept = succession.sessionsEnded() ? maps.without(layout::grantsAccess) : maps;
 		if (!succession.complete()) {
-			// Advance the fencing tokens, because lost commands may have granted locks
+			// Advance the fencing tokens past any that the old group may have issued in
+			// commands that this replica never received
 			kept = layout.afterSkipping(kept, this.timestampNanos, viewstamp.opNumber() - this.last.opNumber())
 				.withOnlyEntry(StateLayout.RECOVERY, new byte[0],
 						Long.toString(viewstamp.opNumber()).getBytes(StandardCharsets.US_ASCII));

@@ -19,9 +19,9 @@ import dev.viewstamped.internal.protocol.state.Snapshot;
  * @param history the viewstamps up to that entry
  * @param timestampNanos the replicated time of that entry
  * @param membership the membership after that entry
- * @param stableOpNumber the stable op-number when the base was made, by which a restarted
- * witness knows whether its log had overflowed
- * @param stableEpoch the epoch whose members hold the stable op-number
+ * @param stableOpNumber the op-number up to which a quorum of full members held all
+ * entries. It tells a restarted witness whether it has dropped entries beyond that
+ * @param stableEpoch the epoch in which {@code stableOpNumber} is valid
  */
 public record WitnessBase(History history, long timestampNanos, Membership membership, long stableOpNumber,
 		long stableEpoch) {
@@ -47,9 +47,6 @@ public record WitnessBase(History history, long timestampNanos, Membership membe
 		return checkpoint.snapshot().section(MARK) != null;
 	}
 
-	/**
-	 * Read a checkpoint that {@linkplain #isBase is a base}.
-	 */
 	static WitnessBase of(Checkpoint checkpoint) {
 		ProtocolSection section = Checkpoints.section(checkpoint);
 		ByteBuffer mark = ByteBuffer.wrap(Objects.requireNonNull(checkpoint.snapshot().section(MARK)));

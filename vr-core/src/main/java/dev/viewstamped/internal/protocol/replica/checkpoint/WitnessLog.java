@@ -13,19 +13,21 @@ import dev.viewstamped.internal.protocol.replica.log.Log;
 import dev.viewstamped.internal.protocol.replica.log.LogBase;
 
 /**
- * Truncates the log of a witness that keeps only the log (§6.1). A member with state can
- * drop any entry that it has applied. This witness has no state, and may have one of the
- * copies that committed an entry. It therefore drops entries only up to the
- * {@linkplain Witnesses stable op-number}, in memory and on disk.
+ * Truncates the log of a witness that keeps only the log (§6.1). This witness has no
+ * state, and may have been part of the quorum that committed an entry. It therefore drops
+ * an entry, in memory and on disk, only once a quorum of full members holds it.
  * <p>
- * At its limit, the log <i>overflows</i>: the witness drops the oldest committed entries
- * anyway. If it stopped instead, every long failure of a full member would become an
- * outage, and would block the reconfiguration that replaces that member. Agreement is
- * unaffected, because it rests on the history, which the witness retains.
+ * At its size limit, the log <i>overflows</i>: the witness drops the oldest committed
+ * entries anyway. If it stopped instead, every long failure of a full member would become
+ * an outage, and would block the reconfiguration that replaces that member. View changes
+ * remain safe, because they compare viewstamps, which the witness retains.
  */
 final class WitnessLog {
 
-	/** A full log frees its limit divided by this number, so that it rarely overflows. */
+	/**
+	 * A log that exceeds its size limit is truncated to 1/16 below the limit, so that it
+	 * is not truncated again for every entry.
+	 */
 	private static final int OVERFLOW_DIVISOR = 16;
 
 	private final ReplicaState state;

@@ -40,9 +40,9 @@ public record Agreement(Interval interval, long errorNanos) {
 	}
 
 	/**
-	 * Return the agreement for one tolerance, if any. Its error bound rests on two facts.
-	 * Any two majorities share a sample, so the interval is no wider than one widened
-	 * sample. Each of its ends also lies in the widened sample of a correct clock.
+	 * Widen each clock sample by the tolerance, and return the interval in which a
+	 * majority of them overlaps, if any. That interval is at most one widened sample wide
+	 * and overlaps the widened sample of a correct clock, which bounds the error.
 	 */
 	private static @Nullable Agreement within(long toleranceNanos, List<Interval> samples, int majority) {
 		List<Interval> widened = new ArrayList<>(samples.size());

@@ -32,9 +32,6 @@ public record Interval(long firstNanos, long lastNanos) {
 		return this.firstNanos + widthNanos() / 2;
 	}
 
-	/**
-	 * Return this interval, extended on each side by the given amount.
-	 */
 	public Interval widenedBy(long nanos) {
 		return new Interval(this.firstNanos - nanos, this.lastNanos + nanos);
 	}

@@ -1,20 +1,20 @@
 package dev.viewstamped.internal.protocol.replica.clock;
 
 /**
- * Extrapolates the timestamps of the log with this replica's monotonic clock. Timestamps
- * never decrease, so the clocks are of no use while they are behind the log. The time
- * then advances at half speed: entries still expire and timers still fire, and the clocks
- * catch up.
+ * Extrapolates the log's latest timestamp with this replica's monotonic clock. Timestamps
+ * must never decrease, so wall clocks that are behind the log cannot supply them. The
+ * group's time then advances at half speed, so that map entries still expire and timers
+ * still fire while the wall clocks catch up.
  */
 public final class LogTime {
 
-	/** The latest log timestamp that overtook the extrapolated time, or 0 if none. */
+	/** The log timestamp from which the time is extrapolated, or 0 if there is none. */
 	private long timestampNanos;
 
 	/** When {@link #timestampNanos} was first seen, by the monotonic clock. */
 	private long seenNanos;
 
-	/** The greatest offset of a timestamp from the monotonic clock. */
+	/** The greatest value seen of a log timestamp minus the monotonic time. */
 	private long offsetNanos;
 
 	/**
@@ -31,22 +31,23 @@ public final class LogTime {
 	}
 
 	/**
-	 * Return whether a timestamp is recorded, and no view change has discarded its entry.
+	 * Return whether the recorded timestamp is usable. It is not if the log now ends with
+	 * an earlier one, which happens when a view change discards entries.
 	 */
 	private boolean applies(long lastTimestampNanos) {
 		return this.timestampNanos != 0 && this.timestampNanos <= lastTimestampNanos;
 	}
 
 	/**
-	 * Return the log's timestamp extrapolated at half speed, or 0 if the log is empty.
-	 * The group's time is never earlier.
+	 * Return the log's latest timestamp plus half of the time elapsed since, or 0 if the
+	 * log is empty. This is a lower bound on the group's time.
 	 */
 	public long atHalfSpeed(long lastTimestampNanos, long nowNanos) {
 		return applies(lastTimestampNanos) ? this.timestampNanos + (nowNanos - this.seenNanos) / 2 : lastTimestampNanos;
 	}
 
 	/**
-	 * Return the log's timestamps extrapolated at the full speed of the monotonic clock.
+	 * Estimate the current time from the log: a timestamp plus all time elapsed since.
 	 */
 	public long atFullSpeed(long lastTimestampNanos, long nowNanos) {
 		return applies(lastTimestampNanos) ? nowNanos + this.offsetNanos : lastTimestampNanos;

@@ -8,8 +8,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Measures how fast another member's monotonic clock runs compared with this replica's.
- * Leases depend on that rate. A machine cannot check it by comparing its own two clocks,
- * because a time service slews both.
+ * Leases depend on that rate. A machine cannot check its monotonic clock against its own
+ * wall clock, because NTP adjusts the speed of both.
  * <p>
  * The member reads its clock at some point between a ping and the response, so two such
  * exchanges bound the rate from both sides. The meter retains the quickest exchange of
@@ -19,22 +19,32 @@ import org.jspecify.annotations.Nullable;
 public final class RateMeter {
 
 	/**
-	 * The fraction by which a member's clock rate may deviate from this replica's. A
-	 * lease allows for twice as much, because its holder and its grantor both leave this
-	 * margin.
+	 * The fraction by which a member's clock rate may deviate from this replica's. Read
+	 * leases stay safe up to twice this deviation, because the primary and the backups
+	 * each apply it as a safety margin.
 	 */
 	public static final double TOLERANCE = 0.05;
 
 	/** The length of a sampling period, unless the view-change timeout is shorter. */
 	private static final long PERIOD_NANOS = 1_000_000_000;
 
-	/** Round trips between two samples, so that a rate is precise to within 4%. */
+	/**
+	 * The minimum time between the two pings that measure a clock rate, in round-trip
+	 * times. Each reading is uncertain by one round trip, so the error is at most 4%.
+	 */
 	private static final int MIN_ROUND_TRIPS_APART = 50;
 
-	/** Sampling periods to retain: enough even if a round trip takes a whole period. */
+	/**
+	 * The number of sampling periods to retain. It exceeds {@link
+	 * #MIN_ROUND_TRIPS_APART}, so that a rate can be measured even if a round trip takes
+	 * a whole period.
+	 */
 	private static final int RETAINED_PERIODS = 64;
 
-	/** A change of a clock's offset by this many timeouts is a jump, not drift. */
+	/**
+	 * If the offset between two members' monotonic clocks changes by more than this many
+	 * view-change timeouts, a clock has jumped and the measurement starts over.
+	 */
 	private static final int JUMP_TIMEOUTS = 2;
 
 	private final long timeoutNanos;
@@ -129,16 +139,16 @@ public final class RateMeter {
 	}
 
 	/**
-	 * Return the rate as last measured, possibly before the member restarted.
-	 * @return the multiple of this replica's rate, or {@code NaN} if it is unknown
+	 * Return the last measured speed of the member's clock relative to this replica's, or
+	 * {@code NaN} if unknown. The measurement may predate a restart of the member.
 	 */
 	public double rate() {
 		return (this.rate != null) ? this.rate.estimate() : Double.NaN;
 	}
 
 	/**
-	 * Return whether the member's grants count towards a read lease. The rate of its
-	 * current clock must be known to be within the tolerance.
+	 * Return whether the primary may count this member towards a read lease. That
+	 * requires the member's clock rate to be measured and within {@link #TOLERANCE}.
 	 */
 	public boolean countsForLeases() {
 		return this.keepsPace;

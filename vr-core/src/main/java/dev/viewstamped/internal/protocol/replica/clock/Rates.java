@@ -30,8 +30,8 @@ public final class Rates {
 	}
 
 	/**
-	 * Convert a rate to a multiple of the median. Between two middle values, the median
-	 * is the rate that is nearest to this replica's own.
+	 * Return a clock rate divided by the median of the members' clock rates. For an even
+	 * count, the median is the value between the middle two that is closest to 1.
 	 */
 	public double relativeToMedian(double rate) {
 		int count = this.sorted.length;

@@ -3,15 +3,14 @@ package dev.viewstamped.internal.protocol.replica.clock;
 import dev.viewstamped.internal.protocol.replica.port.ClockReport;
 
 /**
- * Holds back a large jump (step) of the wall clocks until it has lasted some minutes. The
- * group's time never goes backwards, so a majority of the clocks that is wrong for a
- * second would otherwise expire everything and leave the time in the future. All times
- * are offsets from this replica's monotonic clock, so a step is a change of the offset.
+ * Keeps the group's time from following a large jump (step) of the wall clocks until the
+ * jump has lasted some minutes. The group's time never goes backwards, so a brief jump
+ * into the future would otherwise expire all data and could not be undone. All times here
+ * are offsets from this replica's monotonic clock, so they change only if a clock jumps.
  * <p>
- * A step is measured from the last time that has lasted, so small steps in quick
- * succession add up. Every replica has its own guard, and so knows of the step when it
- * becomes the primary. A replica that has just started adopts the time that the others
- * follow.
+ * Jumps are measured from a baseline, the last offset that was steady for some minutes,
+ * so small jumps in quick succession add up. Every replica has its own guard, because any
+ * may become the primary. A replica that has just started takes its baseline from others.
  */
 public final class StepGuard {
 
@@ -28,13 +27,13 @@ public final class StepGuard {
 	/** The baseline from which jumps of the clocks are measured. */
 	private long baseNanos;
 
-	/** The latest time of the clocks that was accepted, and not held back as a jump. */
+	/** The latest wall-clock offset that was accepted, and not held back as a jump. */
 	private long followedNanos;
 
-	/** The time of the clocks at the latest update. */
+	/** The offset of the members' wall-clock time at the latest update. */
 	private long clocksNanos;
 
-	/** For how long a majority has agreed on {@link #clocksNanos} without a jump. */
+	/** For how long a majority of the wall clocks has agreed and has not jumped. */
 	private long lastedNanos;
 
 	private long updatedNanos;
@@ -49,11 +48,10 @@ public final class StepGuard {
 	}
 
 	/**
-	 * Record the time of the clocks.
-	 * @param clocks the time of the clocks
+	 * Record the members' current wall-clock time, to detect jumps.
+	 * @param clocks that time, as an offset from the monotonic clock
 	 * @param agreed whether recent readings of a majority agree on it
-	 * @param logged the timestamp of the last log entry
-	 * @param nowNanos the monotonic time
+	 * @param logged the timestamp of the last log entry, also as an offset
 	 */
 	public void update(long clocks, boolean agreed, long logged, long nowNanos) {
 		if (Math.abs(clocks - this.clocksNanos) > TOLERANCE_NANOS) {
@@ -77,9 +75,9 @@ public final class StepGuard {
 	}
 
 	/**
-	 * Record the time that another replica follows. It becomes the baseline if there is
-	 * none, or if it is much earlier than an unconfirmed one: this replica may have
-	 * started during a clock jump. A needless wait ends, but a jump cannot be undone.
+	 * Adopt another replica's time as the baseline for detecting clock jumps, if this
+	 * replica has no baseline yet. Also adopt it if this replica's initial baseline is
+	 * much later, which suggests that this replica started while the clocks were wrong.
 	 */
 	public void learn(long followed) {
 		if (this.source == Source.NONE
@@ -95,9 +93,6 @@ public final class StepGuard {
 		this.lastedNanos = 0;
 	}
 
-	/**
-	 * Return whether this guard has a baseline from which to measure clock jumps.
-	 */
 	public boolean hasTime() {
 		return this.source != Source.NONE;
 	}
@@ -107,15 +102,16 @@ public final class StepGuard {
 	}
 
 	/**
-	 * Return the jump that is held back if the clocks show the given time.
-	 * @return how far that time is ahead of the followed one, or 0 if it may be followed
+	 * Return the size of the clock jump that must be ignored for now, or 0 if there is
+	 * none. The size is the given wall-clock offset minus the last accepted offset.
 	 */
 	public long step(long clocks) {
 		return (hasTime() && Math.abs(clocks - this.baseNanos) > MAX_STEP_NANOS) ? clocks - this.followedNanos : 0;
 	}
 
 	/**
-	 * The origin of the baseline: none yet, the first time seen, or a time that lasted.
+	 * Where the baseline for detecting clock jumps came from: nowhere yet, the first
+	 * reading after the start, or a reading that stayed steady for some minutes.
 	 */
 	private enum Source {
 

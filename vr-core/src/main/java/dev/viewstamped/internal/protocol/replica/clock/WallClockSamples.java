@@ -4,9 +4,9 @@ import dev.viewstamped.internal.protocol.replica.port.ReplicaTiming;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Selects the most precise reading of another member's wall clock. A reading is as wide
- * as its round trip, and is widened as it ages, because clocks run at different rates. A
- * quick round trip therefore outweighs the slow ones that follow it for a short time.
+ * Selects the most precise reading of another member's wall clock. The uncertainty of a
+ * reading is its round-trip time, and grows with its age because clocks drift. A reading
+ * from a fast ping is therefore briefly preferred to newer ones from slow pings.
  */
 public final class WallClockSamples {
 

@@ -12,7 +12,7 @@ import dev.viewstamped.internal.protocol.message.GetEpoch;
  */
 public final class BootstrapConsent {
 
-	/** Limits the unknown peers to ask. Any one can report the group's location. */
+	/** The maximum number of unknown peers to ask whether a group already exists. */
 	private static final int MAX_UNKNOWN_PEERS = 8;
 
 	private final ReplicaState state;
@@ -64,8 +64,8 @@ public final class BootstrapConsent {
 	}
 
 	/**
-	 * Ask the unknown peers for their epoch. Members that replaced this one still connect
-	 * to it, but send nothing unless they are asked.
+	 * Ask the unknown peers for their epoch. They may be members of an existing group
+	 * that has removed this replica, and such members send nothing unless they are asked.
 	 */
 	private void askUnknownPeers() {
 		this.askedNanos = this.state.nowNanos();

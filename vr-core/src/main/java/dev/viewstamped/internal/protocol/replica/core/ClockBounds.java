@@ -8,10 +8,10 @@ import dev.viewstamped.internal.protocol.replica.clock.Interval;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The bounds on the group's time while the {@link ClusterClock} has no agreement. They
- * keep the time within one view-change timeout of what a majority of the wall clocks has
- * reached. They use the latest reading of each member, however old it is, so they remain
- * available when members fail or respond slowly.
+ * Fallback limits on the group's time, used while no majority of the wall clocks agrees.
+ * They keep the time within one view-change timeout of the time that a majority of the
+ * clocks has reached. They use the latest reading of each member, however old it is, so
+ * they remain available when members fail or respond slowly.
  */
 final class ClockBounds {
 
@@ -26,14 +26,14 @@ final class ClockBounds {
 	private @Nullable Configuration configuration;
 
 	/**
-	 * The lower bound: the time that enough other members' clocks have reached to form a
-	 * majority of the group, as an offset from the monotonic clock.
+	 * The lower bound: the latest time that a majority of the wall clocks has certainly
+	 * reached, without counting this replica's. An offset from the monotonic clock.
 	 */
 	private long earliestNanos;
 
 	/**
-	 * The upper bound: the time that enough other members may have reached to form a
-	 * majority with this replica, as an offset from the monotonic clock.
+	 * The upper bound: the latest time that a majority of the wall clocks may have
+	 * reached, if this replica's counts as one. An offset from the monotonic clock.
 	 */
 	private long latestNanos;
 
@@ -41,9 +41,6 @@ final class ClockBounds {
 		this.state = state;
 	}
 
-	/**
-	 * Mark the bounds as outdated, because a newer clock reading has arrived.
-	 */
 	void invalidate() {
 		this.configuration = null;
 	}

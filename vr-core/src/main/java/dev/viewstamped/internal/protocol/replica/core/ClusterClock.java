@@ -33,8 +33,8 @@ import org.jspecify.annotations.Nullable;
 public final class ClusterClock {
 
 	/**
-	 * The offset, in view-change timeouts, beyond which a clock is reported as wrong. If
-	 * no majority agrees, the group's time may itself be off by one timeout.
+	 * A clock is reported as wrong if it is off by more than this many view-change
+	 * timeouts. One is too few, because the group's time may itself be off by that much.
 	 */
 	private static final int WRONG_OFFSET_TIMEOUTS = 2;
 
@@ -68,8 +68,8 @@ public final class ClusterClock {
 	}
 
 	/**
-	 * Record the clock of a member that consents to the group that this replica proposed,
-	 * so that the timestamp of the first command is bounded too.
+	 * Record the wall clock that a member reports when it accepts this replica's
+	 * bootstrap proposal, so that clock readings exist before the first command.
 	 */
 	public void on(Consent consent, long proposedNanos) {
 		addReading(this.state.peer(consent.header().from()), consent.wallClockNanos(), proposedNanos,
@@ -96,9 +96,9 @@ public final class ClusterClock {
 	}
 
 	/**
-	 * Return the time that this replica follows, without any clock jump that it holds
-	 * back. Other replicas use it as their baseline for detecting jumps.
-	 * @return nanoseconds since the Unix epoch, or 0 if it knows none
+	 * Return this replica's estimate of the wall-clock time, ignoring any large clock
+	 * jump that it has not accepted yet. Other replicas use it to detect such jumps.
+	 * @return nanoseconds since the Unix epoch, or 0 if unknown
 	 */
 	public long followedNanos() {
 		return this.steps.hasTime() ? this.state.time().inputNanos() + this.steps.followedNanos() : 0;
@@ -152,9 +152,9 @@ public final class ClusterClock {
 	}
 
 	/**
-	 * Return the clocks' time without any jump that the {@link StepGuard} holds back. A
-	 * backward jump may be a correction, so it is held back only as far as the log's
-	 * timestamps confirm the time before the jump.
+	 * Return the wall-clock time without any jump that the {@link StepGuard} has not
+	 * accepted yet. A backward jump may correct a wrong clock, so undoing it never yields
+	 * a time later than the one extrapolated from the log's timestamps.
 	 */
 	private long withoutStep(long clocks, long now) {
 		long step = (clocks != 0) ? this.steps.step(clocks - now) : 0;
@@ -174,7 +174,8 @@ public final class ClusterClock {
 		if (agreed.interval().contains(own - input)) {
 			return own;
 		}
-		// Reread the time: a slow input makes even a correct clock seem ahead
+		// Read the monotonic clock again. The cached value dates from the start of this
+		// input, and if it is stale, a correct wall clock seems to be ahead
 		long now = this.state.time().monotonicNanos();
 		return now + agreed.interval().clamp(own - now);
 	}

@@ -41,7 +41,8 @@ final class DiskWatch {
 	void observe(long waitedNanos, boolean wholeState, long nowNanos) {
 		long nanos = Math.min(waitedNanos, nowNanos - this.runningSinceNanos);
 		if (nanos > SLOW_NANOS) {
-			// Powers of two, because each change of a condition is logged
+			// Round down to a power of two, so that the reported delay rarely changes.
+			// Each change produces a log message
 			long seconds = Long.highestOneBit(nanos / SECOND_NANOS);
 			if (this.slow == null || seconds > this.slow.seconds()) {
 				this.slow = new Condition.SlowDisk(seconds, wholeState);

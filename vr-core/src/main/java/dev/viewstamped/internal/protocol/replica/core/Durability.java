@@ -68,13 +68,13 @@ public final class Durability {
 
 	private @Nullable PersistentState written;
 
-	/** The latest checkpoint, as long as the log has every entry after it. */
+	/** The latest checkpoint, or {@code null} once the log is truncated beyond it. */
 	private @Nullable Checkpoint base;
 
 	/** Whether the log may have been truncated beyond the latest checkpoint. */
 	private boolean baseReleased;
 
-	/** Whether the storage has asked for the whole state, and has not received it. */
+	/** Whether the storage has lost data and is waiting to be given the whole state. */
 	private boolean needsRewrite;
 
 	private @Nullable String loss;
@@ -114,9 +114,6 @@ public final class Durability {
 		return this.pending.stalledNanos();
 	}
 
-	/**
-	 * Return the size of the appended entries that are not on disk yet.
-	 */
 	public long waitingBytes() {
 		return this.pending.waitingBytes();
 	}
@@ -151,8 +148,8 @@ public final class Durability {
 	}
 
 	/**
-	 * Return whether the disk needs the whole state again, and a new checkpoint must be
-	 * taken for that.
+	 * Return whether a new checkpoint must be taken, because the storage has to rewrite
+	 * its files and the previous checkpoint is no longer in memory.
 	 */
 	public boolean awaitsCheckpoint() {
 		return this.needsRewrite && this.baseReleased;
@@ -199,8 +196,8 @@ public final class Durability {
 	}
 
 	/**
-	 * Read what is left of a state that was lost through damage. This blocks, and may be
-	 * called on any thread.
+	 * Read whatever is still intact in this replica's damaged files. This blocks, and may
+	 * be called on any thread.
 	 */
 	public @Nullable StoredState salvage() {
 		return this.storage.salvage();
@@ -276,8 +273,8 @@ public final class Durability {
 	}
 
 	/**
-	 * Release the remembered checkpoint if the in-memory log may be truncated beyond it.
-	 * The journal is not affected.
+	 * Drop the reference to the latest checkpoint if the in-memory log is truncated
+	 * beyond it, since the two no longer add up to the whole state. Files are unaffected.
 	 */
 	public void onLogTruncated(long throughOpNumber) {
 		if (throughOpNumber > baseOpNumber()) {
@@ -300,9 +297,6 @@ public final class Durability {
 		this.writtenCommitNumber = this.state.commitNumber();
 	}
 
-	/**
-	 * Write the persistent state if it has changed.
-	 */
 	public void persist() {
 		if (this.durable && hasPersistentStateChanged()) {
 			this.storage.persist(record());
@@ -377,8 +371,8 @@ public final class Durability {
 	}
 
 	/**
-	 * Raise the protocol version to account for the applied state and for the given
-	 * entries that follow it.
+	 * Raise the protocol version to record on disk, so that it covers the applied state
+	 * and any upgrade among the given log entries.
 	 */
 	private void raiseProtocol(List<Entry> entries) {
 		this.protocol = Math.max(this.protocol, this.state.participants().appliedMembership().versions().protocol());

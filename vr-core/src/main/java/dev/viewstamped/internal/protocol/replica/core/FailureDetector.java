@@ -37,13 +37,14 @@ public final class FailureDetector {
 	public static final int SILENT_TIMEOUTS = 2;
 
 	/**
-	 * How many timeouts a recovering member may spend fetching state from another member.
+	 * For how many view-change timeouts a silent member is presumed to be still
+	 * recovering, after it last reported having no state.
 	 */
 	private static final int RECOVERY_TIMEOUTS = 60;
 
 	/**
-	 * How long a reported lifecycle stage other than stopping stays valid without a new
-	 * ping. This is longer than a round of discovery.
+	 * How long the lifecycle stage in a peer's ping stays valid. A peer's report that it
+	 * is stopping never expires.
 	 */
 	private static final long STAGE_NANOS = 5_000_000_000L;
 
@@ -121,9 +122,6 @@ public final class FailureDetector {
 		this.lastPingNanos = NEVER;
 	}
 
-	/**
-	 * Return the lifecycle stage that a replica last reported for its application.
-	 */
 	public Lifecycle lifecycle(int memberId) {
 		return (memberId == this.state.self()) ? this.ownLifecycle : peer(memberId).lifecycle;
 	}
@@ -182,10 +180,9 @@ public final class FailureDetector {
 	}
 
 	/**
-	 * Return whether another replica is known to have had no state at or after a given
-	 * time: it has said so, its address has refused connections, or it has closed its
-	 * connection after announcing its stop. A close alone can come from a proxy or a
-	 * firewall.
+	 * Return whether another replica was seen without state, or with its process gone, at
+	 * or after the given time. A closed connection counts only if the replica had
+	 * announced that it is stopping, because a proxy or a firewall can also close it.
 	 */
 	public boolean lackedStateSince(int memberId, long nanos) {
 		return peer(memberId).statelessNanos != NEVER && peer(memberId).statelessNanos - nanos >= 0;
@@ -206,9 +203,6 @@ public final class FailureDetector {
 		return peer(memberId).disconnected || isStopping(memberId);
 	}
 
-	/**
-	 * Return whether another member's latest ping reported that it is about to stop.
-	 */
 	public boolean isStopping(int memberId) {
 		return lifecycle(memberId).isStopping();
 	}
@@ -248,16 +242,10 @@ public final class FailureDetector {
 		return (peer.obstacle == Obstacle.NONE && outsideView) ? Obstacle.NO_PRIMARY : peer.obstacle;
 	}
 
-	/**
-	 * Return whether another member has last reported that its process stalls.
-	 */
 	public boolean isStalling(int memberId) {
 		return peer(memberId).stalling;
 	}
 
-	/**
-	 * Return the build that another member last reported.
-	 */
 	public Build build(int memberId) {
 		return peer(memberId).build;
 	}
@@ -502,7 +490,8 @@ public final class FailureDetector {
 		if (!isInContact(memberId)) {
 			return isRecovering(memberId) ? Status.RECOVERING : null;
 		}
-		// A member sends pings as soon as it has state
+		// A member that has never pinged is still recovering, because members start to
+		// ping as soon as they have state
 		if (peer.pingNanos == NEVER) {
 			return Status.RECOVERING;
 		}

@@ -24,8 +24,8 @@ import org.jspecify.annotations.Nullable;
 public final class InFlightRequests {
 
 	/**
-	 * The maximum number of slots per session for marking the commands that a backup
-	 * replies to.
+	 * The maximum number of commands per client session that can be recorded as answered
+	 * by a backup instead of the primary.
 	 */
 	private static final int MAX_MARK_SLOTS = 4096;
 
@@ -126,9 +126,6 @@ public final class InFlightRequests {
 		this.last = null;
 	}
 
-	/**
-	 * Rebuild the index from the log entries after the given op-number.
-	 */
 	void rebuild(Log log, long appliedNumber) {
 		this.sessions.clear();
 		this.last = null;

@@ -54,10 +54,6 @@ public final class LogApplier {
 
 	private long firstCommitNumber = Long.MAX_VALUE;
 
-	/**
-	 * Create an applier.
-	 * @param onApplied called after each entry is applied
-	 */
 	public LogApplier(ReplicaState state, StateMachine stateMachine, ReplyRoutes routes, Consumer<Entry> onApplied) {
 		this.state = state;
 		this.stateMachine = stateMachine;
@@ -172,7 +168,8 @@ public final class LogApplier {
 	}
 
 	/**
-	 * Return whether a read that began at the given time would see an expired entry.
+	 * Return whether a map entry expires by the given time but has not been removed yet,
+	 * so that a read would wrongly see it.
 	 * @see StateMachine#nextExpiryNanos()
 	 */
 	public boolean missesExpiryAt(long timeNanos) {
@@ -188,7 +185,7 @@ public final class LogApplier {
 			case REGISTER, COMMAND, ACKNOWLEDGE -> applyRequest(entry);
 			case ADMIT, DISMISS, RECONFIGURE, CHECK_EPOCH, UPGRADE -> change(entry);
 			case ADVANCE_TIME -> {
-				// Nothing to do: the caller passes each entry's time to the state machine
+				// Nothing to do here: the apply loop advances the time for every entry
 			}
 		}
 	}
@@ -229,9 +226,6 @@ public final class LogApplier {
 		}
 	}
 
-	/**
-	 * Return the membership as of the last applied entry.
-	 */
 	public Membership appliedMembership() {
 		return (this.appliedNumber == 0) ? Membership.first(firstConfiguration())
 				: this.state.participants().appliedMembership();
@@ -249,9 +243,9 @@ public final class LogApplier {
 	}
 
 	/**
-	 * Return the configuration before the first entry. A replica that joined in a later
-	 * epoch reads it from the reconfiguration that ended the first epoch. A replaced
-	 * replica may lack that entry, but was a member from the start.
+	 * Return the configuration of epoch 0. In a later epoch, it is read from the first
+	 * reconfiguration in the log. A replica that lacks that entry was a member of epoch
+	 * 0, and still has that configuration.
 	 */
 	private Configuration firstConfiguration() {
 		for (long op = 1; this.state.epoch() > 0 && op <= this.state.log().opNumber(); op++) {
@@ -335,9 +329,6 @@ public final class LogApplier {
 		}
 	}
 
-	/**
-	 * Send a cached reply, either to the original request or to a retry.
-	 */
 	public void reply(UUID client, CachedReply stored) {
 		reply(client, stored.requestNumber(), stored.viewstamp(), stored.outcome(), stored.result());
 	}

@@ -51,8 +51,8 @@ public final class MembershipPayload {
 
 		/**
 		 * Return the membership after this entry. A new process at the address of an
-		 * existing standby becomes the next incarnation of that standby, unless it
-		 * displaces it.
+		 * existing standby becomes the next incarnation of that standby, unless {@code
+		 * displaced} names that standby for removal.
 		 */
 		Membership applyTo(Membership before) {
 			List<Standby> standbys = new ArrayList<>(before.standbys());
@@ -79,9 +79,6 @@ public final class MembershipPayload {
 					before.ancestry());
 		}
 
-		/**
-		 * Encode the payload for the protocol version that the group has agreed on.
-		 */
 		public byte[] encode(int protocol) {
 			ByteWriter out = VersionedBytes.writer(protocol);
 			out.writeString(this.address);
@@ -143,9 +140,6 @@ public final class MembershipPayload {
 					before.ancestry().after(before.configuration(), this.next));
 		}
 
-		/**
-		 * Encode the payload for the protocol version that the group has agreed on.
-		 */
 		public byte[] encode(int protocol) {
 			ByteWriter out = VersionedBytes.writer(protocol);
 			ModelCodec.write(out, this.next);
@@ -192,9 +186,6 @@ public final class MembershipPayload {
 			return new MembershipDecision(this.reason, this.replica, List.of());
 		}
 
-		/**
-		 * Encode the payload for the protocol version that the group has agreed on.
-		 */
 		public byte[] encode(int protocol) {
 			ByteWriter out = VersionedBytes.writer(protocol);
 			ModelCodec.write(out, this.replica);
@@ -223,8 +214,8 @@ public final class MembershipPayload {
 		}
 
 		/**
-		 * Encode the payload in the oldest version. A release that does not support the
-		 * new versions must still be able to read them, so that it can report why it
+		 * Encode the payload in the oldest protocol format, so that a replica that is too
+		 * old for the upgrade can still read the required versions and report why it
 		 * stops.
 		 */
 		public byte[] encode() {

@@ -30,7 +30,7 @@ public final class Participants {
 	/** The membership as of the last applied entry. */
 	private Membership appliedMembership;
 
-	/** The more recent of the initial and the applied membership. */
+	/** The more recent of {@link #initialMembership} and {@link #appliedMembership}. */
 	private Membership current;
 
 	/** The membership of a later epoch whose log is being fetched. */
@@ -113,9 +113,6 @@ public final class Participants {
 		this.othersOf = null;
 	}
 
-	/**
-	 * Return whether the log of a later epoch is being fetched.
-	 */
 	boolean isMoving() {
 		return this.moving != null;
 	}
@@ -176,9 +173,6 @@ public final class Participants {
 		return this.others;
 	}
 
-	/**
-	 * Return whether a replica is one of the {@link #others()}.
-	 */
 	public boolean isKnown(int memberId) {
 		return others().stream().anyMatch((other) -> other.memberId() == memberId);
 	}
@@ -220,8 +214,8 @@ public final class Participants {
 	}
 
 	/**
-	 * Return the standbys that serve the application, so that their releases and state
-	 * quotas count like those of members.
+	 * Return the standbys that serve application requests: all of them in a group that
+	 * manages its own members, and none otherwise.
 	 */
 	List<Standby> servingStandbys() {
 		return this.state.hasAutopilot() ? membership().standbys() : List.of();
@@ -304,9 +298,6 @@ public final class Participants {
 		}
 	}
 
-	/**
-	 * Send a message to all other members.
-	 */
 	public void broadcast(PeerMessage message) {
 		for (Member member : this.state.configuration().members()) {
 			if (member.memberId() != this.state.self()) {

@@ -61,8 +61,8 @@ public final class Peer {
 	boolean disconnected;
 
 	/**
-	 * When the peer was last seen to exit or to lack state, unless it has been in contact
-	 * since.
+	 * When the peer was last seen to have exited or to have no state. Reset to {@link
+	 * #NEVER} when it sends a message as a replica with state.
 	 */
 	long statelessNanos = NEVER;
 
@@ -142,9 +142,6 @@ public final class Peer {
 		this.announcedNanos = nanos;
 	}
 
-	/**
-	 * Start measuring the peer's silence, unless that has already started.
-	 */
 	void monitor(long nowNanos) {
 		if (!isMonitored()) {
 			this.aliveNanos = nowNanos;

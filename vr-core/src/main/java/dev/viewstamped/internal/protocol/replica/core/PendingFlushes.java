@@ -35,7 +35,7 @@ final class PendingFlushes {
 	/** Messages that wait until the view is durable. */
 	private final List<Held> waitingForView = new ArrayList<>();
 
-	/** When the disk last completed a flush, or received one while idle. */
+	/** When the disk last completed a flush, or went from idle to busy. */
 	private long progressNanos;
 
 	/** The size of the entries that are not on disk yet. */
@@ -53,7 +53,7 @@ final class PendingFlushes {
 	}
 
 	/**
-	 * Return whether the disk is writing a complete state.
+	 * Return whether a pending flush replaces the whole state with a checkpoint.
 	 */
 	boolean hasWholeState() {
 		for (Flush flush : this.flushes) {
@@ -91,9 +91,6 @@ final class PendingFlushes {
 		}
 	}
 
-	/**
-	 * Hold a message until the view is durable.
-	 */
 	void untilViewStored(int memberId, PeerMessage message) {
 		hold(this.waitingForView, memberId, message);
 	}
@@ -171,9 +168,6 @@ final class PendingFlushes {
 		this.progressNanos = this.state.nowNanos();
 	}
 
-	/**
-	 * Return how long the disk has had pending work without making progress.
-	 */
 	long stalledNanos() {
 		boolean monitored = !this.flushes.isEmpty() && !hasWholeState();
 		return monitored ? this.state.nowNanos() - this.progressNanos : 0;
@@ -186,9 +180,6 @@ final class PendingFlushes {
 		return this.flushes.isEmpty() ? 0 : this.state.nowNanos() - this.flushes.getFirst().requestedNanos;
 	}
 
-	/**
-	 * The writes that are flushed together.
-	 */
 	private static final class Flush {
 
 		private long sequence;
@@ -213,9 +204,6 @@ final class PendingFlushes {
 
 	}
 
-	/**
-	 * A message that is held back.
-	 */
 	private record Held(int memberId, PeerMessage message) {
 
 		boolean isSuperseded(Held other) {

@@ -4,13 +4,17 @@ import dev.viewstamped.internal.protocol.message.Pong;
 import dev.viewstamped.internal.protocol.replica.port.Status;
 
 /**
- * Detects that this replica cannot exchange messages with its primary. No view change
- * follows while the others reach the primary, so this replica's callers would wait in
- * vain. Only the response to a ping counts, because it proves both directions.
+ * Detects that this replica cannot exchange messages with its primary. If the other
+ * members still reach the primary, no view change fixes that, and this replica's callers
+ * would wait in vain. Only a ping response counts as contact, because it proves that both
+ * directions work.
  */
 public final class PrimaryLink {
 
-	/** Timeouts of silence to tolerate, so that a failover can finish first. */
+	/**
+	 * The view-change timeouts without a response after which the primary counts as
+	 * unreachable. More than one, so that an ordinary failover can finish first.
+	 */
 	private static final int SILENT_TIMEOUTS = 2;
 
 	private final ReplicaState state;

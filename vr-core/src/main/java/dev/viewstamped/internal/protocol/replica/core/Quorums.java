@@ -26,9 +26,8 @@ public record Quorums(int size, int replication, int viewChange, int majority) {
 
 	/**
 	 * Return how many other members must respond to a recovering member: half of the
-	 * group, rounded up. Fewer could suffice to intersect a view-change quorum, but two
-	 * incarnations of a member could then ask disjoint sets and choose the same
-	 * incarnation number.
+	 * group, rounded up. Any two such sets overlap, so two restarts of a member cannot
+	 * choose the same incarnation number.
 	 */
 	public int neededOthersToRecover() {
 		return Math.min((this.size + 1) / 2, this.size - 1);

@@ -20,7 +20,8 @@ public final class Releases {
 	private static final Pattern VERSION = Pattern.compile("\\d+([.-].*[^-])?");
 
 	/**
-	 * Splits long numbers such as timestamps, which a module version cannot hold.
+	 * Matches nine digits of a longer number, such as a timestamp. Such numbers are
+	 * split, because {@link Version} parses each number as an {@code int}.
 	 */
 	private static final Pattern LONG_NUMBER = Pattern.compile("\\d{9}(?=\\d)");
 
@@ -70,8 +71,9 @@ public final class Releases {
 	}
 
 	/**
-	 * Return whether another member knows, or may know, more commands and queries than
-	 * this one. A member without state has not reported its release yet.
+	 * Return whether another member may run a newer release, and so may have handlers
+	 * that this replica lacks. This includes members without state, whose release is
+	 * unknown.
 	 */
 	public boolean mayBeNewerElsewhere() {
 		return isNewerElsewhere() || !this.failureDetector.blank().isEmpty();
@@ -109,8 +111,8 @@ public final class Releases {
 	}
 
 	/**
-	 * Return whether another replica runs a newer release whose application has never
-	 * been ready. Commands from that replica cannot be held until it becomes the primary.
+	 * Return whether another replica runs a newer release, but its application has never
+	 * been ready. Such a replica is not expected to take over as the primary.
 	 */
 	public boolean isNewerButStarting(int other) {
 		return this.failureDetector.lifecycle(other) == Lifecycle.STARTING && compare(other, this.state.self()) > 0;
@@ -136,9 +138,6 @@ public final class Releases {
 			.noneMatch((other) -> this.failureDetector.isEligible(other) && compare(other, memberId) > 0);
 	}
 
-	/**
-	 * Return the release that a member last reported.
-	 */
 	public String of(int memberId) {
 		Build build = (memberId == this.state.self()) ? this.state.options().upgrades().build()
 				: this.failureDetector.build(memberId);

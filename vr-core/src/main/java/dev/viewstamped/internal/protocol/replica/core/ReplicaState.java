@@ -144,8 +144,8 @@ public final class ReplicaState {
 	}
 
 	/**
-	 * Advance the current time to when the latest message was noticed. This avoids the
-	 * cost of reading the clock.
+	 * Advance {@link #nowNanos()} to the time at which the event loop picked up the
+	 * current input. This is cheaper than reading the clock.
 	 */
 	public void advanceClockToInput() {
 		this.nowNanos = Math.max(this.nowNanos, this.time.inputNanos());
@@ -183,9 +183,6 @@ public final class ReplicaState {
 		return this.witnesses;
 	}
 
-	/**
-	 * Return this replica's kind: a full member or a witness (§6.1).
-	 */
 	public MemberKind kind() {
 		return this.options.kind();
 	}
@@ -287,9 +284,8 @@ public final class ReplicaState {
 	}
 
 	/**
-	 * Return whether this replica serves as the primary. A witness never does, not even
-	 * in the moment before it leaves view 0 of an epoch. The exception is the only member
-	 * after a forced recovery, which admits the full members.
+	 * Return whether this replica serves as the primary. A witness does not, even if the
+	 * view number selects it, unless it is the only member after a forced recovery.
 	 */
 	public boolean isPrimary() {
 		return this.status == Status.NORMAL && primary() == this.self && mayBePrimary();
@@ -310,9 +306,6 @@ public final class ReplicaState {
 		return !isMember() && this.status.hasLog();
 	}
 
-	/**
-	 * Return the ID of the primary of this replica's view.
-	 */
 	public int primary() {
 		return this.configuration.primary(this.view);
 	}
@@ -383,9 +376,9 @@ public final class ReplicaState {
 	}
 
 	/**
-	 * Return the position by which this log is compared with others. It includes the last
-	 * normal view only while the replica takes part in its epoch, because otherwise the
-	 * log may lack entries with which that view started.
+	 * Return the viewstamp by which logs are ranked to find the most recent one. As in a
+	 * view change, it is the last normal view and the op-number. Between epochs the log
+	 * may lack entries of that view, so the last entry's viewstamp is used instead.
 	 */
 	public Viewstamp logPosition() {
 		return this.status.hasLog() ? new Viewstamp(epoch(), this.lastNormalView, this.log.opNumber())

@@ -78,8 +78,8 @@ public final class ReplyRoutes {
 	 */
 	void reply(ClientMessage message) {
 		Long origin = this.origins.get(message.client());
-		// A backup ignores a route through another member, which may date from a view in
-		// which this replica was the primary
+		// Only a primary replies through another member. At a backup, such a route may be
+		// left over from a view in which it was the primary, so it is ignored
 		if (origin != null && !(this.state.isBackup() && isMember(origin))) {
 			reply(origin, message);
 		}

@@ -11,16 +11,13 @@ final class RequestNumbers {
 	private static final int INITIAL_SLOTS = 8;
 
 	/**
-	 * Number n is stored in slot n modulo the length, negated if it is marked. An empty
-	 * slot holds 0.
+	 * Request number n is stored at index n modulo the length, and is negated if a backup
+	 * sends the reply. An empty slot holds 0.
 	 */
 	private long[] slots = new long[INITIAL_SLOTS];
 
 	private long acknowledged;
 
-	/**
-	 * Return whether the client has acknowledged that it has finished with a request.
-	 */
 	boolean isAcknowledged(long requestNumber) {
 		return requestNumber <= this.acknowledged;
 	}
@@ -40,9 +37,9 @@ final class RequestNumbers {
 	}
 
 	/**
-	 * Add a marked number. If the table would grow beyond the limit, the number
-	 * overwrites another one, so this is only for callers that need nothing but the
-	 * marks.
+	 * Add the number of a request that a backup replies to. Once the table has {@code
+	 * maxSlots} slots, this may overwrite another number, so the table can then no longer
+	 * be used to detect duplicates.
 	 */
 	void addMarked(long requestNumber, int maxSlots) {
 		while (this.slots.length < maxSlots && this.slots[slot(requestNumber)] != 0 && !contains(requestNumber)) {

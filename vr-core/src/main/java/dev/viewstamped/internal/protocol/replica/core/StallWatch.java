@@ -12,7 +12,7 @@ public final class StallWatch {
 	/** The shortest delay that is a stall. Shorter ones are normal under load. */
 	public static final long MIN_STALL_NANOS = 50_000_000;
 
-	/** The most that one stall counts, since a single pause predicts little. */
+	/** Longer stalls count as this long, so that one pause cannot mark a process slow. */
 	private static final long MAX_STALL_NANOS = SECOND_NANOS;
 
 	private static final int WEIGHT = 4;
@@ -23,7 +23,7 @@ public final class StallWatch {
 
 	private long stalledNanos;
 
-	/** Whether the stall level has hit its maximum since it was last zero. */
+	/** Whether the accumulated stall time has hit its limit since it was last zero. */
 	private boolean slow;
 
 	/**

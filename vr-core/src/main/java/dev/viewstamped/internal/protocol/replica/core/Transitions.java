@@ -200,13 +200,10 @@ public final class Transitions {
 		void onLeaveView();
 
 		/**
-		 * The replica is about to enter a later epoch without fetching a log for it.
+		 * The replica is about to enter a later epoch directly, without a state transfer.
 		 */
 		void onNewEpoch();
 
-		/**
-		 * The replica started normal operation in a view.
-		 */
 		void onEnterNormal();
 
 		/**

@@ -36,10 +36,13 @@ public final class Witnesses {
 
 	private long stableOpNumber;
 
-	/** The epoch whose members hold the stable op-number. */
+	/** The epoch in which {@link #stableOpNumber} is valid. */
 	private long stableEpoch;
 
-	/** Since when the witness has dropped entries beyond the stable op-number. */
+	/**
+	 * Since when the witness has been dropping log entries that no quorum of full members
+	 * holds yet, or {@link Peer#NEVER}.
+	 */
 	private long overflowedNanos = Peer.NEVER;
 
 	private long maxUncommittedBytes = Long.MAX_VALUE;
@@ -84,15 +87,16 @@ public final class Witnesses {
 	}
 
 	/**
-	 * Return the limit that a witness without state puts on the primary's uncommitted
-	 * entries. The witness cannot skip those entries, and needs them all to enter a view.
+	 * Return the limit on the primary's uncommitted entries that a log-only witness
+	 * imposes. They must all fit into the witness's log, or it could not enter a view.
 	 */
 	public long maxUncommittedBytes() {
 		return this.maxUncommittedBytes;
 	}
 
 	/**
-	 * Record whether another replica is a witness, before its pings can be read.
+	 * Record whether another replica is a witness, as learned during recovery. A
+	 * recovering replica ignores pings, which normally carry this information.
 	 */
 	public void recordKind(int memberId, MemberKind kind) {
 		if (!isKindKnown(memberId) || kindOf(memberId) != kind) {
@@ -100,9 +104,6 @@ public final class Witnesses {
 		}
 	}
 
-	/**
-	 * Return whether this process has learned the kind of a replica.
-	 */
 	public boolean isKindKnown(int memberId) {
 		return memberId == this.state.self() || this.state.peer(memberId).holdings != null;
 	}
@@ -128,26 +129,23 @@ public final class Witnesses {
 		return (this.stableEpoch == this.state.epoch()) ? this.stableOpNumber : 0;
 	}
 
-	/**
-	 * Record that an op-number is known to be stable.
-	 */
 	public void raiseStableOpNumber(long opNumber) {
 		this.stableOpNumber = Math.max(stableOpNumber(), opNumber);
 		this.stableEpoch = this.state.epoch();
 	}
 
 	/**
-	 * Return the stable op-number, or the witness's if that is higher. A restarted member
-	 * needs the witness's, because it has no reports from members that are still down.
+	 * Return the op-number up to which a quorum of full members holds all entries, as
+	 * known to this replica or to the witness. After a restart, this replica may know
+	 * less than the witness, because members that are down send it no reports.
 	 */
 	private long stableOpNumberWith(int witness) {
 		return Math.max(stableOpNumber(), holdingsOf(witness).heldOpNumber());
 	}
 
 	/**
-	 * Return the op-number up to which a member holds all entries. Reports of its earlier
-	 * incarnations are ignored: a restarted standby has lost them, yet may become a
-	 * member.
+	 * Return the op-number up to which a member has reported holding all entries, or 0 if
+	 * it has since restarted without its state.
 	 */
 	private long heldBy(int memberId) {
 		boolean superseded = memberId != this.state.self()
@@ -203,10 +201,9 @@ public final class Witnesses {
 	}
 
 	/**
-	 * Return the entries that the witness has dropped and that no member in contact
-	 * holds.
+	 * Return a condition that names the log entries that the witness has dropped and that
+	 * no reachable member holds, or {@code null} if there are none.
 	 * @param inContact whether another member is in contact and has its state
-	 * @return the condition, or {@code null} if there are no such entries
 	 */
 	public @Nullable Condition missingEntries(IntPredicate inContact) {
 		if (!isUnderReplicated()) {

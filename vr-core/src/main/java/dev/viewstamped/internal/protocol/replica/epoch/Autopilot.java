@@ -46,8 +46,8 @@ public final class Autopilot {
 	private static final int CHECKS_PER_HEARTBEAT = 2;
 
 	/**
-	 * How long the instances must stay the same before votes move to improve their spread
-	 * over failure domains. A rollout or an autoscaler moves them anyway.
+	 * How long the set of instances must stay the same before members are swapped with
+	 * standbys to cover more failure domains. During a rollout, swaps would be wasted.
 	 */
 	private static final long SETTLED_NANOS = 60_000_000_000L;
 
@@ -109,8 +109,8 @@ public final class Autopilot {
 		}
 		else if (this.state.isPrimary()) {
 			if (!this.reconfiguration.isIdle()) {
-				// Leave checkedNanos unchanged and retry between any two commands, which
-				// could otherwise starve a change
+				// Busy, for example with a command. Leave checkedNanos unchanged to retry
+				// at the next call, so that steady load cannot starve membership changes
 				return;
 			}
 			boolean spreads = this.state.nowNanos() - this.spreadNanos >= 0;

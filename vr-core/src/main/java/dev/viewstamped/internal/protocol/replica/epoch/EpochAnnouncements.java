@@ -74,8 +74,9 @@ final class EpochAnnouncements {
 	}
 
 	/**
-	 * Return whether a forced recovery has started this epoch, and a crash could still
-	 * undo it. Announcing the epoch would stop the old group's replicas too early.
+	 * Return whether this group came from a forced recovery that is not durable yet. Its
+	 * epoch must not be announced until then: that stops the old group's replicas,
+	 * although a crash could still undo the recovery.
 	 */
 	private boolean isUnconfirmedSuccessor() {
 		return this.state.epoch() > 0 && this.state.participants().membership().oldConfiguration() == null
@@ -84,9 +85,9 @@ final class EpochAnnouncements {
 	}
 
 	/**
-	 * Return the history up to the start of the epoch. Every incarnation must be able to
-	 * provide it, because it may be the only replica that a member from an earlier epoch
-	 * can reach.
+	 * Return the log's history up to the start of the epoch, as STARTEPOCH needs it.
+	 * After a restart it is derived from the log, because this may be the only replica
+	 * that can tell a lagging member about the epoch.
 	 */
 	private @Nullable History startHistory() {
 		if (this.startHistory != null || this.state.epoch() == 0) {
@@ -135,9 +136,9 @@ final class EpochAnnouncements {
 	}
 
 	/**
-	 * Confirm that this member has started the epoch. A witness that keeps only the log
-	 * does not confirm it to a replaced replica, which could then retire with entries
-	 * that the witness has dropped and a new full member still lacks.
+	 * Send EPOCHSTARTED to a replica. A log-only witness does not send it to a removed
+	 * replica. That replica would take it as proof that the witness has the state, and
+	 * could shut down while it holds entries that the new members still lack.
 	 */
 	void confirmTo(int memberId, boolean checked) {
 		if (this.state.kind().keepsState() || this.state.isMember(memberId)) {

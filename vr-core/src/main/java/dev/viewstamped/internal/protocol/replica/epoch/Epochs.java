@@ -36,8 +36,8 @@ import org.jspecify.annotations.Nullable;
  * <p>
  * The paper lets any process of a new member start the epoch. Here, only the incarnation
  * that the reconfiguration names may do so. Any other incarnation may have forgotten that
- * it was already in view 0, so it recovers from the other members. It retains its state
- * until they have caught up with it.
+ * it was already in view 0, so it must recover from the other members. It discards its
+ * own state only once enough of them have started the epoch.
  */
 public final class Epochs {
 
@@ -81,8 +81,8 @@ public final class Epochs {
 	}
 
 	/**
-	 * Return the group's location if this incarnation cannot continue there but a new one
-	 * could, otherwise {@code null}.
+	 * Return the group's location if this replica must restart as a new incarnation and
+	 * recover from the group, otherwise {@code null}.
 	 */
 	public @Nullable GroupLocation relocation() {
 		return this.relocation;
@@ -126,9 +126,6 @@ public final class Epochs {
 		}
 	}
 
-	/**
-	 * Called when the replica becomes normal in a view.
-	 */
 	public void enteredView() {
 		StartEpoch current = this.next;
 		if (current != null && current.membership().epoch() <= this.state.epoch()) {
@@ -173,10 +170,9 @@ public final class Epochs {
 	}
 
 	/**
-	 * Return whether the given history reaches back further than that of the current
-	 * target, which starts after the first entry that this replica lacks. A restarted
-	 * member may know only where the epoch started, and that is not enough to verify any
-	 * fetched entry.
+	 * Return whether the ongoing log transfer should switch to the given history. Fetched
+	 * entries are verified against a history, so the transfer is stuck if its history
+	 * starts after the next entry to fetch. One that starts earlier may unblock it.
 	 */
 	private boolean reachesBackFurther(History history) {
 		LogTarget target = this.stateTransfer.target();
@@ -218,8 +214,8 @@ public final class Epochs {
 	}
 
 	/**
-	 * Switch the transfer to the log of a later view in the epoch that this replica is
-	 * fetching.
+	 * Handle STARTVIEW from the epoch that this replica is catching up to, by fetching
+	 * that view's log instead of an earlier view's.
 	 */
 	public void on(StartView message) {
 		StartEpoch current = this.next;
@@ -238,8 +234,8 @@ public final class Epochs {
 	}
 
 	/**
-	 * Handle a later view in the epoch that this replica is fetching. Ask for that view's
-	 * log, because the members may have truncated theirs beyond the start of the epoch.
+	 * Ask for the log of a later view in the epoch that this replica is catching up to.
+	 * The members may already have truncated the entries that it was going to fetch.
 	 */
 	public void onViewSeen(long view) {
 		LogTarget target = this.stateTransfer.target();
@@ -249,9 +245,9 @@ public final class Epochs {
 	}
 
 	/**
-	 * Fall back to fetching the log up to the start of the epoch if the transfer stalls.
-	 * The replicas that had the later view's log may be gone, along with that view. The
-	 * start of the epoch is enough to take part in the next view change.
+	 * If fetching the log of a later view stalls, fetch only the log up to the start of
+	 * the epoch. The replicas that had that view's log may be gone, and the shorter log
+	 * is enough to take part in the next view change.
 	 */
 	private void fallBack() {
 		StartEpoch current = this.next;
@@ -269,11 +265,10 @@ public final class Epochs {
 	}
 
 	/**
-	 * Handle a connection from an unexpected replica. That replica receives this one's
-	 * messages, but this one does not receive its messages. If it was replaced long ago,
-	 * it is notified of the current epoch. However, if this replica has no state or
-	 * cannot reach a quorum of the members it knows, it may be the outdated one. In that
-	 * case it also starts listening to the peer.
+	 * Handle a connection from a replica that is not in the known membership, and whose
+	 * messages are therefore not received. It was probably removed long ago, so it is
+	 * told the current epoch. If this replica has no state or no quorum, its own
+	 * membership may be the outdated one, so it also starts listening to that replica.
 	 */
 	public void onUnknownPeer(Member unknownPeer) {
 		int memberId = unknownPeer.memberId();
@@ -334,8 +329,9 @@ public final class Epochs {
 		this.started.clear();
 		this.transitions.enterEpoch(membership);
 		Runnable persistAndAnnounce = () -> {
-			// Persist the epoch only if it lists this incarnation and is fully applied.
-			// Otherwise a restart must resume from the previous state
+			// Persist the new epoch only if this incarnation may enter it and has applied
+			// all entries before it. Otherwise a restart must resume in the previous
+			// epoch
 			if (listed && fullyApplied) {
 				this.state.durability().persist();
 			}
@@ -359,8 +355,8 @@ public final class Epochs {
 	}
 
 	/**
-	 * Retire or recover once enough of the new members have the state that this replica
-	 * can discard its own.
+	 * Let a replica that takes no part in the new epoch give up its state, once enough
+	 * members have started that epoch. A removed replica retires, and a member recovers.
 	 */
 	private void maybeRetire() {
 		if (this.state.status() != Status.TRANSITIONING || !this.state.isOut()) {

@@ -56,9 +56,6 @@ public final class JoinRequests {
 		this.reconfiguration = reconfiguration;
 	}
 
-	/**
-	 * Return whether a string is a valid member address.
-	 */
 	static boolean isAddress(String value) {
 		return value.length() <= MembershipPayload.MAX_ADDRESS_CHARS && ADDRESS.matcher(value).matches();
 	}
@@ -116,14 +113,15 @@ public final class JoinRequests {
 		}
 		if (existing != null) {
 			if (!existing.processId().equals(message.replaced())) {
-				// A delayed request, or a process that does not know about the existing
-				// standby yet
+				// The request does not name the standby that is at this address now, so
+				// it is outdated. Reply with the current membership
 				this.requests.reply(origin, new GroupFound(message.client(), location()));
 			}
 			else if (this.failureDetector.isSilent(existing.memberId())) {
-				// Reset the silence, which belonged to the previous process
+				// Restart the silence timer, which was measuring the previous process
 				this.failureDetector.recordAlive(existing.memberId());
-				// An autopilot infers the start order from IDs, so assign a new one
+				// With automatic membership, a higher ID must mean a later start, so
+				// remove the old standby and give the process a new ID
 				propose(message, this.state.hasAutopilot() ? existing.memberId() : -1);
 			}
 			return;
@@ -153,10 +151,6 @@ public final class JoinRequests {
 			.orElse(-1);
 	}
 
-	/**
-	 * Return the standby that has been silent the longest, or {@code null} if none is
-	 * silent.
-	 */
 	private @Nullable Standby longestSilent(Membership membership) {
 		Standby silent = null;
 		for (Standby standby : membership.standbys()) {

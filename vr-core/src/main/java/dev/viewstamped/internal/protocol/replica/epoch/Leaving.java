@@ -25,7 +25,7 @@ public final class Leaving {
 
 	private long stoppingSinceNanos = Peer.NEVER;
 
-	/** When this replica announced that it stops and knows of no starting instance. */
+	/** When the application reached {@link Lifecycle#STOPPING_LAST}. */
 	private long lastSinceNanos = Peer.NEVER;
 
 	public Leaving(ReplicaState state, FailureDetector failureDetector) {
@@ -33,9 +33,6 @@ public final class Leaving {
 		this.failureDetector = failureDetector;
 	}
 
-	/**
-	 * Record the lifecycle stage that the application has reached.
-	 */
 	public void on(Lifecycle lifecycle) {
 		if (lifecycle.isStopping() && this.stoppingSinceNanos == Peer.NEVER) {
 			this.stoppingSinceNanos = this.state.nowNanos();
@@ -68,19 +65,21 @@ public final class Leaving {
 		if (!this.state.isStandby()) {
 			return Drain.TRANSITIONING;
 		}
-		// The leaving mark is committed only in an epoch that works without this replica
+		// A standby may exit once the log marks it as leaving. Committing that entry
+		// proves that the group works without this replica
 		return this.state.participants().appliedMembership().isLeaving(this.state.self()) ? Drain.RETIRED
 				: Drain.UNANNOUNCED;
 	}
 
 	/**
-	 * Return whether a majority is stopping, and no other replica or starting instance
-	 * could take over. Silence alone proves nothing, because this replica may be the one
-	 * that is cut off.
+	 * Return whether the whole group is shutting down: a majority has announced that it
+	 * is stopping, and no other replica or starting instance could take over. Silent
+	 * members do not count towards that majority, because this replica may be cut off.
 	 */
 	private boolean areAllOthersLeaving(AutopilotOptions options) {
 		Participants participants = this.state.participants();
-		// Wait until a ping has announced the stop, or the others would keep waiting
+		// Allow one heartbeat for a ping to announce that this replica is stopping. If it
+		// exited earlier, the other members would keep waiting for it
 		boolean hasPinged = this.lastSinceNanos != Peer.NEVER
 				&& this.state.nowNanos() - this.lastSinceNanos > this.state.timing().heartbeatIntervalNanos();
 		long stopping = this.state.configuration()
@@ -98,8 +97,9 @@ public final class Leaving {
 	}
 
 	/**
-	 * Return whether another replica is about to exit too. For a standby, any stopping
-	 * stage counts, because it may exit before it announces the last one.
+	 * Return whether another replica is about to exit. A member must have announced
+	 * {@link Lifecycle#STOPPING_LAST}. A standby need only be stopping, because it may
+	 * exit before it reaches that stage.
 	 */
 	private boolean isLeavingToo(int memberId) {
 		return this.state.isMember(memberId) ? this.failureDetector.lifecycle(memberId) == Lifecycle.STOPPING_LAST

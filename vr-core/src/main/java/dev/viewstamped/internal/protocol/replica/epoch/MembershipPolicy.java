@@ -29,9 +29,9 @@ import org.jspecify.annotations.Nullable;
  * Successive configurations therefore share a member, through which the others find the
  * new epoch even after all have restarted from their disks.
  * <p>
- * Every choice of voters follows one order of priority, so no change undoes another:
- * replicas that keep up, eligible ones, one vote for the newest release, the
- * {@link Spread}, and finally the instance that started last.
+ * Sets of voters are always ranked by the same criteria, so no change undoes another. In
+ * order: more healthy replicas, more eligible ones, at least one with the newest release,
+ * a better {@link Spread}, and finally the instance that started last.
  *
  * @param options the size to keep, and how long a replica may be silent
  * @param timing the intervals and timeouts
@@ -43,9 +43,9 @@ record MembershipPolicy(AutopilotOptions options, ReplicaTiming timing, List<Obs
 		List<Observed> standbys) {
 
 	/**
-	 * The heartbeats within which a replica must have been heard to count as reliable.
-	 * Replacing a stopping member waits as long, to notice simultaneous crashes and
-	 * stops.
+	 * A replica counts as reliable only if it was heard within this many heartbeats. A
+	 * stopping member is replaced only after the same delay, so that other members that
+	 * fail or stop at the same moment are noticed first.
 	 */
 	private static final int NOTICE_HEARTBEATS = 3;
 
@@ -74,8 +74,8 @@ record MembershipPolicy(AutopilotOptions options, ReplicaTiming timing, List<Obs
 	}
 
 	/**
-	 * Return whether a standby may get a vote. It must have been ready, unless no member
-	 * has been either: an application that never reports readiness still needs replicas.
+	 * Return whether a standby may become a member. It must be eligible, unless no member
+	 * has ever been: an application that never reports readiness still needs members.
 	 */
 	private boolean mayVote(Observed standby) {
 		return standby.isEligible()
@@ -98,8 +98,9 @@ record MembershipPolicy(AutopilotOptions options, ReplicaTiming timing, List<Obs
 	}
 
 	/**
-	 * Promote standbys until the group has its size. Wait while a member with a newer
-	 * release is about to become the primary, because it may want a smaller group.
+	 * Promote standbys until the group has its configured size. Do nothing while a member
+	 * with a newer release is about to become the primary, because that release may
+	 * configure a smaller size.
 	 */
 	private Optional<MembershipDecision> grow() {
 		if (this.members.stream().anyMatch((member) -> member.traits().newer() && isReliable(member))) {
@@ -120,7 +121,8 @@ record MembershipPolicy(AutopilotOptions options, ReplicaTiming timing, List<Obs
 	}
 
 	private Optional<MembershipDecision> relieve(Observed stopping) {
-		// Act before the drain timeout, at which the member exits even with its vote
+		// Wait at most half of the drain timeout. When that timeout expires, the stopping
+		// member exits even if it has not been replaced
 		long patienceNanos = Math.min(this.options.replaceAfterNanos(), this.options.drainTimeoutNanos() / 2);
 		// If no replica is eligible, wait, and then accept one that was never ready
 		boolean hasEligible = Stream.concat(this.members.stream(), this.standbys.stream())
@@ -129,7 +131,8 @@ record MembershipPolicy(AutopilotOptions options, ReplicaTiming timing, List<Obs
 			return Optional.empty();
 		}
 		Predicate<Observed> allowed = (standby) -> standby.isEligible() || !hasEligible;
-		// Wait for the newest standby, because in a rollout the older ones stop next
+		// Give the newest standby time to become ready as the replacement, because a
+		// rollout will soon stop the older standbys too
 		boolean latestIsUnready = latestFirst().limit(1)
 			.anyMatch((standby) -> !isCandidate(standby) || !allowed.test(standby));
 		if (latestIsUnready && stopping.stoppingNanos() < patienceNanos / 2) {
@@ -154,7 +157,8 @@ record MembershipPolicy(AutopilotOptions options, ReplicaTiming timing, List<Obs
 			return Optional.empty();
 		}
 		if (this.members.size() > this.options.members()) {
-			// On a tie, demote the oldest member, which in a rollout has the old settings
+			// Demote the member whose removal leaves the best set of voters. On a tie,
+			// pick the oldest, which a rollout replaces anyway
 			return first(this.members.stream(), (member) -> after(member, List.of()))
 				.flatMap((member) -> change(Reason.TOO_MANY, member, List.of()));
 		}
@@ -171,8 +175,9 @@ record MembershipPolicy(AutopilotOptions options, ReplicaTiming timing, List<Obs
 	}
 
 	/**
-	 * Return a move of a member's vote to a standby, if it improves the first criterion
-	 * that it changes: eligibility, release or spread.
+	 * Return a swap of a member with a standby, if it improves the set of voters. The
+	 * criteria, in order of priority, are more eligible voters, a voter with the newest
+	 * release, and a better spread over failure domains.
 	 */
 	private Optional<Move> move(Observed member, Observed standby, boolean spreadCounts) {
 		List<Observed> next = after(member, List.of(standby));
@@ -190,7 +195,8 @@ record MembershipPolicy(AutopilotOptions options, ReplicaTiming timing, List<Obs
 	}
 
 	/**
-	 * Return whether a voter runs the newest release, as its commands require.
+	 * Return whether any voter runs the newest release. One is needed as the primary,
+	 * because older releases may not understand that release's commands.
 	 */
 	private static boolean hasNewestRelease(List<Observed> voters) {
 		return voters.stream().anyMatch((voter) -> voter.traits().newest());
@@ -217,7 +223,8 @@ record MembershipPolicy(AutopilotOptions options, ReplicaTiming timing, List<Obs
 	}
 
 	/**
-	 * Return whether a leaving standby has restarted from its disk, and so must rejoin.
+	 * Return whether a standby that is marked as leaving is running normally again. It
+	 * has then restarted from its disk, and must be removed so that it can rejoin.
 	 */
 	private boolean hasRestarted(Observed standby) {
 		return standby.leaving() && !standby.isStopping() && isCandidate(standby);
@@ -241,7 +248,7 @@ record MembershipPolicy(AutopilotOptions options, ReplicaTiming timing, List<Obs
 	}
 
 	/**
-	 * Return the allowed standby that makes the best group with the given voters.
+	 * Return the allowed standby that is the best addition to the given voters.
 	 */
 	private Optional<Observed> best(List<Observed> voters, Predicate<Observed> allowed) {
 		return first(candidates(allowed).filter((standby) -> !voters.contains(standby)),

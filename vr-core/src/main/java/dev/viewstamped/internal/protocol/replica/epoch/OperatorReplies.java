@@ -31,7 +31,7 @@ public final class OperatorReplies {
 	}
 
 	/**
-	 * A request and the origin to reply to.
+	 * An operator's request, and the connection or member to send the reply to.
 	 */
 	record PendingRequest(long origin, OperatorRequest request) {
 

@@ -92,7 +92,7 @@ public final class OperatorRequests {
 	}
 
 	/**
-	 * Drop the waiting requests of an origin that is no longer reachable. The requested
+	 * Drop the waiting requests that came over a closed connection. The requested
 	 * operations continue.
 	 */
 	public void forget(long origin) {
@@ -102,8 +102,9 @@ public final class OperatorRequests {
 	}
 
 	/**
-	 * Advance the long-running operations. Must be called before committed entries are
-	 * applied.
+	 * Advance any leadership transfer, reconfiguration or upgrade. Call this before
+	 * committed entries are applied, so that a reconfiguration is answered while this
+	 * replica is still the primary.
 	 */
 	public void proceed() {
 		this.leadershipTransfer.proceed();

@@ -80,7 +80,8 @@ public final class Readmission {
 
 	/**
 	 * Promote the replicas that have returned after a forced recovery, all in one change.
-	 * Even two members are accepted: they tolerate no failure, but both hold the state.
+	 * The result may be a group of only two members. Such a group cannot serve if one
+	 * fails, but the state then exists twice.
 	 */
 	void proceed() {
 		Membership membership = this.state.participants().membership();

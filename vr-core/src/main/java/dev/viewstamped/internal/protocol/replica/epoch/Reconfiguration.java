@@ -47,7 +47,7 @@ public final class Reconfiguration {
 
 	private @Nullable WarmUp warmUp;
 
-	/** The epoch and view in which this primary started waiting. */
+	/** The epoch in which the oldest request in {@link #waiting} arrived. */
 	private long epoch;
 
 	private long view;
@@ -81,9 +81,6 @@ public final class Reconfiguration {
 		return current != null && current.group().isNamed(address);
 	}
 
-	/**
-	 * Handle a reconfiguration request at the primary.
-	 */
 	void on(OperatorReplies.PendingRequest pending) {
 		OperatorRequest request = pending.request();
 		if (this.failureDetector.reachable() < this.state.quorums().replication()) {
@@ -106,7 +103,7 @@ public final class Reconfiguration {
 		}
 		if (this.warmUp == null && !this.state.participants().endsEpoch()) {
 			if (this.leadershipTransfer.isInProgress()) {
-				// The leadership transfer will end, and clients retry on NO_PRIMARY
+				// Reply NO_PRIMARY, so that the client retries after the transfer
 				this.replies.send(pending, Outcome.NO_PRIMARY,
 						"Member " + this.state.self() + " is transferring the leadership. Retry the request.", 0);
 				return;
@@ -166,8 +163,9 @@ public final class Reconfiguration {
 	}
 
 	/**
-	 * Return why the new group could not serve, or {@code null} if it could or if a new
-	 * standby is still silent. The primary waits for a standby, but not for a quorum.
+	 * Return why too few of the requested members are reachable, or {@code null} if
+	 * enough are. The check is put off (also {@code null}) while a standby to be promoted
+	 * is out of contact, because the {@link WarmUp} waits for that standby.
 	 */
 	private @Nullable String whyUnavailable(TargetMembers group) {
 		return group.newcomers().stream().allMatch((standby) -> this.failureDetector.isInContact(standby.memberId()))
@@ -182,10 +180,6 @@ public final class Reconfiguration {
 		this.replies.add(this.waiting, pending);
 	}
 
-	/**
-	 * Drop the waiting requests of an origin that is no longer reachable. The change
-	 * continues.
-	 */
 	void forget(long origin) {
 		this.waiting.removeIf((pending) -> pending.origin() == origin);
 	}
@@ -248,8 +242,9 @@ public final class Reconfiguration {
 	}
 
 	/**
-	 * Return whether the reconfiguration can be appended now. The set of standbys must
-	 * not change between the applied state and the new entry.
+	 * Return whether the reconfiguration can be appended now. It must wait while an
+	 * unapplied log entry changes the standbys, because the request was validated against
+	 * the applied ones.
 	 */
 	private boolean mayAppend() {
 		return !this.normalCase.isSilent() && !this.leadershipTransfer.isInProgress() && !this.sequencer.isRunning()

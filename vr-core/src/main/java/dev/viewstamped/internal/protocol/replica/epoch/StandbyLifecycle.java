@@ -18,8 +18,8 @@ import org.jspecify.annotations.Nullable;
 public final class StandbyLifecycle {
 
 	/**
-	 * After this many timeouts of silence, the group may have moved or dropped this
-	 * standby.
+	 * A standby that hears from no member for this many view-change timeouts assumes that
+	 * the group has dropped it.
 	 */
 	static final int SILENT_TIMEOUTS = 30;
 
@@ -69,16 +69,17 @@ public final class StandbyLifecycle {
 	}
 
 	/**
-	 * Return whether this standby is a member that returns after a forced recovery. It
-	 * must not count as dropped: it keeps its old ID, and may lack the settings to join
-	 * again.
+	 * Return whether this standby is a former member that is returning after a forced
+	 * recovery. Such a standby never considers itself dropped from the group, because it
+	 * may not be configured to join as a new standby.
 	 */
 	private boolean isAbsent() {
 		return this.state.participants().membership().ancestry().isAbsent(this.state.self());
 	}
 
 	public void tick() {
-		// With an autopilot, silence never drops a standby: it may be the only survivor
+		// If the group manages its own members, a standby keeps its state however long
+		// they are silent, because they may all be gone and no other replica may have it
 		if (!this.state.isStandby() || this.failureDetector.reachable() > 0 || isAbsent()
 				|| this.state.hasAutopilot()) {
 			this.contactNanos = this.state.nowNanos();
@@ -90,7 +91,7 @@ public final class StandbyLifecycle {
 	}
 
 	/**
-	 * Reset the silence timer after the replica was paused.
+	 * Restart the timeout for contact with the members, after this process was paused.
 	 */
 	public void onPause() {
 		this.contactNanos = this.state.nowNanos();

@@ -38,8 +38,9 @@ public final class TargetMembers {
 	private final int replicationQuorumMax;
 
 	/**
-	 * Create the target configuration of a request. Omitted values come from the epoch
-	 * that the request expects, which has already ended if the request is a retry.
+	 * Create the target configuration of a request. If the request omits the members or
+	 * the quorum limit, they are taken from the epoch that it expects. That is the
+	 * previous epoch if a request is retried after it has succeeded.
 	 */
 	TargetMembers(ReplicaState state, FailureDetector failureDetector, OperatorRequest request) {
 		Membership membership = state.participants().membership();
@@ -66,9 +67,6 @@ public final class TargetMembers {
 				&& this.replicationQuorumMax == configuration.replicationQuorumMax();
 	}
 
-	/**
-	 * Return whether the given target is the same, with the members in any order.
-	 */
 	boolean isSame(TargetMembers other) {
 		return new HashSet<>(this.addresses).equals(new HashSet<>(other.addresses))
 				&& this.replicationQuorumMax == other.replicationQuorumMax;
@@ -90,8 +88,7 @@ public final class TargetMembers {
 	}
 
 	/**
-	 * Return why this configuration is invalid for a reason that waiting cannot fix.
-	 * @return the reason, or {@code null} if the configuration is valid
+	 * Return why this configuration is invalid, or {@code null} if it is valid.
 	 */
 	@Nullable String whyImpossible() {
 		if (this.state.hasAutopilot()) {
@@ -136,8 +133,8 @@ public final class TargetMembers {
 	}
 
 	/**
-	 * Check that the group has at most one witness (§6.1). With two, an entry could be
-	 * committed by one full member and a witness, and be skipped by the other witness.
+	 * Return why the requested members may include more than one witness (§6.1), or
+	 * {@code null} if they do not. A group supports only one.
 	 */
 	private @Nullable String whyWitnessesAreInvalid(Membership membership) {
 		Witnesses known = this.state.witnesses();
@@ -169,8 +166,8 @@ public final class TargetMembers {
 	}
 
 	/**
-	 * Return why the new group could not serve now. A view-change quorum of it must be in
-	 * contact, because its first primary may be missing.
+	 * Return why the requested members could not serve now. Enough of them for a view
+	 * change must be reachable, in case the new epoch's first primary is down.
 	 * @return the reason, or {@code null} if the group could serve
 	 */
 	@Nullable String whyUnavailable() {

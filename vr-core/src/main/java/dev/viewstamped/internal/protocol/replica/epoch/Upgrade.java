@@ -59,7 +59,7 @@ public final class Upgrade {
 
 	private long view;
 
-	/** Whether the upgrade is only waiting for its entry to be appended. */
+	/** Whether all replicas are ready, so that the upgrade entry should be appended. */
 	private boolean due;
 
 	/** The versions for the first entry of a new group, until it is appended. */
@@ -102,10 +102,11 @@ public final class Upgrade {
 	}
 
 	/**
-	 * Start a view. If the log is empty, the primary holds back requests until the
-	 * versions of the initial members are in effect.
-	 * @param initialVersions the newest versions that all initial members support, or
-	 * {@code null} if this process expects no first log entry that sets them
+	 * Called when the replica becomes normal in a view. The primary of a new group holds
+	 * back requests until the first log entry, which sets the protocol and application
+	 * versions, is applied.
+	 * @param initialVersions the versions for that entry, or {@code null} if this process
+	 * expects no such entry
 	 */
 	public void enteredView(@Nullable Versions initialVersions) {
 		this.pendingInitialVersions = null;
@@ -116,7 +117,8 @@ public final class Upgrade {
 	}
 
 	/**
-	 * Append the first entry of a new group once the clocks of a quorum are known.
+	 * Append the first entry of a new group once enough members have reported their wall
+	 * clocks to give it a timestamp.
 	 */
 	private void appendInitialVersions() {
 		Versions versions = this.pendingInitialVersions;
@@ -132,8 +134,8 @@ public final class Upgrade {
 	}
 
 	/**
-	 * Append the upgrade if it is due and possible, and reply to waiting requests. Must
-	 * be called before committed entries are applied.
+	 * Append the upgrade entry if it is due and possible, and reply to the operators that
+	 * wait for it.
 	 */
 	void proceed() {
 		appendInitialVersions();
@@ -210,10 +212,6 @@ public final class Upgrade {
 		this.waiting.clear();
 	}
 
-	/**
-	 * Drop the waiting requests of an origin that is no longer reachable. The upgrade
-	 * continues.
-	 */
 	void forget(long origin) {
 		this.waiting.removeIf((pending) -> pending.origin() == origin);
 	}

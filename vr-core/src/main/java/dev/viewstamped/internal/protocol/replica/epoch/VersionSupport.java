@@ -40,7 +40,7 @@ final class VersionSupport {
 		}
 		GroupAncestry ancestry = membership.ancestry();
 		ancestry.absent().forEach((member) -> add(member, false));
-		// Ignore a standby that has been silent for long enough to have given up
+		// Ignore a standby that has been silent so long that it considers itself dropped
 		long resignNanos = StandbyLifecycle.SILENT_TIMEOUTS * state.timing().viewChangeTimeoutNanos();
 		for (Standby standby : membership.standbys()) {
 			if (!ancestry.isAbsent(standby.memberId()) && (standby.memberId() == state.self()
@@ -57,7 +57,8 @@ final class VersionSupport {
 		this.participants.add(new Participant(process, isStandby, self || this.failureDetector.isBuildKnown(id),
 				!self && this.failureDetector.isStopping(id), supported));
 		this.common = this.common.common(supported);
-		// A witness accepts every application level, so ignore its level here
+		// A witness runs no application code, so it claims to support every application
+		// version. Do not mistake that claim for a newer release
 		boolean isWitness = supported.level() == Versions.EVERY_LEVEL;
 		this.newest = this.newest.union(isWitness ? new Versions(supported.protocol(), 0) : supported);
 	}
@@ -125,10 +126,6 @@ final class VersionSupport {
 	private record Participant(Member process, boolean isStandby, boolean hasReported, boolean isStopping,
 			Versions newest) {
 
-		/**
-		 * Return a name for operators. It is built on demand because these checks are
-		 * frequent.
-		 */
 		String name() {
 			return this.isStandby ? "the standby at " + this.process.address()
 					: "member " + this.process.memberId() + " at " + this.process.address();

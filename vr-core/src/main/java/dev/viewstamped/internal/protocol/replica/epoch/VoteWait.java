@@ -7,9 +7,10 @@ import dev.viewstamped.internal.protocol.replica.core.ReplicaState;
 import dev.viewstamped.internal.protocol.replica.port.AutopilotOptions;
 
 /**
- * Delays the readiness of a new standby while the group lacks a voter. A platform takes
- * readiness as permission to stop another instance, so the standby should get its vote
- * first. The wait is limited, because the standby can serve without a vote.
+ * Keeps a new standby from reporting that it is ready while the group has too few
+ * reachable members. During a rolling update, a platform such as Kubernetes stops the
+ * next instance once this one is ready, so the standby should be promoted first. The wait
+ * is limited, because a standby can serve requests too.
  */
 final class VoteWait {
 

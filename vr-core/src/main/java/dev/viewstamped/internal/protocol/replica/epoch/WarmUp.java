@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class WarmUp {
 
-	/** Timeouts to wait for a silent standby, which may have only just been admitted. */
+	/** How many view-change timeouts to wait for a silent standby before aborting. */
 	private static final int SILENT_TIMEOUTS = 2;
 
 	private static final int STALLED_TIMEOUTS = 45;
@@ -72,8 +72,7 @@ public final class WarmUp {
 	}
 
 	/**
-	 * Return why the warm-up should be aborted.
-	 * @return the reason, or {@code null} if it may still succeed
+	 * Return why the reconfiguration should be aborted, or {@code null} to keep waiting.
 	 */
 	@Nullable String abortReason() {
 		String impossible = this.group.whyImpossible();

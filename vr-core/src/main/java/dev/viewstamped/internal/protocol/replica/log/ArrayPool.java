@@ -18,16 +18,13 @@ final class ArrayPool {
 	 */
 	byte[] take(int length) {
 		byte[] spare = this.arrays.pollLast();
-		// Drop an array of the wrong size, because it will not fit later requests either
+		// Reuse the latest pooled array if its size fits, and otherwise discard it
 		if (spare != null && spare.length >= length && spare.length <= 2 * length + STEP_BYTES) {
 			return spare;
 		}
 		return new byte[(length / STEP_BYTES + 2) * STEP_BYTES];
 	}
 
-	/**
-	 * Return an array that is no longer in use to the pool.
-	 */
 	void release(byte[] array) {
 		this.arrays.addLast(array);
 	}

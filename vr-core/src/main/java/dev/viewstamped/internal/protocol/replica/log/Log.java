@@ -16,7 +16,7 @@ public final class Log {
 
 	private final LogChunks chunks = new LogChunks();
 
-	/** The finished runs (entries of one view), including those already truncated. */
+	/** The last op-number of each view before that of the last entry, oldest first. */
 	private final List<History.Run> finishedRuns = new ArrayList<>();
 
 	private LogBase base = LogBase.ZERO;
@@ -26,7 +26,7 @@ public final class Log {
 	private Viewstamp lastViewstamp = Viewstamp.ZERO;
 
 	/**
-	 * Return the summary of the truncated entries.
+	 * Return the point up to which the log was truncated.
 	 */
 	public LogBase base() {
 		return this.base;
@@ -41,9 +41,9 @@ public final class Log {
 	}
 
 	/**
-	 * Return the op-number after which the known history starts. Until old views are
-	 * forgotten, this is 0, or the op-number of the founding checkpoint in a group that
-	 * was restored from a backup.
+	 * Return the op-number after which the log knows the view of every entry, even of
+	 * truncated ones. It starts at 0, or where a group that was restored from a backup
+	 * began, and advances when very old views are forgotten.
 	 */
 	public long originOpNumber() {
 		return historyStart().opNumber();
@@ -125,8 +125,8 @@ public final class Log {
 	}
 
 	/**
-	 * Return the history of the log, including truncated entries as far as they are
-	 * known.
+	 * Return which view added which op-numbers, including those of truncated entries as
+	 * far as they are known.
 	 */
 	public History history() {
 		List<History.Run> runs = new ArrayList<>(this.finishedRuns);
@@ -184,8 +184,8 @@ public final class Log {
 
 	/**
 	 * Drop the entries up to an op-number, which becomes the new base. The entries must
-	 * have been applied. The replica can then still serve a checkpoint to any replica
-	 * that lacks them, so it need not coordinate with the others.
+	 * have been applied. Other replicas need not have them yet, because they can fetch a
+	 * checkpoint instead.
 	 * @param throughOpNumber the last op-number to drop; ignored if it is already
 	 * truncated
 	 */

@@ -8,20 +8,20 @@ import dev.viewstamped.internal.protocol.model.History;
  *
  * @param viewstamp the viewstamp of the last discarded entry
  * @param timestampNanos the replicated time of that entry
- * @param history the history of the discarded entries, which omits the oldest ones if
- * there were many views
+ * @param history which view added which of the discarded entries. The oldest views are
+ * omitted if there were many
  */
 public record LogBase(Viewstamp viewstamp, long timestampNanos, History history) {
 
 	static final LogBase ZERO = new LogBase(Viewstamp.ZERO, 0, History.EMPTY);
 
 	/**
-	 * The maximum number of views in the history of a base. All earlier entries are
-	 * committed.
+	 * The maximum number of views for which the op-number ranges of truncated entries are
+	 * remembered.
 	 */
 	public static final int MAX_RUNS = 1024;
 
-	/** The most epochs in the history of a base, in case the members change often. */
+	/** The maximum number of epochs whose truncated entries' views are remembered. */
 	private static final int MAX_EPOCHS = 8;
 
 	public LogBase {
@@ -31,7 +31,8 @@ public record LogBase(Viewstamp viewstamp, long timestampNanos, History history)
 	}
 
 	/**
-	 * Return the part of a history that is kept once its entries are discarded.
+	 * Trim a log's history (which view added which op-numbers) to the latest views and
+	 * epochs, to bound what is remembered about truncated entries.
 	 */
 	public static History recent(History history) {
 		long epoch = history.viewstamp(history.opNumber()).epoch();

@@ -18,8 +18,8 @@ final class LogChunks {
 	private static final int SIZE = 256;
 
 	/**
-	 * The number of trailing chunks that stay unpacked because their entries may be read
-	 * soon.
+	 * The number of trailing chunks that are not serialized into a byte array, because
+	 * their entries may be read soon.
 	 */
 	private static final int UNPACKED_CHUNKS = 16;
 
@@ -32,16 +32,10 @@ final class LogChunks {
 
 	private long bytes;
 
-	/**
-	 * Return the memory that all entries use.
-	 */
 	long bytes() {
 		return this.bytes;
 	}
 
-	/**
-	 * Return the memory that an entry uses.
-	 */
 	long bytesOf(long opNumber) {
 		return chunk(opNumber).bytesOf(slot(opNumber));
 	}
@@ -137,7 +131,9 @@ final class LogChunks {
 		 */
 		private static final long BYTES_PER_ENTRY = 80 + 4 + 16;
 
-		/** The entries by slot, or an empty array while they are packed. */
+		/**
+		 * The entries, or an empty array while they are serialized in {@link #packed}.
+		 */
 		private @Nullable Entry[] entries = new @Nullable Entry[SIZE];
 
 		private @Nullable PackedEntries packed;
@@ -147,7 +143,7 @@ final class LogChunks {
 		private long bytes;
 
 		/**
-		 * Return the memory that the entries use when unpacked. Packed entries use less.
+		 * Return the memory that the entries use as objects, even if they are serialized.
 		 */
 		long bytes() {
 			return this.bytes;
@@ -176,8 +172,8 @@ final class LogChunks {
 		}
 
 		/**
-		 * Remove the first entry. The bytes of a packed entry are freed only with the
-		 * chunk.
+		 * Remove the chunk's first entry. If the chunk is packed into one byte array, the
+		 * memory is freed only when the whole chunk is discarded.
 		 */
 		void removeFirst(int slot) {
 			this.bytes -= bytesOf(slot);
@@ -198,8 +194,8 @@ final class LogChunks {
 		}
 
 		/**
-		 * Pack the entries once the chunk is full and they are unlikely to be read again.
-		 * @param arrays the pool to allocate from
+		 * Serialize a full chunk into one byte array, unless the array would be too
+		 * large.
 		 */
 		void pack(ArrayPool arrays) {
 			boolean complete = this.packed == null && !Arrays.asList(this.entries).contains(null);
@@ -209,10 +205,6 @@ final class LogChunks {
 			}
 		}
 
-		/**
-		 * Release the memory of a chunk that is being discarded.
-		 * @param arrays the pool to return the memory to
-		 */
 		void release(ArrayPool arrays) {
 			if (this.packed != null) {
 				arrays.release(this.packed.array());

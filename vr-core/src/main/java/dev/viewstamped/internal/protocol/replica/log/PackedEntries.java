@@ -30,12 +30,6 @@ final class PackedEntries {
 
 	private final int[] payloadLengths;
 
-	/**
-	 * Pack entries.
-	 * @param entries the entries
-	 * @param payloadBytes the total size of their payloads
-	 * @param arrays the pool that provides the array
-	 */
 	PackedEntries(@Nullable Entry[] entries, long payloadBytes, ArrayPool arrays) {
 		ByteWriter out = new ByteWriter(
 				arrays.take(Math.toIntExact((long) entries.length * HEADER_BYTES + payloadBytes)),
@@ -52,9 +46,7 @@ final class PackedEntries {
 	}
 
 	/**
-	 * Return whether entries should be packed.
-	 * @param count the number of entries
-	 * @param payloadBytes their total payload size
+	 * Return whether the entries are small enough to be serialized into one array.
 	 */
 	static boolean shouldPack(int count, long payloadBytes) {
 		return (long) count * HEADER_BYTES + payloadBytes <= MAX_BYTES;

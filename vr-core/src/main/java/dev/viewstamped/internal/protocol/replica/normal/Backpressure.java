@@ -46,7 +46,10 @@ public final class Backpressure {
 	/** The period of the {@link CatchUpThrottle}, in view-change timeouts. */
 	private static final int THROTTLE_TIMEOUTS = 10;
 
-	/** The most time reserved before a parked request's timeout to report its failure. */
+	/**
+	 * A command that is still waiting, for example for a lock, is woken at most this long
+	 * before its caller times out, so that its failure reaches the caller.
+	 */
 	private static final long MAX_GIVING_UP_NANOS = 500 * NANOS_PER_MILLI;
 
 	private final ReplicaState state;
@@ -76,7 +79,7 @@ public final class Backpressure {
 	/** When the first command in the event loop's current batch of input arrived. */
 	private long executingSinceNanos;
 
-	/** The command that has added the most bytes since the log neared a limit. */
+	/** The name of the command that sends most bytes while the log is nearly full. */
 	private String floodCommand = "";
 
 	/** By how many bytes {@link #floodCommand} leads all other commands together. */
@@ -130,8 +133,9 @@ public final class Backpressure {
 	}
 
 	/**
-	 * Return whether a command is large, and large commands have used up their fraction
-	 * of a byte limit or would outrun a member that is catching up.
+	 * Return whether to refuse a command because it is large. Large commands are refused
+	 * when the log or the queue is nearly full, and are rate-limited while a member needs
+	 * a checkpoint to catch up.
 	 */
 	private boolean refusesLarge(Arrival arrival, int bytes) {
 		if (bytes < LARGE_COMMAND_BYTES || this.queue.contains(arrival.key())) {
@@ -176,9 +180,9 @@ public final class Backpressure {
 	}
 
 	/**
-	 * Return whether a request that arrives now must be queued. A flood of fast commands
-	 * is queued too, so that the event loop gets to send messages, and so that fair
-	 * queueing and load shedding apply to those commands.
+	 * Return whether a request that arrives now must be queued: no command can execute,
+	 * other requests are already queued, or commands have used up the event loop's time
+	 * slice. The last case lets the loop send messages during a flood of fast commands.
 	 */
 	public boolean mustQueue() {
 		return isBlocked() || (!this.resuming && (hasQueued()
@@ -186,8 +190,9 @@ public final class Backpressure {
 	}
 
 	/**
-	 * Variant of {@link #mustQueue()} for a client's request. Such a request is also
-	 * queued while others are parked, because it may have to wait for them.
+	 * Return whether a client's request must be queued. In addition to the cases of
+	 * {@link #mustQueue()}, it is queued while other commands are parked, for example on
+	 * a lock that this request may need too.
 	 */
 	public boolean mustQueueClients() {
 		return mustQueue() || (!this.resuming && !this.parked.isEmpty());
@@ -198,8 +203,8 @@ public final class Backpressure {
 	}
 
 	/**
-	 * Return whether no command can execute now. The applied state can be far behind the
-	 * log at the start of a view.
+	 * Return whether no command can execute now, because the sequencer is blocked or too
+	 * many committed entries have yet to be applied.
 	 */
 	private boolean isBlocked() {
 		return this.sequencerBlocked.getAsBoolean()
@@ -245,7 +250,8 @@ public final class Backpressure {
 	}
 
 	/**
-	 * Return whether an earlier transmission of a request is parked.
+	 * Return whether this request is a retry of a command that is waiting, for example
+	 * for a lock.
 	 */
 	boolean isParked(Arrival arrival) {
 		return !this.parked.isEmpty() && this.parked.contains(arrival.key());
@@ -287,9 +293,6 @@ public final class Backpressure {
 		this.executing = false;
 	}
 
-	/**
-	 * Return whether a queued request can be processed now.
-	 */
 	public boolean canResume() {
 		return hasQueued() && !isBlocked();
 	}
@@ -303,7 +306,8 @@ public final class Backpressure {
 			this.executing = true;
 			this.executingSinceNanos = this.state.nowNanos();
 		}
-		// Read the clock only for queued commands, as other inline ones are not timed
+		// A command that runs on the event loop is timed only if it was queued, so the
+		// cached time is good enough for the others
 		return this.resuming ? this.state.time().monotonicNanos() : this.state.nowNanos();
 	}
 
@@ -313,9 +317,6 @@ public final class Backpressure {
 		}
 	}
 
-	/**
-	 * Record that a command has started on another thread.
-	 */
 	void onRunning(Request command, long startNanos) {
 		this.queue.started(commandName(command), startNanos);
 	}
@@ -337,10 +338,6 @@ public final class Backpressure {
 		this.parked.tick(this.state.nowNanos());
 	}
 
-	/**
-	 * Report on the queue.
-	 * @param refusals how often the primary has refused a request as busy
-	 */
 	QueueReport report(long refusals) {
 		return new QueueReport(this.queue.size(), this.queue.delayNanos(this.state.nowNanos()), refusals);
 	}

@@ -2,10 +2,9 @@ package dev.viewstamped.internal.protocol.replica.normal;
 
 /**
  * Limits the rate of large commands while a member needs a checkpoint to catch up. Not in
- * the paper. The source of the checkpoint retains every page that is overwritten during
- * the transfer, and the member also needs the log after the checkpoint. Without
- * throttling, large commands would double the state on the heap and outrun every
- * transfer.
+ * the paper. The sender keeps the checkpoint's old data on the heap next to whatever
+ * overwrites it, so fast writes could double its memory use. They could also grow the log
+ * faster than the member can fetch it.
  * <p>
  * Small commands are never throttled, and the allowance is renewed periodically, so a
  * member that never catches up cannot stop the group.
@@ -20,11 +19,6 @@ final class CatchUpThrottle {
 
 	private long periodStartNanos;
 
-	/**
-	 * Create a throttle.
-	 * @param allowanceBytes bytes of large commands that are admitted in one period
-	 * @param periodNanos the length of a period
-	 */
 	CatchUpThrottle(long allowanceBytes, long periodNanos) {
 		this.allowanceBytes = allowanceBytes;
 		this.periodNanos = periodNanos;

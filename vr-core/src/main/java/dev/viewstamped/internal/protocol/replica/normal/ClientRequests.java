@@ -177,8 +177,9 @@ public final class ClientRequests {
 		}
 		ClientTableEntry session = this.applier.clientTable().find(client, request.session());
 		if (session == null) {
-			// A session ID is the op-number that opened it. If that op is not applied
-			// here, the session may still be open, because this primary may be stale
+			// A client session's ID is the op-number of the entry that opened it. If that
+			// entry is not applied here yet, this primary may just be behind, so let the
+			// client retry instead of telling it that it was evicted
 			if (this.applier.appliedNumber() < request.session()) {
 				return Reason.NO_PRIMARY;
 			}
@@ -209,12 +210,13 @@ public final class ClientRequests {
 				return Reason.TOO_LARGE;
 			}
 			if (!this.applier.calls().hasCommandHandler(request.payload())) {
-				// The client retries until a member with a newer release is the primary
+				// This release has no handler for the command. If a newer release may
+				// have one, make the client retry until such a member is the primary
 				return this.releases.mayBeNewerElsewhere() ? Reason.NO_PRIMARY : Reason.UNKNOWN_COMMAND;
 			}
 			if (this.releases.isNewerElsewhere() && !this.applier.calls().canDecodeFully(request.payload())) {
-				// Executing the command here would lose data that a newer release put in
-				// it
+				// This release would drop fields of the command that it does not know, so
+				// make the client retry until a newer release is the primary
 				return Reason.NO_PRIMARY;
 			}
 			if (ReplyRoutes.isMember(arrival.origin())
@@ -253,7 +255,7 @@ public final class ClientRequests {
 	}
 
 	private void refuseQueued(Arrival arrival, Reason reason) {
-		// Count only overload: other refusals concern superseded transmissions
+		// Count only load shedding, not requests that their own retry has replaced
 		this.refusals += (reason == Reason.OVERLOADED) ? 1 : 0;
 		refuse(arrival.origin(), arrival.request(), reason);
 	}

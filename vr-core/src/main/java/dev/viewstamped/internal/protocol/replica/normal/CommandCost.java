@@ -10,7 +10,7 @@ final class CommandCost {
 
 	private static final int SAMPLES = 16;
 
-	/** The number of new samples after which older ones no longer raise the median. */
+	/** How many new samples it takes until older, slower ones cannot raise the median. */
 	static final int RENEWING_SAMPLES = SAMPLES / 2;
 
 	/**

@@ -31,8 +31,9 @@ final class CommandQueue {
 	private static final long IN_ORDER_NANOS = 100_000_000;
 
 	/**
-	 * How far the lanes (one per kind of command) may together exceed their fair shares
-	 * of execution time before other lanes are served first.
+	 * The slack of fair queueing, divided among the kinds of command that are queued. A
+	 * kind is passed over only once its execution time exceeds that of the least served
+	 * kind by more than its part of this slack.
 	 */
 	private static final long TOLERANCE_NANOS = 20_000_000;
 
@@ -48,7 +49,10 @@ final class CommandQueue {
 	/** The factor by which rare or essential commands may exceed the queue's limits. */
 	private static final double WITH_RESERVE = 1.25;
 
-	/** A kind of command that fills less of the queue than this may exceed its limits. */
+	/**
+	 * A full queue still admits a kind of command that takes up less than this fraction
+	 * of its capacity.
+	 */
 	private static final double SHORT_LANE = 1.0 / 16;
 
 	private final int maxRequests;
@@ -67,7 +71,10 @@ final class CommandQueue {
 
 	private long arrivals;
 
-	/** The virtual clock of fair queueing: the time used by the lane last served. */
+	/**
+	 * The virtual time of fair queueing: the execution time charged to the kind of
+	 * command that was served last. A kind that enters the queue starts from this value.
+	 */
 	private long virtualNanos;
 
 	/** When the running command is expected to end. */
@@ -104,9 +111,6 @@ final class CommandQueue {
 		return this.slots.containsKey(key);
 	}
 
-	/**
-	 * Return how long the oldest request has waited.
-	 */
 	long delayNanos(long now) {
 		long oldestNanos = now;
 		for (Lane lane : this.active) {
@@ -136,8 +140,8 @@ final class CommandQueue {
 		if (lane.size() == 0 && this.parked.applyAsInt(lane.commandName) == 0) {
 			lane.endBacklog();
 		}
-		// After requests of this kind were shed, limit the wait to half of the timeout.
-		// That leaves time for slow commits and networks, and frees callers' threads
+		// Once requests of this kind have been shed, accept another only if it should
+		// finish in half its timeout. The margin covers a slow commit or network
 		int factor = (slot.timeoutNanos <= 2 * lane.shedTimeoutNanos) ? 2 : 1;
 		if (slot.isLate(lane.cost, factor * finishesInNanos(lane, lane.waiting.size(), now), now)) {
 			lane.shed(slot);
@@ -149,9 +153,10 @@ final class CommandQueue {
 	}
 
 	/**
-	 * Put a previously parked request at the front of the queue for its kind. It is never
-	 * shed, because other requests may be waiting for its locks.
-	 * @param lateNanos its deadline, by which resumed requests are ordered
+	 * Put a command that has been waiting, for example for a lock, at the front of the
+	 * queue for its kind. It is never shed, because it may already hold locks that other
+	 * requests wait for.
+	 * @param lateNanos its deadline, by which such commands are ordered
 	 */
 	void resume(QueuedRequest request, long lateNanos, long now) {
 		Lane lane = lane(request.commandName());
@@ -174,10 +179,11 @@ final class CommandQueue {
 	}
 
 	/**
-	 * Estimate how long it takes until a queued request has finished. Each other lane
-	 * (kind of command) gets as much time as the request's lane, unless it runs empty.
-	 * @param position the number of requests that wait before it in its lane
-	 * @return the time, or 0 until enough commands of this backlog have been measured
+	 * Estimate how long it takes until a queued request has finished, given that all
+	 * queued kinds of command share the execution time equally.
+	 * @param own the queue for the request's kind of command
+	 * @param position the number of requests ahead of it in that queue
+	 * @return the time, or 0 until enough executions of that kind have been measured
 	 */
 	private long finishesInNanos(Lane own, int position, long now) {
 		if (own.executions <= CommandCost.RENEWING_SAMPLES) {
@@ -250,9 +256,6 @@ final class CommandQueue {
 		return Objects.requireNonNull(next);
 	}
 
-	/**
-	 * Record that a command has started on another thread.
-	 */
 	void started(String commandName, long now) {
 		this.busyUntilNanos = now + lane(commandName).cost.typicalNanos();
 	}
@@ -269,7 +272,8 @@ final class CommandQueue {
 		lane.cost.record(nanos, now);
 		lane.executions++;
 		for (Lane other : this.active) {
-			// Cap the credit that a lane built up while the queue was served in order
+			// Limit how far a kind of command may fall behind its fair share of time, so
+			// that it cannot block the other kinds for long while it catches up
 			other.usedNanos = Math.max(other.usedNanos,
 					this.virtualNanos - other.cost.typicalNanos() - TOLERANCE_NANOS);
 		}
@@ -327,13 +331,16 @@ final class CommandQueue {
 
 		private long bytes;
 
-		/** The execution time charged to this lane. An empty lane earns no credit. */
+		/** The execution time charged to this kind of command, for fair queueing. */
 		private long usedNanos;
 
-		/** How many commands have been executed during the current backlog. */
+		/** How many commands of this kind have run since none of them was waiting. */
 		private long executions;
 
-		/** The longest timeout of a request that was shed during the current backlog. */
+		/**
+		 * The longest timeout of a command of this kind that was shed. It is reset once
+		 * none of them is waiting.
+		 */
 		private long shedTimeoutNanos;
 
 		private Lane(String commandName) {
@@ -361,10 +368,6 @@ final class CommandQueue {
 			return this.usedNanos + this.cost.typicalNanos();
 		}
 
-		/**
-		 * Estimate the time to execute this lane's resumed requests and {@code others}
-		 * more.
-		 */
 		private long workNanos(int others) {
 			return (this.resumed.size() + others) * this.cost.typicalNanos();
 		}
@@ -372,7 +375,7 @@ final class CommandQueue {
 	}
 
 	/**
-	 * The place of a request in its lane.
+	 * A queued request, with its order of arrival and its deadline.
 	 */
 	private static final class Slot {
 

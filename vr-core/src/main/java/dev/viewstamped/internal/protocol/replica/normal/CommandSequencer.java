@@ -46,9 +46,9 @@ public final class CommandSequencer {
 	private static final int SUSPICIOUS_TIMEOUTS = 10;
 
 	/**
-	 * The interval between two ticks counts as at most this fraction of a command's time
-	 * limit, or as one heartbeat interval if that is longer. A longer interval means that
-	 * the process was paused, and the command with it.
+	 * Keeps a pause of the process from timing out a running command. One tick adds at
+	 * most the command timeout divided by this number to the command's running time, or
+	 * one heartbeat interval if that is longer.
 	 */
 	private static final int MIN_TICKS_PER_TIMEOUT = 20;
 
@@ -111,17 +111,18 @@ public final class CommandSequencer {
 	}
 
 	/**
-	 * Return whether the first entry must wait until enough members' clocks are known.
-	 * Its timestamp is the lower bound of all later timestamps and fencing tokens.
+	 * Return whether a new group's first log entry must wait until enough members have
+	 * reported their wall clocks. A timestamp from one wrong clock could not be
+	 * corrected, because the replicated time never goes backwards.
 	 */
 	public boolean awaitsClocks() {
 		return this.state.log().opNumber() == 0 && this.state.clocks().wallClockNanos() == 0;
 	}
 
 	/**
-	 * Append nothing until the given upgrade entry is applied. A view change could still
-	 * discard that entry. A command that saw the new application level would then be
-	 * followed by commands that see the old one.
+	 * Append nothing until the given upgrade entry is applied. Commands must not see the
+	 * new application version earlier, because a view change could still discard the
+	 * entry and take the group back to the old version.
 	 */
 	public void blockUntilApplied(long opNumber) {
 		this.awaitedNumber = opNumber;
@@ -134,9 +135,6 @@ public final class CommandSequencer {
 		return this.applier.appliedNumber() < this.awaitedNumber;
 	}
 
-	/**
-	 * Return whether a request is the currently running command.
-	 */
 	boolean isRunning(Arrival arrival) {
 		Running current = this.running;
 		return current != null && current.arrival.key().equals(arrival.key());

@@ -44,9 +44,6 @@ public final class CommitAnnouncements {
 		return this.standbys;
 	}
 
-	/**
-	 * Reset when the replica becomes normal in a view.
-	 */
 	void enteredView() {
 		this.inheritedNumber = this.state.log().opNumber();
 		this.preparedNumber = this.state.log().opNumber();
@@ -68,10 +65,10 @@ public final class CommitAnnouncements {
 	}
 
 	/**
-	 * Return the op-number that a query must see if it has arrived by now. This covers
-	 * the committed entries, the entries that the view inherited (an earlier primary may
-	 * have replied to them), and the entries that backups may have replied to without
-	 * this primary's knowledge.
+	 * Return the read index: the highest op-number whose result a client may already have
+	 * received. Besides the committed entries, it covers those from earlier views, to
+	 * which an earlier primary may have replied. It also covers those announced under
+	 * {@link CommitRule#EARLY}, to which a backup may have replied.
 	 */
 	public long readIndex() {
 		return Math.max(Math.max(this.state.commitNumber(), this.inheritedNumber), this.announcedNumber);
@@ -89,9 +86,6 @@ public final class CommitAnnouncements {
 		}
 	}
 
-	/**
-	 * Return whether there is a new commit-number to announce.
-	 */
 	boolean hasPending() {
 		return announceableNumber() > this.announcedNumber;
 	}
@@ -115,15 +109,17 @@ public final class CommitAnnouncements {
 	}
 
 	/**
-	 * Return whether announcements follow {@link CommitRule#EARLY}.
+	 * Return whether a backup may treat an entry as committed as soon as it has it.
 	 */
 	boolean isEarly() {
 		return this.rule == CommitRule.EARLY;
 	}
 
 	/**
-	 * Return the crash vector to send with an announcement. Only an early commit needs
-	 * one: it prevents a superseded backup from counting itself towards the quorum.
+	 * Return the latest known incarnation of each member, to send with a commit-number.
+	 * It is empty unless backups count themselves towards the quorum
+	 * ({@link CommitRule#EARLY}), which a backup that a newer incarnation has replaced
+	 * must not do.
 	 */
 	CrashVector crashVector() {
 		return isEarly() ? this.state.crashVector() : NO_CRASH_VECTOR;
@@ -145,18 +141,18 @@ public final class CommitAnnouncements {
 	}
 
 	/**
-	 * Return the highest commit-number that may be announced without counting the
-	 * receiver towards the quorum.
+	 * Return the commit-number to announce, limited to the entries that a quorum has
+	 * actually acknowledged to this primary.
 	 */
 	long acknowledgedNumber() {
 		return Math.min(this.state.commitNumber(), announceableNumber());
 	}
 
 	/**
-	 * Return the highest commit-number that may be announced, which is only slightly
-	 * ahead of what this primary has applied. Backups reply to the entries that they
-	 * apply, so their clients would otherwise outpace the primary and it would never
-	 * catch up.
+	 * Return the highest commit-number that may be announced. It is at most one batch
+	 * ahead of what this primary has applied. Backups reply to clients as soon as they
+	 * apply an entry, so without this limit clients could send new commands faster than
+	 * the primary applies them.
 	 */
 	private long announceableNumber() {
 		long done = Math.max(this.applier.appliedNumber(), this.inheritedNumber);
@@ -189,10 +185,11 @@ public final class CommitAnnouncements {
 		EARLY;
 
 		/**
-		 * Choose the commit rule for a view. {@code EARLY} needs a quorum of at most two.
-		 * It is ruled out in durable mode, where the primary may not have the entry on
-		 * disk yet, and with leases, where a read would wait for every announced entry's
-		 * quorum.
+		 * Choose the commit rule for a view. {@code EARLY}, by which a backup commits an
+		 * entry on receipt, requires that the primary and one backup form a quorum. It is
+		 * not used in durable mode, because the primary may not have the entry on disk
+		 * yet. Nor is it used with read leases, because a lease read would then have to
+		 * wait until all entries already sent are acknowledged.
 		 */
 		static CommitRule of(ReplicaState state) {
 			boolean early = state.quorums().replication() <= 2 && !state.durability().isDurable()

@@ -58,7 +58,8 @@ public final class NormalCase {
 	private boolean acknowledgementDeferred;
 
 	/**
-	 * The {@link Prepare#replier()} of the entries that this primary has not sent yet.
+	 * The backup that forwarded all commands that this primary has not sent yet, and that
+	 * replies to their clients, or else {@link Prepare#NO_REPLIER}.
 	 */
 	private int replier = Prepare.NO_REPLIER;
 
@@ -76,9 +77,6 @@ public final class NormalCase {
 		this.announcements = new CommitAnnouncements(state, applier);
 	}
 
-	/**
-	 * Reset when the replica becomes normal in a view.
-	 */
 	public void enteredView() {
 		long now = this.state.nowNanos();
 		this.state.peers().forEach(Peer::forgetAcknowledged);
@@ -106,9 +104,9 @@ public final class NormalCase {
 	}
 
 	/**
-	 * Return whether this backup has had no message from its primary for too long. There
-	 * is no jitter, because the backups' votes do not compete and a quorum would have to
-	 * wait for the slowest one.
+	 * Return whether this backup has had no message from its primary for too long. Unlike
+	 * in Raft, the timeout is not randomized, because the view number determines the next
+	 * primary and votes cannot split.
 	 */
 	public boolean isPrimarySilent() {
 		return this.state.nowNanos() - this.lastPrimaryContactNanos > this.state.timing().viewChangeTimeoutNanos();
@@ -149,9 +147,6 @@ public final class NormalCase {
 		return this.silent;
 	}
 
-	/**
-	 * Resume sending messages as the primary of this view.
-	 */
 	public void resumeHeartbeats() {
 		this.silent = false;
 		this.lastProgressNanos = this.state.nowNanos();
@@ -173,9 +168,9 @@ public final class NormalCase {
 	}
 
 	/**
-	 * Return a member's lag as shown to operators, in which the op-numbers that a restore
-	 * from a backup skipped count as one. Decisions use {@link #lag} instead, because a
-	 * member that lacks those op-numbers lacks the whole state.
+	 * Return a member's lag for display to operators. A group that is restored from a
+	 * backup starts at a very high op-number, so a member without state would seem to lag
+	 * by that many entries. Here, the restored state counts as one entry.
 	 */
 	public long reportedLag(int memberId) {
 		return Math.min(lag(memberId), this.state.log().opNumber() - this.state.log().originOpNumber() + 1);
@@ -215,9 +210,9 @@ public final class NormalCase {
 	}
 
 	/**
-	 * Return the time that the primary predicts for the next entry (§4.4). The clock is
-	 * bounded by those of a majority, because a wrong clock would shift the group's time,
-	 * which never goes backwards.
+	 * Return the timestamp for the next log entry (§4.4), which is later than that of the
+	 * previous entry. It comes from a wall clock that is corrected against a majority of
+	 * the members, so that one wrong clock cannot shift the replicated time.
 	 */
 	long nextTimestampNanos() {
 		return Math.max(this.state.log().lastTimestampNanos() + 1, this.state.clocks().wallClockNanos());
@@ -242,9 +237,6 @@ public final class NormalCase {
 		}
 	}
 
-	/**
-	 * Handle a Prepare from the primary of this backup's view.
-	 */
 	public void on(Prepare prepare) {
 		this.state.check(this.state.isBackup() && prepare.header().view() == this.state.view(),
 				"only a backup of its view handles a PREPARE");
@@ -259,9 +251,6 @@ public final class NormalCase {
 		}
 	}
 
-	/**
-	 * Handle a Commit from the primary of this backup's view.
-	 */
 	public void on(Commit commit) {
 		this.state.check(this.state.isBackup() && commit.header().view() == this.state.view(),
 				"only a backup of its view handles a COMMIT");
@@ -277,10 +266,10 @@ public final class NormalCase {
 	/**
 	 * Advance the commit-number to the one that the primary announced.
 	 * <p>
-	 * An early commit counts this backup towards the quorum. A durable backup may count
-	 * itself only once the entries are on disk, so it defers the commit until then. This
-	 * case arises during a rolling change of the storage mode, when the primary is still
-	 * in memory mode.
+	 * If {@code early} is set, the number assumes that this backup and the primary form
+	 * the quorum. A durable backup may count itself only once the entries are on disk, so
+	 * it defers the commit until then. This case arises during a rolling change of the
+	 * storage mode, when the primary is still in memory mode.
 	 */
 	private void learnCommit(boolean early, long commitNumber) {
 		if (early && this.state.durability().isDurable()) {
@@ -292,9 +281,6 @@ public final class NormalCase {
 		}
 	}
 
-	/**
-	 * Handle a backup's acknowledgement of entries in this primary's view.
-	 */
 	public void on(PrepareOk prepareOk) {
 		this.state.check(this.state.isPrimary() && prepareOk.header().view() == this.state.view(),
 				"only the primary of its view counts a PREPAREOK");
@@ -319,8 +305,8 @@ public final class NormalCase {
 	}
 
 	/**
-	 * Append the given entries that extend this backup's log. They come from its own
-	 * view, in which one log is always a prefix of the other.
+	 * Append the given entries that extend this backup's log. They come from the backup's
+	 * own view, so they cannot conflict with entries that it has.
 	 * @return whether any entry was appended
 	 */
 	private boolean append(Viewstamp parent, List<Entry> entries) {
@@ -329,8 +315,8 @@ public final class NormalCase {
 			this.stateTransfer.fillGap();
 			return false;
 		}
-		// Entries before the base are committed, so they are in the log of every later
-		// view
+		// Compare the preceding entry only if it has not been truncated here. Truncated
+		// entries are committed, so they match anyway
 		boolean known = parent.opNumber() >= log.base().opNumber();
 		if (known && !log.viewstamp(parent.opNumber()).equals(parent)) {
 			this.state.stop(new Condition.LogMismatch(this.state.view(), parent.opNumber()));
@@ -399,9 +385,8 @@ public final class NormalCase {
 	}
 
 	/**
-	 * Commit the entries that a quorum has. Entries that other members have acknowledged
-	 * are durable on those members. The primary counts itself only for its own durable
-	 * entries, and so does a backup that must count itself.
+	 * Commit the entries that a quorum has. In durable mode, this replica counts itself
+	 * towards the quorum only for the entries that are on its disk.
 	 */
 	public void advanceCommit() {
 		if (this.state.isBackup()) {
@@ -426,8 +411,8 @@ public final class NormalCase {
 	}
 
 	/**
-	 * Return whether this standby may delay its acknowledgement. It only reports the
-	 * standby's lag, and would cost the primary as much as a request.
+	 * Return whether this standby may delay its acknowledgement. No commit waits for it,
+	 * so sending fewer acknowledgements saves the primary work.
 	 */
 	private boolean mayDeferAcknowledgement() {
 		return this.state.hasAutopilot() && !this.state.isMember() && this.acknowledgedNumber > 0

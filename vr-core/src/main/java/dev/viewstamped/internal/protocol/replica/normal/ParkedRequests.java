@@ -10,8 +10,8 @@ import dev.viewstamped.internal.protocol.state.ChangeSignal;
 
 /**
  * The requests that the service cannot execute yet, for example because they wait for a
- * lock. They wait outside the log while other commands run. After its signal, a request
- * is processed as if it had just arrived.
+ * lock. They wait outside the log while other commands run. Once the service signals that
+ * a request may proceed, it is processed as if it had just arrived.
  */
 final class ParkedRequests {
 
@@ -47,8 +47,8 @@ final class ParkedRequests {
 
 	/**
 	 * Park a request.
-	 * @param maxNanos the time after which it is processed again without its signal, if
-	 * that is positive
+	 * @param maxNanos how long to wait for the signal before the request is processed
+	 * again anyway. The wait is unlimited if this is not positive
 	 * @return {@code false} if too many requests are parked
 	 */
 	boolean add(QueuedRequest request, ChangeSignal signal, long now, long maxNanos) {
@@ -89,7 +89,7 @@ final class ParkedRequests {
 	}
 
 	/**
-	 * Wake all parked requests, because their signals belong to a view that has ended.
+	 * Wake all parked requests after a view change, so that they are processed again.
 	 */
 	void signalAll() {
 		this.parked.all().forEach(this.parked::markDue);

@@ -16,11 +16,10 @@ import dev.viewstamped.internal.protocol.model.Standby;
 import dev.viewstamped.internal.protocol.replica.core.ReplicaState;
 
 /**
- * Sends the primary's entries to the standbys (§7.5). No commit depends on a standby, so
- * they receive a few large batches, and a command costs the primary little more with many
- * of them than with none. Only an entry that is urgent, or that a standby's caller waits
- * for, is sent as soon as it is committed. A standby belongs to no quorum, so its commits
- * are never early.
+ * Sends the primary's log entries to the standbys (§7.5). No commit depends on a standby,
+ * so entries are collected into large batches, which keeps the cost per command low even
+ * with many standbys. An entry is sent as soon as it is committed only if the service
+ * marks its command as urgent, or if a caller at that standby waits for it.
  */
 final class StandbyFeed {
 

@@ -11,8 +11,9 @@ import org.jspecify.annotations.Nullable;
  * @param drainTimeoutNanos how long a stopping member waits to be relieved of its vote
  * @param location the {@linkplain Placement failure domains} of this instance, or an
  * empty string
- * @param provisional whether to mark a group that this replica forms as provisional, for
- * example because it has too few founders
+ * @param provisional whether to mark a group that this replica forms as possibly
+ * premature, for example because it has too few founders. Such a group yields to an older
+ * one
  * @param inventory proves which instances are gone, or {@code null} if the platform
  * cannot
  */

@@ -12,7 +12,8 @@ import org.jspecify.annotations.Nullable;
  * The part of a replica's report that exists only if the group manages its own members.
  *
  * @param options the settings of this replica
- * @param decisions the latest decisions that this replica has applied, by op-number
+ * @param decisions the latest membership decisions that this replica has applied, by
+ * op-number
  * @param drain whether this replica may exit
  * @param domainOfMajority the narrowest named failure domain that holds most of the
  * votes, if any

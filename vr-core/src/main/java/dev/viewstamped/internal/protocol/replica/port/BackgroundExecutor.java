@@ -15,13 +15,11 @@ public interface BackgroundExecutor {
 	 * @param work the work to run off the event loop
 	 * @param done receives the result on the event loop
 	 * @param failed receives any exception on the event loop instead
-	 * @param <T> the type of the result
 	 */
 	<T> void run(Supplier<T> work, Consumer<T> done, Consumer<Throwable> failed);
 
 	/**
 	 * Return how many tasks can run concurrently. Further tasks are queued.
-	 * @return the number of threads, or its equivalent
 	 */
 	default int parallelism() {
 		return 1;
@@ -39,7 +37,6 @@ public interface BackgroundExecutor {
 	/**
 	 * Return the executor for application commands that may be slow. An aborted command
 	 * may run forever without blocking any other.
-	 * @return an unordered executor, or this executor
 	 */
 	default BackgroundExecutor forCommands() {
 		return forQueries();
@@ -47,7 +44,6 @@ public interface BackgroundExecutor {
 
 	/**
 	 * Return the executor for queries, which run concurrently and in any order.
-	 * @return an unordered executor, or this executor
 	 */
 	default BackgroundExecutor forQueries() {
 		return forShortWork();

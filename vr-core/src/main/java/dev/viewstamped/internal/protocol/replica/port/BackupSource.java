@@ -6,7 +6,7 @@ import dev.viewstamped.internal.protocol.state.BackupFile;
 import dev.viewstamped.internal.protocol.state.BackupHeader;
 
 /**
- * Port to the backup from which a new group is restored. Both methods block, and are
+ * Port to the backup from which a new group is restored. The read methods block, and are
  * called off the event loop. The message of an exception is shown to operators on every
  * founder, so it names the file and the remedy.
  */

@@ -19,7 +19,8 @@ import dev.viewstamped.internal.protocol.state.Snapshot;
  * @param viewstamp the viewstamp of the last applied entry
  * @param timestampNanos the replicated time of that entry
  * @param versions the versions that the group had agreed on at that entry
- * @param snapshot encodes the protocol's section, and returns it with the service's state
+ * @param snapshot supplies the application's state together with the protocol's own, such
+ * as the client table and the membership
  */
 public record CapturedState(UUID groupId, Viewstamp viewstamp, long timestampNanos, Versions versions,
 		Supplier<Snapshot> snapshot) {

@@ -1,9 +1,10 @@
 package dev.viewstamped.internal.protocol.replica.port;
 
 /**
- * Settings for checkpoints (§5.1), log retention and page transfer. The intervals should
- * be the same on all members, so that they take checkpoints at the same op-numbers and
- * can compare them. While the settings differ, fewer checkpoints are compared.
+ * Settings for checkpoints (§5.1), log retention and page transfer. The log is divided
+ * into intervals, at whose ends checkpoints may be taken. The interval settings should be
+ * the same on all members, because only checkpoints at the same op-number can be compared
+ * to detect divergence.
  *
  * @param intervalOps the number of entries after which an interval ends (O in the paper)
  * @param intervalBytes the number of command bytes after which an interval ends early

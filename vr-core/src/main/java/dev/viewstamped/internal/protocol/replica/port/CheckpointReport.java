@@ -19,9 +19,6 @@ import org.jspecify.annotations.Nullable;
 public record CheckpointReport(long opNumber, @Nullable Digest digest, long ageNanos, long taken,
 		long longestPauseNanos, long divergences) {
 
-	/**
-	 * The report of a replica that has no checkpoint yet.
-	 */
 	public static final CheckpointReport NONE = new CheckpointReport(0, null, 0, 0, 0, 0);
 
 }

@@ -21,9 +21,6 @@ public sealed interface Condition {
 		return ConditionCodes.of(getClass());
 	}
 
-	/**
-	 * Return the exception that caused this condition, if any.
-	 */
 	default @Nullable Throwable cause() {
 		return null;
 	}
@@ -125,9 +122,9 @@ public sealed interface Condition {
 			APPLYING_LOG,
 
 			/**
-			 * A reconfiguration lists an earlier incarnation of this replica, which
-			 * retains its state until other members have started that epoch. Progress is
-			 * measured in members.
+			 * The new epoch names an earlier incarnation of this member, so this replica
+			 * must recover to take part. It keeps its state until enough other members
+			 * have started that epoch. Progress is measured in members.
 			 */
 			AWAITING_EPOCH,
 
@@ -151,8 +148,8 @@ public sealed interface Condition {
 	 * The instance has no group, and is looking for one.
 	 *
 	 * @param noGroup whether a whole round of probes found no group, and none is about to
-	 * form. An address that may hide a group, such as a silent one, leaves this
-	 * {@code false}
+	 * form. It is {@code false} while any address, such as a silent one, might belong to
+	 * a group
 	 * @param reason what the instance is waiting for
 	 * @param subjects the addresses that the reason refers to, each with its problem if
 	 * any
@@ -184,7 +181,7 @@ public sealed interface Condition {
 			/** This instance is not among the discovered addresses. */
 			NOT_LISTED,
 
-			/** Some addresses have not ruled out that they belong to a group. */
+			/** Some addresses, such as silent ones, might belong to an existing group. */
 			BLOCKED,
 
 			/** Something other than this library answers at some addresses. */
@@ -196,19 +193,24 @@ public sealed interface Condition {
 			/** Too few instances are available to form a group. */
 			TOO_FEW,
 
-			/** Some replicas of the last group may still serve or hold state. */
+			/**
+			 * Replicas of the group that this instance last knew do not answer, and may
+			 * still be serving or have the state.
+			 */
 			SILENT_REPLICAS,
 
 			/**
-			 * This instance could continue from its retained state, but some replicas of
-			 * the last group may still serve or hold state.
+			 * This instance has kept its old state and could start a group from it, but
+			 * silent replicas of its old group may still serve or have a later state.
 			 */
 			RETAINED,
 
-			/** The founders are below the minimum number, and wait for more. */
+			/** Too few instances were found, so they wait a while for more to appear. */
 			AWAITING_OTHERS,
 
-			/** Some instances have not seen the same addresses for long enough. */
+			/**
+			 * The instances do not agree yet on a stable list of discovered addresses.
+			 */
 			UNSETTLED,
 
 			/** Other instances are forming the group, and this one waits for them. */
@@ -288,8 +290,8 @@ public sealed interface Condition {
 	}
 
 	/**
-	 * This replica has no state, and too few members have it for a recovery. Those
-	 * members form a replication quorum, so they may still serve.
+	 * This replica has no state, and too few other members have the state for it to
+	 * recover. They are still enough to commit entries, so the group may be serving.
 	 *
 	 * @param withState the number of other members that may have the state
 	 * @param needed the number of members that a recovery needs
@@ -309,16 +311,16 @@ public sealed interface Condition {
 	 * @param withoutBackup the members that are not configured to restore one
 	 * @param problems why members cannot use their files, by member ID
 	 * @param differing the backups by member ID if they differ, or else empty
-	 * @param keepingTime the members that would keep the backup's time although others
-	 * would reset it
+	 * @param keepingTime the members that lack {@code vr.restore.reset-time} although
+	 * others have set it
 	 */
 	record RestoreBlocked(List<Integer> withoutBackup, Map<Integer, String> problems,
 			Map<Integer, CheckpointId> differing, List<Integer> keepingTime) implements Condition {
 	}
 
 	/**
-	 * The witness has dropped entries that fewer than a replication quorum of full
-	 * members hold.
+	 * The witness has dropped log entries before enough full members for a quorum had
+	 * them, so those entries now survive fewer failures.
 	 *
 	 * @param witness the ID of the witness
 	 * @param baseOpNumber the last op-number that it has dropped
@@ -401,7 +403,8 @@ public sealed interface Condition {
 	}
 
 	/**
-	 * The directory of groups lists a different group under the number of this one.
+	 * The state is divided among several numbered groups, and this group's number
+	 * ({@code vr.groups.number}) is registered to a group with a different ID.
 	 *
 	 * @param reason the explanation, with the remedy
 	 */
@@ -428,7 +431,7 @@ public sealed interface Condition {
 	}
 
 	/**
-	 * The group uses versions that this process does not support.
+	 * The group uses protocol or application versions that this process does not support.
 	 */
 	record Outdated(Versions agreed, Versions supported) implements Condition {
 	}

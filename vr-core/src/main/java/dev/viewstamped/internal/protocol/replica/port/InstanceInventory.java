@@ -23,8 +23,9 @@ public interface InstanceInventory {
 	 * An instance that may be running.
 	 *
 	 * @param address its address, or its name if it has no address yet
-	 * @param waitingProcess the ID of its process if the process has just reported that
-	 * it has neither state nor a member ID, which counts as consent to a forced recovery
+	 * @param waitingProcess the ID of its process if that process has just reported that
+	 * it has neither state nor a member ID. A forced recovery need not ask such an
+	 * instance
 	 */
 	record Instance(String address, @Nullable UUID waitingProcess) {
 	}

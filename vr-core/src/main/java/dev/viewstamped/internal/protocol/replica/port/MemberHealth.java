@@ -4,16 +4,16 @@ import dev.viewstamped.internal.protocol.model.Obstacle;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How far the group can rely on another member or a standby. This is the one rule by
- * which a reconfiguration, the membership policy, the Kubernetes controllers and a drain
- * judge a replica.
+ * How far the group can rely on another member or a standby. Reconfiguration, automatic
+ * membership management, the Kubernetes controllers and graceful shutdown all use this
+ * same classification.
  */
 public enum MemberHealth {
 
 	/** The replica is out of contact. */
 	SILENT,
 
-	/** The replica has no state, or has not yet reported its build. */
+	/** The replica has no state, or has not yet reported which release it runs. */
 	RECOVERING,
 
 	/** The replica is in contact, but an {@link Obstacle} blocks its acknowledgements. */

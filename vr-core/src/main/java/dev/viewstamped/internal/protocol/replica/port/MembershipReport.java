@@ -32,9 +32,6 @@ public record MembershipReport(boolean formedGroup, GroupChange change, @Nullabl
 		@Nullable RestoreReport restoredFrom, WitnessReport witness, RecoveryReport recovery,
 		@Nullable AutopilotReport autopilot) {
 
-	/**
-	 * Create the report of a process that takes no part in managing the members.
-	 */
 	public MembershipReport(boolean formedGroup, GroupChange change, @Nullable Configuration oldConfiguration,
 			List<Standby> standbys, Versions versions, UpgradeReport upgrade, boolean hasBackup,
 			@Nullable RestoreReport restoredFrom, WitnessReport witness, RecoveryReport recovery) {
@@ -42,10 +39,6 @@ public record MembershipReport(boolean formedGroup, GroupChange change, @Nullabl
 				recovery, null);
 	}
 
-	/**
-	 * Create the report of a process that is not configured to restore a backup, and
-	 * knows of no witness.
-	 */
 	public MembershipReport(boolean formedGroup, GroupChange change, @Nullable Configuration oldConfiguration,
 			List<Standby> standbys, Versions versions, UpgradeReport upgrade) {
 		this(formedGroup, change, oldConfiguration, standbys, versions, upgrade, false, null, WitnessReport.NONE,

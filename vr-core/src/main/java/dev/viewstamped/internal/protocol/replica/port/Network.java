@@ -14,27 +14,21 @@ import dev.viewstamped.internal.protocol.model.Member;
 public interface Network {
 
 	/**
-	 * The origin of messages from the client in this process. Origins of connections are
-	 * positive.
+	 * The origin (the handle by which replies are routed) of messages from the client in
+	 * this process. The origins of network connections are positive.
 	 */
 	long LOCAL_ORIGIN = 0;
 
-	/**
-	 * Send a message to another member.
-	 */
 	void send(int memberId, PeerMessage message);
 
 	/**
-	 * Send a message to a client.
-	 * @param origin the origin of the client's message
-	 * @param message the message
+	 * Send a message to a client, over the connection that {@code origin} identifies.
 	 */
 	void reply(long origin, ClientMessage message);
 
 	/**
 	 * Report that a message from another replica was ignored. The protocol tolerates
 	 * this, but the reasons help to diagnose a group that makes no progress.
-	 * @param message the message
 	 * @param reason the reason, as a clause that can follow a colon
 	 */
 	default void ignored(PeerMessage message, String reason) {

@@ -24,9 +24,6 @@ import org.jspecify.annotations.Nullable;
 public record PeerReport(int memberId, long lag, long roundTripNanos, long silentNanos, boolean stopping, Build build,
 		@Nullable Status status, Role role, Obstacle obstacle, MemberHealth health) {
 
-	/**
-	 * Create a report on a member that has no obstacle and does not lag.
-	 */
 	public PeerReport(int memberId, long lag, long roundTripNanos, long silentNanos, boolean stopping, Build build,
 			@Nullable Status status, Role role) {
 		this(memberId, lag, roundTripNanos, silentNanos, stopping, build, status, role, Obstacle.NONE,

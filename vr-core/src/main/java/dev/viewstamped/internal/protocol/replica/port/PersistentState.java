@@ -27,7 +27,6 @@ public record PersistentState(UUID groupId, Configuration configuration, long vi
 
 	/**
 	 * Return whether this state belongs to the incarnation that a group expects.
-	 * @param location the location of the group
 	 * @param memberId the ID of a member or standby in that group
 	 */
 	public boolean isOfIncarnationIn(GroupLocation location, int memberId) {

@@ -18,9 +18,6 @@ import dev.viewstamped.internal.protocol.model.Obstacle;
 public record QuorumReport(int replication, int viewChange, int reachable, boolean primaryInContact,
 		Obstacle obstacle) {
 
-	/**
-	 * Create a report for a replica without an obstacle.
-	 */
 	public QuorumReport(int replication, int viewChange, int reachable, boolean primaryInContact) {
 		this(replication, viewChange, reachable, primaryInContact, Obstacle.NONE);
 	}
@@ -33,9 +30,6 @@ public record QuorumReport(int replication, int viewChange, int reachable, boole
 		this(quorum, quorum, reachable, false);
 	}
 
-	/**
-	 * Return a copy of this report for a replica that no longer follows a primary.
-	 */
 	QuorumReport withoutPrimary(int newReachable) {
 		return new QuorumReport(this.replication, this.viewChange, newReachable, false);
 	}
@@ -47,9 +41,6 @@ public record QuorumReport(int replication, int viewChange, int reachable, boole
 		return Math.max(0, (this.primaryInContact ? this.replication : this.viewChange) - this.reachable);
 	}
 
-	/**
-	 * Return whether enough members are in contact for the group to serve.
-	 */
 	public boolean hasQuorum() {
 		return missing() == 0;
 	}

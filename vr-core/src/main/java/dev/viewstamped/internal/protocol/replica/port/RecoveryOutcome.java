@@ -8,7 +8,8 @@ import dev.viewstamped.internal.protocol.model.Succession;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The outcome of a forced recovery. It holds facts only, like a {@link Condition}.
+ * The outcome of a forced recovery. Like a {@link Condition}, it holds data and no text
+ * for operators.
  */
 public sealed interface RecoveryOutcome {
 
@@ -22,9 +23,10 @@ public sealed interface RecoveryOutcome {
 	 * @param uncommitted how many of the entries were not known to be committed
 	 * @param foundingOpNumber the op-number after which the new group continues
 	 * @param lost the members whose logs were not available, or not in full
-	 * @param succession what the log may lack
-	 * @param tokensAheadNanos how far the fencing tokens have jumped ahead of the clock,
-	 * or 0 if they have not
+	 * @param succession whether the log may lack acknowledged commands, and for how long
+	 * the old group may have run without the survivor
+	 * @param tokensAheadNanos how far the time-based fencing tokens are ahead of the
+	 * clock, after skipping any that lost commands may have issued, or 0
 	 * @param automatic whether no operator asked for the recovery
 	 */
 	record Recovered(UUID predecessor, UUID groupId, long lastOpNumber, long lastTimestampNanos, long uncommitted,
@@ -78,13 +80,16 @@ public sealed interface RecoveryOutcome {
 		/** The state is divided among several groups, which must stay consistent. */
 		SEVERAL_GROUPS,
 
-		/** The log needs newer versions than this process supports. */
+		/**
+		 * The log needs newer protocol or application versions than this process
+		 * supports.
+		 */
 		OUTDATED,
 
 		/** The group can continue by itself, with the listed members. */
 		HAS_QUORUM,
 
-		/** The listed replicas are about to obtain state, or to read their own. */
+		/** The listed replicas cannot vote yet, for example while they fetch state. */
 		BUSY,
 
 		/** The listed replicas have the state of another group. */

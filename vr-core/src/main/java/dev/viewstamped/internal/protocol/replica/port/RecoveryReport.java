@@ -6,10 +6,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * The part of a replica's status report that covers forced recoveries.
  *
- * @param ancestry the predecessors of the group, and their members that have yet to
- * return
- * @param latest the recovery with which this incarnation started its group, or else the
- * refusal of an automatic recovery that it is attempting
+ * @param ancestry the earlier groups that forced recoveries have replaced with this one,
+ * and their members that have not rejoined yet
+ * @param latest the outcome of the forced recovery that created this replica's group, or
+ * else the reason why its latest automatic attempt was refused
  */
 public record RecoveryReport(GroupAncestry ancestry, @Nullable RecoveryOutcome latest) {
 

@@ -21,9 +21,6 @@ public record ReplicaLimits(int maxRequestsInFlight, int maxBatch, int maxBatchB
 		long maxReplyBytes, long minSessionIdleNanos, int maxCommandBytes, long commandTimeoutNanos,
 		long stateQuotaBytes) {
 
-	/**
-	 * Create limits without a state quota.
-	 */
 	public ReplicaLimits(int maxRequestsInFlight, int maxBatch, int maxBatchBytes, int clientWindow, int maxSessions,
 			long maxReplyBytes, long minSessionIdleNanos, int maxCommandBytes, long commandTimeoutNanos) {
 		this(maxRequestsInFlight, maxBatch, maxBatchBytes, clientWindow, maxSessions, maxReplyBytes,

@@ -36,7 +36,8 @@ public record ReplicaOptions(StartOptions start, ReplicaTiming timing, ReplicaLi
 	public ReplicaOptions {
 		Configuration configuration = start.configuration();
 		if (kind.isWitness()) {
-			// A process that has yet to join a group lists only itself
+			// A witness must not be the first primary. A list of only one member is
+			// exempt, because a process that has yet to join a group lists only itself
 			if (configuration.epoch() == 0 && configuration.size() > 1
 					&& configuration.primary(0) == start.memberId()) {
 				throw new IllegalArgumentException("Member " + start.memberId()
@@ -72,10 +73,6 @@ public record ReplicaOptions(StartOptions start, ReplicaTiming timing, ReplicaLi
 				this.backup, this.kind, this.continuesOnStateLoss, this.autopilot);
 	}
 
-	/**
-	 * Return a copy of these settings with a backup for a new group to start from.
-	 * @param source the backup, or {@code null} if a new group starts empty
-	 */
 	public ReplicaOptions withBackup(@Nullable BackupSource source) {
 		return new ReplicaOptions(this.start, this.timing, this.limits, this.checkpoints, this.upgrades, this.advice,
 				source, this.kind, this.continuesOnStateLoss, this.autopilot);
@@ -86,19 +83,11 @@ public record ReplicaOptions(StartOptions start, ReplicaTiming timing, ReplicaLi
 				this.backup, newKind, this.continuesOnStateLoss, this.autopilot);
 	}
 
-	/**
-	 * Return a copy of these settings that does or does not recover from a lost majority
-	 * by itself.
-	 */
 	public ReplicaOptions withContinuationOnStateLoss(boolean continues) {
 		return new ReplicaOptions(this.start, this.timing, this.limits, this.checkpoints, this.upgrades, this.advice,
 				this.backup, this.kind, continues, this.autopilot);
 	}
 
-	/**
-	 * Return a copy of these settings for a group that does or does not manage its own
-	 * members.
-	 */
 	public ReplicaOptions withAutopilot(@Nullable AutopilotOptions newAutopilot) {
 		return new ReplicaOptions(this.start, this.timing, this.limits, this.checkpoints, this.upgrades, this.advice,
 				this.backup, this.kind, this.continuesOnStateLoss, newAutopilot);

@@ -66,9 +66,7 @@ public record ReplicaReport(UUID groupId, int memberId, Role role, Status status
 	/**
 	 * Return a copy of this report for a replica that no longer participates in its
 	 * group.
-	 * @param newStatus the new status
 	 * @param reachable the number of members in contact
-	 * @param newCondition the condition that prevents the replica from serving
 	 */
 	public ReplicaReport outOfGroup(Status newStatus, int reachable, Condition newCondition) {
 		return new ReplicaReport(this.groupId, this.memberId, Role.NONE, newStatus, this.view, UNKNOWN, this.opNumber,

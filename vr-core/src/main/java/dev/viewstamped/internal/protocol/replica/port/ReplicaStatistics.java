@@ -28,9 +28,6 @@ public record ReplicaStatistics(long viewChanges, long pendingRequests, int sess
 		CheckpointReport checkpoints, @Nullable TransferReport transfer, long transferredPages, long transferredBytes,
 		ClockReport clock, StateQuota quota, QueueReport queue, List<ViewChangeReport> latestViewChanges) {
 
-	/**
-	 * The statistics of a replica that has done nothing yet.
-	 */
 	public static final ReplicaStatistics NONE = new ReplicaStatistics(0, 0, 0, 1, 0, CheckpointReport.NONE, null, 0, 0,
 			ClockReport.NONE, StateQuota.NONE, QueueReport.NONE, List.of());
 

@@ -45,8 +45,7 @@ public enum Status {
 	}
 
 	/**
-	 * Return the status as it is shown to operators.
-	 * @return the name in lower case, with hyphens
+	 * Return the status as it is shown to operators: in lower case, with hyphens.
 	 */
 	public String label() {
 		return name().toLowerCase(Locale.ROOT).replace('_', '-');

@@ -11,15 +11,12 @@ import org.jspecify.annotations.Nullable;
  * asynchronously, in the order of the calls, and are durable once
  * {@code Replica.onStored} reports them. A crash preserves a prefix of the calls, and
  * each call is atomic. If the disk fails, {@code Replica.stop} is called and further
- * calls have no effect. If the storage cannot keep the calls, because its files are gone
- * or too many calls are waiting, it reports none as durable until it has been given the
- * whole state {@linkplain #rewrite again}.
+ * calls have no effect. If the files are removed or too many writes are waiting, the
+ * storage drops writes. It then reports nothing as durable until the replica has passed
+ * it the whole state through {@link #rewrite}.
  */
 public interface Storage {
 
-	/**
-	 * The storage for memory mode, which persists nothing.
-	 */
 	// Initialization cannot deadlock, because only this interface uses NoStorage
 	@SuppressWarnings("ClassInitializationDeadlock")
 	Storage NONE = new NoStorage();
@@ -27,7 +24,6 @@ public interface Storage {
 	/**
 	 * Return whether this storage persists anything. If it does not, all other methods do
 	 * nothing.
-	 * @return {@code true} in durable mode
 	 */
 	boolean isDurable();
 
@@ -74,14 +70,10 @@ public interface Storage {
 		return null;
 	}
 
-	/**
-	 * Append an entry to the stored log.
-	 */
 	void append(Entry entry);
 
 	/**
 	 * Write the persistent state without changing the log.
-	 * @param persistentState the complete persistent state
 	 */
 	void persist(PersistentState persistentState);
 
@@ -89,7 +81,6 @@ public interface Storage {
 	 * Atomically replace the tail of the log and the persistent state.
 	 * @param keep the last op-number to retain
 	 * @param suffix the entries after that op-number
-	 * @param persistentState the complete persistent state
 	 */
 	void replace(long keep, List<Entry> suffix, PersistentState persistentState);
 
@@ -97,7 +88,6 @@ public interface Storage {
 	 * Atomically replace the log, the application state and the persistent state.
 	 * @param checkpoint the new application state
 	 * @param suffix the entries after the checkpoint
-	 * @param persistentState the complete persistent state
 	 */
 	void install(Checkpoint checkpoint, List<Entry> suffix, PersistentState persistentState);
 
@@ -107,7 +97,6 @@ public interface Storage {
 	 * asks for it.
 	 * @param checkpoint the latest checkpoint, or {@code null} if there is none
 	 * @param suffix all entries after it
-	 * @param persistentState the complete persistent state
 	 */
 	default void rewrite(@Nullable Checkpoint checkpoint, List<Entry> suffix, PersistentState persistentState) {
 		throw new IllegalStateException("This storage did not ask for the state");
@@ -116,7 +105,6 @@ public interface Storage {
 	/**
 	 * Run the timers of the storage, and return its status. Call this every few
 	 * milliseconds.
-	 * @param nowNanos the monotonic time
 	 */
 	default DiskStatus poll(long nowNanos) {
 		return DiskStatus.HEALTHY;
@@ -131,22 +119,21 @@ public interface Storage {
 
 	/**
 	 * Offer a new checkpoint of the current state. The storage decides whether it is
-	 * worth writing. Once it is written, the storage no longer needs the log before the
-	 * previously written checkpoint.
+	 * worth writing. Once it is written, the storage may delete the log up to the
+	 * second-newest checkpoint on disk.
 	 */
 	void checkpoint(Checkpoint checkpoint);
 
 	/**
-	 * Record the commit-number. It is written with the next write, so it needs no flush.
-	 * It is never written ahead of earlier calls, because it refers to the log that they
-	 * produced.
+	 * Record the commit-number, which is only a hint and triggers no flush. It reaches
+	 * the disk with the next write, and never before the log entries that it covers.
 	 */
 	void commit(long commitNumber);
 
 	/**
-	 * Request that all submitted writes be made durable. They may be durable already if
-	 * they were written together with the previous flush. In that case the replica may
-	 * have been notified before this method returns, and is not notified again.
+	 * Request that all submitted writes be made durable. If they have already reached the
+	 * disk along with the previous flush, {@code Replica.onStored} may have been called
+	 * before this method returns, and is not called again.
 	 * @return a sequence number for {@code Replica.onStored}. This is the number of the
 	 * previous flush if no write was submitted since, or 0 if none ever was.
 	 */

@@ -24,8 +24,8 @@ public record StoredState(PersistentState persistentState, @Nullable Checkpoint 
 	}
 
 	/**
-	 * Hand over the entries in order and forget them. The log packs the entries that it
-	 * receives, so they would otherwise be in the heap twice.
+	 * Hand over the entries in order and forget them. The log keeps a serialized form of
+	 * the entries, so holding on to the objects would double the memory use.
 	 */
 	public void drainEntriesTo(Consumer<Entry> log) {
 		Deque<Entry> remaining = new ArrayDeque<>(this.entries);

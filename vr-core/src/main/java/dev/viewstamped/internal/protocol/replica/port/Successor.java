@@ -8,10 +8,11 @@ import dev.viewstamped.internal.protocol.state.Checkpoint;
  * as its only member.
  *
  * @param location the ID and the membership of the group
- * @param checkpoint the founding checkpoint
- * @param outcome what was kept of the predecessor
- * @param followedNanos the old group's time, or 0 if it is unknown. It guards against a
- * time jump, because the survivor's clock is now the only one and may be wrong
+ * @param checkpoint the state with which the group starts
+ * @param outcome what was kept of the old group
+ * @param followedNanos the old group's current time, or 0 if it is unknown. The new group
+ * compares the survivor's wall clock with it to detect a jump, because it has no other
+ * clock to compare with
  */
 public record Successor(GroupLocation location, Checkpoint checkpoint, RecoveryOutcome.Recovered outcome,
 		long followedNanos) {

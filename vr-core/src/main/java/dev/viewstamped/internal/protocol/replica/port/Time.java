@@ -12,9 +12,9 @@ public interface Time {
 	long monotonicNanos();
 
 	/**
-	 * Return when the current input was picked up. Use this on hot paths, where reading
-	 * the clock would be a significant cost. Only the thread that delivers the inputs may
-	 * call it.
+	 * Return the cached time at which the event loop picked up its current input, such as
+	 * a message. Use this on hot paths, where reading the clock would be a significant
+	 * cost. Only the thread that delivers the inputs may call it.
 	 * @return the monotonic time in nanoseconds, no earlier than the arrival of the input
 	 */
 	default long inputNanos() {
@@ -22,8 +22,8 @@ public interface Time {
 	}
 
 	/**
-	 * Read the wall clock, from which the primary predicts the time (§4.4). It may go
-	 * backwards.
+	 * Read the wall clock, from which the primary derives the timestamps of log entries
+	 * (§4.4). It may go backwards.
 	 * @return nanoseconds since the Unix epoch
 	 */
 	long wallClockNanos();

@@ -10,9 +10,10 @@ import dev.viewstamped.internal.protocol.model.Versions;
  * @param build the build that this replica runs
  * @param soakNanos how long all members must have supported newer versions before the
  * group upgrades, or {@link #NEVER} to leave the upgrade to an operator
- * @param recordsFirstVersions whether a new group starts with an upgrade entry even if it
- * has only {@link Versions#FIRST}. That entry starts the replicated time, which reads and
- * backups need. Without it the log starts empty, as in the paper
+ * @param recordsFirstVersions whether a new group writes its versions into a first log
+ * entry even if they are only {@link Versions#FIRST}. That entry gives queries and backup
+ * files a replicated time before any command has run. If {@code false}, such a group's
+ * log starts empty, as in the paper
  */
 public record UpgradeOptions(Build build, long soakNanos, boolean recordsFirstVersions) {
 

@@ -28,8 +28,7 @@ public record WitnessReport(MemberKind kind, SortedMap<Integer, MemberKind> witn
 			false, 0);
 
 	/**
-	 * Return whether a member or standby is known to be a witness.
-	 * @return {@code true} for both kinds of witness
+	 * Return whether a member or standby is known to be a witness of either kind.
 	 */
 	public boolean isWitness(int memberId) {
 		return this.witnesses.containsKey(memberId);

@@ -63,7 +63,8 @@ public final class ClientReads {
 	}
 
 	public void on(long origin, QueryRequest request) {
-		// A witness refuses queries, except local ones for a backup file if it has state
+		// A witness refuses queries. The exception is a witness that keeps the state,
+		// which serves queries from its own process so that it can write a backup file
 		MemberKind kind = this.state.kind();
 		if (kind.isWitness() && !(kind.keepsState() && origin == Network.LOCAL_ORIGIN)) {
 			refuse(origin, request, Reason.NO_PRIMARY);
@@ -86,7 +87,7 @@ public final class ClientReads {
 	}
 
 	/**
-	 * Return for how long no query needs {@link #tick()} to be called.
+	 * Return how long the event loop may sleep before it must call {@link #tick()}.
 	 */
 	public long idleNanos() {
 		return this.slowQueries.values().stream().allMatch(SlowQueries::isEmpty) ? this.reads.idleNanos() : 0;
@@ -131,7 +132,9 @@ public final class ClientReads {
 		private final long sinceNanos = ClientReads.this.state.nowNanos();
 
 		/**
-		 * The applied op-number when the state was first fresh enough, or 0 until then.
+		 * The applied op-number when the query first ran, or 0 until then. If the query
+		 * has to wait for transactions, it waits only for locks taken up to this
+		 * op-number.
 		 */
 		private long sinceOpNumber;
 

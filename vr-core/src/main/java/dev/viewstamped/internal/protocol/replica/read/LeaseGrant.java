@@ -36,8 +36,9 @@ public final class LeaseGrant {
 	}
 
 	/**
-	 * Restart the wait for any lease that an earlier incarnation granted, when the
-	 * replica first becomes normal. Until then, others may have relied on such a grant.
+	 * When the replica first becomes normal, assume again that an earlier incarnation of
+	 * this member has just granted a lease, and wait for it to expire. A primary may have
+	 * counted such a grant at any time until this replica had recovered.
 	 */
 	public void becameNormal() {
 		if (!this.inheritedCounted) {

@@ -35,9 +35,6 @@ final class ParkedQueries {
 		this.parked.add(read, untilNanos, signal);
 	}
 
-	/**
-	 * Remove and return the matching reads.
-	 */
 	List<PendingRead> take(Predicate<PendingRead> filter) {
 		return unpark(this.parked.all().stream().filter(filter).toList());
 	}

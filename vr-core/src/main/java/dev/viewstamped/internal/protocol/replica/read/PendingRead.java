@@ -5,8 +5,8 @@ import dev.viewstamped.internal.protocol.message.Refused.Reason;
 
 /**
  * A read that is queued at a replica until the state is fresh enough for its consistency
- * level. Exactly one of the last three methods is called, once. {@link #answer} may queue
- * the read again.
+ * level. It leaves the queue through exactly one call of {@link #answer},
+ * {@link #forwardToPrimary} or {@link #refuse}.
  */
 interface PendingRead {
 
@@ -30,9 +30,6 @@ interface PendingRead {
 	 */
 	void sendKeepAlive();
 
-	/**
-	 * Serve the read from the current state.
-	 */
 	void answer();
 
 	/**

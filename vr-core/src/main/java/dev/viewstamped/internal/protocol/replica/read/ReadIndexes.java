@@ -43,7 +43,9 @@ final class ReadIndexes {
 	/** The rounds that no quorum has confirmed yet, oldest first. */
 	private final Deque<Round> inFlight = new ArrayDeque<>();
 
-	/** Each member's latest request that waits for an entry that advances the time. */
+	/**
+	 * Each member's latest request for a no-op entry that advances the replicated time.
+	 */
 	private final Map<Integer, GetReadIndex> awaitingTime = new TreeMap<>();
 
 	private final RoundPacing pacing = new RoundPacing();
@@ -53,7 +55,9 @@ final class ReadIndexes {
 
 	private long round;
 
-	/** The latest round. Its lease grants count even after it has a quorum. */
+	/**
+	 * The latest ConfirmView round, kept so that late replies can still grant a lease.
+	 */
 	private @Nullable Round latest;
 
 	private long sentNanos;
@@ -71,9 +75,9 @@ final class ReadIndexes {
 	}
 
 	/**
-	 * Return whether this replica knows the read index, provided that its view is
-	 * current. It does not once its log ends with a reconfiguration, because the members
-	 * that confirm the view cannot know whether a later epoch has started without them.
+	 * Return whether this replica may hand out read indexes. Only the primary may, and
+	 * not once its log ends with a reconfiguration: the new members could then already be
+	 * committing entries, while the old ones still confirm this view.
 	 */
 	boolean isAvailable() {
 		return this.state.isPrimary() && !this.state.participants().endsEpoch();
@@ -168,18 +172,12 @@ final class ReadIndexes {
 				: this.inFlight.stream().filter((each) -> each.number() == number).findFirst().orElse(null);
 	}
 
-	/**
-	 * Return how long the primary has been waiting for a quorum to confirm its view.
-	 */
 	long stalledNanos() {
 		Round oldest = this.inFlight.peekFirst();
 		return (oldest != null)
 				? this.state.nowNanos() - Math.max(oldest.startedNanos(), this.normalCase.lastProgressNanos()) : 0;
 	}
 
-	/**
-	 * Reset when the replica is no longer normal in its view, or ends its epoch.
-	 */
 	void leftView() {
 		this.lease.drop();
 		this.pacing.leftView();

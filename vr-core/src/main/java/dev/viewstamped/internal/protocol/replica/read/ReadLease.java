@@ -63,8 +63,8 @@ public final class ReadLease {
 	}
 
 	/**
-	 * Record the first request for a lease in a round. Retransmissions do not restart the
-	 * timer, because a member may have granted the first request.
+	 * Record that the primary is requesting a lease. The lease is measured from now, even
+	 * if the request is retransmitted, because a grant may answer the first transmission.
 	 */
 	Request request() {
 		this.requestedNanos = this.state.time().monotonicNanos();
@@ -74,7 +74,6 @@ public final class ReadLease {
 		return request;
 	}
 
-	/** Record a member's grant. */
 	void granted(Request request, int memberId) {
 		if (this.state.clocks().countsForLeases(memberId) && request.grantedBy().add(memberId)) {
 			checkQuorum(request);
@@ -121,9 +120,9 @@ public final class ReadLease {
 	}
 
 	/**
-	 * End the lease if it is invalid, or if a grantor's clock rate has proved wrong. This
-	 * runs regularly, because a wall clock that is set back now could later mask a stop
-	 * of the monotonic clock.
+	 * End the lease if it is invalid, or if a member that granted it turns out to have a
+	 * wrong clock rate. The monotonic and wall clocks are compared on every tick, not
+	 * only on reads, so that two successive clock faults cannot cancel out unnoticed.
 	 */
 	void tick() {
 		if (!isHeld() || !this.termGrantedBy.stream().allMatch(this.state.clocks()::countsForLeases)) {

@@ -25,8 +25,9 @@ import org.jspecify.annotations.Nullable;
  * {@link RoundPacing} decides when the next may follow. An index is valid only for reads
  * that arrived before its request was sent, and for those it never expires.
  * <p>
- * A query sees the time of the last applied entry. If something has expired between that
- * time and the start of a linearizable read, the read asks for the index of a new entry.
+ * Queries judge expiry by the timestamp of the last applied log entry. If a map entry has
+ * expired since then, a linearizable read would still see it. Such a read first has the
+ * primary append a no-op entry that advances the replicated time.
  */
 public final class Reads {
 
@@ -89,8 +90,8 @@ public final class Reads {
 
 	void on(PendingRead read) {
 		long readIndex = switch (read.consistency()) {
-			// Wait for the recovered entries too, because a restarted replica starts from
-			// an older state than it served before
+			// After a restart, also wait until the recovered log is applied, so that a
+			// read does not see an older state than this replica served before
 			case STALE, CAUSAL -> Math.max(read.afterOpNumber(), this.applier.firstCommitNumber());
 			case LEASE -> this.lease.isHeld() ? this.indexes.current() : UNKNOWN;
 			case LINEARIZABLE -> UNKNOWN;
@@ -121,8 +122,9 @@ public final class Reads {
 	}
 
 	/**
-	 * Return the time up to which expirations must be visible to a read that begins now.
-	 * If the group's time is unknown, any entry may have expired.
+	 * Return the time for a read that begins now: the read must not see map entries that
+	 * have expired by then. If the group's time is unknown, return a time in the far
+	 * future, because any of them may have expired.
 	 */
 	private long requiredTimeNanos(PendingRead read) {
 		if (read.consistency() == Consistency.STALE || read.consistency() == Consistency.CAUSAL) {
@@ -137,7 +139,8 @@ public final class Reads {
 	}
 
 	/**
-	 * Return whether a read waits for an entry that advances the time.
+	 * Return whether a read needs a no-op log entry that advances the replicated time, so
+	 * that it does not see expired data.
 	 */
 	public boolean awaitsTime() {
 		return this.indexes.awaitsTime();
@@ -208,9 +211,6 @@ public final class Reads {
 		return this.indexes.stalledNanos();
 	}
 
-	/**
-	 * Return whether this replica currently holds a valid read lease.
-	 */
 	public boolean hasLease() {
 		return this.lease.isHeld();
 	}
@@ -223,11 +223,11 @@ public final class Reads {
 	}
 
 	/**
-	 * Start a view. Like commands, the reads of a new group wait for its first entry,
-	 * which sets the versions of the initial members. A backup can count on that entry
-	 * only in view 0, because a later primary may not be one of those members.
-	 * @param initialVersions the newest versions that all initial members support, or
-	 * {@code null} if this process expects no first log entry that sets them
+	 * Called when the replica becomes normal in a view. In a new group, reads wait for
+	 * the first log entry, which sets the protocol and application versions. A backup
+	 * waits only in view 0, because a later primary may never append that entry.
+	 * @param initialVersions the versions for that entry, or {@code null} if this process
+	 * expects no such entry
 	 */
 	public void enteredView(@Nullable Versions initialVersions) {
 		boolean primaryKnowsThem = this.state.isPrimary() || this.state.view() == 0;
@@ -247,9 +247,6 @@ public final class Reads {
 		this.parked.take((read) -> true).forEach((read) -> read.refuse(Reason.NO_PRIMARY));
 	}
 
-	/**
-	 * Drop the reads of a client whose connection was closed.
-	 */
 	void forget(long origin) {
 		take((each) -> each.read.isFrom(origin));
 		this.parked.take((read) -> read.isFrom(origin));
@@ -277,9 +274,6 @@ public final class Reads {
 			.forEach(PendingRead::forwardToPrimary);
 	}
 
-	/**
-	 * Return for how long no read needs {@link #tick()} to be called.
-	 */
 	long idleNanos() {
 		return this.waiting.isEmpty() ? this.parked.idleNanos() : 0;
 	}
@@ -300,8 +294,9 @@ public final class Reads {
 	}
 
 	/**
-	 * Let a read that would see an expired entry wait for the time to advance. It does so
-	 * only once, because the primary's clock may be behind this replica's.
+	 * If a read would see an expired map entry, make it wait for a new log entry that
+	 * advances the replicated time. Each read waits only once: if the primary's clock is
+	 * behind this replica's, even the new timestamp may be too early.
 	 */
 	private void checkExpiry(Waiting read) {
 		if (isApplied(read.readIndex) && missesExpiryAt(read.timeNanos)) {
@@ -315,7 +310,8 @@ public final class Reads {
 
 	private void requestIfWanted() {
 		long inFlight = this.round - this.answeredRound;
-		// Do not overlap requests that advance the time, because each costs a log entry
+		// Send no further read-index request while one is in flight that makes the
+		// primary append a no-op log entry to advance the replicated time
 		if (this.isNextWanted && (inFlight == 0 || !this.advanceTime)
 				&& this.pacing.mayStart(inFlight, this.state.nowNanos() - this.startedNanos)) {
 			this.round++;
@@ -340,7 +336,7 @@ public final class Reads {
 	}
 
 	/**
-	 * A queued read.
+	 * A read that waits for its read index to be known and applied.
 	 */
 	private static final class Waiting {
 
@@ -353,7 +349,7 @@ public final class Reads {
 
 		private long readIndex;
 
-		/** The time up to which expirations must be visible to the read. */
+		/** The read must not see map entries that have expired by this time. */
 		private long timeNanos;
 
 		private boolean awaitsTime;

@@ -1,9 +1,10 @@
 package dev.viewstamped.internal.protocol.replica.read;
 
 /**
- * Decides when a read-index round may start while others are in flight. A read that has
- * to wait for the current round takes two round trips. On a fast network, that costs less
- * than the messages of further rounds, so rounds overlap only on a slow one.
+ * Decides whether to start another read-index round trip while others are in flight.
+ * Without overlap, a new read waits for the current round trip and then for its own. On a
+ * fast network, that delay is cheaper than additional messages, so round trips overlap
+ * only on a slow network.
  */
 final class RoundPacing {
 
@@ -13,7 +14,7 @@ final class RoundPacing {
 
 	private static final long UNKNOWN = Long.MAX_VALUE;
 
-	/** The duration of the shortest round in this view, which has the least CPU delay. */
+	/** The network's round-trip time, estimated as the shortest one in this view. */
 	private long roundTripNanos = UNKNOWN;
 
 	/**

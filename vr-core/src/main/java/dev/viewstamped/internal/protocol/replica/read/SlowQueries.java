@@ -64,10 +64,9 @@ final class SlowQueries {
 	}
 
 	/**
-	 * Submit a query. If it is already queued or running, only the origin for its reply
-	 * is updated.
-	 * @param origin the origin to reply to
-	 * @param request the query
+	 * Submit a query. If it is already queued or running, only the connection for its
+	 * reply is updated.
+	 * @param origin the connection to reply to
 	 * @param work computes the result
 	 * @param done receives the latest origin and the result
 	 * @param refused receives the latest origin and the reason if there is no result
@@ -90,9 +89,6 @@ final class SlowQueries {
 		dispatch();
 	}
 
-	/**
-	 * Drop the queries of a client whose connection was closed.
-	 */
 	void forget(long origin) {
 		this.waiting.values().removeIf((query) -> query.origin == origin);
 		this.running.values().forEach((query) -> query.abandoned |= query.origin == origin);
@@ -112,7 +108,8 @@ final class SlowQueries {
 			query.abandoned |= query.remainingNanos(now) <= 0;
 			sendKeepAlive(key, query);
 		});
-		// If no query is completing, let the client retry at another replica
+		// Send waiting clients keep-alives only while queries are completing. Otherwise,
+		// let them time out and retry at another replica
 		boolean progressing = now - this.lastEndNanos < this.state.timing().viewChangeTimeoutNanos();
 		long turnNanos = 0;
 		Iterator<Map.Entry<Key, SlowQuery>> queries = this.waiting.entrySet().iterator();
@@ -131,9 +128,6 @@ final class SlowQueries {
 		}
 	}
 
-	/**
-	 * Report on the waiting queries. The caller counts the refusals.
-	 */
 	QueueReport report() {
 		long now = this.state.nowNanos();
 		return new QueueReport(this.waiting.size(),

@@ -111,9 +111,6 @@ public final class ClientTable {
 		return new ClientTableSnapshot(snapshots);
 	}
 
-	/**
-	 * Replace the contents of the table with a snapshot.
-	 */
 	public void restore(ClientTableSnapshot snapshot) {
 		this.sessions.clear();
 		this.replyBytes = 0;
@@ -131,8 +128,8 @@ public final class ClientTable {
 	}
 
 	/**
-	 * Find the least recently used session. Last op-numbers are unique, so the choice
-	 * does not depend on the map's iteration order.
+	 * Find the least recently used session. No two sessions were last used at the same
+	 * op-number, so every replica finds the same one.
 	 */
 	private @Nullable ClientTableEntry leastRecentlyUsed(@Nullable ClientTableEntry except) {
 		ClientTableEntry oldest = null;

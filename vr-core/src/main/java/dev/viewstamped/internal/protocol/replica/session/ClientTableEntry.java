@@ -126,7 +126,8 @@ public final class ClientTableEntry {
 		}
 		copyIfShared();
 		long freed = 0;
-		// Clients may choose numbers up to Long.MAX_VALUE, so an addition could overflow
+		// Loop over a count, because request numbers can reach Long.MAX_VALUE and a loop
+		// over them could overflow
 		long count = Math.min(acknowledged - this.low, this.replies.length);
 		for (long i = 1; i <= count; i++) {
 			long n = this.low + i;

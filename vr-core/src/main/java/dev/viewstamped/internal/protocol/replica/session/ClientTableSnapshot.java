@@ -13,8 +13,8 @@ import dev.viewstamped.internal.spi.codec.MalformedDataException;
 
 /**
  * A snapshot of the client table, as stored in checkpoints. Without it, a replica that
- * installs a checkpoint would execute requests a second time. The binary form depends
- * only on the sessions.
+ * installs a checkpoint would execute requests a second time. Sessions are sorted when
+ * written, so that all replicas produce the same bytes.
  *
  * @param sessions the sessions, in any order
  */

@@ -8,8 +8,8 @@ import dev.viewstamped.internal.protocol.replica.port.ReplicaOptions;
 /**
  * Payload of the log entry that opens a client session. The primary writes its own limits
  * into the entry, so that all replicas make the same decisions even if their settings
- * differ. The window is not included, because it only affects which requests the primary
- * accepts into its log.
+ * differ. The limit on in-flight requests is not included, because it only affects which
+ * requests the primary accepts into its log.
  *
  * @param maxSessions the maximum number of sessions in the client table, including this
  * one

@@ -22,9 +22,6 @@ import org.jspecify.annotations.Nullable;
 record SessionSnapshot(UUID client, Viewstamp opened, int maxResultBytes, long low, long lastOpNumber,
 		long lastTimestampNanos, @Nullable CachedReply[] ring) {
 
-	/**
-	 * Return the replies, sorted by request number.
-	 */
 	List<CachedReply> replies() {
 		List<CachedReply> replies = new ArrayList<>();
 		for (CachedReply reply : this.ring) {

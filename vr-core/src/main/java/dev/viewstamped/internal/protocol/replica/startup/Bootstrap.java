@@ -41,10 +41,9 @@ import org.jspecify.annotations.Nullable;
  * for a while first. If an unknown peer connects, the replica gives it time to report the
  * group's location.
  * <p>
- * The group starts empty, or with a backup ({@link Restore}). Every founder then builds
- * the founding checkpoint before it consents, and installs it in the step in which it
- * forms the group. If only the coordinator had it and crashed, the others would change
- * the view and serve an empty state.
+ * The group starts empty, or with a backup ({@link Restore}). Every founder builds the
+ * restored state before it consents, and installs it as it forms the group. If only the
+ * proposer had that state and crashed, the others would serve an empty one.
  */
 public final class Bootstrap {
 
@@ -69,10 +68,13 @@ public final class Bootstrap {
 	/** Each member's latest response to any Hello from this process. */
 	private final Map<Integer, HelloResponse> latest = new HashMap<>();
 
-	/** The nonce of the coordinator's latest Hello. */
+	/** The nonce of the latest Hello from the member that proposes the new group. */
 	private @Nullable UUID coordinatorNonce;
 
-	/** The token sent in response to the coordinator's latest Hello. */
+	/**
+	 * The random value that this member last sent to the proposer of the new group. A
+	 * proposal must echo it, which proves that the proposal is recent.
+	 */
 	private @Nullable UUID tokenGiven;
 
 	/** The group that this process has consented to. */
@@ -178,9 +180,6 @@ public final class Bootstrap {
 		return this.pending != null || this.proposal != null;
 	}
 
-	/**
-	 * Return each member's latest response, by member ID.
-	 */
 	public Map<Integer, HelloResponse> latestResponses() {
 		return this.latest;
 	}
@@ -259,8 +258,9 @@ public final class Bootstrap {
 	}
 
 	/**
-	 * Return the token for a Hello. A retransmission gets the same token, because on a
-	 * slow network the coordinator retransmits before the first response arrives.
+	 * Return the random token that answers a Hello, and that a later proposal must echo.
+	 * A retransmitted Hello gets the same token, because a new one would invalidate the
+	 * response that may still be on its way.
 	 */
 	private UUID token(UUID helloNonce) {
 		UUID token = this.tokenGiven;
@@ -400,9 +400,9 @@ public final class Bootstrap {
 	}
 
 	/**
-	 * With discovery, mix the founders' addresses into a bootstrap token, so that a
-	 * member that has chosen different founders does not consent. Configured member lists
-	 * need no such check, because they are compared when members connect.
+	 * With discovery, hash the founders' addresses into the token that a proposal echoes
+	 * to a member. The member then rejects the proposal if it has discovered different
+	 * founders. Configured member lists are already compared when members connect.
 	 */
 	private UUID forFounders(UUID token) {
 		if (this.state.options().autopilot() == null) {
@@ -439,7 +439,8 @@ public final class Bootstrap {
 		this.restoredFrom = restored.origin();
 		this.checkpoints.install(restored.checkpoint());
 		if (this.state.status() != Status.STOPPED) {
-			// One atomic write, so that the disk never has the group without its state
+			// Store the group ID and the restored state in one atomic write, so that a
+			// crash cannot leave a member of the group with an empty state
 			this.transitions.becomeNormal(0, () -> this.state.durability().install(restored.checkpoint(), List.of()));
 		}
 	}

@@ -28,8 +28,8 @@ import org.jspecify.annotations.Nullable;
  * and requests the state. Its responses count only if none comes from an incarnation that
  * another response shows to be superseded.
  * <p>
- * A witness that keeps only the log may skip entries that it acknowledged before its
- * restart. It therefore also waits until the full members hold all of those.
+ * A witness that keeps only the log may not get back all entries that it acknowledged
+ * before its restart. It therefore also waits until a quorum of full members has them.
  */
 public final class CrashRecovery {
 
@@ -145,7 +145,8 @@ public final class CrashRecovery {
 
 	public void on(IncarnationResponse message) {
 		if (message.header().groupId().equals(this.state.groupId())) {
-			// The first round is over, so only the crash vector is of interest
+			// This replica has already chosen its incarnation number, so only record the
+			// incarnations that this late response reports
 			this.transitions.learn(message.crashVector());
 			return;
 		}
@@ -255,9 +256,9 @@ public final class CrashRecovery {
 	}
 
 	/**
-	 * Return whether a replication quorum of full members has committed the log of the
-	 * primary's first response. The latest response is not used, because under load they
-	 * would never catch up with it.
+	 * Return whether a quorum of full members has committed every entry that this witness
+	 * may have acknowledged before it restarted. The primary's first response gives that
+	 * op-number. Later responses would be a moving target under load.
 	 */
 	private boolean isHeldByFullMembers(RecoveryResponse ofPrimary) {
 		RecoveryResponse first = Objects.requireNonNull(this.firstOfPrimary);

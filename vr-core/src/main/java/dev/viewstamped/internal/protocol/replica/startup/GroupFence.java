@@ -31,7 +31,8 @@ public final class GroupFence {
 	 */
 	public void onForeign(int memberId, UUID group) {
 		if (this.state.options().autopilot() != null) {
-			// With discovery, addresses are reused, and the Discoverer resolves conflicts
+			// With discovery, another group may simply be reusing the address. The
+			// Discoverer decides which of two groups yields
 			return;
 		}
 		if (this.failureDetector.reachable() >= this.state.quorums().majority()) {

@@ -56,7 +56,8 @@ public final class Restart {
 
 	public void resume(StoredState stored) {
 		PersistentState persistentState = stored.persistentState();
-		// Check the configured members only in their own epoch, else trust the disk
+		// The stored members must match the configured ones, unless they belong to a
+		// different epoch, in which case the disk takes precedence
 		if (persistentState.configuration().epoch() == this.state.epoch()
 				&& !memberIds(persistentState.configuration()).equals(memberIds(this.state.configuration()))) {
 			this.state.stop(new Condition.OtherMembers(memberIds(persistentState.configuration()),
@@ -78,8 +79,8 @@ public final class Restart {
 		Membership applied = this.applier.appliedMembership();
 		this.state.participants().applied(applied);
 		if (applied.epoch() > this.state.epoch()) {
-			// The checkpoint is in a later epoch, which this member never entered because
-			// that epoch lists another incarnation of it
+			// The checkpoint includes a reconfiguration whose epoch this replica has not
+			// entered, so handle that reconfiguration as if it had just been applied
 			this.applier.becameNormal();
 			this.epochs.applied(Operation.RECONFIGURE);
 			return;
@@ -105,7 +106,7 @@ public final class Restart {
 		}
 		else {
 			this.transitions.becomeNormal(persistentState.view(), () -> {
-				// The disk already has this view and its log
+				// Nothing to persist, because the view and its log came from the disk
 			});
 		}
 	}

@@ -167,7 +167,7 @@ public final class Restore {
 	/**
 	 * Choose the op-number and time at which the restored group starts, once all members
 	 * {@linkplain #agreesWith agree} on the backup.
-	 * @return the founding, or {@code null} if the group starts empty
+	 * @return that starting point, or {@code null} if the group starts empty
 	 */
 	@Nullable Founding propose(Collection<HelloResponse> others) {
 		if (this.verified == null) {
@@ -181,7 +181,8 @@ public final class Restore {
 
 	/**
 	 * Return whether this member can start with the proposed state.
-	 * @param founding the proposed founding, or {@code null} for an empty group
+	 * @param founding the proposed backup and starting point, or {@code null} for an
+	 * empty group
 	 */
 	boolean accepts(@Nullable Founding founding) {
 		return (founding != null) ? founding.backup().equals(verifiedId()) : this.state.options().backup() == null;

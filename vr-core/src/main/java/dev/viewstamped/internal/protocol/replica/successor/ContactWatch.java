@@ -61,8 +61,9 @@ final class ContactWatch {
 			}
 		}
 		if (this.state.participants().membership().isLeaving(this.state.self())) {
-			// Unreachable replicas may force a recovery without asking a leaving standby,
-			// so treat this standby as having consented
+			// This standby has announced that it is leaving, so others may force a
+			// recovery without asking it. Assume that any unreachable replica that may
+			// have state is doing so, as if this standby had consented
 			this.state.participants()
 				.others()
 				.stream()
@@ -70,7 +71,8 @@ final class ContactWatch {
 				.filter((id) -> !this.failureDetector.isInContact(id) && !lacksState(id))
 				.forEach(this::onConsent);
 		}
-		// Ignore exits during a reconfiguration, as the next epoch may have other members
+		// Record when too few members were left for the group to commit. That cannot be
+		// known during a reconfiguration, because the new members may carry on
 		if (!this.state.status().hasLog() || this.state.participants().endsEpoch() || othersMayGoOn()) {
 			this.exitsNanos = Peer.NEVER;
 		}
@@ -98,8 +100,9 @@ final class ContactWatch {
 	}
 
 	/**
-	 * Return whether the other members with state are enough to commit, or to let another
-	 * member recover. The latter counts this replica's own recovery response.
+	 * Return whether the group could still commit without this replica. That is so if the
+	 * other members with state form a quorum, or are enough for another member to recover
+	 * from. This replica counts towards the latter if a member is asking it for state.
 	 */
 	private boolean othersMayGoOn() {
 		int withState = 0;
@@ -116,8 +119,9 @@ final class ContactWatch {
 	}
 
 	/**
-	 * Return whether a member is known to have exited or lost its state. While the group
-	 * can commit, this expires after a timeout, because the member may recover unnoticed.
+	 * Return whether a member is known to have exited or lost its state. Evidence expires
+	 * after a view-change timeout, because the member may have recovered since. It stops
+	 * expiring once too few members are left for any member to recover.
 	 */
 	private boolean lacksState(int memberId) {
 		long endNanos = (this.exitsNanos != Peer.NEVER) ? this.exitsNanos : this.state.nowNanos();

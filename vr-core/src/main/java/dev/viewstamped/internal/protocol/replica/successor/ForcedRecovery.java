@@ -69,7 +69,10 @@ public final class ForcedRecovery {
 	/** How many view-change timeouts the survivor waits for votes. */
 	private static final int ELECTION_TIMEOUTS = 2;
 
-	/** View-change timeouts without a quorum before recovering. Outlasts every lease. */
+	/**
+	 * How many view-change timeouts without a quorum must pass before an automatic
+	 * recovery starts. By then, every read lease of the old group has expired.
+	 */
 	private static final int AUTOMATIC_AFTER_TIMEOUTS = 3;
 
 	private final ReplicaState state;
@@ -256,9 +259,9 @@ public final class ForcedRecovery {
 
 	/**
 	 * Return the replicas whose consent an automatic recovery does not need: those that
-	 * are gone, and unreachable standbys that are leaving. The exception is a standby
-	 * whose own recovery this replica has consented to, as it may have continued the
-	 * group.
+	 * are gone, and unreachable standbys that have announced that they are leaving. A
+	 * standby is still needed if this replica has consented to that standby's own forced
+	 * recovery, because the standby may have started a new group.
 	 */
 	private Set<Integer> dispensable() {
 		Set<Integer> replicas = new HashSet<>(this.vanished);
@@ -338,8 +341,8 @@ public final class ForcedRecovery {
 	}
 
 	/**
-	 * Return the configurations in which the old group may be, oldest first: the
-	 * survivor's, the one with which its log ends, and any that it has been told of.
+	 * Return the configurations that the old group may currently have, oldest first: the
+	 * survivor's own, the last one in its log, and a later one that it has heard of.
 	 */
 	private List<Configuration> configurations(Attempt current, SurvivingState surviving) {
 		SortedMap<Long, Configuration> byEpoch = new TreeMap<>();
@@ -378,8 +381,9 @@ public final class ForcedRecovery {
 
 	/**
 	 * Return whether to reject another replica's automatic recovery in favor of this
-	 * replica's. An operator's request wins, or repeated automatic attempts would starve
-	 * it. With equal logs, a replica whose application has been ready wins.
+	 * replica's own. This replica wins if an operator requested its recovery, so that
+	 * automatic attempts cannot keep interrupting it. It also wins if both logs are equal
+	 * and only this replica is eligible to be the primary.
 	 */
 	private boolean takesPrecedenceOver(ProposeSuccessor automatic) {
 		if (this.attempt != null && !this.attempt.automatic) {
@@ -392,7 +396,8 @@ public final class ForcedRecovery {
 	}
 
 	private boolean triesAutomatically() {
-		// Between epochs there is no quorum to check, so rely on discovery's findings
+		// The group has stalled if discovery has found replicas to be gone, or if there
+		// is no quorum. The latter can be checked only in normal or view-change status
 		boolean stalled = !this.vanished.isEmpty()
 				|| (this.state.status().hasLog() && !this.failureDetector.quorum().hasQuorum());
 		return this.state.options().continuesOnStateLoss() && stalled && this.voter.hasState()
@@ -410,8 +415,9 @@ public final class ForcedRecovery {
 	}
 
 	/**
-	 * Count a request to replace a standby as the vote of that standby. Its new process
-	 * has no state, and no ID with which to vote until a quorum admits it.
+	 * Count a join request from a restarted standby as that standby's vote that it has no
+	 * state. The new process cannot vote itself, because it gets an ID only when a quorum
+	 * admits it.
 	 */
 	public void on(Join join) {
 		Standby standby = this.state.participants().membership().standbyAt(join.address());
@@ -467,9 +473,9 @@ public final class ForcedRecovery {
 	}
 
 	/**
-	 * Determine whether the survivor's log may lack commands. If so, an automatic
-	 * recovery ends all HTTP sessions, unless the survivor was up to date until the group
-	 * failed, because a lost logout would revive a session.
+	 * Determine whether the survivor's log may lack commands, and for how long the group
+	 * may have run without the survivor. If that exceeds a view-change timeout, an
+	 * automatic recovery ends all HTTP sessions, because a lost command may be a logout.
 	 */
 	private Succession succession(Attempt current, SuccessorElection election, SurvivingState surviving) {
 		boolean mayHaveSuccessor = !election.haveLogs(this.contact.supported());
@@ -516,8 +522,9 @@ public final class ForcedRecovery {
 	}
 
 	/**
-	 * Return the first membership of the successor. Its epoch is a later one, so that it
-	 * takes precedence over the members in any replica's settings.
+	 * Return the membership of the new group, in which this replica is the only member.
+	 * Its epoch follows the old group's instead of restarting at 0, so that it overrides
+	 * the member list that the other replicas are configured with.
 	 */
 	private Membership founders(UUID groupId, Configuration latest, SurvivingState surviving, long opNumber,
 			Succession succession) {
@@ -528,8 +535,8 @@ public final class ForcedRecovery {
 			.forEach((member) -> absent.put(member.memberId(), member));
 		absent.remove(this.state.self());
 		if (this.state.options().autopilot() != null) {
-			// With discovery, do not wait for the old members: their addresses do not
-			// come back, and the group regains its size by promoting standbys
+			// With discovery, do not expect the old members to rejoin. New instances have
+			// new addresses and join as standbys, which are then promoted
 			absent.clear();
 		}
 		Configuration alone = new Configuration(latest.epoch() + 1,

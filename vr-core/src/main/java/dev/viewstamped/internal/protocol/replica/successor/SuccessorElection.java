@@ -34,9 +34,10 @@ import org.jspecify.annotations.Nullable;
  * <p>
  * An operator may confirm that silent members are gone. An automatic recovery needs proof
  * that the old group can never commit again. Every replica must consent, so none is
- * unaccounted for. Replicas without state discard their recovery responses, and the
- * survivor sends no new ones. The others that have a log must be too few to commit, and
- * too few to let a member recover.
+ * unaccounted for. A replica without state discards the recovery responses that it has
+ * collected, and the survivor sends no more, so that it cannot regain the state through
+ * the survivor. The other replicas that have a log must be too few to commit, and too few
+ * to let a member recover.
  * <p>
  * With an {@link InstanceInventory}, a replica that no longer exists need not consent. In
  * return, every instance that does exist must, because the survivor may have been
@@ -48,12 +49,12 @@ final class SuccessorElection {
 
 	private final UUID groupId;
 
-	/** The configurations in which the old group may be. */
+	/** The configurations that the old group may currently have, oldest first. */
 	private final List<Configuration> configurations;
 
 	private final SortedMap<Integer, Member> voters = new TreeMap<>();
 
-	/** Lists the members absent since an earlier recovery, which may have returned. */
+	/** The earlier forced recoveries, and the members that have not rejoined since. */
 	private final GroupAncestry ancestry;
 
 	private final Set<Integer> gone;
@@ -93,8 +94,9 @@ final class SuccessorElection {
 			.forEach((each) -> each.members().forEach((member) -> this.voters.put(member.memberId(), member)));
 		Configuration old = last.oldConfiguration();
 		if (old != null) {
-			// Let replaced members that still run vote too, because they cannot exit
-			// without a quorum and would block the recovery as unknown instances
+			// Members of the previous epoch that are still running vote too. They cannot
+			// finish retiring without a quorum, and a running instance that is not a
+			// voter would block the recovery
 			old.members()
 				.stream()
 				.filter((member) -> unknownAddresses().contains(member.address()))
@@ -112,7 +114,7 @@ final class SuccessorElection {
 	}
 
 	/**
-	 * Return all members, absent or not, and standbys, in ascending order of ID.
+	 * Return the replicas that are asked to vote, in ascending order of ID.
 	 */
 	Collection<Member> voters() {
 		return this.voters.values();
@@ -142,16 +144,18 @@ final class SuccessorElection {
 
 	/**
 	 * Return whether voting can end. An automatic recovery ends at the first objection.
-	 * An operator's recovery waits for all votes, to report a lasting reason, and for
-	 * busy voters, such as one that is still reading a damaged disk.
+	 * An operator's recovery waits for all votes, so that it reports the most relevant
+	 * objection. It also waits for busy voters, such as one that is reading a damaged
+	 * disk.
 	 */
 	boolean isComplete() {
 		Refused objection = objection();
 		if (this.proposal.automatic() && objection != null) {
 			return true;
 		}
-		// An automatic recovery does not wait for replicas that are gone, or else two
-		// survivors would keep interrupting each other
+		// An automatic recovery does not wait for votes from replicas that are gone.
+		// While it waited, a competing survivor's proposal could abort it, again and
+		// again
 		return awaited().allMatch((voter) -> this.proposal.automatic() && isExcused(voter))
 				&& (objection == null || objection.reason() != Reason.BUSY);
 	}
@@ -216,8 +220,8 @@ final class SuccessorElection {
 	}
 
 	/**
-	 * Return whether the voter's state is confirmed to be gone, in which case a later
-	 * epoch that it has heard of does not block the recovery.
+	 * Return whether the voter is among those that were declared gone. The recovery then
+	 * proceeds even if the voter reports an epoch that the survivor does not know.
 	 */
 	private boolean isExcused(SuccessorVote vote) {
 		return this.gone.contains(vote.header().from());
@@ -232,8 +236,8 @@ final class SuccessorElection {
 			long others = count(configuration, (vote) -> hasLog(vote) && vote.header().from() != self());
 			boolean othersSuffice = others >= quorums.replication()
 					|| (others > 0 && others >= quorums.neededOthersToRecover() && mayHavePrimary(configuration));
-			// An epoch's members count only once it is known to have started, because
-			// only the previous epoch can commit the reconfiguration
+			// A quorum of a new configuration can continue only if its epoch has started.
+			// Until then, it depends on the old members to commit the reconfiguration
 			boolean started = !with((vote) -> vote.knownEpoch() >= configuration.epoch()).isEmpty();
 			if ((started
 					&& count(configuration, (vote) -> vote.voterState() == VoterState.ACTIVE) >= quorums.viewChange())
@@ -245,9 +249,9 @@ final class SuccessorElection {
 	}
 
 	/**
-	 * Return whether the old group may still have a primary, which a member needs to
-	 * recover. If replicas are known to be gone, none of their messages can start another
-	 * view, so that primary must be among the voters.
+	 * Return whether the old group may still have a primary, without which no member can
+	 * recover. If no replica is known to be gone, assume so, because delayed messages may
+	 * yet start a view. Otherwise, a voter with a log must be the primary of its view.
 	 */
 	private boolean mayHavePrimary(Configuration configuration) {
 		return this.gone.isEmpty() || !with((vote) -> hasLog(vote) && vote.header().from() == configuration

@@ -29,12 +29,13 @@ import dev.viewstamped.internal.protocol.replica.transfer.StateTransfer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The part of a forced recovery at the replicas other than the survivor. It votes on a
- * proposal, and reacts when a successor announces itself with STARTEPOCH.
+ * The part of a forced recovery that runs at the replicas other than the survivor. It
+ * votes on the survivor's proposal, and handles the StartEpoch message with which the new
+ * group (the successor) announces itself.
  * <p>
- * A replica of the predecessor stops at that message, with or without a quorum, and keeps
- * its state for the operator. Only a replica that has nothing to lose joins the successor
- * by itself: it has no state, or it has consented and its log has not grown since.
+ * A replica of the old group stops on that message, even if it has a quorum, and keeps
+ * its state for the operator. It joins the new group instead only if it has nothing to
+ * lose: it has no state, or it has consented and its log has not grown since.
  */
 public final class SuccessorVoter {
 
@@ -102,7 +103,7 @@ public final class SuccessorVoter {
 
 	/**
 	 * Return the location of the group that has replaced this replica's, if that group
-	 * does not list this replica as an absent member.
+	 * does not expect this replica to rejoin under its old ID.
 	 */
 	public @Nullable GroupLocation relocation() {
 		return this.relocation;
@@ -211,7 +212,8 @@ public final class SuccessorVoter {
 
 	/**
 	 * Return whether the message comes from a group that has replaced this replica's. A
-	 * replica without state may not know its group ID, so it checks the absent members.
+	 * replica without state may not know its group ID, so it also checks whether the
+	 * sender's group lists it as an old member that has yet to rejoin.
 	 */
 	public boolean isFromSuccessor(StartEpoch message) {
 		GroupAncestry ancestry = message.membership().ancestry();
@@ -226,7 +228,8 @@ public final class SuccessorVoter {
 		GroupLocation location = new GroupLocation(ancestry.groupIds().get(0), message.membership(),
 				message.header().view());
 		if (hasState() && !hasConsentedTo(location.groupId())) {
-			// Relay the message before stopping, as the new group may not reach everyone
+			// Before stopping, pass the news of the new group on to the old group's other
+			// replicas, which the new group may be unable to reach
 			this.state.participants()
 				.broadcastToFollowers(new StartEpoch(this.state.header(), message.membership(), message.history()));
 			this.state.network().flush();

@@ -12,7 +12,7 @@ import dev.viewstamped.internal.protocol.model.History;
  */
 record CheckpointOffer(CheckpointId id, long view) {
 
-	/** Placeholder for a view from another epoch, which cannot be compared. */
+	/** The value of {@link #view} if the offering member is in another epoch. */
 	static final long OTHER_EPOCH = -1;
 
 	long opNumber() {
@@ -20,8 +20,9 @@ record CheckpointOffer(CheckpointId id, long view) {
 	}
 
 	/**
-	 * Return whether the checkpoint covers a prefix of the target's log, or a later
-	 * extension of that log. No other checkpoint may be installed.
+	 * Return whether the checkpoint is consistent with the log that this replica is
+	 * fetching. It is if it covers a prefix of that log. A checkpoint beyond the end of
+	 * that log must come from a member in the same view.
 	 */
 	boolean matches(LogTarget target) {
 		History history = target.history();

@@ -24,7 +24,8 @@ import org.jspecify.annotations.Nullable;
  * entries are no longer in any log (§5.2). If the source discards the checkpoint, the
  * transfer switches to a later one. It switches to an earlier one only if no member has
  * the checkpoint any more. Pages that were already received are reused. A witness that
- * keeps only the log receives a base instead, which arrives in one message.
+ * keeps only the log needs no state. It receives one message with the op-number from
+ * which its log continues.
  */
 public final class CheckpointTransfer {
 
@@ -39,14 +40,13 @@ public final class CheckpointTransfer {
 	private final StateTransfer transfer;
 
 	/**
-	 * The checkpoint that is being fetched, or was being fetched when the last target was
-	 * cancelled.
+	 * The checkpoint that is being fetched, or whose interrupted fetch may be resumed.
 	 */
 	private @Nullable CheckpointOffer wanted;
 
 	/**
-	 * A fetched checkpoint of the target's log, staged while the entries after it are
-	 * fetched.
+	 * A fetched checkpoint that is not installed yet, because the log entries after it
+	 * are still being fetched.
 	 */
 	private @Nullable Checkpoint staged;
 
@@ -90,16 +90,17 @@ public final class CheckpointTransfer {
 	}
 
 	/**
-	 * Return the staged checkpoint, which is installed together with the target's log.
+	 * Return the fetched checkpoint that is to be installed once the log entries after it
+	 * have arrived, if any.
 	 */
 	@Nullable Checkpoint staged() {
 		return this.staged;
 	}
 
 	/**
-	 * Handle a new target. The staged checkpoint is retained only if it belongs to that
-	 * target's log.
-	 * @param common the op-number up to which this replica's log matches the target's
+	 * Called when the replica starts to fetch a different log. Discard a checkpoint that
+	 * was fetched but not installed, unless it matches that log and is still needed.
+	 * @param common the op-number up to which this replica already has that log
 	 */
 	void retainFor(LogTarget target, long common) {
 		Checkpoint held = this.staged;
@@ -110,8 +111,9 @@ public final class CheckpointTransfer {
 	}
 
 	/**
-	 * Resume the fetch that was started for the previous target.
-	 * @return {@code false} if that checkpoint is of no use for this target
+	 * Resume an interrupted checkpoint fetch, now that the replica is fetching the given
+	 * log.
+	 * @return {@code false} if there is no checkpoint that is of use for that log
 	 */
 	boolean resume(LogTarget target) {
 		CheckpointOffer before = this.wanted;
@@ -119,8 +121,8 @@ public final class CheckpointTransfer {
 			return false;
 		}
 		if (!this.state.witnesses().kindOf(target.source()).keepsState()) {
-			// Ask the log-only witness for entries instead, because every member with the
-			// checkpoint may be down
+			// The source is a log-only witness, which has no checkpoint. Ask it for log
+			// entries instead, because every member with the checkpoint may be down
 			suspend();
 			return false;
 		}
@@ -144,8 +146,9 @@ public final class CheckpointTransfer {
 	}
 
 	/**
-	 * Make the primary retain the entries after the checkpoint. A backup fetches them
-	 * only from the primary, which retains them only for members that request them.
+	 * While a checkpoint is fetched from another backup, periodically ask the primary for
+	 * the log entries after it. These requests keep the primary from truncating the
+	 * entries, which this backup will need next.
 	 */
 	private void holdLog() {
 		CheckpointOffer fetching = this.wanted;
@@ -173,15 +176,16 @@ public final class CheckpointTransfer {
 	}
 
 	/**
-	 * Handle a member's response that this witness can skip the requested entries.
+	 * Handle a member's response that tells this log-only witness to skip the requested
+	 * entries and continue its log at a later op-number.
 	 */
 	public void on(NewBase message) {
 		if (this.state.kind().keepsState()) {
 			this.state.network().ignored(message, "this replica needs the state");
 			return;
 		}
-		// Entries that this witness skips as a member were committed without it, so the
-		// epoch's full members have them. If it is no member, that is unknown
+		// If this witness is a member, the entries that it skips were committed without
+		// it, so a quorum of full members has them. A standby cannot assume that
 		Viewstamp last = message.history().viewstamp(message.history().opNumber());
 
 		Checkpoint base = new WitnessBase(message.history(), message.timestampNanos(), message.membership(),
@@ -191,8 +195,9 @@ public final class CheckpointTransfer {
 	}
 
 	/**
-	 * Decide whether to accept a checkpoint or a base.
-	 * @param accept obtains the checkpoint, if it brings this replica closer to its goal
+	 * Decide whether to accept a checkpoint that another member offers.
+	 * @param accept called if the checkpoint matches the wanted log and goes further than
+	 * what this replica has
 	 */
 	private void onOffer(PeerMessage message, CheckpointId id, Consumer<CheckpointOffer> accept) {
 		int from = message.header().from();
@@ -234,10 +239,10 @@ public final class CheckpointTransfer {
 	}
 
 	/**
-	 * Return whether the offered checkpoint belongs to the epoch being entered, and lies
-	 * beyond the end of the target's log. It then replaces the target, because no member
-	 * may be left that can describe the latest view's log. A replica that installs it is
-	 * equivalent to a backup in the checkpoint's view, and can vote.
+	 * Return whether a replica that is entering a new epoch should fetch the offered
+	 * checkpoint instead of the log that it was fetching. The checkpoint must be from
+	 * that epoch and lie beyond the end of that log. Installing it makes the replica a
+	 * backup in the checkpoint's view, so that it can take part in the next view change.
 	 */
 	private boolean startsLater(CheckpointOffer offer, LogTarget target) {
 		Membership later = target.membership();
@@ -254,7 +259,7 @@ public final class CheckpointTransfer {
 	/**
 	 * Fetch the pages of a checkpoint.
 	 * @param shared whether other members than the given one are expected to have it. If
-	 * not, asking one of them would only make it take a checkpoint of its own
+	 * so, it is preferably fetched from a backup
 	 */
 	private void fetch(CheckpointOffer offer, int from, boolean shared, @Nullable LogTarget target) {
 		if (target != null && target.onFarBehind() != null) {
@@ -274,9 +279,9 @@ public final class CheckpointTransfer {
 	}
 
 	/**
-	 * Handle a completely fetched checkpoint. A backup installs it immediately if it
-	 * belongs to the log of the backup's own view. For a target, it is staged until the
-	 * entries after it have arrived too.
+	 * Handle a completely fetched checkpoint. A backup that is catching up within its
+	 * view installs it immediately. A replica that is fetching a log in order to enter a
+	 * view holds it back until the entries after it have arrived too.
 	 */
 	private void completed(Checkpoint checkpoint, CheckpointOffer offer, int source) {
 		LogTarget target = this.transfer.target();

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * source, before the replica can become normal in a view.
  *
  * @param view the view to become normal in
- * @param history the history of the view's log
+ * @param history the viewstamps of the view's log, in compact form
  * @param commitNumber the commit-number that was reported with the history
  * @param source a member that has the log
  * @param stillValid checked again just before the log is installed
@@ -27,18 +27,15 @@ import org.jspecify.annotations.Nullable;
 public record LogTarget(long view, History history, long commitNumber, int source, BooleanSupplier stillValid,
 		@Nullable Runnable onFarBehind, @Nullable Membership membership) {
 
-	/**
-	 * Create a target for a view in the current epoch.
-	 */
 	public LogTarget(long view, History history, long commitNumber, int source, BooleanSupplier stillValid,
 			@Nullable Runnable onFarBehind) {
 		this(view, history, commitNumber, source, stillValid, onFarBehind, null);
 	}
 
 	/**
-	 * Return a target for a view in the same epoch whose log ends at a checkpoint.
-	 * @param checkpoint the checkpoint. Its last entry was added by the view to become
-	 * normal in, so it covers all entries that the view started with.
+	 * Return a target that fetches only the given checkpoint, after which the replica
+	 * becomes normal in the view of the checkpoint's last entry. That is safe because the
+	 * checkpoint covers all entries that this view started with.
 	 * @param from a member that has the checkpoint
 	 */
 	LogTarget startingWith(CheckpointId checkpoint, int from) {
@@ -48,9 +45,8 @@ public record LogTarget(long view, History history, long commitNumber, int sourc
 	}
 
 	/**
-	 * Return the consecutive run of the given entries that belongs to this target's log.
-	 * @param start the op-number after which the run starts
-	 * @param entries entries from any log, in order
+	 * Select the entries that directly follow {@code start}, up to the first gap or the
+	 * first entry that is not in the log being fetched.
 	 */
 	List<Entry> entriesAfter(long start, List<Entry> entries) {
 		List<Entry> matching = new ArrayList<>();

@@ -48,7 +48,6 @@ final class PageTransfer {
 
 	private final Consumer<Checkpoint> onComplete;
 
-	/** The checkpoint that is being fetched. */
 	private @Nullable CheckpointId id;
 
 	/**
@@ -99,7 +98,7 @@ final class PageTransfer {
 
 	private long pages;
 
-	/** The bytes received for earlier checkpoints in this transfer. */
+	/** The bytes received for checkpoints that this transfer abandoned for another. */
 	private long earlierBytes;
 
 	private long receivedPages;
@@ -241,10 +240,6 @@ final class PageTransfer {
 		completeOrRequest();
 	}
 
-	/**
-	 * Return the progress of the transfer.
-	 * @return the report, or {@code null} if no transfer is in progress
-	 */
 	@Nullable TransferReport report() {
 		CheckpointId current = this.id;
 		return (current == null || !this.active) ? null : new TransferReport(current.opNumber(), this.source,

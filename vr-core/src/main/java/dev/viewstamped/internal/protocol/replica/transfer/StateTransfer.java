@@ -46,11 +46,11 @@ public final class StateTransfer {
 
 	private int source;
 
-	/** The op-number up to which this replica's log matches the target's. */
+	/** The last op-number at which the local log matches the log being fetched. */
 	private long common;
 
 	/**
-	 * The fetched entries of the target's log, starting after the common prefix.
+	 * The log entries fetched so far, which are buffered until the log is complete.
 	 */
 	private List<Entry> fetched = new ArrayList<>();
 
@@ -94,7 +94,8 @@ public final class StateTransfer {
 	}
 
 	/**
-	 * Return the op-number up to which the target's log is available locally.
+	 * Return the op-number up to which this replica has the log that it is fetching,
+	 * counting both its own log entries and those fetched so far.
 	 */
 	public long reachedOpNumber() {
 		LogTarget current = this.target;
@@ -106,16 +107,16 @@ public final class StateTransfer {
 	}
 
 	/**
-	 * Return whether the sources have moved to a later view than the target's, so that a
-	 * new target must be determined.
+	 * Return whether a member has moved to a later view than that of the log being
+	 * fetched, so that the caller must choose again which log to fetch.
 	 */
 	public boolean isOutdated() {
 		return this.outdated;
 	}
 
 	/**
-	 * Install a log, after fetching the part that this replica lacks. Data fetched for an
-	 * earlier target is reused where it matches.
+	 * Start fetching the missing part of a view's log, which replaces this replica's log
+	 * once it is complete. Data from an earlier fetch is reused where it matches.
 	 */
 	public void startFetch(LogTarget newTarget) {
 		this.state.check(!this.state.isNormal(), "a normal replica does not replace its log");
@@ -132,7 +133,7 @@ public final class StateTransfer {
 	}
 
 	/**
-	 * Cancel the target. Fetched data is retained for the next one.
+	 * Stop fetching a log. The data fetched so far is kept for the next fetch to reuse.
 	 */
 	public void cancel() {
 		this.target = null;
@@ -141,8 +142,9 @@ public final class StateTransfer {
 	}
 
 	/**
-	 * Discard the target and all fetched data, because the same viewstamps identify
-	 * different entries in another group.
+	 * Stop fetching a log, and discard the data fetched so far. Unlike after
+	 * {@link #cancel()}, the next fetch cannot reuse it, which would be unsafe if the
+	 * replica has joined another group in the meantime.
 	 */
 	public void forget() {
 		this.target = null;
@@ -161,8 +163,8 @@ public final class StateTransfer {
 	}
 
 	/**
-	 * Request the entries after the log immediately, because the last response made
-	 * progress.
+	 * Ask the primary for the next missing log entries without the usual delay between
+	 * requests. Called when the previous response has made progress.
 	 */
 	public void continueGap() {
 		request(this.state.primary(), this.state.log().opNumber() + 1);
@@ -191,7 +193,7 @@ public final class StateTransfer {
 	}
 
 	/**
-	 * Add received entries to those that were fetched for the target.
+	 * Buffer the received entries of the log that is being fetched.
 	 */
 	public void on(NewState newState) {
 		LogTarget current = this.target;
@@ -231,9 +233,9 @@ public final class StateTransfer {
 	}
 
 	/**
-	 * Continue after a checkpoint of the target's log has arrived. Its source is
-	 * preferred while it is in contact, because it has the subsequent entries, which
-	 * other members may have truncated.
+	 * Continue with the log entries after a checkpoint that has just been fetched. The
+	 * member that sent the checkpoint is asked first, because it still has those entries,
+	 * whereas other members may have truncated them.
 	 */
 	void continueAfterCheckpoint(int from) {
 		this.sourceExhausted = false;
@@ -246,8 +248,8 @@ public final class StateTransfer {
 	}
 
 	/**
-	 * Request the missing entries of the target's log, or else of the log of this
-	 * backup's view.
+	 * Request the next missing log entries. They belong to the log of the view that this
+	 * replica is entering, if any, and otherwise to the log of its current view.
 	 */
 	void proceed() {
 		LogTarget current = this.target;
@@ -330,7 +332,7 @@ public final class StateTransfer {
 		}
 	}
 
-	/** Return the op-number after which the entries of the target's log are fetched. */
+	/** Return the op-number that directly precedes the first log entry to fetch. */
 	private long start() {
 		Checkpoint staged = this.checkpoint.staged();
 		return (staged != null) ? staged.opNumber() : this.common;
@@ -340,7 +342,8 @@ public final class StateTransfer {
 		if (!this.fetched.isEmpty()) {
 			return this.fetched.get(this.fetched.size() - 1).timestampNanos();
 		}
-		// The timestamp of a checkpoint is not known here until it is installed
+		// Return 0 after a fetched checkpoint, whose time is unknown until it is
+		// installed
 		return (this.checkpoint.staged() != null) ? 0 : this.state.log().timestampNanos(this.common);
 	}
 

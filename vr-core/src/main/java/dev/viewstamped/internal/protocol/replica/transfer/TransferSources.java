@@ -50,8 +50,8 @@ public final class TransferSources {
 	}
 
 	/**
-	 * Return the next member to ask for pages, which is never a witness that keeps only
-	 * the log.
+	 * Return the next member to ask for the pages of a checkpoint. Witnesses that keep
+	 * only the log are skipped.
 	 */
 	int withStateAfter(int source) {
 		int next = after(source, (memberId) -> this.state.witnesses().kindOf(memberId).keepsState());

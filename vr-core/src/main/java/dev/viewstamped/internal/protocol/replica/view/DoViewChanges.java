@@ -52,9 +52,8 @@ public final class DoViewChanges {
 	}
 
 	/**
-	 * Return whether a quorum of live incarnations has sent a message. Crash vectors are
-	 * merged as messages arrive, so the set is consistent once the messages of superseded
-	 * incarnations are removed.
+	 * Return whether a quorum has sent DoViewChange messages. Messages from members that
+	 * are known to have restarted since sending them are discarded first.
 	 */
 	boolean hasLiveQuorum() {
 		this.byMember.values()

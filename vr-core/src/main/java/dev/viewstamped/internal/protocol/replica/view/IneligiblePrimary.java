@@ -7,13 +7,17 @@ import dev.viewstamped.internal.protocol.replica.port.ViewChangeReport.Reason;
 
 /**
  * Makes a primary whose application has never been ready transfer leadership to an
- * eligible member. View changes and reconfigurations choose the primary by its ID, so it
- * may be a broken release. It starts the transfer before it executes a command, and waits
- * twice as long after each attempt that fails. Not in the paper.
+ * eligible member. View changes and reconfigurations choose the primary by member ID
+ * alone, so they may choose an instance whose application fails to start. Such a primary
+ * starts the transfer before it executes a command, and waits twice as long after each
+ * attempt that fails. Not in the paper.
  */
 public final class IneligiblePrimary {
 
-	/** View-change timeouts that a new group's first primary gets to become ready. */
+	/**
+	 * How long a new group's first primary may take to become ready before it transfers
+	 * leadership, as a multiple of the view-change timeout.
+	 */
 	private static final int FOUNDER_TIMEOUTS = 3;
 
 	private static final int MAX_DOUBLINGS = 6;
@@ -24,7 +28,7 @@ public final class IneligiblePrimary {
 
 	private final LeadershipTransfer leadershipTransfer;
 
-	/** When the latest transfer began, or when none was last needed or possible. */
+	/** The start of the delay before the next leadership transfer attempt. */
 	private long sinceNanos;
 
 	private int attempts;

@@ -19,8 +19,7 @@ import org.jspecify.annotations.Nullable;
  * view in which that backup is primary. This is safe because any member may enter any
  * later view at any time. Votes only prevent one member from disrupting the others, and
  * here the primary ends only its own view. It does so only while a view-change quorum is
- * in contact, or it would end a view that works for one that cannot start. Not in the
- * paper.
+ * in contact, because the new view could not start otherwise. Not in the paper.
  */
 public final class LeadershipTransfer {
 
@@ -159,8 +158,9 @@ public final class LeadershipTransfer {
 	}
 
 	/**
-	 * Return whether the best successor could relieve a slow primary, and would not
-	 * transfer leadership back.
+	 * Return whether a slow primary has a suitable successor. That backup must keep up
+	 * with the log and must not be slow itself. It must not run an older release either,
+	 * or it would transfer leadership back.
 	 */
 	boolean hasFasterCandidate() {
 		int successor = candidate();
@@ -197,8 +197,8 @@ public final class LeadershipTransfer {
 		if (keepsUp(backup) != keepsUp(other)) {
 			return keepsUp(backup);
 		}
-		// Compare with this replica first, because an unknown release is not comparable
-		// with any other
+		// Prefer a backup whose release is newer than this primary's. Comparing only the
+		// two backups would yield a tie if the release of either is unknown
 		if (isNewer(backup) != isNewer(other)) {
 			return isNewer(backup);
 		}

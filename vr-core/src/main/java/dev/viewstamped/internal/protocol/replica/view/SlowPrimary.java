@@ -4,9 +4,10 @@ import dev.viewstamped.internal.protocol.replica.core.ReplicaState;
 import dev.viewstamped.internal.protocol.replica.port.ViewChangeReport.Reason;
 
 /**
- * Makes a primary whose process is slow transfer leadership to a member that is not. It
- * waits twice as long each time, because the role itself may be what makes a process
- * slow. Not in the paper, where a primary stays for as long as it sends anything.
+ * Makes a primary whose process is slow transfer leadership to a member that is not. The
+ * delay before each further transfer doubles, because the load of being the primary may
+ * be the cause, and leadership would then move around constantly. Not in the paper, where
+ * a primary stays for as long as it sends anything.
  */
 public final class SlowPrimary {
 

@@ -7,14 +7,15 @@ import dev.viewstamped.internal.protocol.replica.port.ViewChangeReport.Reason;
 import dev.viewstamped.internal.protocol.replica.read.Reads;
 
 /**
- * Decides when a primary steps down on its own. A primary stops sending heartbeats and
- * votes against itself if it cannot commit, cannot get its view confirmed, or loses
- * contact with a quorum. It may be able to send but not receive, in which case no request
- * can reach it. A primary also steps down if its disk hangs while the others' disks work,
- * because it could not resume after a restart. If it regains contact with a lost quorum
- * before the others have acted, it continues. It also continues if no view change follows
- * and it reaches too few members for one, because its view is then the only one that can
- * work. Not in the paper, where only backups end a view.
+ * Decides when a primary steps down on its own, which means that it stops sending
+ * heartbeats and votes for a view change. It does so if it cannot commit, cannot get its
+ * view confirmed, or hears from no quorum. Otherwise, the heartbeats of a primary that
+ * can send but not receive would keep the backups from replacing it. It also steps down
+ * if its disk hangs while the disks of other members work.
+ * <p>
+ * The primary resumes if it regains a lost quorum before the view has changed. It also
+ * resumes if it reaches enough members to commit but too few for a view change, and none
+ * has followed. Not in the paper, where only backups end a view.
  */
 final class StepDown {
 
@@ -91,9 +92,9 @@ final class StepDown {
 	}
 
 	/**
-	 * Return whether this primary has stepped down, but no view change is likely to
-	 * follow. It first waits two timeouts, as the backups may reach more members than it
-	 * does.
+	 * Return whether the view change that this primary has stepped down for is unlikely
+	 * to happen, because too few members are reachable. This is assumed only after two
+	 * timeouts, since the backups may reach members that the primary cannot.
 	 */
 	private boolean waitsInVain() {
 		return !this.failureDetector.quorum().canChangeView()
@@ -112,10 +113,9 @@ final class StepDown {
 	}
 
 	/**
-	 * Return how long commits, view confirmations or the disk have been stalled. The only
-	 * member of a group waits indefinitely, because no other member could take over. Time
-	 * spent writing a state that was fetched from a witness does not count, because the
-	 * others can replace this primary without its vote if they have another candidate.
+	 * Return how long commits, view confirmations or the disk have been stalled. This is
+	 * 0 in a group of one, where no other member could take over. Time spent writing a
+	 * fetched checkpoint to disk does not count, because that can take arbitrarily long.
 	 */
 	private long stalledNanos() {
 		if (this.state.quorums().size() == 1) {

@@ -30,7 +30,7 @@ public final class UpgradeSuccession {
 	/** The epoch of the last attempt. */
 	private long triedEpoch;
 
-	/** The release of the successor in the last attempt. */
+	/** The application release of the backup last chosen to take over leadership. */
 	private String triedRelease = "";
 
 	public UpgradeSuccession(ReplicaState state, Releases releases, LeadershipTransfer leadershipTransfer) {
@@ -58,7 +58,8 @@ public final class UpgradeSuccession {
 			this.attempts = 0;
 		}
 		long delayNanos = this.state.timing().viewChangeTimeoutNanos() << Math.min(this.attempts, MAX_DOUBLINGS);
-		// Skip the delay in a new epoch, which starts with the oldest member as primary
+		// Transfer at once after a reconfiguration, because it makes the oldest member
+		// the primary even if another member runs a newer release
 		boolean isNewEpoch = this.state.hasAutopilot() && this.state.epoch() > this.triedEpoch && this.state.view() == 0
 				&& this.state.participants().isChecked();
 		if (isNewEpoch || this.state.nowNanos() - this.noSuccessorNanos > delayNanos) {

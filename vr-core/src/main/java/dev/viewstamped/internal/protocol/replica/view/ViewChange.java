@@ -21,11 +21,11 @@ import dev.viewstamped.internal.protocol.replica.transfer.StateTransfer;
 /**
  * The view change protocol (§4.2), by which replicas replace a failed primary. A member
  * that suspects the primary votes to leave the view, but changes no state. A member
- * enters the next view once a quorum has voted, and any member in a view can prove to the
- * others that a quorum voted for it. A single member that misses messages therefore
- * cannot disrupt the others. Messages carry histories instead of logs, and replicas pull
- * the entries (§5.3). A standby (§7.5) has no vote and takes no part in view changes. It
- * requests the log of the view in which the members are normal.
+ * enters the next view once a quorum has voted, or once it sees that another member has
+ * entered that view. A single member that misses messages therefore cannot disrupt the
+ * others. Messages carry only a summary of the log's viewstamps, and replicas fetch the
+ * entries that they lack (§5.3). A standby (§7.5) has no vote and takes no part in view
+ * changes. It requests the log of the view in which the members are normal.
  */
 public final class ViewChange {
 
@@ -66,7 +66,10 @@ public final class ViewChange {
 	 */
 	private long abandonedView = -1;
 
-	/** Whether a lease is still delaying this replica's DoViewChange for its view. */
+	/**
+	 * Whether this replica is holding back its DoViewChange message until the read lease
+	 * that it granted to the previous primary has expired.
+	 */
 	private boolean doViewChangeDeferred;
 
 	/** When the primary's process was found to be down. */
@@ -87,8 +90,8 @@ public final class ViewChange {
 	}
 
 	/**
-	 * Reset when the replica becomes normal in a view. A new primary also sends
-	 * StartView.
+	 * Reset the view change state when this replica enters normal status. If it is the
+	 * new primary, also send StartView to the others.
 	 */
 	public void becameNormal() {
 		this.recorder.becameNormal();
@@ -175,7 +178,7 @@ public final class ViewChange {
 	public void on(StartViewChange message) {
 		long view = message.header().view();
 		int from = message.header().from();
-		// The sender is in that view, so a quorum has voted to enter it
+		// Follow the sender to a later view, which needs no further vote
 		if (view > this.state.view()) {
 			enterView(view);
 		}
@@ -187,7 +190,8 @@ public final class ViewChange {
 		}
 		else if (!message.entered() && view == this.state.view()) {
 			this.votes.add(from);
-			// There is no point in waiting for a view that its own primary has abandoned
+			// The new primary has voted against its own view, so do not wait for a
+			// timeout
 			if (from == this.state.primary() && this.state.status() == Status.VIEW_CHANGE
 					&& !this.stateTransfer.isActive()) {
 				voteToLeave();
@@ -238,7 +242,8 @@ public final class ViewChange {
 		}
 		if (view == this.state.view() && this.state.status() == Status.VIEW_CHANGE) {
 			extendDeadline();
-			// Entries that the primary has appended since are fetched afterwards
+			// Fetch the log as of this StartView. Later entries are fetched in normal
+			// status
 			if (!this.stateTransfer.isActive()) {
 				this.stateTransfer.startFetch(new LogTarget(view, message.history(), message.commitNumber(),
 						message.header().from(), () -> this.state.view() == view, null));
@@ -329,9 +334,9 @@ public final class ViewChange {
 	}
 
 	/**
-	 * Abandon the view, because this replica would need a checkpoint to become its
-	 * primary. That would keep the group waiting longer than moving to the next primary,
-	 * which may already have the state.
+	 * Give up becoming the primary of this view, because this replica lags so far that it
+	 * would have to fetch a checkpoint. Moving on to the next view is likely to be
+	 * faster, because that view's primary may already have the state.
 	 */
 	private void abandonView() {
 		this.abandonedView = this.state.view();
@@ -373,7 +378,8 @@ public final class ViewChange {
 
 	private void leaveFor(long view) {
 		if (!this.state.isNormal() && this.state.witnesses().kindOf(this.state.primary()).isWitness()) {
-			// A witness skips its view as primary, so do not count that view as failed
+			// A witness always passes on its turn as primary, which must not lengthen the
+			// view change timeout as a failed view does
 			this.failedViews = Math.max(0, this.failedViews - 1);
 		}
 		recordDeparture();
@@ -447,7 +453,8 @@ public final class ViewChange {
 		}
 		DoViewChange best = this.doViewChanges.best();
 		if (best != null) {
-			// Abandon the view when far behind only if a full member has the chosen log
+			// If this replica turns out to need a checkpoint, let another member become
+			// the primary instead, provided that a full member has the chosen log
 			Runnable onFarBehind = this.doViewChanges.hasFullMemberWith(best) ? this::abandonView : null;
 			this.stateTransfer
 				.startFetch(new LogTarget(this.state.view(), best.history(), this.doViewChanges.commitNumber(),

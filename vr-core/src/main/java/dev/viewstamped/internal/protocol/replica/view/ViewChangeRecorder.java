@@ -56,8 +56,9 @@ final class ViewChangeRecorder {
 	}
 
 	/**
-	 * Record that a member has shown that it is in this replica's view. If the previous
-	 * primary does so although nobody voted, it has transferred leadership.
+	 * Record that a member has announced the view that this replica is changing to. If it
+	 * is the previous primary and no member has voted for a view change, the change is
+	 * reported as a leadership transfer.
 	 */
 	void announcedBy(int memberId) {
 		Change change = this.current;
