@@ -507,6 +507,13 @@
 			</modules>
 		</profile>
 		<profile>
+			<!-- Starts an application on each supported Spring Boot release. See verification/README.md. -->
+			<id>boot-versions</id>
+			<modules>
+				<module>verification/boot-versions</module>
+			</modules>
+		</profile>
+		<profile>
 			<!-- Runs only the simulator's random runs, searches and mutations. See verification/README.md. -->
 			<id>simulate</id>
 			<properties>

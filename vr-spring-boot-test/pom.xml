@@ -74,35 +74,4 @@
 		</plugins>
 	</build>
 
-	<profiles>
-		<profile>
-			<!-- Starts an application on each supported Spring Boot release, using the same artifacts:
-				mvn -pl vr-spring-boot-test -am -DskipTests -Pboot-versions verify -->
-			<id>boot-versions</id>
-			<build>
-				<plugins>
-					<plugin>
-						<groupId>org.apache.maven.plugins</groupId>
-						<artifactId>maven-invoker-plugin</artifactId>
-						<version>3.9.1</version>
-						<configuration>
-							<cloneProjectsTo>${project.build.directory}/it</cloneProjectsTo>
-							<localRepositoryPath>${project.build.directory}/it-repository</localRepositoryPath>
-							<settingsFile>src/it/settings.xml</settingsFile>
-							<streamLogsOnFailures>true</streamLogsOnFailures>
-						</configuration>
-						<executions>
-							<execution>
-								<goals>
-									<goal>install</goal>
-									<goal>run</goal>
-								</goals>
-							</execution>
-						</executions>
-					</plugin>
-				</plugins>
-			</build>
-		</profile>
-	</profiles>
-
 </project>

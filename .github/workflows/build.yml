@@ -50,4 +50,4 @@ jobs:
           distribution: temurin
           java-version: 17
           cache: maven
-      - run: mvn -B -ntp -pl vr-spring-boot-test -am -DskipTests -Pboot-versions verify
+      - run: mvn -B -ntp -pl verification/boot-versions -am -DskipTests -Pboot-versions verify

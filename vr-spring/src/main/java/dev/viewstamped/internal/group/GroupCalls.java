@@ -44,8 +44,8 @@ public final class GroupCalls {
 
 	/**
 	 * Return operations that send the library's calls, such as those for distributed
-	 * locks, to the local group instead of group 0. In group 0, this is {@link
-	 * #routed()}.
+	 * locks, to the local group instead of group 0. In group 0, this is
+	 * {@link #routed()}.
 	 */
 	public VrOperations local() {
 		return this.localTemplate;

@@ -280,14 +280,15 @@ class MutationTests {
 	@Tag("mutation")
 	@EnabledIfSystemProperty(named = "seeds", matches = ".+")
 	void mutationIsDetectedByRandomRuns(Mutation mutation) {
-		
-		
+
 		System.out.printf("A replica that %s: %s%n", mutation,
 				mutation.rule().isFoundBySeeds(mutation.firstSeed(), SEEDS, mutation.checks()));
 	}
 
-@Test
-void mutationsMatchTheMainSources() { MUTATIONS.forEach((mutation) -> mutation.rule().checkMatches()); }
+	@Test
+	void mutationsMatchTheMainSources() {
+		MUTATIONS.forEach((mutation) -> mutation.rule().checkMatches());
+	}
 
 	/**
 	 * A mutation and the checks that are expected to detect it. One of these checks must

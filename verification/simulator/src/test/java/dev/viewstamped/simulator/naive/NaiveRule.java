@@ -36,7 +36,9 @@ import static org.assertj.core.api.Assumptions.assumeThat;
  * A rule does not name the class that contains the snippet, so classes can be renamed,
  * moved and split. If you rename an identifier that a rule mentions, update the snippets
  * in the tests too. A rule fails if its snippet matches nowhere or more than once.
- * Compiling and loading hundreds of mutations takes minutes, so a test that uses one has the tag {@code mutation}, and runs only in a {@linkplain Thoroughness thorough} build. In the default build, {@link MutationSnippetsTests} checks the match.
+ * Compiling and loading hundreds of mutations takes minutes, so a test that uses one has
+ * the tag {@code mutation}, and runs only in a {@linkplain Thoroughness thorough} build.
+ * In the default build, {@link MutationSnippetsTests} checks the match.
  * <p>
  * The replica's own invariant checks are disabled in the mutated code, so that they
  * cannot hide a weakness of the named check. {@link #withInvariants()} enables them.

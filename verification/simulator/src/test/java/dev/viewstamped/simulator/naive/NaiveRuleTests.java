@@ -25,11 +25,11 @@ class NaiveRuleTests {
 	@Test
 	void mutationThatPassesTheTestIsNotCaught() {
 		assertThat(HARMLESS.failureOf(Passing.class, "passes")).isNull();
-		}
+	}
 
-@Test
-@Tag("thorough")
-void mutationThatIsNotCaughtFailsItsTest() {
+	@Test
+	@Tag("thorough")
+	void mutationThatIsNotCaughtFailsItsTest() {
 		assertThatExceptionOfType(AssertionError.class)
 			.isThrownBy(() -> HARMLESS.isCaughtBy(Passing.class, "passes", "AGREEMENT"));
 	}

@@ -3,9 +3,9 @@ package dev.viewstamped.internal.protocol.message;
 import java.util.UUID;
 
 /**
- * After a forced recovery, asks the new group's primary to admit an {@linkplain
- * dev.viewstamped.internal.protocol.model.GroupAncestry#absent() absent} member as a
- * standby. Not in the paper.
+ * After a forced recovery, asks the new group's primary to admit an
+ * {@linkplain dev.viewstamped.internal.protocol.model.GroupAncestry#absent() absent}
+ * member as a standby. Not in the paper.
  *
  * @param header the sender, with the ID that it had in the old group
  * @param processId the ID of its process

@@ -32,8 +32,8 @@ import org.springframework.util.Assert;
 
 /**
  * Priority queue of timers in the replicated state. A timer's ID starts with its due
- * time, so the map is ordered by time. The keys do not contain a partition, so {@link
- * TimerOwners} lists the timers that must move with a partition to another group.
+ * time, so the map is ordered by time. The keys do not contain a partition, so
+ * {@link TimerOwners} lists the timers that must move with a partition to another group.
  */
 final class TimerQueue implements AttachedEntries {
 

@@ -57,8 +57,8 @@ final class WaitingTimers {
 	}
 
 	/**
-	 * Remove a timer that is no longer stored under this queue key. Unlike {@link
-	 * #remove}, this also drops its priority for partition locks.
+	 * Remove a timer that is no longer stored under this queue key. Unlike
+	 * {@link #remove}, this also drops its priority for partition locks.
 	 */
 	void forget(UUID position) {
 		remove(position);

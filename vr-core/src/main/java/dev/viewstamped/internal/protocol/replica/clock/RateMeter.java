@@ -35,9 +35,9 @@ public final class RateMeter {
 	private static final int MIN_ROUND_TRIPS_APART = 50;
 
 	/**
-	 * The number of sampling periods to retain. It exceeds {@link
-	 * #MIN_ROUND_TRIPS_APART}, so that a rate can be measured even if a round trip takes
-	 * a whole period.
+	 * The number of sampling periods to retain. It exceeds
+	 * {@link #MIN_ROUND_TRIPS_APART}, so that a rate can be measured even if a round trip
+	 * takes a whole period.
 	 */
 	private static final int RETAINED_PERIODS = 64;
 

@@ -61,8 +61,8 @@ public final class Peer {
 	boolean disconnected;
 
 	/**
-	 * When the peer was last seen to have exited or to have no state. Reset to {@link
-	 * #NEVER} when it sends a message as a replica with state.
+	 * When the peer was last seen to have exited or to have no state. Reset to
+	 * {@link #NEVER} when it sends a message as a replica with state.
 	 */
 	long statelessNanos = NEVER;
 
