@@ -74,8 +74,8 @@
 		<excludedGroups>thorough,mutation</excludedGroups>
 		<!-- When to show what tests print: "on-failure" or "always". -->
 		<test.output>on-failure</test.output>
-		<!-- Whether to print a line for each test class. -->
-		<test.progress>false</test.progress>
+		<!-- Whether to omit the lines for each test class. -->
+		<test.quiet>true</test.quiet>
 	</properties>
 
 	<dependencyManagement>
@@ -220,7 +220,7 @@
 				<checks.format.phase>validate</checks.format.phase>
 				<checks.bytecode/>
 				<test.forks>3</test.forks>
-				<test.progress>true</test.progress>
+				<test.quiet>false</test.quiet>
 				<excludedGroups/>
 			</properties>
 		</profile>
@@ -234,7 +234,7 @@
 			<properties>
 				<excludedGroups/>
 				<test.output>always</test.output>
-				<test.progress>true</test.progress>
+				<test.quiet>false</test.quiet>
 				<!-- A class is in only one module. The build of vr-core checks that each selected test exists. -->
 				<surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
 			</properties>
@@ -479,7 +479,7 @@
 			<properties>
 				<skipTests>true</skipTests>
 				<test.output>always</test.output>
-				<test.progress>true</test.progress>
+				<test.quiet>false</test.quiet>
 			</properties>
 			<modules>
 				<module>sample-config-service/src/comparison</module>
@@ -491,7 +491,7 @@
 			<properties>
 				<skipTests>true</skipTests>
 				<test.output>always</test.output>
-				<test.progress>true</test.progress>
+				<test.quiet>false</test.quiet>
 			</properties>
 		</profile>
 		<profile>
@@ -500,7 +500,7 @@
 			<properties>
 				<skipTests>true</skipTests>
 				<test.output>always</test.output>
-				<test.progress>true</test.progress>
+				<test.quiet>false</test.quiet>
 			</properties>
 			<modules>
 				<module>verification/stacks</module>
@@ -519,7 +519,7 @@
 			<properties>
 				<skipTests>true</skipTests>
 				<test.output>always</test.output>
-				<test.progress>true</test.progress>
+				<test.quiet>false</test.quiet>
 			</properties>
 		</profile>
 	</profiles>
@@ -708,7 +708,9 @@
 					<includes>
 						<include>**/*Tests.java</include>
 					</includes>
-					<printSummary>${test.progress}</printSummary>
+					<statelessTestsetInfoReporter>
+						<disable>${test.quiet}</disable>
+					</statelessTestsetInfoReporter>
 					<trimStackTrace>false</trimStackTrace>
 					<!-- The short test classes, which are in the first packages, run last. -->
 					<forkCount>${test.forks}</forkCount>

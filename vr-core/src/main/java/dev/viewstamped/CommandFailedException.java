@@ -8,9 +8,10 @@ import org.jspecify.annotations.Nullable;
  * Sending the command again counts as a new command.
  * <p>
  * If the handler's exception is one of the {@link ExceptionTypes}, the cause is a copy of
- * it, and a handler method that was called directly throws that copy instead. Unless the
- * application refused the call on purpose, the message names the command, the code, the
- * member whose log has the stack trace, and the trace ID.
+ * it, and a handler method that was called directly throws that copy instead. For an
+ * exception that the application did not mean for its callers, the message names the
+ * command, the {@linkplain #getCode() error code}, the member whose log has the stack
+ * trace, and the trace ID.
  * <p>
  * If Spring MVC maps the handler's exception to an HTTP status, for example through
  * {@code @ResponseStatus}, a controller that propagates this exception responds with that

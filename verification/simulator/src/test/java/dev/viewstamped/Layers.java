@@ -38,7 +38,7 @@ public final class Layers {
 			below("internal.feature.", "event timer idempotency maintenance activity certificate backup", "lock",
 					"leader layout"),
 			// vr-spring-boot-autoconfigure
-			below("internal.", "embedded.demo spi.actuate"),
+			below("internal.", "embedded.demo spi.actuate boot.address", "spi.boot"),
 			below("internal.boot.", "config diagnostics", "actuate", "web", "console", "context", "feature"),
 			below("", "autoconfigure", "internal.embedded"),
 			// vr-spring-boot-test

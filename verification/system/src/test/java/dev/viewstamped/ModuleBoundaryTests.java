@@ -62,9 +62,10 @@ class ModuleBoundaryTests {
 		assertThat(LibraryClasses.ALL.stream()
 			.filter((type) -> type.getName().startsWith(SPI) && type.isTopLevelClass()
 					&& type.getModifiers().contains(JavaModifier.PUBLIC))
-			.map((type) -> type.getName().substring(INTERNAL.length())))
+			.map((type) -> type.getName().substring(SPI.length())))
 			.as("The SPI stays short. List a new type in spi.txt, or keep it in the engine")
-			.containsExactlyInAnyOrderElementsOf(listedFor("all"));
+			.containsExactlyInAnyOrderElementsOf(
+					Page.read(Path.of("src/test/resources/dev/viewstamped/spi.txt")).lines().toList());
 	}
 
 	@ParameterizedTest
@@ -73,9 +74,8 @@ class ModuleBoundaryTests {
 		assertThat(usedBy(module).filter((type) -> !LibraryClasses.moduleOf(type).equals(module))
 			.filter((type) -> type.getName().startsWith(INTERNAL) ? !type.getName().startsWith(SPI)
 					: LibraryClasses.isInIntegration(type))
-			.map((type) -> type.getName().replace(INTERNAL, "").replaceAll("\\$.*", ""))
-			.distinct()).as("The types of other modules that %s uses besides the API and the SPI", module)
-			.containsExactlyInAnyOrderElementsOf(listedFor(module));
+			.map(JavaClass::getName)
+			.distinct()).as("The types of other modules that %s uses besides the API and the SPI", module).isEmpty();
 	}
 
 	/**
@@ -92,16 +92,6 @@ class ModuleBoundaryTests {
 			.flatMap((file) -> IMPORT.matcher(Page.read(file)).results())
 			.map((match) -> LibraryClasses.ALL.get(match.group(1)));
 		return Stream.concat(compiled, imported);
-	}
-
-	private static List<String> listedFor(String section) {
-		return Page.read(Path.of("src/test/resources/dev/viewstamped/spi.txt"))
-			.lines()
-			.filter((line) -> !line.startsWith("#"))
-			.dropWhile((line) -> !line.equals("[" + section + "]"))
-			.skip(1)
-			.takeWhile((line) -> !line.isEmpty())
-			.toList();
 	}
 
 	private static String[] artifactElements() {

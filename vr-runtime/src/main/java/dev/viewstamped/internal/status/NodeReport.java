@@ -9,6 +9,7 @@ import dev.viewstamped.internal.protocol.model.MemberKind;
 import dev.viewstamped.internal.protocol.replica.port.ClockReport;
 import dev.viewstamped.internal.protocol.replica.port.PeerReport;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
+import dev.viewstamped.internal.spi.platform.ReplicaView;
 import dev.viewstamped.internal.storage.StorageReport;
 import dev.viewstamped.internal.transport.ConnectionReport;
 import dev.viewstamped.internal.transport.TransportCounters;
@@ -107,6 +108,14 @@ public record NodeReport(String group, @Nullable ReplicaReport replica, int prim
 	static boolean isCutOff(ReplicaReport replica, List<ConnectionReport> connections) {
 		return connections.stream()
 			.anyMatch((connection) -> connection.memberId() == replica.primary() && !connection.connected());
+	}
+
+	/**
+	 * Return the part of this report that a platform can see, or {@code null} in client
+	 * mode.
+	 */
+	public @Nullable ReplicaView replicaView() {
+		return (this.replica != null) ? new ReplicaView(this.replica, status().isPrimary()) : null;
 	}
 
 }

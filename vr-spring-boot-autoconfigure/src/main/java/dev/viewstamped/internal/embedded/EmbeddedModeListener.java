@@ -4,9 +4,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 
-import dev.viewstamped.internal.boot.config.OnFullReplicaCondition;
 import dev.viewstamped.internal.boot.config.VrPropertiesCheck;
 import dev.viewstamped.internal.spi.StartupException;
+import dev.viewstamped.internal.spi.boot.OnFullReplicaCondition;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 

@@ -33,6 +33,7 @@ import dev.viewstamped.internal.shard.routing.ShardLink;
 import dev.viewstamped.internal.spi.CandidateBean;
 import dev.viewstamped.internal.spi.GroupContext;
 import dev.viewstamped.internal.spi.GroupExtension;
+import dev.viewstamped.internal.spi.ManagedReplica;
 import dev.viewstamped.internal.spi.Stage;
 import dev.viewstamped.internal.spi.StartupException;
 import dev.viewstamped.internal.spi.log.LogQueue;
@@ -409,6 +410,10 @@ public final class ReplicaGroup implements GroupContext, AutoCloseable {
 	}
 
 	@Override
+	public ManagedReplica managedReplica() {
+		return new ManagedReplica(this.runtime);
+	}
+
 	public NodeRuntime node() {
 		return this.runtime;
 	}

@@ -5,7 +5,6 @@ import java.util.Optional;
 import dev.viewstamped.GroupMonitor;
 import dev.viewstamped.ReplicatedState;
 import dev.viewstamped.VrOperations;
-import dev.viewstamped.internal.runtime.VrNode;
 import dev.viewstamped.internal.spi.thread.Worker;
 import org.jspecify.annotations.Nullable;
 
@@ -25,11 +24,7 @@ public interface GroupContext {
 
 	GroupMonitor monitor();
 
-	/**
-	 * Return the management interface of the local replica or client. Its status reports
-	 * are meant only for integrations with a platform such as Kubernetes.
-	 */
-	VrNode node();
+	ManagedReplica managedReplica();
 
 	/**
 	 * Return whether this process is a witness, which runs no handlers and sends no

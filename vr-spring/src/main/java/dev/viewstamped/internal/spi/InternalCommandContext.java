@@ -1,7 +1,6 @@
 package dev.viewstamped.internal.spi;
 
 import dev.viewstamped.CommandContext;
-import dev.viewstamped.internal.map.key.Partition;
 import dev.viewstamped.internal.protocol.state.StateSize;
 import org.jspecify.annotations.Nullable;
 
@@ -50,14 +49,6 @@ public interface InternalCommandContext extends CommandContext {
 	 * @return the excess in bytes, or 0 if the changes fit
 	 */
 	long quotaExcessBytes();
-
-	/**
-	 * Put a background job in the queue for a partition that a transaction has locked.
-	 * Later calls wait briefly behind it, so that they cannot starve the job.
-	 * @param job identifies the job, which gives up any earlier place in a queue
-	 * @param partition the partition, or {@code null} for none
-	 */
-	void reserve(Object job, @Nullable Partition partition);
 
 	static InternalCommandContext of(CommandContext context) {
 		return (InternalCommandContext) context;

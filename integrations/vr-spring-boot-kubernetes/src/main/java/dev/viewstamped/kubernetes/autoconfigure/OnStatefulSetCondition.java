@@ -1,6 +1,6 @@
 package dev.viewstamped.kubernetes.autoconfigure;
 
-import dev.viewstamped.internal.boot.config.StatefulSetPod;
+import dev.viewstamped.internal.spi.boot.StatefulSetPod;
 
 import org.springframework.boot.autoconfigure.condition.ConditionMessage;
 import org.springframework.boot.autoconfigure.condition.ConditionOutcome;

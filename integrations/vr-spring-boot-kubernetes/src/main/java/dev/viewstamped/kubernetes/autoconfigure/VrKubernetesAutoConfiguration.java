@@ -4,20 +4,19 @@ import java.util.Objects;
 
 import dev.viewstamped.autoconfigure.VrAutoConfiguration;
 import dev.viewstamped.autoconfigure.VrProperties;
-import dev.viewstamped.internal.boot.config.OnDeploymentCondition;
-import dev.viewstamped.internal.boot.config.OnFullReplicaCondition;
-import dev.viewstamped.internal.boot.config.PodAddresses;
-import dev.viewstamped.internal.boot.config.StatefulSetPod;
 import dev.viewstamped.internal.feature.kubernetes.BootstrapMarker;
 import dev.viewstamped.internal.feature.kubernetes.DeploymentPods;
 import dev.viewstamped.internal.feature.kubernetes.KubernetesCluster;
 import dev.viewstamped.internal.feature.kubernetes.KubernetesExtension;
 import dev.viewstamped.internal.feature.kubernetes.PodDeparture;
-import dev.viewstamped.internal.group.LinkSettings;
 import dev.viewstamped.internal.spi.GroupContext;
 import dev.viewstamped.internal.spi.GroupExtension;
+import dev.viewstamped.internal.spi.boot.OnDeploymentCondition;
+import dev.viewstamped.internal.spi.boot.OnFullReplicaCondition;
+import dev.viewstamped.internal.spi.boot.StatefulSetPod;
 import dev.viewstamped.internal.spi.platform.Departure;
 import dev.viewstamped.internal.spi.platform.GroupControllers;
+import dev.viewstamped.internal.spi.platform.PodAddresses;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.ConfigBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
@@ -85,7 +84,10 @@ public final class VrKubernetesAutoConfiguration {
 
 	private static String markerName(VrKubernetesProperties properties, VrProperties vr) {
 		String configured = properties.bootstrapMarker();
-		return (configured != null) ? configured : LinkSettings.nameOf("vr-cluster", vr.groups().number());
+		if (configured != null) {
+			return configured;
+		}
+		return (vr.groups().number() == 0) ? "vr-cluster" : "vr-cluster-" + vr.groups().number();
 	}
 
 	@Bean

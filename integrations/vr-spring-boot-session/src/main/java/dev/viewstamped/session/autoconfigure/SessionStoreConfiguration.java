@@ -5,6 +5,7 @@ import dev.viewstamped.internal.spi.GroupContext;
 import dev.viewstamped.internal.spi.GroupExtension;
 import dev.viewstamped.internal.spi.actuate.MeterContributor;
 
+import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
@@ -20,10 +21,11 @@ class SessionStoreConfiguration {
 	}
 
 	@Bean
-	MeterContributor vrSessionMeters(GroupContext group) {
-		return (meters) -> group.extension(SessionStore.class)
-			.filter((sessions) -> group.hasFullReplica())
-			.ifPresent((sessions) -> meters.counter("vr.http.sessions.evicted",
+	MeterContributor vrSessionMeters(ObjectProvider<GroupContext> groups) {
+		return (meters) -> groups.stream()
+			.filter(GroupContext::hasFullReplica)
+			.flatMap((group) -> group.extension(SessionStore.class).stream())
+			.forEach((sessions) -> meters.counter("vr.http.sessions.evicted",
 					"Anonymous HTTP sessions that the state quota evicted while this replica was the primary", sessions,
 					SessionStore::evictions));
 	}

@@ -160,7 +160,7 @@ class GroupsMutationTests {
 					NaiveRule.replace("scope().viewOf(partition, \"level\", this)", "this"),
 					"transactionSeesTheLevelAtWhichAParticipantHasMigrated", 0, "S20-LEVEL"),
 			new Mutation("reserves no partition for a job",
-					NaiveRule.replace("InternalCommandContext.of(context).reserve(job, batch.awaited());", ""),
+					NaiveRule.replace("JobContext.of(context).reserve(job, batch.awaited());", ""),
 					"migrationGetsItsTurnAtAPartitionInConstantDemand", 0, "L10-LIVENESS-SETTLED"),
 			new Mutation("compares all migrations that it has ever run", NaiveRule.replace(
 					"return this.context.obstacleToForeignChanges(head);",

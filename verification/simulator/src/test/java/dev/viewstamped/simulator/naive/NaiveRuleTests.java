@@ -41,6 +41,7 @@ class NaiveRuleTests {
 	}
 
 	@Test
+	@Tag("mutation")
 	void undersizedQuorumIsDetectedByRandomRuns() {
 		NaiveRule.replace("configuration.replicationQuorum(),", "(configuration.size() + 1) / 2,")
 			.isFoundBySeeds(1, 100, "QUORUM");

@@ -1,7 +1,5 @@
 package dev.viewstamped.internal.spi.platform;
 
-import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
-
 /**
  * Prevents a replica from bootstrapping a new, empty group when an external record shows
  * that the group already existed. When all members start without state, none of them can
@@ -32,7 +30,7 @@ public interface BootstrapGuard {
 	 * has recorded the newly formed group. Without that record, it could not detect that
 	 * all members have lost their state, including acknowledged commands.
 	 */
-	default boolean admitsTraffic(ReplicaReport replica) {
+	default boolean admitsTraffic(ReplicaView replica) {
 		return true;
 	}
 

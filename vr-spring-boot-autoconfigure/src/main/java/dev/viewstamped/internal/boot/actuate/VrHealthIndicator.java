@@ -15,6 +15,7 @@ import dev.viewstamped.internal.protocol.state.StateQuota;
 import dev.viewstamped.internal.protocol.state.StateQuota.Usage;
 import dev.viewstamped.internal.runtime.VrNode;
 import dev.viewstamped.internal.spi.platform.BootstrapGuard;
+import dev.viewstamped.internal.spi.platform.ReplicaView;
 import dev.viewstamped.internal.status.NodeReport;
 import dev.viewstamped.internal.status.TimeWarnings;
 import dev.viewstamped.internal.status.VoterWarnings;
@@ -66,7 +67,8 @@ public class VrHealthIndicator extends AbstractHealthIndicator {
 	protected void doHealthCheck(Health.Builder builder) {
 		NodeReport report = this.node.report();
 		ReplicaReport replica = report.replica();
-		boolean admitted = replica == null || this.guards.stream().allMatch((guard) -> guard.admitsTraffic(replica));
+		ReplicaView view = report.replicaView();
+		boolean admitted = view == null || this.guards.stream().allMatch((guard) -> guard.admitsTraffic(view));
 		String reason = report.isAvailable() ? this.obstacle.get() : null;
 		if (report.isAvailable() && admitted && reason == null) {
 			builder.up();

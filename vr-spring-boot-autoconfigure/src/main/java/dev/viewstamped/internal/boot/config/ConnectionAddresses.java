@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 import dev.viewstamped.autoconfigure.VrConnectionDetails;
+import dev.viewstamped.internal.boot.address.MemberEntry;
 import dev.viewstamped.internal.transport.MemberAddresses;
 
 /**

@@ -11,6 +11,7 @@ import java.util.regex.Pattern;
 
 import dev.viewstamped.autoconfigure.VrDiscovery;
 import dev.viewstamped.autoconfigure.VrProperties;
+import dev.viewstamped.internal.boot.address.MemberEntry;
 import dev.viewstamped.internal.protocol.discovery.DiscoveryOptions;
 import dev.viewstamped.internal.runtime.DiscoverySettings;
 import dev.viewstamped.internal.spi.StartupException;

@@ -4,6 +4,9 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 import dev.viewstamped.internal.spi.StartupException;
+import dev.viewstamped.internal.spi.boot.OnDeploymentCondition;
+import dev.viewstamped.internal.spi.boot.OnFullReplicaCondition;
+import dev.viewstamped.internal.spi.boot.StatefulSetPod;
 
 import org.springframework.beans.factory.config.BeanFactoryPostProcessor;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;

@@ -3,6 +3,7 @@ package dev.viewstamped.internal.boot.config;
 import java.util.List;
 import java.util.function.Supplier;
 
+import dev.viewstamped.internal.boot.address.MemberEntry;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.core.env.Environment;

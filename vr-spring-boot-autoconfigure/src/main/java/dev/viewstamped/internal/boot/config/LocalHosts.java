@@ -10,6 +10,8 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
+import dev.viewstamped.internal.boot.address.MemberEntry;
+
 /**
  * Finds this machine's host names and IP addresses, and determines whether a host is
  * local.

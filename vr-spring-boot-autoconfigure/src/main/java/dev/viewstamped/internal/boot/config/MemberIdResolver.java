@@ -4,7 +4,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 
+import dev.viewstamped.internal.boot.address.MemberEntry;
 import dev.viewstamped.internal.spi.StartupException;
+import dev.viewstamped.internal.spi.platform.PodName;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.core.env.Environment;

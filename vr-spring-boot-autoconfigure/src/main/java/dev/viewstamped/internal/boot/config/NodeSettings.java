@@ -18,6 +18,7 @@ import dev.viewstamped.autoconfigure.VrProperties.Bootstrap;
 import dev.viewstamped.autoconfigure.VrProperties.Mode;
 import dev.viewstamped.autoconfigure.VrProperties.StorageMode;
 import dev.viewstamped.autoconfigure.VrProperties.Witness.Keep;
+import dev.viewstamped.internal.boot.address.MemberEntry;
 import dev.viewstamped.internal.feature.backup.RestoreFile;
 import dev.viewstamped.internal.group.LinkSettings;
 import dev.viewstamped.internal.protocol.client.ClientOptions;

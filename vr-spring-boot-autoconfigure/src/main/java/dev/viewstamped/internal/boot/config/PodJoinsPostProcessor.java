@@ -3,6 +3,9 @@ package dev.viewstamped.internal.boot.config;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
+import dev.viewstamped.internal.spi.boot.OnFullReplicaCondition;
+import dev.viewstamped.internal.spi.boot.StatefulSetPod;
+import dev.viewstamped.internal.spi.platform.PodAddresses;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.boot.EnvironmentPostProcessor;

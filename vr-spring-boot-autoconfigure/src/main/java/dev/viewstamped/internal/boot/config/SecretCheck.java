@@ -3,6 +3,7 @@ package dev.viewstamped.internal.boot.config;
 import java.util.List;
 
 import dev.viewstamped.autoconfigure.VrProperties.Transport;
+import dev.viewstamped.internal.boot.address.MemberEntry;
 import dev.viewstamped.internal.spi.StartupException;
 
 /**

@@ -14,6 +14,7 @@ import dev.viewstamped.autoconfigure.VrProperties.StorageMode;
 import dev.viewstamped.autoconfigure.VrProperties.Timing;
 import dev.viewstamped.autoconfigure.VrProperties.Transport;
 import dev.viewstamped.autoconfigure.VrProperties.Upgrade;
+import dev.viewstamped.internal.boot.address.MemberEntry;
 import dev.viewstamped.internal.protocol.model.Placement;
 import dev.viewstamped.internal.protocol.replica.port.UpgradeOptions;
 import dev.viewstamped.internal.shard.model.Directory;

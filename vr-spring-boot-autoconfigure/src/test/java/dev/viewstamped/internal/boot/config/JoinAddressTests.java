@@ -2,6 +2,7 @@ package dev.viewstamped.internal.boot.config;
 
 import java.util.List;
 
+import dev.viewstamped.internal.boot.address.MemberEntry;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -3,6 +3,7 @@ package dev.viewstamped.internal.boot.config;
 import java.util.List;
 import java.util.Set;
 
+import dev.viewstamped.internal.boot.address.MemberEntry;
 import dev.viewstamped.internal.spi.StartupException;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;

@@ -5,6 +5,7 @@ import java.util.Properties;
 import java.util.UUID;
 
 import dev.viewstamped.autoconfigure.VrProperties;
+import dev.viewstamped.internal.boot.address.MemberEntry;
 import dev.viewstamped.internal.protocol.model.Build;
 import dev.viewstamped.internal.protocol.model.Versions;
 import dev.viewstamped.internal.protocol.replica.port.UpgradeOptions;

@@ -1,5 +1,6 @@
 package dev.viewstamped.internal.boot.config;
 
+import dev.viewstamped.internal.spi.boot.StatefulSetPod;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.boot.Banner;

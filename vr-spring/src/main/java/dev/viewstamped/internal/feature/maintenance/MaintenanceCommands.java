@@ -11,6 +11,7 @@ import dev.viewstamped.CommandContext;
 import dev.viewstamped.ReplicatedCommand;
 import dev.viewstamped.ReplicatedName;
 import dev.viewstamped.UniqueIndexViolationException;
+import dev.viewstamped.internal.handler.execution.JobContext;
 import dev.viewstamped.internal.map.MapIndex;
 import dev.viewstamped.internal.map.MapStatus.IndexStatus;
 import dev.viewstamped.internal.map.MapStatus.MigrationStatus;
@@ -91,7 +92,7 @@ public final class MaintenanceCommands {
 			work.onWritten(
 					() -> this.affordableEntries.put(job, batch.entriesWithin(TOTAL_TIME_FACTOR * this.maxBatchNanos)));
 		}
-		InternalCommandContext.of(context).reserve(job, batch.awaited());
+		JobContext.of(context).reserve(job, batch.awaited());
 		return batch.isBlocked() ? RunBatch.BLOCKED : batch.entries();
 	}
 

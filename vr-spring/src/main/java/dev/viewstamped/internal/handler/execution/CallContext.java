@@ -27,7 +27,7 @@ import org.springframework.util.Assert;
  * its op-number, time and ID, and passes what it schedules and publishes to the
  * {@link Plugins}.
  */
-public final class CallContext implements InternalCommandContext {
+public final class CallContext implements InternalCommandContext, JobContext {
 
 	private final CommandOrigin origin;
 

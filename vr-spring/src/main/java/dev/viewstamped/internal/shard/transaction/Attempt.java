@@ -42,8 +42,9 @@ final class Attempt {
 	private static final int MAX_TURNS = 64;
 
 	/**
-	 * How long an attempt keeps running further commands under the same locks. After that
-	 * it runs only one more, so that requests waiting for the locks do not time out.
+	 * How long a transaction that holds its partition locks also runs queued commands
+	 * that need the same partitions. The limit keeps other requests for these partitions
+	 * from timing out.
 	 */
 	private static final long MAX_SHARED_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
 

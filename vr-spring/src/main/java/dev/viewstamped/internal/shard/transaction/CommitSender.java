@@ -69,8 +69,8 @@ public final class CommitSender {
 						(wasLocked) -> this.acknowledged.add(key), (failure) -> retry(key));
 		}
 		else {
-			// The participant has left the directory, which a group does only after it
-			// has applied every decision for it
+			// Count the decision as acknowledged, because a group is removed from the
+			// directory only after it has applied all decisions sent to it
 			this.acknowledged.add(key);
 		}
 	}

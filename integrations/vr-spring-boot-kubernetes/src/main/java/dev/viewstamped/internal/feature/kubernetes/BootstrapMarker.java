@@ -1,16 +1,10 @@
 package dev.viewstamped.internal.feature.kubernetes;
 
-import java.util.UUID;
-
-import dev.viewstamped.GroupCondition.Code;
 import dev.viewstamped.internal.feature.kubernetes.Marker.State;
-import dev.viewstamped.internal.protocol.message.Header;
-import dev.viewstamped.internal.protocol.replica.port.Condition;
-import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
 import dev.viewstamped.internal.spi.log.NonBlockingLog;
 import dev.viewstamped.internal.spi.platform.BootstrapGuard;
 import dev.viewstamped.internal.spi.platform.ControllerReport;
-import dev.viewstamped.internal.status.NodeReport;
+import dev.viewstamped.internal.spi.platform.ReplicaView;
 import org.apache.commons.logging.Log;
 import org.jspecify.annotations.Nullable;
 
@@ -40,7 +34,7 @@ public final class BootstrapMarker implements BootstrapGuard {
 	 * The ID of the group that is already recorded in the bootstrap ConfigMap, or that
 	 * needs no record because the ConfigMap does not exist.
 	 */
-	private volatile @Nullable UUID settled;
+	private volatile @Nullable String settled;
 
 	private volatile @Nullable String refusal;
 
@@ -111,8 +105,8 @@ public final class BootstrapMarker implements BootstrapGuard {
 	 * traffic until the marker records the bootstrap.
 	 */
 	@Override
-	public boolean admitsTraffic(ReplicaReport replica) {
-		return replica.groupId().equals(this.settled) || !replica.membership().formedGroup();
+	public boolean admitsTraffic(ReplicaView replica) {
+		return (this.settled != null && this.settled.equals(replica.groupId())) || !replica.formedGroup();
 	}
 
 	/**
@@ -121,32 +115,29 @@ public final class BootstrapMarker implements BootstrapGuard {
 	 * @return the reason why the marker cannot be updated, or
 	 * {@link ReconcilerAction#NONE}
 	 */
-	ReconcilerAction advance(NodeReport node) {
-		ReplicaReport report = node.replica();
-		if (report == null || report.groupId().equals(this.settled)) {
+	ReconcilerAction advance(@Nullable ReplicaView replica) {
+		if (replica == null) {
 			return ReconcilerAction.NONE;
 		}
-		if (report.groupId().equals(Header.NO_GROUP)) {
-			return withoutGroup(report.condition());
+		String groupId = replica.groupId();
+		if (groupId == null) {
+			return withoutGroup(replica);
+		}
+		if (groupId.equals(this.settled)) {
+			return ReconcilerAction.NONE;
 		}
 		Marker marker = this.store.readMarker();
 		if (marker == null) {
-			this.settled = report.groupId();
+			this.settled = groupId;
 			return ReconcilerAction.NONE;
 		}
-		String groupId = Header.format(report.groupId());
+
 		if (marker.state() == State.FORMED && marker.groupId().equals(groupId)) {
-			this.settled = report.groupId();
+			this.settled = groupId;
 			return ReconcilerAction.NONE;
 		}
-		boolean succeeded = report.membership()
-			.recovery()
-			.ancestry()
-			.predecessors()
-			.stream()
-			.map(Header::format)
-			.anyMatch(marker.groupId()::equals);
-		boolean unrelated = marker.state() == State.FORMED && !succeeded;
+
+		boolean unrelated = marker.state() == State.FORMED && !replica.succeeds(marker.groupId());
 		Marker earlier = this.replaceable;
 		if (unrelated && (earlier == null || !earlier.groupId().equals(marker.groupId()))) {
 			return new ReconcilerAction.Wait("marker-mismatch",
@@ -154,12 +145,12 @@ public final class BootstrapMarker implements BootstrapGuard {
 							+ groupId
 							+ ". If the earlier group was discarded on purpose, set the marker's state to NEW");
 		}
-		return node.status().isPrimary() ? recordBootstrap(marker, report.groupId(), unrelated) : ReconcilerAction.NONE;
+		return replica.isPrimary() ? recordBootstrap(marker, groupId, unrelated) : ReconcilerAction.NONE;
 	}
 
-	void reconcile(NodeReport node) {
+	void reconcile(@Nullable ReplicaView replica) {
 		try {
-			this.status.recordDecision(advance(node));
+			this.status.recordDecision(advance(replica));
 		}
 		catch (RuntimeException ex) {
 			this.status.recordFailure("api-error", "The marker cannot be read or written: " + ex.getMessage());
@@ -175,15 +166,14 @@ public final class BootstrapMarker implements BootstrapGuard {
 		return this.status.report();
 	}
 
-	private ReconcilerAction withoutGroup(@Nullable Condition condition) {
+	private ReconcilerAction withoutGroup(ReplicaView replica) {
 		String reason = this.refusal;
-		return (reason != null && condition != null && condition.code() == Code.STATE_LOST)
+		return (reason != null && replica.hasLostState())
 				? new ReconcilerAction.Wait("marker-refuses", "The " + this.name + " " + reason)
 				: ReconcilerAction.NONE;
 	}
 
-	private ReconcilerAction recordBootstrap(Marker marker, UUID formed, boolean stateLost) {
-		String groupId = Header.format(formed);
+	private ReconcilerAction recordBootstrap(Marker marker, String groupId, boolean stateLost) {
 		if (!this.store.writeMarker(new Marker(State.FORMED, groupId, marker.version()))) {
 			return new ReconcilerAction.Wait("marker-conflict",
 					"The " + this.name + " was modified concurrently; retrying");
@@ -192,7 +182,7 @@ public final class BootstrapMarker implements BootstrapGuard {
 			logger.warn("The state of group " + marker.groupId() + " is lost, because all of its pods have stopped");
 		}
 		logger.info("The " + this.name + " now records that group " + groupId + " was formed");
-		this.settled = formed;
+		this.settled = groupId;
 		return ReconcilerAction.NONE;
 	}
 

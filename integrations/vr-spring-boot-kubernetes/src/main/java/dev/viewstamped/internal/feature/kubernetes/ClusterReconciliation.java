@@ -2,18 +2,16 @@ package dev.viewstamped.internal.feature.kubernetes;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.function.LongSupplier;
 
-import dev.viewstamped.internal.boot.config.PodAddresses;
-import dev.viewstamped.internal.protocol.message.OperatorCommand;
-import dev.viewstamped.internal.protocol.message.OperatorReply;
-import dev.viewstamped.internal.protocol.message.OperatorReply.Outcome;
-import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
-import dev.viewstamped.internal.runtime.VrNode;
+import dev.viewstamped.internal.spi.ManagedReplica;
 import dev.viewstamped.internal.spi.platform.ControllerReport;
 import dev.viewstamped.internal.spi.platform.GroupControllers;
-import dev.viewstamped.internal.status.NodeReport;
+import dev.viewstamped.internal.spi.platform.PodAddresses;
+import dev.viewstamped.internal.spi.platform.ReplicaView;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,7 +30,7 @@ final class ClusterReconciliation implements GroupControllers {
 
 	private static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(30);
 
-	private final VrNode node;
+	private final ManagedReplica node;
 
 	private final Cluster cluster;
 
@@ -52,7 +50,7 @@ final class ClusterReconciliation implements GroupControllers {
 
 	private long notBeforeNanos;
 
-	ClusterReconciliation(VrNode node, Cluster cluster, BootstrapMarker marker, PodAddresses addresses,
+	ClusterReconciliation(ManagedReplica node, Cluster cluster, BootstrapMarker marker, PodAddresses addresses,
 			long gracePeriodNanos, LongSupplier nanoTime) {
 		this.node = node;
 		this.cluster = cluster;
@@ -64,17 +62,17 @@ final class ClusterReconciliation implements GroupControllers {
 	}
 
 	void reconcile() {
-		this.marker.reconcile(this.node.report());
+		this.marker.reconcile(this.node.view());
 		if (isRequestInFlight() || this.nanoTime.getAsLong() - this.notBeforeNanos < 0) {
 			return;
 		}
 		ReconcilerStatus current = this.membershipStatus;
 		try {
-			ReplicaReport replica = ifPrimary(this.node.report());
+			ReplicaView replica = ifPrimary(this.node.view());
 			ObservedStatefulSet set = null;
 			if (replica != null) {
 				set = this.cluster.read();
-				replica = ifPrimary(this.node.report());
+				replica = ifPrimary(this.node.view());
 			}
 			if (!perform(this.membership.reconcile(set, replica, this.nanoTime.getAsLong()), set, current)) {
 				current = this.rolloutStatus;
@@ -87,8 +85,8 @@ final class ClusterReconciliation implements GroupControllers {
 		}
 	}
 
-	static @Nullable ReplicaReport ifPrimary(NodeReport report) {
-		return report.status().isPrimary() ? report.replica() : null;
+	static @Nullable ReplicaView ifPrimary(@Nullable ReplicaView replica) {
+		return (replica != null && replica.isPrimary()) ? replica : null;
 	}
 
 	private void backOff() {
@@ -104,24 +102,23 @@ final class ClusterReconciliation implements GroupControllers {
 			return true;
 		}
 		this.pendingRequest = null;
-		current.response().whenComplete((reply, ex) -> finish(current, reply, ex));
+		try {
+			current.response()
+				.join()
+				.ifPresentOrElse(
+						(refusal) -> fail(current, "refused",
+								"The group refused to " + current.action() + ": " + refusal),
+						() -> current.status().recordAction(current.action()));
+		}
+		catch (CompletionException ex) {
+			fail(current, "no-answer", "No response to the request to " + current.action() + ": " + ex.getCause());
+		}
 		return false;
 	}
 
-	private void finish(PendingRequest current, @Nullable OperatorReply reply, @Nullable Throwable failure) {
-		if (reply != null && reply.outcome() == Outcome.ACCEPTED) {
-			current.status().recordAction(current.action());
-			return;
-		}
+	private void fail(PendingRequest request, String code, String message) {
 		backOff();
-		if (reply != null) {
-			current.status()
-				.recordFailure("refused", "The group refused to " + current.action() + ": " + reply.message());
-		}
-		else {
-			current.status()
-				.recordFailure("no-answer", "No response to the request to " + current.action() + ": " + failure);
-		}
+		request.status().recordFailure(code, message);
 	}
 
 	/**
@@ -159,8 +156,8 @@ final class ClusterReconciliation implements GroupControllers {
 	}
 
 	private void reconfigure(ReconcilerStatus status, ReconcilerAction.Reconfigure change, String action) {
-		CompletableFuture<OperatorReply> response = this.node.operate(OperatorCommand.RECONFIGURE,
-				change.expectedEpoch(), change.members(), RESPONSE_TIMEOUT);
+		CompletableFuture<Optional<String>> response = this.node.reconfigure(change.expectedEpoch(), change.members(),
+				RESPONSE_TIMEOUT);
 		this.pendingRequest = new PendingRequest(status, action, response);
 		status.recordDecision(new ReconcilerAction.Wait("under-way", "Asked the group to " + action));
 	}
@@ -170,7 +167,8 @@ final class ClusterReconciliation implements GroupControllers {
 		return List.of(this.marker.report(), this.membershipStatus.report(), this.rolloutStatus.report());
 	}
 
-	private record PendingRequest(ReconcilerStatus status, String action, CompletableFuture<OperatorReply> response) {
+	private record PendingRequest(ReconcilerStatus status, String action,
+			CompletableFuture<Optional<String>> response) {
 
 	}
 

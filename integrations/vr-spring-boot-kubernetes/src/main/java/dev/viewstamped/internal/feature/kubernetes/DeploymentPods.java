@@ -4,8 +4,8 @@ import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Set;
 
-import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
 import dev.viewstamped.internal.spi.platform.Platform;
+import dev.viewstamped.internal.spi.platform.ReplicaView;
 import io.fabric8.kubernetes.api.model.Pod;
 import io.fabric8.kubernetes.api.model.PodIP;
 import io.fabric8.kubernetes.api.model.Service;
@@ -105,7 +105,7 @@ public final class DeploymentPods implements Platform {
 	}
 
 	@Override
-	public boolean admitsTraffic(ReplicaReport replica) {
+	public boolean admitsTraffic(ReplicaView replica) {
 		return this.marker.admitsTraffic(replica);
 	}
 

@@ -3,11 +3,11 @@ package dev.viewstamped.internal.feature.kubernetes;
 import java.time.Duration;
 import java.util.List;
 
-import dev.viewstamped.internal.boot.config.PodAddresses;
 import dev.viewstamped.internal.spi.GroupContext;
 import dev.viewstamped.internal.spi.GroupExtension;
 import dev.viewstamped.internal.spi.Stage;
 import dev.viewstamped.internal.spi.platform.GroupControllers;
+import dev.viewstamped.internal.spi.platform.PodAddresses;
 import dev.viewstamped.internal.spi.thread.Worker;
 
 /**
@@ -27,8 +27,8 @@ public final class KubernetesExtension implements GroupExtension {
 	private final Worker worker;
 
 	public KubernetesExtension(GroupContext group, Cluster cluster, BootstrapMarker marker, PodAddresses addresses) {
-		ClusterReconciliation reconciliation = new ClusterReconciliation(group.node(), cluster, marker, addresses,
-				GRACE_PERIOD.toNanos(), System::nanoTime);
+		ClusterReconciliation reconciliation = new ClusterReconciliation(group.managedReplica(), cluster, marker,
+				addresses, GRACE_PERIOD.toNanos(), System::nanoTime);
 		this.pass = reconciliation::reconcile;
 		this.controllers = reconciliation;
 		this.worker = group.newWorker("kubernetes");
@@ -39,7 +39,7 @@ public final class KubernetesExtension implements GroupExtension {
 	 * extension only maintains the bootstrap marker.
 	 */
 	public KubernetesExtension(GroupContext group, DeploymentPods pods) {
-		this.pass = () -> pods.marker().reconcile(group.node().report());
+		this.pass = () -> pods.marker().reconcile(group.managedReplica().view());
 		this.controllers = () -> List.of(pods.marker().report());
 		this.worker = group.newWorker("kubernetes");
 	}

@@ -3,9 +3,9 @@ package dev.viewstamped.internal.feature.kubernetes;
 import java.util.ArrayList;
 import java.util.List;
 
-import dev.viewstamped.internal.boot.config.PodAddresses;
-import dev.viewstamped.internal.protocol.model.Member;
-import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
+import dev.viewstamped.GroupStatus.Member;
+import dev.viewstamped.internal.spi.platform.PodAddresses;
+import dev.viewstamped.internal.spi.platform.ReplicaView;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -41,10 +41,9 @@ final class MembershipReconciler {
 	/**
 	 * Determine the next step from the current state alone, regardless of earlier steps.
 	 * @param set the StatefulSet, or {@code null} if there is none
-	 * @param report the replica of this pod, or {@code null} unless it is the primary
+	 * @param view the replica of this pod, or {@code null} unless it is the primary
 	 */
-	ReconcilerAction reconcile(@Nullable ObservedStatefulSet set, @Nullable ReplicaReport report, long nowNanos) {
-		MembershipView view = MembershipView.of(report);
+	ReconcilerAction reconcile(@Nullable ObservedStatefulSet set, @Nullable ReplicaView view, long nowNanos) {
 		if (view == null) {
 			this.unhealthySinceNanos = NEVER;
 			return ReconcilerAction.NONE;
@@ -59,14 +58,14 @@ final class MembershipReconciler {
 		for (Member member : view.members()) {
 			// Also recognize a witness by its address, because a restarted primary may
 			// not have learned that an offline member is a witness
-			if (view.witness().isWitness(member.memberId()) || this.addresses.isWitness(member.address())) {
+			if (view.isWitness(member) || this.addresses.isWitness(member.address())) {
 				return rest(set, view, member);
 			}
 		}
-		return reconcile(set, view, nowNanos);
+		return resize(set, view, nowNanos);
 	}
 
-	private ReconcilerAction rest(ObservedStatefulSet set, MembershipView view, Member witness) {
+	private ReconcilerAction rest(ObservedStatefulSet set, ReplicaView view, Member witness) {
 		String reason = "the size is fixed while the group has the witness " + witness.address();
 		long pods = view.addresses().stream().filter((address) -> this.addresses.ordinal(address) >= 0).count();
 		if (set.replicas() == pods && set.target() == null) {
@@ -78,7 +77,7 @@ final class MembershipReconciler {
 						+ ", or change the membership with POST /actuator/vr/reconfiguration");
 	}
 
-	private ReconcilerAction reconcile(ObservedStatefulSet set, MembershipView view, long nowNanos) {
+	private ReconcilerAction resize(ObservedStatefulSet set, ReplicaView view, long nowNanos) {
 		TargetSize target = TargetSize.of(set);
 		if (target.problem() != null) {
 			return target.problem();
@@ -105,8 +104,8 @@ final class MembershipReconciler {
 		return (blocker != null) ? blocker : new ReconcilerAction.Reconfigure(view.epoch(), desired);
 	}
 
-	private ReconcilerAction.@Nullable Wait findBlocker(ObservedStatefulSet set, MembershipView view,
-			List<String> removed, List<String> added, int size) {
+	private ReconcilerAction.@Nullable Wait findBlocker(ObservedStatefulSet set, ReplicaView view, List<String> removed,
+			List<String> added, int size) {
 		List<String> foreign = removed.stream().filter((address) -> this.addresses.ordinal(address) < 0).toList();
 		if (!foreign.isEmpty()) {
 			return new ReconcilerAction.Wait("foreign-members",
@@ -140,7 +139,7 @@ final class MembershipReconciler {
 	 * they may disappear at any moment. The wait is bounded, because growing the group is
 	 * the remedy for a member that stays down.
 	 */
-	private ReconcilerAction.@Nullable Wait awaitMembers(ObservedStatefulSet set, MembershipView view,
+	private ReconcilerAction.@Nullable Wait awaitMembers(ObservedStatefulSet set, ReplicaView view,
 			List<String> removed, int size, long nowNanos) {
 		List<String> unhealthy = new ArrayList<>();
 		int gone = 0;

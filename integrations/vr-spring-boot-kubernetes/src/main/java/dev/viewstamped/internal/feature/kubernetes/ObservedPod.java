@@ -1,6 +1,6 @@
 package dev.viewstamped.internal.feature.kubernetes;
 
-import dev.viewstamped.internal.boot.config.PodName;
+import dev.viewstamped.internal.spi.platform.PodName;
 
 /**
  * A pod, as read from Kubernetes.

@@ -3,9 +3,9 @@ package dev.viewstamped.internal.feature.kubernetes;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
-import dev.viewstamped.internal.boot.config.PodName;
 import dev.viewstamped.internal.spi.log.NonBlockingLog;
 import dev.viewstamped.internal.spi.platform.Departure;
+import dev.viewstamped.internal.spi.platform.PodName;
 import org.apache.commons.logging.Log;
 
 /**

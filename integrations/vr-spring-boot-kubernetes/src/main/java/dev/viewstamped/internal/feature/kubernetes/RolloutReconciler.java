@@ -4,10 +4,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 
-import dev.viewstamped.internal.boot.config.PodAddresses;
-import dev.viewstamped.internal.boot.config.PodName;
-import dev.viewstamped.internal.protocol.model.Member;
-import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
+import dev.viewstamped.GroupStatus.Member;
+import dev.viewstamped.internal.spi.platform.PodAddresses;
+import dev.viewstamped.internal.spi.platform.PodName;
+import dev.viewstamped.internal.spi.platform.ReplicaView;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,10 +32,9 @@ record RolloutReconciler(PodAddresses addresses) {
 	/**
 	 * Determine the next step from the current state alone, regardless of earlier steps.
 	 * @param set the StatefulSet, or {@code null} if there is none
-	 * @param report the replica of this pod, or {@code null} unless it is the primary
+	 * @param view the replica of this pod, or {@code null} unless it is the primary
 	 */
-	ReconcilerAction reconcile(@Nullable ObservedStatefulSet set, @Nullable ReplicaReport report) {
-		MembershipView view = MembershipView.of(report);
+	ReconcilerAction reconcile(@Nullable ObservedStatefulSet set, @Nullable ReplicaView view) {
 		if (view == null || set == null || !set.onDelete()) {
 			return ReconcilerAction.NONE;
 		}
@@ -48,14 +47,14 @@ record RolloutReconciler(PodAddresses addresses) {
 			return view.isUpgradeBlocked() ? new ReconcilerAction.Wait("upgrade-held-up",
 					"All pods use the current "
 							+ "template, but the group has not upgraded to the new formats. It is waiting for "
-							+ view.upgrade().waitingFor())
+							+ view.upgradeWaitsFor())
 					: ReconcilerAction.NONE;
 		}
 		ReconcilerAction.Wait blocker = findBlocker(set, view);
 		return (blocker != null) ? blocker : next(set, view, outdated);
 	}
 
-	private ReconcilerAction.@Nullable Wait findBlocker(ObservedStatefulSet set, MembershipView view) {
+	private ReconcilerAction.@Nullable Wait findBlocker(ObservedStatefulSet set, ReplicaView view) {
 		if (view.isChanging()) {
 			return new ReconcilerAction.Wait("change-under-way", view.change());
 		}
@@ -89,7 +88,7 @@ record RolloutReconciler(PodAddresses addresses) {
 		return null;
 	}
 
-	private ReconcilerAction next(ObservedStatefulSet set, MembershipView view, List<ObservedPod> outdated) {
+	private ReconcilerAction next(ObservedStatefulSet set, ReplicaView view, List<ObservedPod> outdated) {
 		List<ObservedPod> unhealthy = new ArrayList<>();
 		ObservedPod own = null;
 		for (Member member : view.members()) {
@@ -111,7 +110,7 @@ record RolloutReconciler(PodAddresses addresses) {
 							+ " outdated pods until all members are in normal status; not normal: "
 							+ (unhealthy.isEmpty() ? view.absent() + " members" : names(unhealthy)));
 		}
-		if (view.witness().underReplicated()) {
+		if (view.isUnderReplicated()) {
 			return new ReconcilerAction.Wait("under-replicated",
 					"The rollout is paused until the full members hold the entries that the witness has dropped");
 		}

@@ -46,34 +46,34 @@ class BootstrapMarkerTests {
 		Groups lost = Groups.of(3);
 		lost.groupId = Header.NO_GROUP;
 		lost.condition = new Condition.BootstrapRefused(List.of(0), null);
-		assertWaits(marker.advance(lost.node()), "marker-refuses", "restart the pod (no answer)");
+		assertWaits(marker.advance(lost.view()), "marker-refuses", "restart the pod (no answer)");
 	}
 
 	@Test
 	void advanceOnPrimaryRecordsNewGroup() {
 		FakeCluster store = FakeCluster.with(new Marker(State.NEW, "", "1"));
 		BootstrapMarker marker = marker(store);
-		assertThat(marker.admitsTraffic(Groups.of(3).report())).isFalse();
-		assertThat(marker.advance(Groups.of(3).node())).isEqualTo(ReconcilerAction.NONE);
+		assertThat(marker.admitsTraffic(Groups.of(3).view())).isFalse();
+		assertThat(marker.advance(Groups.of(3).view())).isEqualTo(ReconcilerAction.NONE);
 		assertThat(store.marker).isEqualTo(new Marker(State.FORMED, GROUP, "2"));
-		assertThat(marker.admitsTraffic(Groups.of(3).report())).isTrue();
+		assertThat(marker.admitsTraffic(Groups.of(3).view())).isTrue();
 	}
 
 	@Test
 	void advanceOnBackupWaitsForPrimaryToRecordGroup() {
 		FakeCluster store = FakeCluster.with(new Marker(State.NEW, "", "1"));
 		BootstrapMarker marker = marker(store);
-		marker.advance(Groups.of(3).backup().node());
-		assertThat(marker.admitsTraffic(Groups.of(3).backup().report())).isFalse();
+		marker.advance(Groups.of(3).backup().view());
+		assertThat(marker.admitsTraffic(Groups.of(3).backup().view())).isFalse();
 		store.marker = new Marker(State.FORMED, GROUP, "2");
-		marker.advance(Groups.of(3).backup().node());
-		assertThat(marker.admitsTraffic(Groups.of(3).backup().report())).isTrue();
+		marker.advance(Groups.of(3).backup().view());
+		assertThat(marker.admitsTraffic(Groups.of(3).backup().view())).isTrue();
 	}
 
 	@Test
 	void advanceWithoutQuorumDoesNotRecordGroup() {
 		FakeCluster store = FakeCluster.with(new Marker(State.NEW, "", "1"));
-		marker(store).advance(Groups.of(3).silent(1).silent(2).node());
+		marker(store).advance(Groups.of(3).silent(1).silent(2).view());
 		assertThat(store.marker).isEqualTo(new Marker(State.NEW, "", "1"));
 	}
 
@@ -82,15 +82,15 @@ class BootstrapMarkerTests {
 		FakeCluster store = FakeCluster.with(new Marker(State.NEW, "", "1"));
 		store.conflicts = 1;
 		BootstrapMarker marker = marker(store);
-		assertWaits(marker.advance(Groups.of(3).node()), "marker-conflict", "retrying");
-		assertThat(marker.advance(Groups.of(3).node())).isEqualTo(ReconcilerAction.NONE);
+		assertWaits(marker.advance(Groups.of(3).view()), "marker-conflict", "retrying");
+		assertThat(marker.advance(Groups.of(3).view())).isEqualTo(ReconcilerAction.NONE);
 		assertThat(store.marker).isEqualTo(new Marker(State.FORMED, GROUP, "2"));
 	}
 
 	@Test
 	void advanceWhenMarkerNamesAnotherGroupWaitsForTheOperator() {
 		FakeCluster store = FakeCluster.with(new Marker(State.FORMED, "another", "1"));
-		assertWaits(marker(store).advance(Groups.of(3).node()), "marker-mismatch", "group another");
+		assertWaits(marker(store).advance(Groups.of(3).view()), "marker-mismatch", "group another");
 		assertThat(store.marker).isEqualTo(new Marker(State.FORMED, "another", "1"));
 	}
 
@@ -99,12 +99,12 @@ class BootstrapMarkerTests {
 		FakeCluster store = FakeCluster.with(new Marker(State.FORMED, GROUP, "1"));
 		BootstrapMarker marker = marker(store);
 		Groups group = Groups.of(3);
-		marker.advance(group.node());
+		marker.advance(group.view());
 		UUID successor = new UUID(0, 7);
 		group.recovery = new RecoveryReport(GroupAncestry.NONE.succeededBy(successor, group.groupId, List.of(),
 				new Succession(Viewstamp.ZERO, false, 0, false)), null);
 		group.groupId = successor;
-		assertThat(marker.advance(group.node())).isEqualTo(ReconcilerAction.NONE);
+		assertThat(marker.advance(group.view())).isEqualTo(ReconcilerAction.NONE);
 		assertThat(store.marker).isEqualTo(new Marker(State.FORMED, Header.format(successor), "2"));
 	}
 
@@ -114,8 +114,8 @@ class BootstrapMarkerTests {
 		Groups group = Groups.of(3);
 		group.formed = false;
 		BootstrapMarker marker = marker(store);
-		assertThat(marker.admitsTraffic(group.report())).isTrue();
-		marker.advance(group.node());
+		assertThat(marker.admitsTraffic(group.view())).isTrue();
+		marker.advance(group.view());
 		assertThat(store.marker).isEqualTo(new Marker(State.FORMED, GROUP, "2"));
 	}
 
@@ -125,9 +125,9 @@ class BootstrapMarkerTests {
 		marker.mayBootstrap();
 		Groups lost = Groups.of(3);
 		lost.groupId = Header.NO_GROUP;
-		assertThat(marker.advance(lost.node())).isEqualTo(ReconcilerAction.NONE);
+		assertThat(marker.advance(lost.view())).isEqualTo(ReconcilerAction.NONE);
 		lost.condition = new Condition.BootstrapRefused(List.of(0), null);
-		assertWaits(marker.advance(lost.node()), "marker-refuses", "set the marker's state to NEW");
+		assertWaits(marker.advance(lost.view()), "marker-refuses", "set the marker's state to NEW");
 	}
 
 	@Test
@@ -137,10 +137,10 @@ class BootstrapMarkerTests {
 		BootstrapMarker second = marker(store);
 		first.allowReplacement();
 		second.allowReplacement();
-		first.advance(Groups.of(3).node());
+		first.advance(Groups.of(3).view());
 		Groups other = Groups.of(3);
 		other.groupId = new UUID(0, 7);
-		assertWaits(second.advance(other.node()), "marker-mismatch", GROUP);
+		assertWaits(second.advance(other.view()), "marker-mismatch", GROUP);
 		assertThat(store.marker).isEqualTo(new Marker(State.FORMED, GROUP, "2"));
 	}
 

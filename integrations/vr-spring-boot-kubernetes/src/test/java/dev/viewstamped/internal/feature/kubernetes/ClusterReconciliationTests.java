@@ -14,6 +14,7 @@ import dev.viewstamped.internal.protocol.message.OperatorRequest;
 import dev.viewstamped.internal.protocol.model.GroupChange;
 import dev.viewstamped.internal.protocol.model.GroupChange.Phase;
 import dev.viewstamped.internal.runtime.VrNode;
+import dev.viewstamped.internal.spi.ManagedReplica;
 import dev.viewstamped.internal.spi.platform.ControllerReport;
 import dev.viewstamped.internal.status.NodeReport;
 import org.junit.jupiter.api.Test;
@@ -31,8 +32,9 @@ class ClusterReconciliationTests {
 	private ClusterReconciliation reconciliation = create();
 
 	private ClusterReconciliation create() {
-		return new ClusterReconciliation(this.node, this.kubernetes, new BootstrapMarker(new FakeCluster(), "marker"),
-				Groups.addressing(), Groups.GRACE_PERIOD_NANOS, () -> this.nowNanos);
+		return new ClusterReconciliation(new ManagedReplica(this.node), this.kubernetes,
+				new BootstrapMarker(new FakeCluster(), "marker"), Groups.addressing(), Groups.GRACE_PERIOD_NANOS,
+				() -> this.nowNanos);
 	}
 
 	@Test

@@ -8,7 +8,6 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.UUID;
 
-import dev.viewstamped.internal.boot.config.PodAddresses;
 import dev.viewstamped.internal.protocol.message.Header;
 import dev.viewstamped.internal.protocol.model.Build;
 import dev.viewstamped.internal.protocol.model.Configuration;
@@ -31,6 +30,8 @@ import dev.viewstamped.internal.protocol.replica.port.Role;
 import dev.viewstamped.internal.protocol.replica.port.Status;
 import dev.viewstamped.internal.protocol.replica.port.UpgradeReport;
 import dev.viewstamped.internal.protocol.replica.port.WitnessReport;
+import dev.viewstamped.internal.spi.platform.PodAddresses;
+import dev.viewstamped.internal.spi.platform.ReplicaView;
 import dev.viewstamped.internal.status.Diagnosis;
 import dev.viewstamped.internal.status.NodeReport;
 import dev.viewstamped.internal.transport.TransportCounters;
@@ -212,6 +213,10 @@ final class Groups {
 	NodeReport node() {
 		return new NodeReport("vr", report(), 0, (this.condition != null) ? new Diagnosis(this.condition) : null,
 				List.of(), new TransportCounters(0, 0, 0, 0), null);
+	}
+
+	ReplicaView view() {
+		return new ReplicaView(report(), node().status().isPrimary());
 	}
 
 }

@@ -4,10 +4,10 @@ import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
 
-import dev.viewstamped.internal.boot.config.PodAddresses;
 import dev.viewstamped.internal.protocol.model.GroupChange.Phase;
 import dev.viewstamped.internal.protocol.model.Member;
 import dev.viewstamped.internal.protocol.model.Standby;
+import dev.viewstamped.internal.spi.platform.PodAddresses;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -139,7 +139,7 @@ class MembershipReconcilerTests {
 		PodAddresses addresses = PodAddresses.of(List.of(Groups.address(0), Groups.address(1), Groups.WITNESS));
 		MembershipReconciler reconciler = new MembershipReconciler(Objects.requireNonNull(addresses),
 				Groups.GRACE_PERIOD_NANOS);
-		assertThat(reconciler.reconcile(Sets.of(2).set(), group.report(), 0)).isInstanceOf(ReconcilerAction.Rest.class);
+		assertThat(reconciler.reconcile(Sets.of(2).set(), group.view(), 0)).isInstanceOf(ReconcilerAction.Rest.class);
 	}
 
 	@Test
@@ -187,20 +187,20 @@ class MembershipReconcilerTests {
 	void reconcileWithMisspelledAnnotationWaits() {
 		ObservedStatefulSet misnamed = new ObservedStatefulSet("1", 5, null, "target-replicas", 0, true, true, Sets.NEW,
 				5, List.of());
-		assertWaits(this.reconciler.reconcile(misnamed, Groups.of(5).report(), 0), "annotation-unknown",
+		assertWaits(this.reconciler.reconcile(misnamed, Groups.of(5).view(), 0), "annotation-unknown",
 				"Rename it to viewstamped.dev/target-replicas, or remove it");
 	}
 
 	@Test
 	void reconcileWithoutSetOrWithOtherOrdinalsWaits() {
-		assertWaits(this.reconciler.reconcile(null, Groups.of(3).report(), 0), "set-missing", "'vr'");
+		assertWaits(this.reconciler.reconcile(null, Groups.of(3).view(), 0), "set-missing", "'vr'");
 		ObservedStatefulSet shifted = new ObservedStatefulSet("1", 3, null, null, 1, true, true, Sets.NEW, 3,
 				List.of());
-		assertWaits(this.reconciler.reconcile(shifted, Groups.of(3).report(), 0), "ordinals", "start at 1");
+		assertWaits(this.reconciler.reconcile(shifted, Groups.of(3).view(), 0), "ordinals", "start at 1");
 	}
 
 	private ReconcilerAction reconcile(Sets set, Groups group, long nowNanos) {
-		return this.reconciler.reconcile(set.set(), ClusterReconciliation.ifPrimary(group.node()), nowNanos);
+		return this.reconciler.reconcile(set.set(), ClusterReconciliation.ifPrimary(group.view()), nowNanos);
 	}
 
 	static void assertWaits(ReconcilerAction action, String code, String message) {

@@ -2,7 +2,7 @@ package dev.viewstamped.internal.feature.kubernetes;
 
 import java.util.concurrent.TimeUnit;
 
-import dev.viewstamped.internal.boot.config.PodName;
+import dev.viewstamped.internal.spi.platform.PodName;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 

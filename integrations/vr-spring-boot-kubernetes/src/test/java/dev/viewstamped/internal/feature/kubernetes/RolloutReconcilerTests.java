@@ -1,10 +1,10 @@
 package dev.viewstamped.internal.feature.kubernetes;
 
-import dev.viewstamped.internal.boot.config.PodName;
 import dev.viewstamped.internal.protocol.model.Build;
 import dev.viewstamped.internal.protocol.model.GroupChange.Phase;
 import dev.viewstamped.internal.protocol.model.Versions;
 import dev.viewstamped.internal.protocol.replica.port.UpgradeReport;
+import dev.viewstamped.internal.spi.platform.PodName;
 import org.junit.jupiter.api.Test;
 
 import static dev.viewstamped.internal.feature.kubernetes.MembershipReconcilerTests.assertWaits;
@@ -150,7 +150,7 @@ class RolloutReconcilerTests {
 	}
 
 	private ReconcilerAction reconcile(Sets set, Groups group) {
-		return this.reconciler.reconcile(set.set(), ClusterReconciliation.ifPrimary(group.node()));
+		return this.reconciler.reconcile(set.set(), ClusterReconciliation.ifPrimary(group.view()));
 	}
 
 	private static void assertEvicts(ReconcilerAction action, int ordinal) {

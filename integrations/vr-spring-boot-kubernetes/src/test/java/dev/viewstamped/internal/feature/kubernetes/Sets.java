@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.UnaryOperator;
 
-import dev.viewstamped.internal.boot.config.PodName;
+import dev.viewstamped.internal.spi.platform.PodName;
 import org.jspecify.annotations.Nullable;
 
 /**

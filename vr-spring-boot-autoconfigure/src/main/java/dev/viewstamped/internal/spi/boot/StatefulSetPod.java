@@ -1,7 +1,10 @@
-package dev.viewstamped.internal.boot.config;
+package dev.viewstamped.internal.spi.boot;
 
 import java.util.List;
 
+import dev.viewstamped.internal.boot.address.MemberEntry;
+import dev.viewstamped.internal.spi.platform.PodAddresses;
+import dev.viewstamped.internal.spi.platform.PodName;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.boot.cloud.CloudPlatform;
@@ -43,7 +46,7 @@ public record StatefulSetPod(PodName name, List<String> initialMembers) {
 				MemberEntry.parseAll("vr.members", members, false).stream().map(MemberEntry::hostAndPort).toList());
 	}
 
-	static List<String> list(Environment environment, String property) {
+	public static List<String> list(Environment environment, String property) {
 		return Binder.get(environment).bind(property, Bindable.listOf(String.class)).orElse(List.of());
 	}
 
@@ -60,7 +63,7 @@ public record StatefulSetPod(PodName name, List<String> initialMembers) {
 	/**
 	 * Return whether this pod joins the group rather than being an initial member.
 	 */
-	boolean joins() {
+	public boolean joins() {
 		PodAddresses addresses = addresses();
 		if (addresses == null) {
 			return this.name.ordinal() >= this.initialMembers.size();

@@ -1,4 +1,4 @@
-package dev.viewstamped.internal.boot.config;
+package dev.viewstamped.internal.boot.address;
 
 import java.util.List;
 

@@ -1,4 +1,4 @@
-package dev.viewstamped.internal.boot.config;
+package dev.viewstamped.internal.boot.address;
 
 import java.net.URI;
 import java.util.ArrayList;
@@ -17,7 +17,7 @@ import dev.viewstamped.internal.spi.StartupException;
  * @param host the host in lower case, without brackets if it is an IPv6 address
  * @param port the port, or 0 if it is not known yet
  */
-record MemberEntry(String text, String host, int port) {
+public record MemberEntry(String text, String host, int port) {
 
 	private static final Pattern FORM = Pattern
 		.compile("(?:wss?://)?(?:\\[(?<v6>[0-9A-Fa-f:.]+)]|(?<name>[A-Za-z0-9._-]+)):(?<port>\\d{1,5})(?<path>/\\S*)?");
@@ -26,22 +26,22 @@ record MemberEntry(String text, String host, int port) {
 
 	private static final String REMEDY = "Use host:port or ws[s]://host:port[/path], for example 'localhost:8080'.";
 
-	boolean hasSameAddress(MemberEntry other) {
+	public boolean hasSameAddress(MemberEntry other) {
 		return this.port == other.port && this.host.equals(other.host);
 	}
 
-	String hostAndPort() {
+	public String hostAndPort() {
 		return uriHost() + ":" + this.port;
 	}
 
-	String uriHost() {
+	public String uriHost() {
 		return (this.host.indexOf(':') < 0) ? this.host : "[" + this.host + "]";
 	}
 
 	/**
 	 * Return whether the host is a loopback name or address, without a DNS lookup.
 	 */
-	boolean isLoopback() {
+	public boolean isLoopback() {
 		return this.host.equals("localhost") || this.host.equals("::1") || LOOPBACK.matcher(this.host).matches();
 	}
 
@@ -49,7 +49,7 @@ record MemberEntry(String text, String host, int port) {
 	 * Parse an entry.
 	 * @param unknownPort whether the port may be 0
 	 */
-	static MemberEntry parse(String property, String text, boolean unknownPort) {
+	public static MemberEntry parse(String property, String text, boolean unknownPort) {
 		Matcher matcher = FORM.matcher(text);
 		boolean uri = text.startsWith("ws://") || text.startsWith("wss://");
 		if (!matcher.matches() || (matcher.group("path") != null && !uri)) {
@@ -71,7 +71,7 @@ record MemberEntry(String text, String host, int port) {
 	 * container runtimes assign and resolve such names, although {@link URI} rejects
 	 * them.
 	 */
-	static boolean isHostName(String text) {
+	public static boolean isHostName(String text) {
 		return URI.create("ws://" + text.replace('_', 'x')).getHost() != null;
 	}
 
@@ -79,7 +79,7 @@ record MemberEntry(String text, String host, int port) {
 	 * Parse a member list and reject duplicate addresses.
 	 * @param unknownPorts whether ports may be 0
 	 */
-	static List<MemberEntry> parseAll(String property, List<String> values, boolean unknownPorts) {
+	public static List<MemberEntry> parseAll(String property, List<String> values, boolean unknownPorts) {
 		List<MemberEntry> entries = new ArrayList<>();
 		for (String text : values) {
 			MemberEntry entry = parse(property, text, unknownPorts);

@@ -1,4 +1,4 @@
-package dev.viewstamped.internal.boot.config;
+package dev.viewstamped.internal.spi.boot;
 
 import java.util.Objects;
 import java.util.stream.Stream;
@@ -14,8 +14,6 @@ import org.springframework.core.type.AnnotatedTypeMetadata;
 
 /**
  * Condition that matches unless {@code vr.mode} is {@code client} or {@code witness}.
- *
- * @see OnReplicaCondition
  */
 public final class OnFullReplicaCondition extends SpringBootCondition {
 

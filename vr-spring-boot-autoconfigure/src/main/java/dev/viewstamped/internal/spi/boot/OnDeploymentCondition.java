@@ -1,4 +1,4 @@
-package dev.viewstamped.internal.boot.config;
+package dev.viewstamped.internal.spi.boot;
 
 import dev.viewstamped.internal.spi.StartupException;
 import org.jspecify.annotations.Nullable;
@@ -32,7 +32,7 @@ public class OnDeploymentCondition extends SpringBootCondition {
 	 * Fail startup if {@code vr.kubernetes.bootstrap-marker} is set, but
 	 * {@code vr.discovery.dns} or the Kubernetes client library is missing.
 	 */
-	static void check(Environment environment, @Nullable ClassLoader classLoader) {
+	public static void check(Environment environment, @Nullable ClassLoader classLoader) {
 		if (isSet(environment, MARKER) && environment.getProperty("vr.kubernetes.enabled", Boolean.class, true)
 				&& !(isSet(environment, "vr.discovery.dns")
 						&& ClassUtils.isPresent("io.fabric8.kubernetes.client.KubernetesClient", classLoader))) {
@@ -42,7 +42,7 @@ public class OnDeploymentCondition extends SpringBootCondition {
 		}
 	}
 
-	static boolean matches(Environment environment) {
+	public static boolean matches(Environment environment) {
 		return isSet(environment, MARKER) && isSet(environment, "vr.discovery.dns");
 	}
 

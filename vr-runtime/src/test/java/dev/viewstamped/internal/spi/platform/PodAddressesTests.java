@@ -1,4 +1,4 @@
-package dev.viewstamped.internal.boot.config;
+package dev.viewstamped.internal.spi.platform;
 
 import java.util.List;
 import java.util.Objects;
