@@ -39,6 +39,11 @@
 			<version>${vr.version}</version>
 		</dependency>
 		<dependency>
+			<groupId>dev.viewstamped</groupId>
+			<artifactId>vr-spring-boot-cache</artifactId>
+			<version>${vr.version}</version>
+		</dependency>
+		<dependency>
 			<groupId>dev.viewstamped.benchmark</groupId>
 			<artifactId>vr-benchmark-application</artifactId>
 		</dependency>

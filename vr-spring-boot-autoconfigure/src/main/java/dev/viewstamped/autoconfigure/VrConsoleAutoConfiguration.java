@@ -57,6 +57,7 @@ public final class VrConsoleAutoConfiguration {
 	}
 
 	@Bean
+	@ConditionalOnBean(name = "vrEndpointWebExtension")
 	EndpointContributor vrConsoleEndpointParts(Activity activity) {
 		return () -> Map.of("activity", new ActivityPart(activity));
 	}

@@ -189,7 +189,6 @@ public final class NodeWatch {
 	}
 
 	private void logVoters(NodeReport report, ReplicaReport replica) {
-
 		if (replica.status() == Status.NORMAL && replica.configuration().contains(replica.memberId())) {
 			String warning = VoterWarnings.size(replica);
 			if (warning != null && !warning.equals(this.votersWarning)) {

@@ -25,7 +25,7 @@ class MutationSnippetsTests {
 		SummaryGeneratingListener listener = new SummaryGeneratingListener();
 		LauncherFactory.create()
 			.execute(LauncherDiscoveryRequestBuilder.request()
-				.selectors(DiscoverySelectors.selectPackage("dev.viewstamped.simulator"))
+				.selectors(DiscoverySelectors.selectPackage("dev.viewstamped"))
 				.filters(TagFilter.includeTags("mutation"))
 				.build(), listener);
 		TestExecutionSummary summary = listener.getSummary();

@@ -33,7 +33,6 @@ final class Rivals {
 		List<GroupSummary> running = running(round, ownId);
 		this.addresses.removeIf((it) -> !running.isEmpty() || !(round.result(it) instanceof ProbeResult.Unknown));
 		running.forEach((other) -> this.addresses.addAll(other.addresses()));
-
 	}
 
 	/**

@@ -41,9 +41,6 @@ public class VrEndpoint {
 
 	static final String RECONFIGURATION = "reconfiguration";
 
-	private static final EndpointPart UNKNOWN = new EndpointPart() {
-	};
-
 	private final VrNode node;
 
 	private final GroupOperations group;
@@ -251,16 +248,14 @@ public class VrEndpoint {
 		return switch (action) {
 			case "repair" -> this.group.repair();
 			case RecoveryOperation.NAME -> recover(Objects.requireNonNullElse(gone, List.of()));
-
 			case RECONFIGURATION -> this.group.reconfigure(expectedEpoch, members, replicationQuorumMax);
 			case "leadership-transfer" -> this.group.perform(OperatorCommand.TRANSFER_LEADERSHIP);
 			case "upgrade" -> this.group.perform(OperatorCommand.UPGRADE);
-			default -> this.parts.getOrDefault(action, UNKNOWN).write();
+			default -> call(action, EndpointPart::write);
 		};
 	}
 
 	private WebEndpointResponse<OperationResponseBody> recover(List<String> gone) {
-
 		return new RecoveryOperation(this.node, Objects.requireNonNullElse(this.groupNumber.get(), 0)).perform(gone);
 	}
 

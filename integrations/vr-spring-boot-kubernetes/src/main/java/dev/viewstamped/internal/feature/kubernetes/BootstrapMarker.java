@@ -131,12 +131,10 @@ public final class BootstrapMarker implements BootstrapGuard {
 			this.settled = groupId;
 			return ReconcilerAction.NONE;
 		}
-
 		if (marker.state() == State.FORMED && marker.groupId().equals(groupId)) {
 			this.settled = groupId;
 			return ReconcilerAction.NONE;
 		}
-
 		boolean unrelated = marker.state() == State.FORMED && !replica.succeeds(marker.groupId());
 		Marker earlier = this.replaceable;
 		if (unrelated && (earlier == null || !earlier.groupId().equals(marker.groupId()))) {

@@ -13,6 +13,7 @@ import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.cache.annotation.Cacheable;
 import org.springframework.cache.annotation.EnableCaching;
+import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Import;
 
 /**
@@ -45,11 +46,12 @@ public class CacheCosts {
 	}
 
 	private static Prices start(boolean replicated) {
-		return new SpringApplicationBuilder(CacheCosts.class)
+		ApplicationContext context = new SpringApplicationBuilder(CacheCosts.class)
 			.properties("server.port=0", "vr.enabled=" + replicated, "vr.cache.enabled=" + replicated,
 					"spring.cache.caffeine.spec=maximumSize=10000,expireAfterWrite=10m")
-			.run()
-			.getBean(Prices.class);
+			.run();
+if (context.containsBean("vrCacheExtension") != replicated) { throw new IllegalStateException("The application does not have the cache that is to be measured"); }
+return context.getBean(Prices.class);
 	}
 
 	private static void measure(String row, Prices prices, int round) {

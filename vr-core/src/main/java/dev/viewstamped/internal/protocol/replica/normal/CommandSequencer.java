@@ -269,7 +269,6 @@ public final class CommandSequencer {
 	}
 
 	public void tick() {
-
 		Running current = this.running;
 		if (current == null) {
 			return;
