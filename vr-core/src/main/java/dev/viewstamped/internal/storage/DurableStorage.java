@@ -225,7 +225,7 @@ public final class DurableStorage implements Storage, AutoCloseable {
 	@Override
 	public void checkpoint(Checkpoint checkpoint) {
 		StorageWorker current = this.worker;
-		if (current != null && isWorthWriting(current, CHECKPOINT_DIVISOR) && current.beginWriting(0)) {
+		if (current != null && isWorthWriting(current, CHECKPOINT_DIVISOR) && current.awaitWritePermit(0)) {
 			offer(checkpoint);
 		}
 	}
@@ -257,11 +257,11 @@ public final class DurableStorage implements Storage, AutoCloseable {
 		long endNanos = this.lanes.nanoTime() + timeout.toNanos();
 		long maxBytes = current.hurry() * timeout.toMillis() / 1000;
 		this.directory.hurry();
-		if (current.beginWriting(timeout.toNanos()) && isWorthWriting(current, SHUTDOWN_CHECKPOINT_DIVISOR)
+		if (current.awaitWritePermit(timeout.toNanos()) && isWorthWriting(current, SHUTDOWN_CHECKPOINT_DIVISOR)
 				&& current.latestFileBytes() <= maxBytes) {
 			state.get().filter((last) -> last.opNumber() > report().checkpointOpNumber()).ifPresent((last) -> {
 				offer(last);
-				current.beginWriting(endNanos - this.lanes.nanoTime());
+				current.awaitWritePermit(endNanos - this.lanes.nanoTime());
 			});
 		}
 	}

@@ -137,7 +137,7 @@ final class Journal {
 	 * Called before a checkpoint is written, so that a restart from that checkpoint does
 	 * not depend on earlier records, which may be damaged.
 	 */
-	void restate() throws IOException {
+	void repeatStateRecord() throws IOException {
 		replace(this.lastOpNumber, List.of(), this.persistentState);
 	}
 

@@ -92,7 +92,7 @@ final class StorageWorker {
 	 * one.
 	 * @return whether the next checkpoint may be offered
 	 */
-	boolean beginWriting(long timeoutNanos) {
+	boolean awaitWritePermit(long timeoutNanos) {
 		try {
 			return this.writing.tryAcquire(timeoutNanos, TimeUnit.NANOSECONDS);
 		}
@@ -259,7 +259,7 @@ final class StorageWorker {
 			rewrite(rewrite.state());
 		}
 		else if (task instanceof StorageQueue.Offer offer) {
-			Objects.requireNonNull(journal).restate();
+			Objects.requireNonNull(journal).repeatStateRecord();
 			this.offered = offer.checkpoint();
 		}
 	}

@@ -106,7 +106,7 @@ final class ClientLoop implements EventLoop.Handler {
 	}
 
 	@Override
-	public void onGap(Mailbox mailbox, long nanos) {
+	public void onLongPause(Mailbox mailbox, long nanos) {
 		if (nanos > TransportSettings.LONGEST_PAUSE.toNanos()) {
 			this.transport.reset();
 		}

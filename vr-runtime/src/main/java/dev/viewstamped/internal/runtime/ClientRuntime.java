@@ -63,16 +63,17 @@ public final class ClientRuntime implements NodeRuntime {
 	 * @param clientOptions the client options
 	 * @param transportSettings the connection settings
 	 * @param addresses the member addresses
-	 * @param kinds returns the name of an encoded command
-	 * @param gapNanos how long the loop may pause before the messages that have arrived
-	 * meanwhile are outdated
+	 * @param commandNames returns the name of an encoded command
+	 * @param longPauseNanos how long the loop may pause before the messages that have
+	 * arrived meanwhile are outdated
 	 * @param time the clocks
 	 * @param random the source of IDs and challenges, which must be unpredictable and
 	 * thread-safe
 	 * @param threads creates the threads
 	 */
 	public ClientRuntime(ClientOptions clientOptions, TransportSettings transportSettings, MemberAddresses addresses,
-			Function<byte[], String> kinds, long gapNanos, Time time, RandomGenerator random, GroupThreads threads) {
+			Function<byte[], String> commandNames, long longPauseNanos, Time time, RandomGenerator random,
+			GroupThreads threads) {
 		Mailbox mailbox = new Mailbox(transportSettings.maxQueueBytes());
 		this.mailbox = mailbox;
 		this.discovery = new Worker(threads, "discovery");
@@ -81,13 +82,13 @@ public final class ClientRuntime implements NodeRuntime {
 				time::monotonicNanos, threads);
 		EventLoop.CachedTime loopTime = new EventLoop.CachedTime(time);
 		ClientSessions sessions = new ClientSessions(() -> new ClientSession(clientOptions, this.transport, loopTime,
-				random, new SplittableRandom(random.nextLong())), kinds);
+				random, new SplittableRandom(random.nextLong())), commandNames);
 		this.status = new StatusPublisher(new NodeReport(transportSettings.group(), null, -1, null, List.of(),
 				new TransportCounters(0, 0, 0, 0), null), (task) -> threads.newThread("status", task).start());
 		Outage outage = new Outage(time::monotonicNanos);
 		ClientLoop handler = new ClientLoop(transportSettings.group(), sessions, this.transport, completions,
-				time::monotonicNanos, gapNanos, outage.andThen(this.status::publish), threads::reportFatalError);
-		this.loop = new EventLoop("client-loop", mailbox, handler, loopTime, gapNanos, threads);
+				time::monotonicNanos, longPauseNanos, outage.andThen(this.status::publish), threads::reportFatalError);
+		this.loop = new EventLoop("client-loop", mailbox, handler, loopTime, longPauseNanos, threads);
 		LoopClient calls = new LoopClient(this.loop, completions, loopTime, mailbox::onCall);
 		this.client = outage.guard(calls);
 		this.secondClient = outage.guard(calls.withSecondSession());

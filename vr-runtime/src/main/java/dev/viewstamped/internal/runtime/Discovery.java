@@ -194,7 +194,7 @@ final class Discovery {
 		Map<String, ProbeResult> results = probe(unasked);
 		results.putAll(round.results());
 		if (platform.hasRecordedGroup()) {
-			results.replaceAll((address, result) -> besideRecordedGroup(result));
+			results.replaceAll((address, result) -> blockIfMayHoldRecordedGroup(result));
 		}
 		return new Round(instances, null, this.ownAddress, results);
 	}
@@ -204,7 +204,7 @@ final class Discovery {
 	 * earlier group. An instance that seems not to run this library may still host that
 	 * group on another port or path, so its result must prevent a bootstrap.
 	 */
-	private ProbeResult besideRecordedGroup(ProbeResult result) {
+	private ProbeResult blockIfMayHoldRecordedGroup(ProbeResult result) {
 		if (result instanceof ProbeResult.Unknown it && it.cause() == ProbeResult.Unknown.Cause.REFUSED) {
 			return new ProbeResult.Unknown(
 					it.problem() + ", but may hold the group that the marker records on another port");

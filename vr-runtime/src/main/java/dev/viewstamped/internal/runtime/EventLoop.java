@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * The thread that owns a replica or a client session. In each round it reads its sockets,
  * handles a batch of events in order, ticks if a tick is due, and flushes the output. If
  * the loop has not run for a long time, for example in a GC pause, it calls
- * {@link Handler#onGap} before the next event, because the queued messages are then
+ * {@link Handler#onLongPause} before the next event, because the queued messages are then
  * outdated.
  */
 final class EventLoop {
@@ -34,8 +34,8 @@ final class EventLoop {
 	static final int MAX_BATCH_SIZE = 1024;
 
 	/**
-	 * The loop sleeps for at most {@code gapNanos} divided by this value, so that an idle
-	 * sleep is not mistaken for a process pause.
+	 * The loop sleeps for at most {@code longPauseNanos} divided by this value, so that
+	 * an idle sleep is not mistaken for a process pause.
 	 */
 	private static final int SLEEPS_PER_GAP = 8;
 
@@ -45,7 +45,7 @@ final class EventLoop {
 
 	private final CachedTime time;
 
-	private final long gapNanos;
+	private final long longPauseNanos;
 
 	private final Thread thread;
 
@@ -68,14 +68,16 @@ final class EventLoop {
 	 * @param mailbox the source of events
 	 * @param handler handles the events
 	 * @param time the clock
-	 * @param gapNanos the pause of the loop after which queued messages are outdated
+	 * @param longPauseNanos the pause of the loop after which queued messages are
+	 * outdated
 	 * @param threads creates the thread
 	 */
-	EventLoop(String name, Mailbox mailbox, Handler handler, CachedTime time, long gapNanos, GroupThreads threads) {
+	EventLoop(String name, Mailbox mailbox, Handler handler, CachedTime time, long longPauseNanos,
+			GroupThreads threads) {
 		this.mailbox = mailbox;
 		this.handler = handler;
 		this.time = time;
-		this.gapNanos = gapNanos;
+		this.longPauseNanos = longPauseNanos;
 		this.thread = threads.newThread(name, this::run);
 	}
 
@@ -157,7 +159,7 @@ final class EventLoop {
 	 */
 	long sleepNanos() {
 		long idleNanos = this.ticked ? this.handler.idleNanos() : 0;
-		return Math.max(TICK_NANOS, Math.min(idleNanos, this.gapNanos / SLEEPS_PER_GAP));
+		return Math.max(TICK_NANOS, Math.min(idleNanos, this.longPauseNanos / SLEEPS_PER_GAP));
 	}
 
 	/**
@@ -197,10 +199,10 @@ final class EventLoop {
 		if (stalledNanos > StallWatch.MIN_STALL_NANOS) {
 			this.handler.onStall(stalledNanos);
 		}
-		if (sinceNanos <= this.gapNanos) {
+		if (sinceNanos <= this.longPauseNanos) {
 			return true;
 		}
-		this.handler.onGap(this.mailbox, stalledNanos);
+		this.handler.onLongPause(this.mailbox, stalledNanos);
 		this.time.readClock();
 		return false;
 	}
@@ -246,7 +248,7 @@ final class EventLoop {
 		 * @param mailbox the events that were queued in the meantime
 		 * @param nanos how long the loop has certainly been paused
 		 */
-		void onGap(Mailbox mailbox, long nanos);
+		void onLongPause(Mailbox mailbox, long nanos);
 
 		/**
 		 * Called once, when the loop stops.

@@ -49,7 +49,7 @@ sealed interface LoopEvent {
 	 * Return whether this event is still valid after a long pause of the loop. Events
 	 * about other processes, such as received messages, are outdated by then.
 	 */
-	default boolean survivesGap() {
+	default boolean survivesLongPause() {
 		return true;
 	}
 
@@ -123,7 +123,7 @@ sealed interface LoopEvent {
 		}
 
 		@Override
-		public boolean survivesGap() {
+		public boolean survivesLongPause() {
 			return false;
 		}
 
@@ -148,7 +148,7 @@ sealed interface LoopEvent {
 		}
 
 		@Override
-		public boolean survivesGap() {
+		public boolean survivesLongPause() {
 			return false;
 		}
 
@@ -167,7 +167,7 @@ sealed interface LoopEvent {
 		}
 
 		@Override
-		public boolean survivesGap() {
+		public boolean survivesLongPause() {
 			return false;
 		}
 
@@ -267,7 +267,7 @@ sealed interface LoopEvent {
 		}
 
 		@Override
-		public boolean survivesGap() {
+		public boolean survivesLongPause() {
 			return false;
 		}
 
@@ -299,7 +299,7 @@ sealed interface LoopEvent {
 		}
 
 		@Override
-		public boolean survivesGap() {
+		public boolean survivesLongPause() {
 			return false;
 		}
 

@@ -183,7 +183,7 @@ final class Mailbox implements TransportListener, ClientTransportListener, Backl
 	 * incarnation, such as received messages. The other events keep their order.
 	 */
 	void dropOutdated() {
-		removeIf((event) -> !event.survivesGap());
+		removeIf((event) -> !event.survivesLongPause());
 	}
 
 	/**

@@ -197,7 +197,7 @@ final class ReplicaLoop implements EventLoop.Handler, NodeHost {
 	}
 
 	@Override
-	public void onGap(Mailbox mailbox, long nanos) {
+	public void onLongPause(Mailbox mailbox, long nanos) {
 		boolean reconnects = nanos > TransportSettings.LONGEST_PAUSE.toNanos();
 		if (this.node.state() != Node.State.DISCOVERING) {
 			logger.warn(this.publisher.name() + " was paused for at least " + TimeUnit.NANOSECONDS.toMillis(nanos)
@@ -213,7 +213,7 @@ final class ReplicaLoop implements EventLoop.Handler, NodeHost {
 		mailbox.dropArrived();
 		Replica replica = this.node.replica();
 		if (replica != null) {
-			replica.onGap();
+			replica.onLongPause();
 		}
 		proceed();
 		publish();

@@ -267,7 +267,7 @@ public final class ReplicaRuntime implements NodeRuntime, AutoCloseable {
 	 * Keep the replica from getting a vote or becoming the primary until
 	 * {@link #onApplicationReady()}. Call this before the start.
 	 */
-	public void awaitApplicationReadiness() {
+	public void requireApplicationReadiness() {
 		this.awaitsReadiness = true;
 	}
 

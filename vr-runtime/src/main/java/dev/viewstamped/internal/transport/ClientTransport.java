@@ -205,7 +205,7 @@ public final class ClientTransport implements ClientNetwork, AutoCloseable {
 	 * names again. Does not block.
 	 */
 	public void reset() {
-		this.context.cutAll("reset");
+		this.context.disconnectAll("reset");
 		this.targets.forEach((target) -> target.reconnect("reset"));
 	}
 

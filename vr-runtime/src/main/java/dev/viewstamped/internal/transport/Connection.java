@@ -253,7 +253,7 @@ abstract class Connection {
 		if (socket != null) {
 			socket.abandonIfStuck(this.context.settings().silenceTimeout());
 		}
-		cutIfStuck();
+		disconnectIfStuck();
 	}
 
 	/**
@@ -298,7 +298,7 @@ abstract class Connection {
 	 * Close the connection if the remote end is overdue with data that it must send, such
 	 * as a handshake frame or a heartbeat.
 	 */
-	abstract void cutIfStuck();
+	abstract void disconnectIfStuck();
 
 	abstract void onOpen() throws IOException;
 

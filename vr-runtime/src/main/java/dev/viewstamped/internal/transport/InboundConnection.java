@@ -84,7 +84,7 @@ final class InboundConnection extends Connection {
 	}
 
 	@Override
-	void cutIfStuck() {
+	void disconnectIfStuck() {
 		long now = context().nanoTime();
 		long since = this.frameStartNanos;
 		if (!isEstablished() && now - this.startNanos > context().settings().connectTimeout().toNanos()) {

@@ -130,7 +130,7 @@ final class OutboundConnection extends Connection {
 	 * would reveal that the peer is gone.
 	 */
 	@Override
-	void cutIfStuck() {
+	void disconnectIfStuck() {
 		long silence = context().nanoTime() - this.lastReceivedNanos;
 		if (this.role == ConnectionRole.PEER && isEstablished()
 				&& silence > context().settings().silenceTimeout().toNanos()) {

@@ -213,7 +213,7 @@ public final class ReplicaTransport implements AutoCloseable {
 	 * connections reaches the listener. Does not block.
 	 */
 	public void reset() {
-		this.context.cutAll("reset");
+		this.context.disconnectAll("reset");
 		this.connectors.all().forEach((connector) -> connector.reconnect("reset"));
 	}
 

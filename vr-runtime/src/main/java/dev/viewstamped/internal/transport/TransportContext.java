@@ -200,7 +200,7 @@ final class TransportContext {
 		return this.connections.size() >= MAX_CONNECTIONS;
 	}
 
-	void cutAll(String reason) {
+	void disconnectAll(String reason) {
 		this.connections.forEach((connection) -> connection.cut(CloseStatus.GOING_AWAY, reason));
 	}
 
@@ -214,7 +214,7 @@ final class TransportContext {
 	void close() {
 		this.closed = true;
 		this.periodicTasks.forEach((task) -> task.cancel(false));
-		cutAll("closed");
+		disconnectAll("closed");
 		try {
 			// Use the system clock, because the injected clock may be paused
 			long deadlineNanos = System.nanoTime() + Connection.CLOSE_TIMEOUT.toNanos();

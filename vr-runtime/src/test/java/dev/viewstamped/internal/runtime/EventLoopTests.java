@@ -94,7 +94,7 @@ class EventLoopTests {
 		this.loop.round();
 		assertThat(this.handler.calls.get(0)).isEqualTo("gap 1");
 		assertThat(this.handler.calls).doesNotContain("old");
-		assertThat(this.handler.gapNanos).isEqualTo(GAP + 1);
+		assertThat(this.handler.longPauseNanos).isEqualTo(GAP + 1);
 	}
 
 	@Test
@@ -105,7 +105,7 @@ class EventLoopTests {
 		};
 		this.loop.round();
 		assertThat(this.handler.calls).contains("gap 0");
-		assertThat(this.handler.gapNanos).isEqualTo(3 * GAP);
+		assertThat(this.handler.longPauseNanos).isEqualTo(3 * GAP);
 	}
 
 	@Test
@@ -156,7 +156,7 @@ class EventLoopTests {
 	void eventThatArrivesDuringGapIsNotBackdated() {
 		put("old");
 		this.time.nanos += GAP + 1;
-		this.handler.onGap = () -> {
+		this.handler.onLongPause = () -> {
 			this.time.nanos += 7;
 			put("new");
 		};

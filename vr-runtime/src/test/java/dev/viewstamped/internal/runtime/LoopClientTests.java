@@ -164,7 +164,7 @@ class LoopClientTests {
 		}
 
 		@Override
-		public void onGap(Mailbox mailbox, long nanos) {
+		public void onLongPause(Mailbox mailbox, long nanos) {
 		}
 
 		@Override

@@ -22,14 +22,14 @@ class RecordingHandler implements EventLoop.Handler {
 	volatile Runnable onFlush = () -> {
 	};
 
-	volatile Runnable onGap = () -> {
+	volatile Runnable onLongPause = () -> {
 	};
 
 	boolean more;
 
 	long idleNanos;
 
-	long gapNanos;
+	long longPauseNanos;
 
 	@Override
 	public void start() {
@@ -61,12 +61,12 @@ class RecordingHandler implements EventLoop.Handler {
 	}
 
 	@Override
-	public void onGap(Mailbox mailbox, long nanos) {
+	public void onLongPause(Mailbox mailbox, long nanos) {
 		this.calls.add("gap " + mailbox.size());
-		this.gapNanos = nanos;
+		this.longPauseNanos = nanos;
 		mailbox.drain((event) -> {
 		});
-		this.onGap.run();
+		this.onLongPause.run();
 	}
 
 	@Override

@@ -58,8 +58,8 @@ public final class FeatureLayout implements StateLayout {
 	}
 
 	@Override
-	public Snapshot afterSkipping(Snapshot maps, long timestampNanos, long skipped) {
-		return this.counters.afterSkipping(maps, timestampNanos, skipped);
+	public Snapshot advanceCounters(Snapshot maps, long timestampNanos, long skipped) {
+		return this.counters.advanceCounters(maps, timestampNanos, skipped);
 	}
 
 	@Override
@@ -107,11 +107,11 @@ public final class FeatureLayout implements StateLayout {
 
 	/**
 	 * Keeps a feature's counters, such as fencing tokens, increasing after a restore or a
-	 * forced recovery. See {@link StateLayout#afterSkipping}.
+	 * forced recovery. See {@link StateLayout#advanceCounters}.
 	 */
 	public interface Counters {
 
-		Snapshot afterSkipping(Snapshot maps, long timestampNanos, long skipped);
+		Snapshot advanceCounters(Snapshot maps, long timestampNanos, long skipped);
 
 		long aheadNanos(Snapshot maps, long nowNanos);
 

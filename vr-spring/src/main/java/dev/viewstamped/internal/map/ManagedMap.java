@@ -227,7 +227,7 @@ final class ManagedMap<V> {
 				.run();
 		}
 		if (this.stored.size() == 0 && record.changes() > changesBefore) {
-			skipMigrations(trees);
+			markMigrationsComplete(trees);
 			if (this.map.isPartitioned() != PartitionedMaps.contains(this.view.tree(PartitionedMaps.TREE),
 					this.map.name())) {
 				PartitionedMaps.update(trees.get(), this.map.name(), this.map.partitionOffset());
@@ -241,7 +241,7 @@ final class ManagedMap<V> {
 	 * this map: while an earlier migration of any map has work left, or if this command
 	 * has read an unmigrated entry.
 	 */
-	private void skipMigrations(Supplier<PendingTrees> trees) {
+	private void markMigrationsComplete(Supplier<PendingTrees> trees) {
 		for (Migration<?, ?> required : this.map.requiredMigrations()) {
 			if (!required.isComplete(this.view) && !required.mayRun(this.view)) {
 				throw new HandlerRefusal(

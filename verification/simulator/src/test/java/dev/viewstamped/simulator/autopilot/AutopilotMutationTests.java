@@ -92,7 +92,7 @@ class AutopilotMutationTests {
 			new Mutation("sends every entry to every standby at once", "if (idleNanos() <= 0) { sendToAll();",
 					"if (idleNanos() <= 0 || !this.batch.isEmpty()) { sendToAll();", "standbysGetBatchesUnlessTheyWait",
 					"STORY"),
-			new Mutation("lets a caller wait for the batch", "this.standbys.await(memberId, opNumber);", "",
+			new Mutation("lets a caller wait for the batch", "this.standbys.recordWaiting(memberId, opNumber);", "",
 					"standbysGetBatchesUnlessTheyWait", "STORY"),
 			new Mutation("lets an urgent command wait for the batch",
 					"!standbys.isEmpty() && this.applier.calls().isUrgent(this.backpressure.commandName(request))",

@@ -134,7 +134,7 @@ class GroupsMutationTests {
 					NaiveRule.replace("this.timer.sinceNanos()", "this.invocation.timestampNanos()"),
 					"timerGoesBeforeCallsThatArriveAfterItsDueTime", 0, "S20-TIMER"),
 			new Mutation("lets later timers overtake one whose fetch has failed", NaiveRule.replace(
-					"Timers.this.selector.await(this.timer, null);",
+					"Timers.this.selector.skipUntilSignal(this.timer, null);",
 					"Timers.this.selector.postpone(this.timer, new dev.viewstamped.internal.spi.HandlerRefusal(\"\", "
 							+ "dev.viewstamped.CommandRejectedException.Reason.BUSY));"),
 					"timerWhoseFetchFailsIsNotOvertakenWithinItsPartition", 0, "S20-TIMER"),

@@ -295,8 +295,8 @@ final class SimulatedMember implements SimulatedLoop.Host {
 	}
 
 	@Override
-	public void onGap() {
-		replica().onGap();
+	public void onLongPause() {
+		replica().onLongPause();
 	}
 
 	Application application() {

@@ -143,21 +143,21 @@ public final class SimulatedLoop {
 	}
 
 	public void resume() {
-		long gapNanos = this.events.nowNanos() - this.pausedAtNanos;
-		this.log.note(this.process.name() + " resumes after " + gapNanos / 1_000_000 + " ms");
+		long longPauseNanos = this.events.nowNanos() - this.pausedAtNanos;
+		this.log.note(this.process.name() + " resumes after " + longPauseNanos / 1_000_000 + " ms");
 		this.paused = false;
 		boolean noticed = !this.suspended;
 		this.suspended = false;
 		this.clock.resume();
-		if (noticed && gapNanos > StallWatch.MIN_STALL_NANOS) {
-			step(() -> this.process.onStall(gapNanos));
+		if (noticed && longPauseNanos > StallWatch.MIN_STALL_NANOS) {
+			step(() -> this.process.onStall(longPauseNanos));
 		}
-		if (noticed && gapNanos > this.viewChangeTimeoutNanos) {
+		if (noticed && longPauseNanos > this.viewChangeTimeoutNanos) {
 			this.waiting.dropMessages();
-			if (gapNanos > RESET_TIMEOUTS * this.viewChangeTimeoutNanos) {
+			if (longPauseNanos > RESET_TIMEOUTS * this.viewChangeTimeoutNanos) {
 				this.process.closeConnections();
 			}
-			step(this.process::onGap);
+			step(this.process::onLongPause);
 		}
 		this.waiting.run(this.process::isUp);
 	}
@@ -295,7 +295,7 @@ public final class SimulatedLoop {
 		 */
 		boolean flush();
 
-		void onGap();
+		void onLongPause();
 
 		void onStall(long nanos);
 

@@ -341,9 +341,9 @@ public final class SimulatedNode implements NodeHost, NodeDisk, SimulatedLoop.Ho
 	}
 
 	@Override
-	public void onGap() {
+	public void onLongPause() {
 		if (hasReplica()) {
-			replica().onGap();
+			replica().onLongPause();
 		}
 	}
 

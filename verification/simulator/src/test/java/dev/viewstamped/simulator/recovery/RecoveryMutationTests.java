@@ -41,7 +41,7 @@ class RecoveryMutationTests {
 						.and("&& state.persistentState().isOfIncarnationIn(location, memberId)", ""),
 					"incarnationThatAnEpochDoesNotListStartsOver", "L12-LIVENESS"),
 			new Mutation("answers pings although it has to start over",
-					NaiveRule.replace("return this.state.isOut() && this.state.isMember();", "return false;"),
+					NaiveRule.replace("return this.state.isOutsideEpoch() && this.state.isMember();", "return false;"),
 					"incarnationThatAnEpochDoesNotListCountsForNoQuorum", "STORY"),
 			new Mutation("skips no op-numbers",
 					NaiveRule.replace(

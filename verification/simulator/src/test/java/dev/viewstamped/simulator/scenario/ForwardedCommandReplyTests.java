@@ -55,9 +55,9 @@ class ForwardedCommandReplyTests {
 	@Test
 	@Tag("mutation")
 	void delayingCommitUntilNextHeartbeatIsCaught() {
-		NaiveRule
-			.replace("this.normalCase.announcements().await(ReplyRoutes.member(arrival.origin()), entry.opNumber());",
-					"")
+		NaiveRule.replace(
+				"this.normalCase.announcements().recordWaiting(ReplyRoutes.member(arrival.origin()), entry.opNumber());",
+				"")
 			.isCaughtBy(getClass(), "backupRepliesImmediately", "should be answered by now");
 	}
 

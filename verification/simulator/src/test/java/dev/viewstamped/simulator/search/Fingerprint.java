@@ -53,7 +53,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class Fingerprint {
 
-	private static final Set<String> IGNORED = Set.of("FailureDetector.lastPingNanos", "Peer.blankNanos",
+	private static final Set<String> IGNORED = Set.of("FailureDetector.lastPingNanos", "Peer.noStateNanos",
 			"Peer.aliveNanos", "Peer.statelessNanos", "Peer.wallClock", "Peer.clockRate", "ReplicaState.viewChanges",
 			"ReplicaState.header", "ReplicaState.nowNanos", "ReplicaState.clocks", "Conditions.startedNanos",
 			"BootstrapConsent.tickedNanos", "BootstrapConsent.remainingNanos", "NormalCase.primaryOpNumber",

@@ -24,7 +24,7 @@ public final class ClientSessions {
 
 	private final Supplier<ClientSession> factory;
 
-	private final Function<byte[], String> kinds;
+	private final Function<byte[], String> commandNames;
 
 	private final List<ClientSession> all = new ArrayList<>();
 
@@ -44,11 +44,11 @@ public final class ClientSessions {
 	/**
 	 * Create a client with one session.
 	 * @param factory creates a session
-	 * @param kinds returns the kind of a command
+	 * @param commandNames returns the name of a command
 	 */
-	public ClientSessions(Supplier<ClientSession> factory, Function<byte[], String> kinds) {
+	public ClientSessions(Supplier<ClientSession> factory, Function<byte[], String> commandNames) {
 		this.factory = factory;
-		this.kinds = kinds;
+		this.commandNames = commandNames;
 		this.first = factory.get();
 		this.all.add(this.first);
 		this.shared = this.first;
@@ -79,14 +79,14 @@ public final class ClientSessions {
 		if (crowding == null && this.dedicated.isEmpty()) {
 			return this.shared;
 		}
-		String kind = this.kinds.apply(command);
-		ClientSession own = this.dedicated.get(kind);
+		String name = this.commandNames.apply(command);
+		ClientSession own = this.dedicated.get(name);
 		if (own != null) {
 			return own;
 		}
 		if (crowding != null && this.dedicated.size() < MAX_DEDICATED) {
-			String crowdingKind = this.kinds.apply(crowding);
-			if (!crowdingKind.equals(kind) && this.dedicated.putIfAbsent(crowdingKind, this.shared) == null) {
+			String crowdingName = this.commandNames.apply(crowding);
+			if (!crowdingName.equals(name) && this.dedicated.putIfAbsent(crowdingName, this.shared) == null) {
 				this.shared = this.spare.isEmpty() ? create() : this.spare.pop();
 			}
 		}

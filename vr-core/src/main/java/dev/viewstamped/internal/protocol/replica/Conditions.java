@@ -128,7 +128,7 @@ final class Conditions {
 	}
 
 	private Condition betweenEpochs() {
-		if (!this.state.isOut()) {
+		if (!this.state.isOutsideEpoch()) {
 			return new Condition.EnteringEpoch(this.protocols.epochs.nextEpoch(), progress(Code.STATE_TRANSFER));
 		}
 		int started = this.protocols.epochs.startedMembers();

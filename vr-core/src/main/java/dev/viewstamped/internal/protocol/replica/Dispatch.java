@@ -192,7 +192,7 @@ final class Dispatch {
 		Header header = message.header();
 		this.state.peer(header.from()).contactedInEpoch(header.epoch());
 		if (message instanceof Ping ping) {
-			this.protocols.failureDetector.recordBuild(ping);
+			this.protocols.failureDetector.recordPing(ping);
 			if (sender == Sender.REPLACED && this.state.hasAutopilot()) {
 				// Send the current membership to a removed member, which may still
 				// believe that it is a standby
@@ -214,7 +214,7 @@ final class Dispatch {
 			this.protocols.failureDetector.recordContact(header.from());
 			this.protocols.epochs.onViewSeen(header.view());
 		}
-		else if (sender == Sender.MEMBER && this.state.isOut()
+		else if (sender == Sender.MEMBER && this.state.isOutsideEpoch()
 				&& !(message instanceof EpochStarted || message instanceof GetEpoch)) {
 			this.protocols.transitions.followView(header.view());
 		}
@@ -234,7 +234,7 @@ final class Dispatch {
 		M message = route.type().cast(received);
 		Header header = message.header();
 		if (route.shows() == Shows.NO_STATE) {
-			this.protocols.failureDetector.recordBlank(header.from());
+			this.protocols.failureDetector.recordNoState(header.from());
 		}
 		else if (route.shows() != Shows.NOTHING) {
 			this.protocols.failureDetector.recordContact(header.from());

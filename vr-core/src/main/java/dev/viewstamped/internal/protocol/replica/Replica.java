@@ -388,7 +388,7 @@ public final class Replica {
 	 * Handle a pause of the event loop that exceeded the view-change timeout. The
 	 * replica's knowledge of the other members may now be stale.
 	 */
-	public void onGap() {
+	public void onLongPause() {
 		this.state.readClock();
 		this.protocols.failureDetector.reset();
 		this.protocols.viewChange.resetTimeouts();
@@ -505,7 +505,7 @@ public final class Replica {
 
 	public void resume() {
 		this.suspension = null;
-		onGap();
+		onLongPause();
 	}
 
 	/**

@@ -255,7 +255,7 @@ final class RoutingTable {
 			protocols.failureDetector.recordContact(response.header().from());
 		}
 		else {
-			protocols.failureDetector.recordBlank(response.header().from());
+			protocols.failureDetector.recordNoState(response.header().from());
 		}
 		protocols.bootstrap.on(response);
 		abandonRecoveryIfBound(protocols);

@@ -62,7 +62,7 @@ public interface StateLayout {
 	 * microseconds, and this exceeds the time that the old group can have run since
 	 * @return the maps of the new group's first checkpoint
 	 */
-	default Snapshot afterSkipping(Snapshot maps, long timestampNanos, long skipped) {
+	default Snapshot advanceCounters(Snapshot maps, long timestampNanos, long skipped) {
 		return maps;
 	}
 

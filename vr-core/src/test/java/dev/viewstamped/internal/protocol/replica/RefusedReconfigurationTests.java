@@ -78,7 +78,7 @@ class RefusedReconfigurationTests {
 		this.group.write(ChangingGroup.MAX_IN_FLIGHT + 10);
 		long number = this.group.submitChange(0, 0, addresses(0, 1, 2, 3));
 		this.group.run(3 * ChangingGroup.TIMEOUT_NANOS);
-		this.group.replica(0).onGap();
+		this.group.replica(0).onLongPause();
 		this.group.replica(0).flush();
 		this.group.heal();
 		assertThat(this.group.await(number).outcome()).isEqualTo(Outcome.ACCEPTED);

@@ -289,7 +289,7 @@ class StandbyTests {
 			this.group.join(id, 0);
 		}
 		List<Standby> before = this.group.report(0).membership().standbys();
-		this.group.replica(0).onGap();
+		this.group.replica(0).onLongPause();
 		requestJoin(19);
 		UUID restarted = new UUID(9, 3);
 		this.group.send(0, new Join(restarted, "h3:1", restarted, standby()));

@@ -43,7 +43,7 @@ public final class CatchUpReadiness extends ReadinessStateHealthIndicator {
 		if (super.getState(availability) != ReadinessState.ACCEPTING_TRAFFIC) {
 			return ReadinessState.REFUSING_TRAFFIC;
 		}
-		if (isOutOfTheGroup()) {
+		if (isStoppedOrCannotJoin()) {
 			this.passed = false;
 		}
 		else if (!this.passed && (this.caughtUp.getAsBoolean() || hasNothingToFetch())) {
@@ -56,7 +56,7 @@ public final class CatchUpReadiness extends ReadinessStateHealthIndicator {
 	 * Return whether the replica has stopped, or cannot join because the group is full.
 	 * Unlike an outage, this persists and affects only this instance.
 	 */
-	private boolean isOutOfTheGroup() {
+	private boolean isStoppedOrCannotJoin() {
 		ReplicaReport replica = this.group.node().report().replica();
 		return replica != null
 				&& (replica.status() == Status.STOPPED || replica.condition() instanceof Condition.GroupFull);

@@ -46,7 +46,7 @@ record MemberIdResolver(Environment environment, Set<String> localHosts) {
 		if (members.size() == 1) {
 			return 0;
 		}
-		throw StartupException.ofProperty("vr.member-id", null, noneDerivable(members, local),
+		throw StartupException.ofProperty("vr.member-id", null, describeFailure(members, local),
 				"Set 'vr.member-id' to this application's zero-based index in 'vr.members', or set 'vr.address' "
 						+ "to its entry in that list."
 						+ (port().own()
@@ -54,7 +54,7 @@ record MemberIdResolver(Environment environment, Set<String> localHosts) {
 								: ""));
 	}
 
-	private String noneDerivable(List<MemberEntry> members, List<Integer> local) {
+	private String describeFailure(List<MemberEntry> members, List<Integer> local) {
 		String port = port().describe();
 		return local.isEmpty()
 				? "no entry of " + originalEntries(members) + " is an address of this machine with " + port

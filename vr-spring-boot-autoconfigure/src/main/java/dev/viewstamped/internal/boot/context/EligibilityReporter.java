@@ -58,7 +58,7 @@ public final class EligibilityReporter
 		// Wait for readiness only in a SpringApplication, as nothing else publishes it
 		if (replica != null && context instanceof ConfigurableApplicationContext configurable
 				&& context.containsLocalBean("springApplicationArguments")) {
-			replica.awaitApplicationReadiness();
+			replica.requireApplicationReadiness();
 			configurable.addApplicationListener(this);
 		}
 		else {

@@ -9,7 +9,7 @@ import dev.viewstamped.VrOperations;
 import dev.viewstamped.internal.boot.actuate.GroupOperations;
 import dev.viewstamped.internal.feature.maintenance.DropCommands.DropMap;
 import dev.viewstamped.internal.feature.maintenance.DropCommands.DropOutcome;
-import dev.viewstamped.internal.feature.maintenance.Inventory.MapKind;
+import dev.viewstamped.internal.feature.maintenance.Inventory.MapType;
 import dev.viewstamped.internal.feature.maintenance.Inventory.MapSummary;
 import dev.viewstamped.internal.feature.maintenance.MapQueries.ListEntries;
 import dev.viewstamped.internal.feature.maintenance.MapQueries.ListedEntry;
@@ -58,7 +58,7 @@ final class MapsPart implements EndpointPart {
 
 	@Override
 	public WebEndpointResponse<OperationResponseBody> read(String map, ReadRequest request) {
-		if (MapKind.of(map, this.declared) == MapKind.LIBRARY) {
+		if (MapType.of(map, this.declared) == MapType.LIBRARY) {
 			return EndpointPart.messageResponse(FORBIDDEN,
 					"The entries of the library's maps are never shown, because they may contain credentials");
 		}
@@ -89,7 +89,7 @@ final class MapsPart implements EndpointPart {
 
 	@Override
 	public WebEndpointResponse<OperationResponseBody> delete(String map) {
-		return switch (MapKind.of(map, this.declared)) {
+		return switch (MapType.of(map, this.declared)) {
 			case LIBRARY -> refuse(map, "it belongs to the library");
 			case APPLICATION -> refuse(map, "this instance declares it");
 			case UNDECLARED -> drop(map);

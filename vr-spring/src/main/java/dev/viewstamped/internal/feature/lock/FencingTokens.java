@@ -49,7 +49,7 @@ public final class FencingTokens {
 		 * replicated time is set back.
 		 */
 		@Override
-		public Snapshot afterSkipping(Snapshot maps, long timestampNanos, long skipped) {
+		public Snapshot advanceCounters(Snapshot maps, long timestampNanos, long skipped) {
 			long raised = Math.max(last(maps), TimeUnit.NANOSECONDS.toMicros(timestampNanos)) + skipped;
 			return maps.withOnlyEntry(VALUE, KEY, Long.toString(raised).getBytes(StandardCharsets.US_ASCII));
 		}

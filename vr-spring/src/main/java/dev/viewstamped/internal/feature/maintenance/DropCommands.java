@@ -8,7 +8,7 @@ import java.util.function.Predicate;
 import dev.viewstamped.Command;
 import dev.viewstamped.ReplicatedCommand;
 import dev.viewstamped.ReplicatedName;
-import dev.viewstamped.internal.feature.maintenance.Inventory.MapKind;
+import dev.viewstamped.internal.feature.maintenance.Inventory.MapType;
 import dev.viewstamped.internal.map.MapIndex;
 import dev.viewstamped.internal.map.MapStatus;
 import dev.viewstamped.internal.map.MapStatus.IndexStatus;
@@ -44,7 +44,7 @@ public final class DropCommands {
 	@ReplicatedCommand
 	DropOutcome dropMap(DropMap command) {
 		String map = command.map();
-		if (MapKind.of(map, this.maps) != MapKind.UNDECLARED) {
+		if (MapType.of(map, this.maps) != MapType.UNDECLARED) {
 			return DropOutcome.DECLARED;
 		}
 		UnitOfWork work = this.maps.handlers().forWriting(map);

@@ -50,7 +50,7 @@ public record Inventory(List<MapSummary> maps, List<IndexSummary> indexes, List<
 			List<IndexSummary> own = indexesOf(state, name, map, status);
 			Tree entries = state.tree(name);
 			ExpiryTimes expiry = state.expiry(name);
-			maps.add(new MapSummary(name, MapKind.of(name, declared), entries.size(), entries.sizeBytes(),
+			maps.add(new MapSummary(name, MapType.of(name, declared), entries.size(), entries.sizeBytes(),
 					expiry.count(), expiry.tree().sizeBytes(), own.stream().mapToLong(IndexSummary::bytes).sum()));
 			indexes.addAll(own);
 		});
@@ -151,7 +151,7 @@ public record Inventory(List<MapSummary> maps, List<IndexSummary> indexes, List<
 	}
 
 	public Stream<MapSummary> undeclaredMaps() {
-		return this.maps.stream().filter((map) -> map.kind() == MapKind.UNDECLARED);
+		return this.maps.stream().filter((map) -> map.kind() == MapType.UNDECLARED);
 	}
 
 	public Stream<IndexSummary> declaredIndexes() {
@@ -187,7 +187,7 @@ public record Inventory(List<MapSummary> maps, List<IndexSummary> indexes, List<
 	/**
 	 * The owner of a map: this release, the library, or another release.
 	 */
-	public enum MapKind {
+	public enum MapType {
 
 		/** This release of the application declares the map. */
 		APPLICATION,
@@ -198,7 +198,7 @@ public record Inventory(List<MapSummary> maps, List<IndexSummary> indexes, List<
 		/** Another release of the application has written the map. */
 		UNDECLARED;
 
-		public static MapKind of(String map, ReplicatedMaps declared) {
+		public static MapType of(String map, ReplicatedMaps declared) {
 			if (map.startsWith(LibraryNames.PREFIX)) {
 				return LIBRARY;
 			}
@@ -234,7 +234,7 @@ public record Inventory(List<MapSummary> maps, List<IndexSummary> indexes, List<
 	 * @param expiryBytes the size of the expiry times
 	 * @param indexBytes the size of the indexes
 	 */
-	public record MapSummary(String name, MapKind kind, long entries, long bytes, long expiringEntries,
+	public record MapSummary(String name, MapType kind, long entries, long bytes, long expiringEntries,
 			long expiryBytes, long indexBytes) {
 
 		public long totalBytes() {

@@ -7,7 +7,7 @@ import java.util.List;
 
 import dev.viewstamped.ReplicatedName;
 import dev.viewstamped.ReplicatedQuery;
-import dev.viewstamped.internal.feature.maintenance.Inventory.MapKind;
+import dev.viewstamped.internal.feature.maintenance.Inventory.MapType;
 import dev.viewstamped.internal.map.ExpiryTimes;
 import dev.viewstamped.internal.map.MapStatus;
 import dev.viewstamped.internal.map.ReplicatedMaps;
@@ -53,9 +53,9 @@ public final class MapQueries {
 	@ReplicatedQuery
 	@Nullable Listing<ListedEntry> list(ListEntries query) {
 		StateView state = this.maps.handlers().forReading(query.map());
-		MapKind kind = MapKind.of(query.map(), this.maps);
+		MapType kind = MapType.of(query.map(), this.maps);
 		Tree tree = state.tree(query.map());
-		if (kind == MapKind.LIBRARY || (kind == MapKind.UNDECLARED && tree.size() == 0)) {
+		if (kind == MapType.LIBRARY || (kind == MapType.UNDECLARED && tree.size() == 0)) {
 			return null;
 		}
 		// A page cursor normally contains the last key. If the caller may not see keys,

@@ -274,7 +274,7 @@ final class TimerSelector {
 	void defer(DueTimer timer, Admission admission) {
 		Deferral deferral = admission.deferral();
 		if (deferral == null || deferral.kind() != Deferral.Kind.NEEDS_GROUP_ZERO) {
-			await(timer, admission.signal());
+			skipUntilSignal(timer, admission.signal());
 			return;
 		}
 		this.waiting.remove(timer.position());
@@ -289,7 +289,7 @@ final class TimerSelector {
 	 * Skip a timer whose partitions are not available. It is examined again when the
 	 * signal fires, or at the next periodic rescan of the queue.
 	 */
-	void await(DueTimer timer, @Nullable ChangeSignal signal) {
+	void skipUntilSignal(DueTimer timer, @Nullable ChangeSignal signal) {
 		UUID position = timer.position();
 		if (signal != null) {
 			this.waiting.asked(position, timer.owner(), partitionsOf(timer.handler(), timer.scheduled().command()),

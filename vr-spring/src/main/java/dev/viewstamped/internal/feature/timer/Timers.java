@@ -207,7 +207,7 @@ public final class Timers implements CommandScheduler {
 		}
 
 		@Override
-		public boolean isSuspicious() {
+		public boolean mayHaveCrashedPrimary() {
 			return this.timer.suspicious();
 		}
 
@@ -260,7 +260,7 @@ public final class Timers implements CommandScheduler {
 				Timers.this.selector.postpone(this.timer, outcome.handlerRefusal());
 			}
 			else if (outcome.deferred()) {
-				Timers.this.selector.await(this.timer, null);
+				Timers.this.selector.skipUntilSignal(this.timer, null);
 			}
 			else {
 				Timers.this.queue.failed()

@@ -39,7 +39,7 @@ record ClientRequest(Handler handler, byte[] payload, CallEnvelope envelope,
 	}
 
 	@Override
-	public boolean isSuspicious() {
+	public boolean mayHaveCrashedPrimary() {
 		return this.invocation.request().repeated();
 	}
 

@@ -80,7 +80,7 @@ final class CommandExecution {
 		this.transaction = transaction;
 		this.environment = environment;
 		this.failures = environment.failures();
-		this.inline = environment.mayRunInline(this.handler) && !origin.isSuspicious()
+		this.inline = environment.mayRunInline(this.handler) && !origin.mayHaveCrashedPrimary()
 				&& (transaction == null || !transaction.mayFetch());
 		UnitOfWork work = new UnitOfWork(this.inline ? head::entries : head.snapshot(), invocation.timestampNanos(),
 				invocation.versions());
@@ -138,7 +138,7 @@ final class CommandExecution {
 			if (refused != null) {
 				refused = this.context.checkSettledQuota(record);
 				if (refused == null) {
-					return awaitRoom();
+					return deferForQuota();
 				}
 			}
 			if (this.transaction != null && refused == null) {
@@ -205,7 +205,7 @@ final class CommandExecution {
 	 * progress. A command with partition keys is retried automatically, and any other is
 	 * refused.
 	 */
-	private byte[] awaitRoom() {
+	private byte[] deferForQuota() {
 		if (this.call.footprint().partitions().isEmpty()) {
 			throw new HandlerRefusal("The command '%s' was not executed, because %s. Try again later"
 				.formatted(this.handler.name(), Deferral.NO_ROOM.reason()), Reason.BUSY);

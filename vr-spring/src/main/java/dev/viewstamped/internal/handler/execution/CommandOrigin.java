@@ -45,7 +45,7 @@ public interface CommandOrigin {
 	 * Return whether an earlier primary may have crashed while executing this command, as
 	 * is possible for a resent request or an overdue timer.
 	 */
-	boolean isSuspicious();
+	boolean mayHaveCrashedPrimary();
 
 	/**
 	 * Return the partitions and global state that the command may access. A timer adds

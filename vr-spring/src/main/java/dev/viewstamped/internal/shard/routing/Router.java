@@ -232,7 +232,7 @@ public final class Router {
 		 * has been sent.
 		 * @return whether the call must not be sent now
 		 */
-		final boolean waitsFor(Target target) {
+		final boolean postponeIfUnreachable(Target target) {
 			ShardLink link = target.link();
 			if (link == Router.this.links.local() || link.hasPrimary() || link.isClosed()) {
 				return false;
@@ -298,7 +298,7 @@ public final class Router {
 		@Override
 		void send() {
 			Target target = target(lowestOwner());
-			if (waitsFor(target)) {
+			if (postponeIfUnreachable(target)) {
 				return;
 			}
 			when(target.client(this.blocking).submit(target.route(this.payload, this.first, this.query), remaining()),
@@ -345,7 +345,7 @@ public final class Router {
 					&& !this.token.equals(ReadToken.NOTHING_SEEN);
 			boolean anyReplica = this.consistency == Consistency.STALE
 					|| (this.consistency == Consistency.CAUSAL && !foreign);
-			if ((!anyReplica || target.id() == null) && waitsFor(target)) {
+			if ((!anyReplica || target.id() == null) && postponeIfUnreachable(target)) {
 				return;
 			}
 			when(target.client(this.blocking)
@@ -394,7 +394,7 @@ public final class Router {
 		@Override
 		void send() {
 			Target target = target(Router.this.topology.ownerOf(this.unread.nextSetBit(0)));
-			if (waitsFor(target)) {
+			if (postponeIfUnreachable(target)) {
 				return;
 			}
 			when(target.querySlots(this.payload, this.unread, true, remaining()), (reply) -> {
@@ -430,7 +430,7 @@ public final class Router {
 				.forEach((slot) -> byOwner.computeIfAbsent(Router.this.topology.ownerOf(slot), (owner) -> new BitSet())
 					.set(slot));
 			for (int owner : byOwner.keySet()) {
-				if (waitsFor(target(owner))) {
+				if (postponeIfUnreachable(target(owner))) {
 					return;
 				}
 			}

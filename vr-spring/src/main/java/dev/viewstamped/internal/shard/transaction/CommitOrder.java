@@ -9,8 +9,6 @@ import dev.viewstamped.internal.handler.execution.Deferral;
 import dev.viewstamped.internal.protocol.state.HandlerResult;
 import dev.viewstamped.internal.shard.member.ShardCommand;
 import dev.viewstamped.internal.shard.member.ShardContext;
-import dev.viewstamped.internal.shard.model.ShardMessage.Commit;
-import dev.viewstamped.internal.shard.model.ShardMessage.Release;
 
 /**
  * Delays a Commit or Release message that has overtaken an earlier Commit under the same
@@ -32,7 +30,7 @@ final class CommitOrder {
 	/**
 	 * Let a message wait until a number of Commits have been applied under a lock.
 	 */
-	HandlerResult await(UUID attempt, int commits, ShardCommand command) {
+	HandlerResult parkUntil(UUID attempt, int commits, ShardCommand command) {
 		long now = this.context.nowNanos();
 		Waiter waiter = this.waiters.computeIfAbsent(new Position(attempt, commits),
 				(absent) -> new Waiter(now, new Wakeup()));

@@ -27,7 +27,7 @@ import dev.viewstamped.internal.shard.model.ShardState.Decision;
  */
 public final class CommitSender {
 
-	private static final int MAX_FORGOTTEN = 1000;
+	private static final int MAX_DELETE_BATCH = 1000;
 
 	/** How long acknowledged decisions accumulate before one log entry deletes them. */
 	private static final long FORGET_INTERVAL_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
@@ -86,11 +86,11 @@ public final class CommitSender {
 				send(cursor.key(), applied);
 			}
 		}
-		if (!this.forgetting && !this.acknowledged.isEmpty() && (this.acknowledged.size() >= MAX_FORGOTTEN
+		if (!this.forgetting && !this.acknowledged.isEmpty() && (this.acknowledged.size() >= MAX_DELETE_BATCH
 				|| this.context.nowNanos() - this.forgotNanos >= FORGET_INTERVAL_NANOS)) {
 			this.forgotNanos = this.context.nowNanos();
 			List<byte[]> keys = Stream.generate(this.acknowledged::remove)
-				.limit(Math.min(MAX_FORGOTTEN, this.acknowledged.size()))
+				.limit(Math.min(MAX_DELETE_BATCH, this.acknowledged.size()))
 				.toList();
 			this.forgetting = true;
 			this.context.messenger()

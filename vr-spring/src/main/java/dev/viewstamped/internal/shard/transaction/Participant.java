@@ -147,7 +147,7 @@ public final class Participant {
 		int applied = command.head().commits(commit.attempt());
 		if (commit.sequence() != applied) {
 			return (commit.sequence() < applied) ? command.reply(false)
-					: this.order.await(commit.attempt(), commit.sequence(), command);
+					: this.order.parkUntil(commit.attempt(), commit.sequence(), command);
 		}
 		RawEntries.decode(commit.changes())
 			.forEach((change) -> command.set(change.tree(), change.key(), change.value()));
@@ -170,7 +170,7 @@ public final class Participant {
 			return command.reply(false);
 		}
 		if (command.head().commits(release.attempt()) < release.commits()) {
-			return this.order.await(release.attempt(), release.commits(), command);
+			return this.order.parkUntil(release.attempt(), release.commits(), command);
 		}
 		unlock(lock, command);
 		return command.reply(true);

@@ -38,7 +38,7 @@ public record QueryGate(ChangeFeed changes, int number) {
 				return Admission.of(needsLocks());
 			}
 			if (holder != null && holder.opNumber() <= sinceOpNumber) {
-				return awaitRelease(holder);
+				return afterRelease(holder);
 			}
 		}
 		return Admission.LOCAL;
@@ -54,13 +54,13 @@ public record QueryGate(ChangeFeed changes, int number) {
 		for (Cursor cursor = ownership.locked().cursor(null, null); cursor.next();) {
 			Holder holder = Holder.decode(cursor.value());
 			if (slots.get(Partition.slotOf(cursor.key())) && holder.opNumber() <= sinceOpNumber) {
-				return awaitRelease(holder);
+				return afterRelease(holder);
 			}
 		}
 		return slots.isEmpty() ? Admission.of(moved()) : Admission.LOCAL;
 	}
 
-	private Admission awaitRelease(Holder holder) {
+	private Admission afterRelease(Holder holder) {
 		return new Admission(this.changes.signalFor(ShardState.LOCKS, ShardState.keyOf(holder.attempt())),
 				Deferral.busy("a partition in group %s is locked by a command or by a move".formatted(this.number)),
 				null);

@@ -99,7 +99,7 @@ final class MembershipReconciler {
 		}
 		ReconcilerAction.Wait blocker = findBlocker(set, view, removed, added, size);
 		if (blocker == null) {
-			blocker = awaitMembers(set, view, removed, size, nowNanos);
+			blocker = findUnhealthyMembers(set, view, removed, size, nowNanos);
 		}
 		return (blocker != null) ? blocker : new ReconcilerAction.Reconfigure(view.epoch(), desired);
 	}
@@ -139,7 +139,7 @@ final class MembershipReconciler {
 	 * they may disappear at any moment. The wait is bounded, because growing the group is
 	 * the remedy for a member that stays down.
 	 */
-	private ReconcilerAction.@Nullable Wait awaitMembers(ObservedStatefulSet set, ReplicaView view,
+	private ReconcilerAction.@Nullable Wait findUnhealthyMembers(ObservedStatefulSet set, ReplicaView view,
 			List<String> removed, int size, long nowNanos) {
 		List<String> unhealthy = new ArrayList<>();
 		int gone = 0;

@@ -64,7 +64,7 @@ class RestoredLocksTests {
 	@Test
 	@Tag("mutation")
 	void keepingTheTokenOfTheBackupIsCaught() {
-		NaiveRule.replace("return this.counters.afterSkipping(maps, timestampNanos, skipped);", "return maps;")
+		NaiveRule.replace("return this.counters.advanceCounters(maps, timestampNanos, skipped);", "return maps;")
 			.isCaughtBy(getClass(), "tokensExceedThoseThatWereIssuedAfterTheBackup", "token");
 	}
 

@@ -129,7 +129,7 @@ public final class RestorableState {
 		}
 		ProtocolSection section = new ProtocolSection(founding.timestampNanos(), 0, history, membership,
 				new ClientTableSnapshot(List.of()));
-		Snapshot founded = this.layout.afterSkipping(this.maps, this.timestampNanos,
+		Snapshot founded = this.layout.advanceCounters(this.maps, this.timestampNanos,
 				founding.opNumber() - this.id.opNumber());
 		return Checkpoint.take(viewstamp, founded.with(ProtocolSection.NAME, section.encode()));
 	}

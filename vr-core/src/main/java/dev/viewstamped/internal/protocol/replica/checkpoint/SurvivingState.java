@@ -122,7 +122,7 @@ public record SurvivingState(UUID groupId, Snapshot state, Membership membership
 		if (!succession.complete()) {
 			// Advance the fencing tokens past any that the old group may have issued in
 			// commands that this replica never received
-			kept = layout.afterSkipping(kept, this.timestampNanos, viewstamp.opNumber() - this.last.opNumber())
+			kept = layout.advanceCounters(kept, this.timestampNanos, viewstamp.opNumber() - this.last.opNumber())
 				.withOnlyEntry(StateLayout.RECOVERY, new byte[0],
 						Long.toString(viewstamp.opNumber()).getBytes(StandardCharsets.US_ASCII));
 		}

@@ -75,15 +75,15 @@ public final class FailureDetector {
 		Peer peer = peer(memberId);
 		peer.lastContactNanos = this.state.nowNanos();
 		peer.aliveNanos = this.state.nowNanos();
-		peer.blankNanos = NEVER;
+		peer.noStateNanos = NEVER;
 		peer.statelessNanos = NEVER;
 		peer.disconnected = false;
 	}
 
-	public void recordBlank(int memberId) {
+	public void recordNoState(int memberId) {
 		Peer peer = peer(memberId);
 		peer.aliveNanos = this.state.nowNanos();
-		peer.blankNanos = this.state.nowNanos();
+		peer.noStateNanos = this.state.nowNanos();
 		peer.lastContactNanos = NEVER;
 		peer.statelessNanos = this.state.nowNanos();
 		peer.pingNanos = NEVER;
@@ -107,7 +107,7 @@ public final class FailureDetector {
 	public void reset() {
 		this.state.peers().stream().filter(Peer::isMonitored).forEach((peer) -> {
 			peer.lastContactNanos = NEVER;
-			peer.blankNanos = NEVER;
+			peer.noStateNanos = NEVER;
 			peer.aliveNanos = this.state.nowNanos();
 		});
 	}
@@ -192,7 +192,7 @@ public final class FailureDetector {
 	 * Return whether another member has just said that it has no state.
 	 */
 	public boolean isAskingForState(int memberId) {
-		return isRecent(peer(memberId).blankNanos, 1);
+		return isRecent(peer(memberId).noStateNanos, 1);
 	}
 
 	/**
@@ -269,7 +269,7 @@ public final class FailureDetector {
 	 * Record the build reported in a ping from any epoch. A restarted member may still be
 	 * in an earlier epoch.
 	 */
-	public void recordBuild(Ping ping) {
+	public void recordPing(Ping ping) {
 		Peer peer = peer(ping.header().from());
 		if (!ping.normal() || ping.obstacle() != Obstacle.NONE) {
 			peer.stableNanos = NEVER;
@@ -355,7 +355,7 @@ public final class FailureDetector {
 	 * It then sends no pings, because the others would count it for their quorum.
 	 */
 	private boolean mustRecover() {
-		return this.state.isOut() && this.state.isMember();
+		return this.state.isOutsideEpoch() && this.state.isMember();
 	}
 
 	/**
@@ -403,7 +403,7 @@ public final class FailureDetector {
 	 * nothing to this replica while it fetches the state from another one.
 	 */
 	public boolean isRecovering(int memberId) {
-		return isRecent(peer(memberId).blankNanos, RECOVERY_TIMEOUTS);
+		return isRecent(peer(memberId).noStateNanos, RECOVERY_TIMEOUTS);
 	}
 
 	/**
@@ -453,7 +453,7 @@ public final class FailureDetector {
 	public List<Integer> blank() {
 		List<Integer> blank = new ArrayList<>();
 		for (Member member : this.state.configuration().members()) {
-			if (member.memberId() != this.state.self() && isRecent(peer(member.memberId()).blankNanos, 3)) {
+			if (member.memberId() != this.state.self() && isRecent(peer(member.memberId()).noStateNanos, 3)) {
 				blank.add(member.memberId());
 			}
 		}
@@ -462,7 +462,7 @@ public final class FailureDetector {
 
 	public PeerReport report(int memberId, long lag) {
 		Peer peer = peer(memberId);
-		long lastMessageNanos = Math.max(peer.lastContactNanos, peer.blankNanos);
+		long lastMessageNanos = Math.max(peer.lastContactNanos, peer.noStateNanos);
 		Status status = statusOf(memberId);
 
 		return new PeerReport(memberId, lag, peer.roundTripNanos,

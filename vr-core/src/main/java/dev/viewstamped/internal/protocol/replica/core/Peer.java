@@ -34,12 +34,12 @@ public final class Peer {
 
 	/**
 	 * When the peer last sent a message as a replica with state. At most one of this
-	 * field and {@link #blankNanos} differs from {@link #NEVER}.
+	 * field and {@link #noStateNanos} differs from {@link #NEVER}.
 	 */
 	long lastContactNanos = NEVER;
 
 	/** When the peer last sent a message as a replica without state. */
-	long blankNanos = NEVER;
+	long noStateNanos = NEVER;
 
 	/**
 	 * When the peer's current silence started: at its last message of any kind, or when

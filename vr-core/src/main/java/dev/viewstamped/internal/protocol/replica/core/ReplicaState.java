@@ -255,7 +255,7 @@ public final class ReplicaState {
 	 * Return whether this replica is in an epoch in which it does not participate,
 	 * because it was replaced or is not the incarnation that the epoch started with.
 	 */
-	public boolean isOut() {
+	public boolean isOutsideEpoch() {
 		return !this.participants.isMoving() && (this.status == Status.TRANSITIONING || this.status == Status.RETIRED);
 	}
 

@@ -143,7 +143,7 @@ public final class Transitions {
 	 * forward requests to the primary.
 	 */
 	public void followView(long newView) {
-		if (this.state.isOut() && newView > this.state.view()) {
+		if (this.state.isOutsideEpoch() && newView > this.state.view()) {
 			this.state.setView(newView, this.state.lastNormalView());
 		}
 	}
@@ -152,7 +152,7 @@ public final class Transitions {
 	 * Retire a replaced replica once the new members have its state (§7.1.2).
 	 */
 	public void retire() {
-		this.state.check(this.state.isOut() && !this.state.isMember(), "only a replaced replica retires");
+		this.state.check(this.state.isOutsideEpoch() && !this.state.isMember(), "only a replaced replica retires");
 		this.state.setStatus(Status.RETIRED);
 	}
 

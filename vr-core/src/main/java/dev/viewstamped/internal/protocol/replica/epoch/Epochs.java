@@ -306,7 +306,7 @@ public final class Epochs {
 	}
 
 	public void tick() {
-		boolean waits = this.state.isOut();
+		boolean waits = this.state.isOutsideEpoch();
 		if (waits) {
 			maybeRetire();
 		}
@@ -359,7 +359,7 @@ public final class Epochs {
 	 * members have started that epoch. A removed replica retires, and a member recovers.
 	 */
 	private void maybeRetire() {
-		if (this.state.status() != Status.TRANSITIONING || !this.state.isOut()) {
+		if (this.state.status() != Status.TRANSITIONING || !this.state.isOutsideEpoch()) {
 			return;
 		}
 		boolean member = this.state.isMember();
@@ -387,7 +387,7 @@ public final class Epochs {
 	private boolean isReplacedIn(Membership membership) {
 		boolean demoted = membership.incarnation(this.state.self()) == this.state.incarnation();
 		return !demoted && !membership.configuration().contains(this.state.self())
-				&& (this.state.isMember() || this.state.isOut());
+				&& (this.state.isMember() || this.state.isOutsideEpoch());
 	}
 
 }

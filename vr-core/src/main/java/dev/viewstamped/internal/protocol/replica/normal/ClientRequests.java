@@ -121,7 +121,7 @@ public final class ClientRequests {
 	 * forwarded twice, because it could loop.
 	 */
 	public boolean canForward(long origin) {
-		boolean knowsPrimary = this.state.isBackup() || (this.state.isOut() && !this.state.isMember());
+		boolean knowsPrimary = this.state.isBackup() || (this.state.isOutsideEpoch() && !this.state.isMember());
 		return knowsPrimary && !ReplyRoutes.isMember(origin);
 	}
 

@@ -236,11 +236,12 @@ public final class CommandSequencer {
 		this.applier.inFlight().add(entry);
 		if (arrival.backupReplies()) {
 			this.applier.inFlight().delegateReply(entry.session(), entry.requestNumber(), entry.acknowledged());
-			this.normalCase.announcements().await(ReplyRoutes.member(arrival.origin()), entry.opNumber());
+			this.normalCase.announcements().recordWaiting(ReplyRoutes.member(arrival.origin()), entry.opNumber());
 		}
 		List<Standby> standbys = this.state.participants().membership().standbys();
 		if (!standbys.isEmpty() && this.applier.calls().isUrgent(this.backpressure.commandName(request))) {
-			standbys.forEach((standby) -> this.normalCase.announcements().await(standby.memberId(), entry.opNumber()));
+			standbys.forEach(
+					(standby) -> this.normalCase.announcements().recordWaiting(standby.memberId(), entry.opNumber()));
 		}
 		this.normalCase.appended(arrival.backupReplies() ? ReplyRoutes.member(arrival.origin()) : Prepare.NO_REPLIER);
 	}

@@ -77,12 +77,12 @@ public final class CommitAnnouncements {
 	/**
 	 * Record that a backup or standby is waiting to learn that an op is committed.
 	 */
-	void await(int memberId, long opNumber) {
+	void recordWaiting(int memberId, long opNumber) {
 		if (this.state.isMember(memberId)) {
 			this.awaitedNumber = Math.max(this.awaitedNumber, opNumber);
 		}
 		else {
-			this.standbys.await(memberId, opNumber);
+			this.standbys.recordWaiting(memberId, opNumber);
 		}
 	}
 
@@ -135,7 +135,7 @@ public final class CommitAnnouncements {
 		// A standby receives entries in batches, so it may lack even a committed entry
 		if (opNumber > number
 				|| (!this.state.isMember(memberId) && opNumber > this.state.peer(memberId).acknowledged())) {
-			await(memberId, opNumber);
+			recordWaiting(memberId, opNumber);
 		}
 		return number;
 	}

@@ -83,7 +83,7 @@ final class StandbyFeed {
 	/**
 	 * Record that a standby is waiting to apply an op.
 	 */
-	void await(int standby, long opNumber) {
+	void recordWaiting(int standby, long opNumber) {
 		Waiter waiter = this.waiters.computeIfAbsent(standby, (id) -> new Waiter());
 		waiter.first = Math.min(waiter.first, opNumber);
 		waiter.last = Math.max(waiter.last, opNumber);

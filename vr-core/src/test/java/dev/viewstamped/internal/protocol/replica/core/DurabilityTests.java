@@ -288,7 +288,7 @@ class DurabilityTests {
 		DurableReplica backup = DurableReplica.restarted(1, 3, 0, 0, 0);
 		backup.prepare(0, Viewstamp.ZERO, FIRST);
 		backup.sleep(60 * SECOND_NANOS);
-		backup.replica.onGap();
+		backup.replica.onLongPause();
 		assertThat(conditionAfter(backup, SECOND_NANOS)).isNull();
 	}
 

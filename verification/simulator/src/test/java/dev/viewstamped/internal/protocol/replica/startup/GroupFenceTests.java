@@ -159,8 +159,8 @@ class GroupFenceTests {
 	@Tag("mutation")
 	void countingMembersWithoutStateAsReachableIsCaught() {
 		NaiveRule
-			.replace("peer.blankNanos = this.state.nowNanos(); peer.lastContactNanos = NEVER;",
-					"peer.blankNanos = this.state.nowNanos();")
+			.replace("peer.noStateNanos = this.state.nowNanos(); peer.lastContactNanos = NEVER;",
+					"peer.noStateNanos = this.state.nowNanos();")
 			.isCaughtBy(getClass(), "memberWithoutStateIsNotCountedAsReachable", "3");
 	}
 
