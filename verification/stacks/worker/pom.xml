@@ -12,6 +12,10 @@
 	<artifactId>vr-stacks-worker</artifactId>
 	<name>Viewstamped Replication for Spring Boot: web stacks, worker</name>
 
+	<properties>
+		<skipTests>false</skipTests>
+	</properties>
+
 	<dependencies>
 		<dependency>
 			<groupId>dev.viewstamped</groupId>
@@ -21,6 +25,16 @@
 		<dependency>
 			<groupId>dev.viewstamped</groupId>
 			<artifactId>vr-spring-boot-starter-core</artifactId>
+		</dependency>
+		<dependency>
+			<groupId>dev.viewstamped</groupId>
+			<artifactId>vr-spring-boot-test</artifactId>
+			<scope>test</scope>
+		</dependency>
+		<dependency>
+			<groupId>org.springframework.boot</groupId>
+			<artifactId>spring-boot-starter-test</artifactId>
+			<scope>test</scope>
 		</dependency>
 	</dependencies>
 

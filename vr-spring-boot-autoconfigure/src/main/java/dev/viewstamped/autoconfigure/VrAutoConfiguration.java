@@ -43,6 +43,7 @@ import dev.viewstamped.internal.runtime.HeapBudget;
 import dev.viewstamped.internal.runtime.VrNode;
 import dev.viewstamped.internal.spi.GroupExtension;
 import dev.viewstamped.internal.spi.Stage;
+import dev.viewstamped.internal.spi.StartupException;
 import dev.viewstamped.internal.spi.platform.BootstrapGuard;
 import dev.viewstamped.internal.spi.platform.Departure;
 import dev.viewstamped.internal.template.CallValidator;
@@ -75,6 +76,7 @@ import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Import;
 import org.springframework.context.annotation.Role;
 import org.springframework.core.env.Environment;
+import org.springframework.util.ClassUtils;
 import org.springframework.web.context.request.RequestContextHolder;
 import org.springframework.web.socket.WebSocketHandler;
 
@@ -102,8 +104,21 @@ public final class VrAutoConfiguration {
 
 	VrAutoConfiguration(VrProperties properties, ObjectProvider<SslBundles> sslBundles, ApplicationContext context) {
 		new VrPropertiesCheck(properties).check(sslBundles.getIfAvailable());
+		refuseCacheWithoutItsModule(context);
 		this.properties = properties;
 		this.context = context;
+	}
+
+	/**
+	 * Fail startup if the cache is enabled without its module. Spring Boot would then
+	 * provide a cache whose evictions reach no other instance.
+	 */
+	private static void refuseCacheWithoutItsModule(ApplicationContext context) {
+		if (context.getEnvironment().getProperty("vr.cache.enabled", Boolean.class, false) && !ClassUtils
+			.isPresent("dev.viewstamped.cache.autoconfigure.VrCacheAutoConfiguration", context.getClassLoader())) {
+			throw StartupException.ofProperty("vr.cache.enabled", true, "the module of the cache is missing",
+					"Depend on a starter of this library, or add 'dev.viewstamped:vr-spring-boot-cache'.");
+		}
 	}
 
 	@Bean

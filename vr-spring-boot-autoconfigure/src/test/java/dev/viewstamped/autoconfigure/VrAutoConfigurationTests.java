@@ -269,4 +269,13 @@ class VrAutoConfigurationTests {
 
 	}
 
+	@Test
+	void cacheWithoutItsModuleIsRefused() {
+		new ApplicationContextRunner().withConfiguration(AutoConfigurations.of(VrAutoConfiguration.class))
+			.withPropertyValues("vr.cache.enabled=true")
+			.run((context) -> assertThat(context).getFailure()
+				.rootCause()
+				.hasMessageContaining("the module of the cache is missing"));
+	}
+
 }

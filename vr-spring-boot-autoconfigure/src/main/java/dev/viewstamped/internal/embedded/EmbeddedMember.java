@@ -28,6 +28,7 @@ import org.springframework.core.env.MapPropertySource;
 import org.springframework.core.env.MutablePropertySources;
 import org.springframework.core.env.PropertySource;
 import org.springframework.http.client.ReactorResourceFactory;
+import org.springframework.util.ClassUtils;
 
 /**
  * Turns an application context into a member of an embedded group by assigning its member
@@ -163,7 +164,10 @@ public final class EmbeddedMember implements ApplicationContextInitializer<Confi
 		registerConnectionDetails((BeanDefinitionRegistry) context.getBeanFactory());
 		context.getBeanFactory().registerSingleton(BOOTSTRAP_GUARD_BEAN_NAME, AUTHORITATIVE_GUARD);
 		context.getBeanFactory().registerSingleton(HEAP_BUDGET_BEAN_NAME, this.group.heapBudget());
-		context.addApplicationListener(new ServerPortListener(this.group, this.memberId));
+		if (ClassUtils.isPresent("org.springframework.boot.web.server.context.WebServerInitializedEvent",
+				context.getClassLoader())) {
+			context.addApplicationListener(new ServerPortListener(this.group, this.memberId));
+		}
 		if (WebStack.of(context) == WebStack.REACTIVE) {
 			context.getBeanFactory().addBeanPostProcessor(new OwnEventLoops());
 		}

@@ -35,10 +35,13 @@ public class OnDeploymentCondition extends SpringBootCondition {
 	public static void check(Environment environment, @Nullable ClassLoader classLoader) {
 		if (isSet(environment, MARKER) && environment.getProperty("vr.kubernetes.enabled", Boolean.class, true)
 				&& !(isSet(environment, "vr.discovery.dns")
-						&& ClassUtils.isPresent("io.fabric8.kubernetes.client.KubernetesClient", classLoader))) {
+						&& ClassUtils.isPresent("io.fabric8.kubernetes.client.KubernetesClient", classLoader)
+						&& ClassUtils.isPresent(
+								"dev.viewstamped.kubernetes.autoconfigure.VrKubernetesAutoConfiguration",
+								classLoader))) {
 			throw StartupException.ofProperty(MARKER, environment.getProperty(MARKER),
 					"with discovery, a marker needs 'vr.discovery.dns' and the Kubernetes client",
-					"Add io.fabric8:kubernetes-client and set 'vr.discovery.dns' to the headless Service, or remove the property.");
+					"Add io.fabric8:kubernetes-client beside a starter of this library, and set 'vr.discovery.dns' to the headless Service, or remove the property.");
 		}
 	}
 
