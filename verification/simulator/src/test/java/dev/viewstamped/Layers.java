@@ -11,7 +11,8 @@ import java.util.stream.Stream;
 public final class Layers {
 
 	/** The values, messages and state that the protocol works with. */
-	public static final List<List<String>> DATA = below("internal.protocol.", "model", "message", "codec", "state");
+	public static final List<List<String>> DATA = below("internal.", "spi.codec", "protocol.model", "protocol.message",
+			"protocol.codec", "protocol.state");
 
 	/** The parts of a replica. */
 	public static final List<List<String>> REPLICA = below("internal.protocol.replica.", "port", "log session clock",
@@ -23,7 +24,7 @@ public final class Layers {
 	 */
 	public static final List<List<String>> ALL = Stream.of(
 			// vr-core
-			below("internal.", "spi.codec"), DATA, below("internal.protocol.", "replica", "client discovery"),
+			DATA, below("internal.protocol.", "replica", "client discovery"),
 			below("internal.", "spi.log", "thread diagnostics", "spi.thread", "storage wire", "node"),
 			// vr-runtime
 			below("internal.", "spi.platform", "transport.websocket", "transport.tomcat transport.http", "transport",

@@ -418,7 +418,6 @@ public final class ReplicaGroup implements GroupContext, AutoCloseable {
 		return this.runtime;
 	}
 
-	@Override
 	public GroupMonitor monitor() {
 		return this.runtime.monitor();
 	}

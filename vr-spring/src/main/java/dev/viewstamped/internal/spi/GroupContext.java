@@ -2,7 +2,6 @@ package dev.viewstamped.internal.spi;
 
 import java.util.Optional;
 
-import dev.viewstamped.GroupMonitor;
 import dev.viewstamped.ReplicatedState;
 import dev.viewstamped.VrOperations;
 import dev.viewstamped.internal.spi.thread.Worker;
@@ -22,8 +21,9 @@ public interface GroupContext {
 
 	VrOperations operations();
 
-	GroupMonitor monitor();
-
+	/**
+	 * Return the local replica as a platform, such as Kubernetes, operates it.
+	 */
 	ManagedReplica managedReplica();
 
 	/**
