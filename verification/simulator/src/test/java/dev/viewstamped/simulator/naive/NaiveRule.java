@@ -13,7 +13,9 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -210,19 +212,20 @@ public final class NaiveRule {
 
 	private record Change(String ours, String naive) {
 
+		/** The classes of the unchanged sources that contain each token. */
+		private static final Map<String, Set<String>> CLASSES_BY_TOKEN = new ConcurrentHashMap<>();
+
 		void applyTo(Map<String, String> changed) {
 			List<String> words = TOKEN.matcher(this.ours).results().map(MatchResult::group).toList();
 			Pattern pattern = Pattern.compile(words.stream().map(Pattern::quote).collect(Collectors.joining("\\s*")));
 			// Search only the few sources that contain the longest token
 			String longest = Collections.max(words, Comparator.comparingInt(String::length));
-			Map<String, String> sources = new TreeMap<>(MainSources.BY_CLASS);
+			Map<String, String> sources = new TreeMap<>();
+			CLASSES_BY_TOKEN.computeIfAbsent(longest, MainSources::containing)
+				.forEach((name) -> sources.put(name, MainSources.BY_CLASS.get(name)));
 			sources.putAll(changed);
 			List<String> matches = new ArrayList<>();
-			sources.forEach((name, text) -> {
-				if (text.contains(longest)) {
-					pattern.matcher(text).results().forEach((match) -> matches.add(name));
-				}
-			});
+			sources.forEach((name, text) -> pattern.matcher(text).results().forEach((match) -> matches.add(name)));
 			assertThat(matches).as("classes with '%s'", this.ours).hasSize(1);
 			String name = matches.get(0);
 			changed.put(name, pattern.matcher(sources.get(name)).replaceFirst(Matcher.quoteReplacement(this.naive)));
@@ -236,6 +239,13 @@ public final class NaiveRule {
 	private static final class MainSources {
 
 		static final Map<String, String> BY_CLASS = read();
+
+		static Set<String> containing(String token) {
+			return BY_CLASS.keySet()
+				.stream()
+				.filter((name) -> BY_CLASS.get(name).contains(token))
+				.collect(Collectors.toSet());
+		}
 
 		private static Map<String, String> read() {
 			return SourceTree
