@@ -241,9 +241,10 @@ public final class NaiveRule {
 		static final Map<String, String> BY_CLASS = read();
 
 		static Set<String> containing(String token) {
-			return BY_CLASS.keySet()
+			return BY_CLASS.entrySet()
 				.stream()
-				.filter((name) -> BY_CLASS.get(name).contains(token))
+				.filter((source) -> source.getValue().contains(token))
+				.map(Map.Entry::getKey)
 				.collect(Collectors.toSet());
 		}
 
