@@ -18,6 +18,7 @@
 		<module>vr-spring-boot-cache</module>
 		<module>vr-spring-boot-kubernetes</module>
 		<module>vr-spring-boot-lock-adapters</module>
+		<module>vr-spring-boot-messaging</module>
 		<module>vr-spring-boot-session</module>
 	</modules>
 

@@ -18,6 +18,7 @@
 		<module>simulator</module>
 		<module>system</module>
 		<module>booking</module>
+		<module>brokers</module>
 		<module>shop</module>
 		<module>webflux</module>
 	</modules>

@@ -57,6 +57,11 @@
 			</dependency>
 			<dependency>
 				<groupId>dev.viewstamped</groupId>
+				<artifactId>vr-spring-boot-messaging</artifactId>
+				<version>${project.version}</version>
+			</dependency>
+			<dependency>
+				<groupId>dev.viewstamped</groupId>
 				<artifactId>vr-spring-boot-session</artifactId>
 				<version>${project.version}</version>
 			</dependency>

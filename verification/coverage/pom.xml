@@ -44,6 +44,10 @@
 		</dependency>
 		<dependency>
 			<groupId>dev.viewstamped</groupId>
+			<artifactId>vr-spring-boot-messaging</artifactId>
+		</dependency>
+		<dependency>
+			<groupId>dev.viewstamped</groupId>
 			<artifactId>vr-spring-boot-session</artifactId>
 		</dependency>
 		<dependency>

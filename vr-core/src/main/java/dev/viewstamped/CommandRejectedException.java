@@ -10,14 +10,30 @@ public class CommandRejectedException extends VrException {
 
 	private final Reason reason;
 
+	private final boolean retryable;
+
 	/**
 	 * Create a new exception with the given reason.
 	 * @param message the detail message
 	 * @param reason the reason for the rejection
 	 */
 	public CommandRejectedException(String message, Reason reason) {
+		this(message, reason, switch (reason) {
+			case BUSY, UNKNOWN_COMMAND, INDEX_INCOMPLETE -> true;
+			case TOO_LARGE, OTHER, STATE_FULL -> false;
+		});
+	}
+
+	/**
+	 * Create a new exception whose reason does not decide whether it is retryable.
+	 * @param message the detail message
+	 * @param reason the reason for the rejection
+	 * @param retryable whether the same command may succeed later
+	 */
+	public CommandRejectedException(String message, Reason reason, boolean retryable) {
 		super(message, null);
 		this.reason = reason;
+		this.retryable = retryable;
 	}
 
 	/**
@@ -33,13 +49,11 @@ public class CommandRejectedException extends VrException {
 	/**
 	 * Return whether the same command may succeed later.
 	 * @return {@code true} if the group was busy, or if the command may succeed once a
-	 * deployment or an index is complete; {@code false} if a retry alone will not help
+	 * deployment or an index is complete, or once events or timers that fill their share
+	 * of the quota have been processed; {@code false} if a retry alone will not help
 	 */
 	public boolean isRetryable() {
-		return switch (this.reason) {
-			case BUSY, UNKNOWN_COMMAND, INDEX_INCOMPLETE -> true;
-			case TOO_LARGE, OTHER, STATE_FULL -> false;
-		};
+		return this.retryable;
 	}
 
 	/**

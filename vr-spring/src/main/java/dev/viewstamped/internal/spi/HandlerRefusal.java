@@ -13,4 +13,8 @@ public final class HandlerRefusal extends CommandRejectedException {
 		super(message, reason);
 	}
 
+	public HandlerRefusal(String message, Reason reason, boolean retryable) {
+		super(message, reason, retryable);
+	}
+
 }

@@ -15,6 +15,7 @@ import dev.viewstamped.internal.handler.execution.LocalSnapshot;
 import dev.viewstamped.internal.handler.execution.LocalSnapshots;
 import dev.viewstamped.internal.handler.execution.LocalSnapshots.Answer;
 import dev.viewstamped.internal.protocol.message.QueryReply;
+import dev.viewstamped.internal.spi.CallRetry;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -59,7 +60,7 @@ final class LocalReads {
 		if (outer != null) {
 			return result.apply(read.get(), outer.token());
 		}
-		LocalSnapshot snapshot = awaitSnapshot(consistency, after);
+		LocalSnapshot snapshot = CallRetry.call(() -> awaitSnapshot(consistency, after));
 		this.open.set(snapshot);
 		try {
 			return result.apply(this.snapshots.read(snapshot, read::get), snapshot.token());

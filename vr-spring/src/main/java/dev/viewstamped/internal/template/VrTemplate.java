@@ -43,6 +43,7 @@ import dev.viewstamped.internal.map.Footprint;
 import dev.viewstamped.internal.map.key.Partition;
 import dev.viewstamped.internal.protocol.message.QueryReply;
 import dev.viewstamped.internal.protocol.message.Reply;
+import dev.viewstamped.internal.spi.CallRetry;
 import dev.viewstamped.internal.spi.LocalQuery;
 import dev.viewstamped.internal.spi.NonBlockingThreads;
 import dev.viewstamped.internal.support.LibraryNames;
@@ -327,9 +328,11 @@ public class VrTemplate implements VrOperations {
 
 	private <A, T> T await(Call call, Supplier<PendingCall<A, T>> send) {
 		NonBlockingThreads.refuse(call.kind(), call.name());
-		return this.requestThreads.block(call.name(),
+		Supplier<T> attempt = () -> this.requestThreads.block(call.name(),
 				(refusal) -> ((refusal == null) ? send.get() : this.<A, T>refused(call, refusal)).await(this.threads,
 						this.requestTimeout.plus(MARGIN)));
+		// The library's features have their own retries, or can do without the group
+		return call.name().startsWith(LibraryNames.PREFIX) ? attempt.get() : CallRetry.call(attempt);
 	}
 
 	private <A, T> PendingCall<A, T> refused(Call call, RuntimeException reason) {

@@ -43,6 +43,9 @@ final class EventListeners {
 
 	private static final Duration STOP_TIMEOUT = Duration.ofSeconds(5);
 
+	/** How long an interrupted outbox listener keeps its lock. */
+	private static final Duration INTERRUPT_TIMEOUT = Duration.ofSeconds(1);
+
 	private final ReplicatedMaps maps;
 
 	private final ServiceStateMachine service;
@@ -309,6 +312,9 @@ final class EventListeners {
 	 */
 	void stop(Duration outboxTimeout) {
 		stop(STOP_TIMEOUT, outboxTimeout);
+		long startNanos = System.nanoTime();
+		this.threads.forEach((thread) -> join(thread, INTERRUPT_TIMEOUT.minusNanos(System.nanoTime() - startNanos)));
+		this.deliveries.values().forEach(OutboxDelivery::abandon);
 	}
 
 	void kill() {

@@ -112,6 +112,9 @@ final class OutboxDelivery implements Runnable {
 
 	private volatile boolean stopped;
 
+	/** The lock under which the latest events were delivered. */
+	private volatile @Nullable HeldLock heldLock;
+
 	OutboxDelivery(ListenerMethod listener, int group, EventPublisher publisher, ContextPropagation propagation,
 			VrOperations operations, ReplicatedLocks locks, BooleanSupplier primary, LongSupplier nanoTime) {
 		this.listener = listener;
@@ -192,6 +195,18 @@ final class OutboxDelivery implements Runnable {
 		this.signal.raise();
 	}
 
+	/**
+	 * Release the lock of a listener that has not stopped in time, so that the shutdown
+	 * does not wait for it again.
+	 */
+	void abandon() {
+		HeldLock lock = this.heldLock;
+		if (lock != null && lock.release()) {
+			logger
+				.warn(this.listener + " has not returned in time for the shutdown. Its event will be delivered again");
+		}
+	}
+
 	@Override
 	public void run() {
 		try {
@@ -243,6 +258,7 @@ final class OutboxDelivery implements Runnable {
 	}
 
 	private boolean deliverAndAcknowledge(HeldLock lock) throws InterruptedException {
+		this.heldLock = lock;
 		this.handled = this.first;
 		this.lastSent = this.first;
 		this.activity = Activity.DELIVERING;

@@ -195,7 +195,8 @@ public final class IdempotencyStore implements Deduplicator {
 			return;
 		}
 		String message = ("New idempotency keys are refused until older ones expire, because the remembered calls "
-				+ "have %s bytes and the limit is %s. Raise vr.idempotency.max-size, or shorten vr.idempotency.retention")
+				+ "have %s bytes and the limit is %s. Raise vr.idempotency.max-size, or shorten vr.idempotency.retention. "
+				+ "For Kafka records, store each partition's offset instead of a key, as the guide 'Message brokers' shows")
 			.formatted(usedBytes, limitBytes);
 		if (context.time().minus(Duration.ofMinutes(1)).isAfter(this.warned)) {
 			this.warned = context.time();

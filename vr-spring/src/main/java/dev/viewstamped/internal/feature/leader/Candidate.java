@@ -51,6 +51,9 @@ final class Candidate implements Runnable {
 
 	private volatile boolean stopped;
 
+	/** The lock of the latest term in the role. */
+	private volatile @Nullable HeldLock heldLock;
+
 	/**
 	 * The candidate's thread, which {@link #stop} interrupts, or {@code null} while that
 	 * thread is stopping the leader beans and must not be interrupted.
@@ -74,6 +77,17 @@ final class Candidate implements Runnable {
 		this.stopped = true;
 		interrupt();
 		return this.terminated;
+	}
+
+	/**
+	 * Release the role although its beans have not stopped, so that the shutdown does not
+	 * wait for its lock too.
+	 */
+	void abandon() {
+		HeldLock lock = this.heldLock;
+		if (lock != null) {
+			lock.release();
+		}
 	}
 
 	private synchronized void interrupt() {
@@ -113,6 +127,7 @@ final class Candidate implements Runnable {
 
 	private boolean campaign() throws InterruptedException {
 		try (HeldLock leadership = this.locks.lock(PREFIX + this.role)) {
+			this.heldLock = leadership;
 			if (awaitRenewal(leadership)) {
 				lead(leadership);
 			}

@@ -87,12 +87,14 @@ public final class LeaderElection implements GroupExtension {
 
 	@Override
 	public void stop() {
+		List<Candidate> stopping = this.candidates;
 		try {
 			resign().get(this.stopTimeout.toNanos(), TimeUnit.NANOSECONDS);
 		}
 		catch (TimeoutException | ExecutionException ex) {
 			logger.warn("The leader beans did not stop within " + this.stopTimeout.toMillis()
 					+ " ms. The shutdown continues without them");
+			stopping.forEach(Candidate::abandon);
 		}
 		catch (InterruptedException ex) {
 			Thread.currentThread().interrupt();

@@ -246,7 +246,8 @@ final class CommandExecution {
 	private byte[] refuse(QuotaRefusal refused) {
 		this.outcome = new Outcome(refused, null, false);
 		byte[] reply = this.environment.mapper()
-			.encodeFailure(FailureTranslator.STATE_FULL, refused.message(this.handler.name()));
+			.encodeFailure(refused.isRetryable() ? FailureTranslator.BACKLOG_FULL : FailureTranslator.STATE_FULL,
+					refused.message(this.handler.name()));
 		return new WriteSetWriter(this.handler.name(), reply).toByteArray();
 	}
 

@@ -14,6 +14,15 @@ import dev.viewstamped.internal.protocol.state.StateQuota;
 public record QuotaRefusal(StateQuota quota, StateGrowth growth, StateQuota.Excess excess) {
 
 	/**
+	 * Return whether the full share holds work, such as events or timers, and therefore
+	 * drains by itself.
+	 */
+	public boolean isRetryable() {
+		StateArea share = this.excess.share();
+		return share != null && share.reserve() == StateArea.Reserve.ON_REMOVAL;
+	}
+
+	/**
 	 * Describe the refusal and the remedy.
 	 * @param command the name of the command
 	 */

@@ -27,6 +27,11 @@ public final class FailureTranslator {
 	public static final String STATE_FULL = "vr.state-full";
 
 	/**
+	 * The variant of {@link #STATE_FULL} for a share that drains by itself.
+	 */
+	public static final String BACKLOG_FULL = "vr.backlog-full";
+
+	/**
 	 * The transmitted failure code of a command that ran for too long. Applications see
 	 * {@code timeout}, which is also the code of a handler's {@code TimeoutException}.
 	 */
@@ -76,7 +81,9 @@ public final class FailureTranslator {
 	}
 
 	public static Failure toFailure(HandlerRefusal refusal) {
-		return new Failure(REFUSED + refusal.getReason(), String.valueOf(refusal.getMessage()));
+		boolean backlog = refusal.getReason() == Reason.STATE_FULL && refusal.isRetryable();
+		return new Failure(backlog ? BACKLOG_FULL : REFUSED + refusal.getReason(),
+				String.valueOf(refusal.getMessage()));
 	}
 
 	/**
@@ -140,8 +147,8 @@ public final class FailureTranslator {
 	 */
 	public static VrException toPlainException(Failure failure) {
 		String code = failure.code();
-		if (code.equals(STATE_FULL)) {
-			return new CommandRejectedException(failure.message(), Reason.STATE_FULL);
+		if (code.equals(STATE_FULL) || code.equals(BACKLOG_FULL)) {
+			return new CommandRejectedException(failure.message(), Reason.STATE_FULL, code.equals(BACKLOG_FULL));
 		}
 		if (code.startsWith(REFUSED)) {
 			return new CommandRejectedException(failure.message(),

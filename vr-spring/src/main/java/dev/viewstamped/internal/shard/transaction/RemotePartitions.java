@@ -190,10 +190,10 @@ final class RemotePartitions {
 		growth = this.changes.growth(layout);
 		StateQuota.Excess excess = quota.check(growth, false);
 		if (excess != null) {
+			QuotaRefusal refusal = new QuotaRefusal(quota, growth, excess);
 			throw new HandlerRefusal(
-					"In group %s: %s".formatted(this.group.number(),
-							new QuotaRefusal(quota, growth, excess).message(this.lock.command())),
-					CommandRejectedException.Reason.STATE_FULL);
+					"In group %s: %s".formatted(this.group.number(), refusal.message(this.lock.command())),
+					CommandRejectedException.Reason.STATE_FULL, refusal.isRetryable());
 		}
 		return growth;
 	}

@@ -111,11 +111,13 @@ class StateQuotaEnforcementTests {
 	void outboxAndTimersLeaveCapacityForApplication() {
 		assertThatExceptionOfType(CommandRejectedException.class)
 			.isThrownBy(() -> IntStream.range(0, 1000).forEach((i) -> run(Edit.put("a", 1).announcing(16 * KB))))
-			.withMessageContaining("vr.limits.state-shares.outbox");
+			.withMessageContaining("vr.limits.state-shares.outbox")
+			.matches((ex) -> ex.getReason() == Reason.STATE_FULL && ex.isRetryable());
 		assertThatExceptionOfType(CommandRejectedException.class)
 			.isThrownBy(() -> IntStream.range(0, 1000)
 				.forEach((i) -> run(Edit.put("a", 1).scheduling(Edit.put("x".repeat(16 * KB), 1)))))
-			.withMessageContaining("vr.limits.state-shares.timers");
+			.withMessageContaining("vr.limits.state-shares.timers")
+			.matches((ex) -> ex.getReason() == Reason.STATE_FULL && ex.isRetryable());
 		fill();
 		assertThat(used().bytes(StateLayout.APPLICATION)).isGreaterThan(QUOTA_BYTES * 74L / 100);
 	}

@@ -1,0 +1,326 @@
+package dev.viewstamped.internal.feature.messaging;
+
+import java.time.Duration;
+import java.util.Objects;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+
+import dev.viewstamped.GroupMonitor;
+import dev.viewstamped.GroupStatus;
+import dev.viewstamped.VrException;
+import dev.viewstamped.internal.spi.CallRetry;
+import dev.viewstamped.internal.spi.Causes;
+import org.aopalliance.intercept.MethodInterceptor;
+import org.aopalliance.intercept.MethodInvocation;
+import org.apache.commons.logging.Log;
+import org.apache.commons.logging.LogFactory;
+import org.jspecify.annotations.Nullable;
+import org.springframework.aop.ProxyMethodInvocation;
+import org.springframework.aop.framework.ProxyFactory;
+import org.springframework.transaction.support.TransactionSynchronization;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
+import org.springframework.util.ConcurrentLruCache;
+
+/**
+ * Advice that makes a message listener wait while the group cannot serve it.
+ * <p>
+ * A blocking call that fails is retried where it is, so the listener's code notices only
+ * a delay. A call fails instead if the listener has a transaction open, which must not
+ * hold its connection and locks for an outage. The wait then follows the rollback, and
+ * the listener is invoked again. The same happens for any other transient failure that
+ * the listener throws, such as that of a future or a lock.
+ */
+public final class WaitingListener implements MethodInterceptor {
+
+	private static final Log logger = LogFactory.getLog(WaitingListener.class);
+
+	private static final long CHECK_INTERVAL_MILLIS = 50;
+
+	private static final long LOG_INTERVAL_NANOS = TimeUnit.MINUTES.toNanos(1);
+
+	/** The schedules by message. They outlive a delivery, so a limit spans several. */
+	private final ConcurrentLruCache<Object, RetrySchedule> schedules = new ConcurrentLruCache<>(1024,
+			(key) -> new RetrySchedule());
+
+	private final ListenerContainer container;
+
+	private final GroupMonitor monitor;
+
+	private final AtomicInteger waitingThreads;
+
+	private final LongSupplier nanoTime;
+
+	private final Sleeper sleeper;
+
+	private long nextLogNanos;
+
+	WaitingListener(ListenerContainer container, GroupMonitor monitor, AtomicInteger waitingThreads,
+			LongSupplier nanoTime, Sleeper sleeper) {
+		this.container = container;
+		this.monitor = monitor;
+		this.waitingThreads = waitingThreads;
+		this.nanoTime = nanoTime;
+		this.sleeper = sleeper;
+		this.nextLogNanos = nanoTime.getAsLong();
+	}
+
+	/**
+	 * Return a factory for a proxy that has this advice and the listener's interfaces.
+	 */
+	ProxyFactory proxyFactory(Object listener) {
+		ProxyFactory factory = new ProxyFactory(listener);
+		factory.addInterface(Installed.class);
+		factory.addAdvice(this);
+		return factory;
+	}
+
+	@Override
+	public @Nullable Object invoke(MethodInvocation invocation) throws Throwable {
+		if (!invocation.getMethod().getName().startsWith("onMessage")) {
+			return invocation.proceed();
+		}
+		Delivery delivery = new Delivery(Objects.requireNonNull(invocation.getArguments()[0]));
+		CallRetry outer = CallRetry.bind(delivery);
+		try {
+			return delivery.run((ProxyMethodInvocation) invocation);
+		}
+		finally {
+			CallRetry.bind(outer);
+			delivery.endWait();
+		}
+	}
+
+	/**
+	 * Wait before a message is delivered again, if its listener has failed asynchronously
+	 * for a transient reason.
+	 * @return whether the message should be delivered again
+	 */
+	boolean delays(Object message, Throwable thrown) {
+		VrException failure = transientCause(thrown);
+		Delivery delivery = new Delivery(message);
+		try {
+			return failure != null && delivery.await(failure) != Next.GIVE_UP;
+		}
+		finally {
+			delivery.endWait();
+		}
+	}
+
+	private static @Nullable VrException transientCause(Throwable thrown) {
+		VrException failure = Causes.first(thrown, (cause) -> (cause instanceof VrException found) ? found : null);
+		return (failure != null && RetrySchedule.isTransient(failure)) ? failure : null;
+	}
+
+	private static int boundResources() {
+		return TransactionSynchronizationManager.getResourceMap().size()
+				+ (TransactionSynchronizationManager.isActualTransactionActive() ? 1 : 0);
+	}
+
+	private synchronized void logWait(VrException failure) {
+		long now = this.nanoTime.getAsLong();
+		if (now - this.nextLogNanos >= 0) {
+			this.nextLogNanos = now + LOG_INTERVAL_NANOS;
+			logger.warn("The listener of %s waits for the group, and its message will be retried. %s"
+				.formatted(this.container.describe(), failure.getMessage()));
+		}
+	}
+
+	/**
+	 * One delivery of a message, on the thread of its listener.
+	 */
+	private final class Delivery extends CallRetry implements TransactionSynchronization {
+
+		private final ListenerContainer container = WaitingListener.this.container;
+
+		private final int lastingResources = this.container.lastingResources(boundResources());
+
+		private final Object message;
+
+		/** The key of the message, once it has needed a schedule. */
+		private @Nullable Object key;
+
+		/** A failure that needs a retry, even if the listener has caught it. */
+		private @Nullable VrException unresolved;
+
+		/** Whether the container has ended the wait. */
+		private boolean returning;
+
+		/** When the time of the current wait was last reported to the container. */
+		private @Nullable Long reportedNanos;
+
+		Delivery(Object message) {
+			this.message = message;
+		}
+
+		@Nullable Object run(ProxyMethodInvocation invocation) throws Throwable {
+			while (true) {
+				Exception thrown = null;
+				this.unresolved = null;
+				try {
+					invocation.invocableClone().proceed();
+				}
+				catch (Exception ex) {
+					thrown = ex;
+				}
+				VrException failure = (this.unresolved != null || thrown == null) ? this.unresolved
+						: transientCause(thrown);
+				Next next = (failure != null) ? await(failure) : Next.GIVE_UP;
+				if (failure == null || next == Next.GIVE_UP) {
+					return finish(thrown);
+				}
+				if (next == Next.RETURN || !this.container.rewind(this.message)) {
+					this.container.beforeReturn(invocation.getArguments());
+					throw new MessageReturnedException(failure);
+				}
+			}
+		}
+
+		private @Nullable Object finish(@Nullable Exception thrown) throws Exception {
+			if (thrown != null) {
+				throw thrown;
+			}
+			forgetFailures();
+			return null;
+		}
+
+		@Override
+		protected <T> T retry(VrException first, Supplier<T> call) {
+			VrException failure = first;
+			while (RetrySchedule.isTransient(failure) && awaitInCall(failure)) {
+				try {
+					T result = call.get();
+					forgetFailures();
+					endWait();
+					return result;
+				}
+				catch (VrException ex) {
+					failure = ex;
+				}
+			}
+			throw failure;
+		}
+
+		private boolean awaitInCall(VrException failure) {
+			boolean synchronizing = TransactionSynchronizationManager.isSynchronizationActive();
+			// After its completion, a transaction cannot roll back and holds no locks
+			boolean completed = TransactionSynchronizationManager.isActualTransactionActive() && !synchronizing;
+			if (!completed && boundResources() > this.lastingResources) {
+				this.unresolved = failure;
+				if (synchronizing) {
+					TransactionSynchronizationManager.registerSynchronization(this);
+				}
+				return false;
+			}
+			Next next = await(failure);
+			if (next == Next.RETURN) {
+				this.unresolved = failure;
+			}
+			return next == Next.RETRY;
+		}
+
+		/**
+		 * A listener that has caught the failure and committed has dealt with it.
+		 */
+		@Override
+		public void afterCompletion(int status) {
+			if (status == STATUS_COMMITTED && !this.returning) {
+				this.unresolved = null;
+			}
+		}
+
+		Next await(VrException failure) {
+			if (this.returning) {
+				return Next.RETURN;
+			}
+			this.key = (this.key != null) ? this.key : this.container.keyOf(this.message);
+			GroupStatus status = WaitingListener.this.monitor.status();
+			Duration delay = WaitingListener.this.schedules.get(this.key).next(failure, status, now());
+			if (delay == null) {
+				return Next.GIVE_UP;
+			}
+			if (this.reportedNanos == null) {
+				this.reportedNanos = now();
+				WaitingListener.this.waitingThreads.incrementAndGet();
+			}
+			logWait(failure);
+			this.returning = !sleep(delay, !status.available());
+			return this.returning ? Next.RETURN : Next.RETRY;
+		}
+
+		/**
+		 * Sleep for a delay, or until an outage ends.
+		 * @return {@code false} if the container has ended the wait
+		 */
+		private boolean sleep(Duration delay, boolean outage) {
+			long endNanos = now() + delay.toNanos();
+			try {
+				while (allowsWaiting()) {
+					WaitingListener.this.sleeper.sleep(CHECK_INTERVAL_MILLIS);
+					if (now() - endNanos >= 0 || (outage && WaitingListener.this.monitor.status().available())) {
+						return true;
+					}
+				}
+			}
+			catch (InterruptedException ex) {
+				Thread.currentThread().interrupt();
+			}
+			return false;
+		}
+
+		private boolean allowsWaiting() {
+			long sinceNanos = Objects.requireNonNull(this.reportedNanos);
+			this.reportedNanos = now();
+			return this.container.allowsWaiting(this.reportedNanos - sinceNanos);
+		}
+
+		private void forgetFailures() {
+			if (this.key != null) {
+				WaitingListener.this.schedules.remove(this.key);
+			}
+		}
+
+		void endWait() {
+			if (this.reportedNanos != null) {
+				this.reportedNanos = null;
+				WaitingListener.this.waitingThreads.decrementAndGet();
+			}
+		}
+
+		private long now() {
+			return WaitingListener.this.nanoTime.getAsLong();
+		}
+
+	}
+
+	/**
+	 * What follows a wait.
+	 */
+	private enum Next {
+
+		RETRY,
+
+		/** Leave the message to the container, which delivers it again. */
+		RETURN,
+
+		/** Pass the failure to the application's error handling. */
+		GIVE_UP
+
+	}
+
+	/**
+	 * Marks the proxy of a listener that has this advice.
+	 */
+	public interface Installed {
+
+	}
+
+	@FunctionalInterface
+	interface Sleeper {
+
+		void sleep(long millis) throws InterruptedException;
+
+	}
+
+}

@@ -1,0 +1,4 @@
+package com.example.brokers.guide;
+
+record Received(String article) {
+}
