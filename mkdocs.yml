@@ -79,6 +79,7 @@ nav:
           - guide/status.md
       - Your application:
           - guide/database.md
+          - guide/brokers.md
           - guide/web-stacks.md
   - Operations:
       - Deploy:

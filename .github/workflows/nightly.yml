@@ -75,8 +75,9 @@ jobs:
           - { name: overload, tests: OverloadVerification }
           - { name: groups, tests: 'Group*Verification,MapMigrationVerification' }
           - { name: disks, tests: 'DiskFaultVerification,ForcedRecoveryVerification' }
-          - { name: discovery, tests: 'DiscoveryVerification,SharedFateVerification', root: true }
-          - { name: unattended, tests: UnattendedVerification, root: true }
+          - { name: brokers, tests: 'BrokersVerification,RabbitListenerVerification', packages: rabbitmq-server }
+          - { name: discovery, tests: 'DiscoveryVerification,SharedFateVerification', root: true, packages: dnsmasq-base }
+          - { name: unattended, tests: UnattendedVerification, root: true, packages: dnsmasq-base }
     steps:
       - uses: actions/checkout@v5
       - uses: actions/setup-java@v5
@@ -84,8 +85,8 @@ jobs:
           distribution: temurin
           java-version: 17
           cache: maven
-      - if: matrix.root
-        run: sudo apt-get update && sudo apt-get install -y dnsmasq-base
+      - if: matrix.packages
+        run: sudo apt-get update && sudo apt-get install -y ${{ matrix.packages }}
       - run: ${{ matrix.root && 'sudo -E env "PATH=$PATH"' || '' }} mvn -B -ntp -Pprocesses verify -Dtest='${{ matrix.tests }}'
       - if: failure()
         uses: actions/upload-artifact@v4

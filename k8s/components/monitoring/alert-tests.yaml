@@ -359,6 +359,14 @@ tests:
   promql_expr_test:
   - {expr: *firing, eval_time: 19m}
   - {expr: *firing, eval_time: 45m, exp_samples: [{labels: '{alertname="VrOutboxStalled"}', value: 1}]}
+- name: VrListenerWaiting
+  interval: 1m
+  input_series:
+  - series: vr_listeners_waiting{job="vr", instance="vr-0"}
+    values: 0x19 1x40
+  promql_expr_test:
+  - {expr: *firing, eval_time: 19m}
+  - {expr: *firing, eval_time: 45m, exp_samples: [{labels: '{alertname="VrListenerWaiting"}', value: 1}]}
 - name: VrMigrationFailed
   interval: 1m
   input_series:

@@ -298,6 +298,14 @@ spec:
       annotations:
         summary: An event has been waiting for delivery for more than 15 minutes.
         runbook: docs/guide/events.md#when-a-delivery-keeps-failing
+    - alert: VrListenerWaiting
+      expr: max by (namespace, job) (max_over_time(vr_listeners_waiting[2m])) > 0
+      for: 10m
+      labels:
+        severity: warning
+      annotations:
+        summary: A message listener has been waiting for the group for ten minutes.
+        runbook: docs/guide/brokers.md#while-a-listener-waits
     - alert: VrMigrationFailed
       expr: max by (namespace, job) (vr_migrations_failed) > 0
       for: 5m

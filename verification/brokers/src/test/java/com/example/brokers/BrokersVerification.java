@@ -10,14 +10,20 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 import com.example.brokers.guide.Warehouse;
 import com.example.brokers.guide.WorkerApplication;
+import dev.viewstamped.IdempotencyKey;
+import dev.viewstamped.ReplicatedCommand;
 import dev.viewstamped.VrException;
 import dev.viewstamped.VrOperations;
+import dev.viewstamped.autoconfigure.ImportReplicatedServices;
 import org.apache.activemq.artemis.jms.client.ActiveMQConnectionFactory;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
@@ -73,6 +79,8 @@ class BrokersVerification {
 
 	private VrOperations vr;
 
+	private RemoteStock stock;
+
 	BrokersVerification() throws IOException {
 	}
 
@@ -117,6 +125,7 @@ class BrokersVerification {
 					"spring.artemis.mode=native")
 			.run());
 		this.vr = client.getBean(VrOperations.class);
+		this.stock = client.getBean(RemoteStock.class);
 	}
 
 	private void coldStartWithBacklog() throws Exception {
@@ -131,8 +140,9 @@ class BrokersVerification {
 	private void outageWithShutdown() throws Exception {
 		stop(1);
 		Programs.kill(this.workers[2]);
+		int logged = log(0).length();
 		send("deliveries", "outage", 100);
-		Programs.await("a listener waits", () -> log(0).split(WAITS).length > SOURCES.size() + 1);
+		Programs.await("a listener waits", () -> log(0).substring(logged).contains(WAITS));
 		assertThat(stop(0)).as("shutdown of a waiting worker").isLessThan(Duration.ofSeconds(25));
 		start(0, "first");
 		awaitWaiting(0);
@@ -143,17 +153,33 @@ class BrokersVerification {
 	}
 
 	private void overload() throws Exception {
-		int before = allLogs().split("The group is overloaded|group is (overloaded|busy)").length;
-		for (int second = 0; second < 20; second++) {
-			for (int i = 0; i < 200; i++) {
-				this.vr.submit(new Warehouse.Sweep());
+		ExecutorService flood = Executors.newCachedThreadPool();
+		for (int i = 0; i < 60; i++) {
+			flood.execute(() -> flood(() -> this.stock.receive(UUID.randomUUID().toString(), Warehouse.SLOW)));
+			flood.execute(() -> flood(() -> this.stock.receive(UUID.randomUUID().toString(), 0, Warehouse.SLOW)));
+		}
+		try {
+			send("deliveries", "overload", 50);
+			for (String source : SOURCES) {
+				Programs.await("the listener of the " + source + " is refused", () -> allLogs().lines()
+					.anyMatch((line) -> line.contains(source) && line.contains("the group is overloaded")));
 			}
-			send("deliveries", "overload" + second, 5);
-			Thread.sleep(1000);
+		}
+		finally {
+			flood.shutdownNow();
 		}
 		awaitApplied();
-		System.out.println("Log lines on the overload: "
-				+ (allLogs().split("The group is overloaded|group is (overloaded|busy)").length - before));
+	}
+
+	private static void flood(Runnable call) {
+		while (!Thread.currentThread().isInterrupted()) {
+			try {
+				call.run();
+			}
+			catch (VrException ex) {
+				LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(100));
+			}
+		}
 	}
 
 	private void rollout() throws Exception {
@@ -331,7 +357,18 @@ class BrokersVerification {
 		}
 	}
 
+	interface RemoteStock {
+
+		@ReplicatedCommand("stock.receive-record")
+		void receive(String partition, long offset, String article);
+
+		@ReplicatedCommand("stock.receive-message")
+		void receive(@IdempotencyKey String messageId, String article);
+
+	}
+
 	@EnableAutoConfiguration
+	@ImportReplicatedServices(RemoteStock.class)
 	static class Client {
 
 	}

@@ -49,9 +49,11 @@ class DocumentationTests {
 		List<Path> tested = SourceTree.files(directory, "Tests.java").stream().map(Path::getParent).toList();
 		// These examples run as processes, in LoginVerification
 		Path logins = Path.of("../stacks/application/src/main/java/com/example/logins");
+		// And these in BrokersVerification
+		Path brokers = Path.of("../brokers/src/test/java/com/example/brokers/guide");
 		List<String> sources = Stream
 			.concat(SourceTree.files(directory, ".java").stream().filter((file) -> tested.contains(file.getParent())),
-					SourceTree.files(logins, ".java").stream())
+					Stream.of(logins, brokers).flatMap((examples) -> SourceTree.files(examples, ".java").stream()))
 			.map(Page::read)
 			.flatMap((source) -> Stream.of(source, PREAMBLE.matcher(source).replaceFirst("")))
 			.toList();

@@ -1,9 +1,10 @@
 package com.example.brokers.guide;
 
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 
-import dev.viewstamped.Command;
 import dev.viewstamped.CommandContext;
 import dev.viewstamped.Query;
 import dev.viewstamped.ReplicatedCommand;
@@ -11,6 +12,7 @@ import dev.viewstamped.ReplicatedMap;
 import dev.viewstamped.ReplicatedName;
 import dev.viewstamped.ReplicatedQuery;
 import dev.viewstamped.ReplicatedState;
+
 import org.springframework.stereotype.Service;
 
 /**
@@ -21,6 +23,9 @@ public class Warehouse {
 
 	/** The end of the name of an article that is always refused. */
 	public static final String DAMAGED = "damaged";
+
+	/** An article that only takes time, with which a test overloads the group. */
+	public static final String SLOW = "slow";
 
 	private final ReplicatedMap<String, Integer> counts;
 
@@ -33,6 +38,10 @@ public class Warehouse {
 
 	@ReplicatedCommand("warehouse.add")
 	public void add(String article) {
+		if (article.equals(SLOW)) {
+			LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(100));
+			return;
+		}
 		if (article.endsWith(DAMAGED)) {
 			throw new DamagedException(article);
 		}
@@ -40,21 +49,9 @@ public class Warehouse {
 		this.context.publish(new Received(article));
 	}
 
-	@ReplicatedCommand("warehouse.sweep")
-	void sweep(Sweep command) throws InterruptedException {
-		Thread.sleep(50);
-	}
-
 	@ReplicatedQuery("warehouse.counts")
 	Map<String, Integer> counts(Counts query) {
 		return this.counts.entries().collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
-	}
-
-	/**
-	 * A slow command, with which a test overloads the group.
-	 */
-	@ReplicatedName("warehouse.sweep")
-	public record Sweep() implements Command<Void> {
 	}
 
 	@ReplicatedName("warehouse.counts")

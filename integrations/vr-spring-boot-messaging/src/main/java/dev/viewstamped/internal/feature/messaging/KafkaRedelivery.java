@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Objects;
 
 import dev.viewstamped.internal.spi.Causes;
+import dev.viewstamped.internal.spi.log.NonBlockingLog;
 import org.aopalliance.intercept.MethodInterceptor;
 import org.aopalliance.intercept.MethodInvocation;
 import org.apache.kafka.clients.consumer.Consumer;
@@ -28,7 +29,7 @@ import org.springframework.kafka.listener.SeekUtils;
  */
 final class KafkaRedelivery {
 
-	private static final LogAccessor logger = new LogAccessor(KafkaRedelivery.class);
+	private static final LogAccessor logger = new LogAccessor(NonBlockingLog.of(KafkaRedelivery.class));
 
 	private final WaitingListener listener;
 

@@ -12,10 +12,10 @@ import dev.viewstamped.GroupStatus;
 import dev.viewstamped.VrException;
 import dev.viewstamped.internal.spi.CallRetry;
 import dev.viewstamped.internal.spi.Causes;
+import dev.viewstamped.internal.spi.log.NonBlockingLog;
 import org.aopalliance.intercept.MethodInterceptor;
 import org.aopalliance.intercept.MethodInvocation;
 import org.apache.commons.logging.Log;
-import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 import org.springframework.aop.ProxyMethodInvocation;
 import org.springframework.aop.framework.ProxyFactory;
@@ -34,7 +34,7 @@ import org.springframework.util.ConcurrentLruCache;
  */
 public final class WaitingListener implements MethodInterceptor {
 
-	private static final Log logger = LogFactory.getLog(WaitingListener.class);
+	private static final Log logger = NonBlockingLog.of(WaitingListener.class);
 
 	private static final long CHECK_INTERVAL_MILLIS = 50;
 

@@ -1,0 +1,55 @@
+package dev.viewstamped.messaging.autoconfigure;
+
+import dev.viewstamped.GroupMonitor;
+import dev.viewstamped.internal.feature.messaging.Broker;
+import dev.viewstamped.messaging.ListenerContainerConfigurer;
+import org.junit.jupiter.api.Test;
+import org.springframework.boot.autoconfigure.AutoConfigurations;
+import org.springframework.boot.test.context.FilteredClassLoader;
+import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.jms.listener.DefaultMessageListenerContainer;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+import static org.mockito.Mockito.mock;
+
+class VrMessagingAutoConfigurationTests {
+
+	private final ApplicationContextRunner runner = new ApplicationContextRunner()
+		.withConfiguration(AutoConfigurations.of(VrMessagingAutoConfiguration.class))
+		.withBean(GroupMonitor.class, () -> mock(GroupMonitor.class));
+
+	@Test
+	void applicationWithoutBrokersGetsNoBean() {
+		this.runner
+			.withClassLoader(
+					new FilteredClassLoader("org.springframework.kafka", "jakarta.jms", "org.springframework.amqp"))
+			.run((context) -> assertThat(context.getBeanDefinitionNames())
+				.noneMatch((name) -> name.startsWith("vr") || name.contains("Vr")));
+	}
+
+	@Test
+	void onlyPresentBrokersAreAdapted() {
+		this.runner.withClassLoader(new FilteredClassLoader("org.springframework.kafka", "org.springframework.amqp"))
+			.run((context) -> assertThat(context).getBeanNames(Broker.class).containsExactly("vrJmsBroker"));
+	}
+
+	@Test
+	void backsOffForOwnConfigurer() {
+		this.runner.withBean(ListenerContainerConfigurer.class, () -> mock(ListenerContainerConfigurer.class))
+			.run((context) -> assertThat(context).doesNotHaveBean(Broker.class));
+	}
+
+	@Test
+	void unsuitableContainerIsExplained() {
+		this.runner.run((context) -> {
+			ListenerContainerConfigurer configurer = context.getBean(ListenerContainerConfigurer.class);
+			assertThatIllegalArgumentException().isThrownBy(() -> configurer.configure("text"))
+				.withMessageContaining("java.lang.String is not a listener container");
+			assertThatIllegalArgumentException()
+				.isThrownBy(() -> configurer.configure(new DefaultMessageListenerContainer()))
+				.withMessageContaining("Set the listener first");
+		});
+	}
+
+}
