@@ -61,6 +61,12 @@ public interface HeldLock extends AutoCloseable {
 	boolean renew(Duration lease);
 
 	/**
+	 * Set whether an explicit lease is extended by {@code vr.locks.lease} before it ends.
+	 * @param enabled whether to extend it in the background from now on
+	 */
+	void setAutoRenewal(boolean enabled);
+
+	/**
 	 * Register a callback to run if the lock is lost before it is released. The callback
 	 * runs once, on a dedicated thread. If the lock is already lost, it runs on the
 	 * calling thread.

@@ -109,12 +109,12 @@ final class ReentrantReplicatedLock implements DistributedLock {
 			if (!hold.ensureRemaining((ttl != null) ? ttl : hold.reentryTtl())) {
 				throw lost("Unlock it as many times as it was locked before you acquire it again");
 			}
-			this.holds.put(owner, hold.plusCount(1));
+			this.holds.put(owner, hold.enter(ttl));
 			return true;
 		}
 		HeldLock lock = request.send();
 		if (lock != null) {
-			this.holds.put(owner, new Hold(lock, ttl, 1, scheduleRenewal(lock, ttl)));
+			this.holds.put(owner, new Hold(lock, ttl, 1, (ttl != null) ? 0 : 1, scheduleRenewal(lock, ttl)));
 		}
 		return lock != null;
 	}
@@ -152,7 +152,7 @@ final class ReentrantReplicatedLock implements DistributedLock {
 	public void unlock() {
 		Hold hold = hold();
 		if (hold.count() > 1) {
-			this.holds.put(owner(), hold.plusCount(-1));
+			this.holds.put(owner(), hold.exit());
 			return;
 		}
 		this.holds.remove(owner());
@@ -228,16 +228,29 @@ final class ReentrantReplicatedLock implements DistributedLock {
 	 * @param ttl the time to live, or {@code null} if the lock lasts as long as the
 	 * process
 	 * @param count the number of times that the thread has acquired the lock
+	 * @param unlimited how many of those, from the first without a time to live on, last
+	 * until they are unlocked
 	 * @param renewal the task that renews the lock, or {@code null} if there is none
 	 */
-	record Hold(HeldLock lock, @Nullable Duration ttl, int count, @Nullable Future<?> renewal) {
+	record Hold(HeldLock lock, @Nullable Duration ttl, int count, int unlimited, @Nullable Future<?> renewal) {
 
 		Duration reentryTtl() {
 			return (this.ttl != null && this.ttl.compareTo(MIN_REENTRY_TTL) > 0) ? this.ttl : MIN_REENTRY_TTL;
 		}
 
-		Hold plusCount(int delta) {
-			return new Hold(this.lock, this.ttl, this.count + delta, this.renewal);
+		Hold enter(@Nullable Duration innerTtl) {
+			return with(this.count + 1, (innerTtl == null || this.unlimited > 0) ? this.unlimited + 1 : 0);
+		}
+
+		Hold exit() {
+			return with(this.count - 1, Math.max(0, this.unlimited - 1));
+		}
+
+		private Hold with(int newCount, int newUnlimited) {
+			if ((newUnlimited > 0) != (this.unlimited > 0)) {
+				this.lock.setAutoRenewal(newUnlimited > 0);
+			}
+			return new Hold(this.lock, this.ttl, newCount, newUnlimited, this.renewal);
 		}
 
 		/**
@@ -248,7 +261,11 @@ final class ReentrantReplicatedLock implements DistributedLock {
 			if (this.ttl == null) {
 				return this.lock.isHeld();
 			}
-			return this.lock.renew((time != null) ? time : this.ttl);
+			Duration lease = (time != null) ? time : this.ttl;
+			if (this.unlimited > 0 && lease.compareTo(this.lock.remaining()) < 0) {
+				return true;
+			}
+			return this.lock.renew(lease);
 		}
 
 		/**

@@ -103,6 +103,38 @@ class ReplicatedLockRegistryTests extends LockRegistryContract<ReplicatedLockReg
 		verify(scheduled).cancel(anyBoolean());
 	}
 
+	/**
+	 * The cases share one wait, which outlasts the 10 s that a reentry adds to a lease.
+	 */
+	@Test
+	void holdWithoutATimeToLiveLastsUntilItsUnlock() throws InterruptedException {
+		List<String> keys = List.of("lock", "interruptibly", "try", "timed", "outermost", "between", "twice",
+				"renewed");
+		List<DistributedLock> held = keys.stream().map(this.registry::obtain).toList();
+		held.get(4).lock();
+		held.forEach((each) -> each.lock(SHORT));
+		held.get(0).lock();
+		held.get(1).lockInterruptibly();
+		assertThat(held.get(2).tryLock()).isTrue();
+		assertThat(held.get(3).tryLock(1, TimeUnit.SECONDS)).isTrue();
+		held.subList(5, 8).forEach(DistributedLock::lock);
+		held.get(5).lock(SHORT);
+		held.get(5).unlock();
+		held.get(6).lock();
+		held.get(6).unlock();
+		this.registry.renewLock("renewed", SHORT);
+		// This one has only its time to live again, and is the last to be extended
+		this.lock.lock(SHORT);
+		this.lock.lock();
+		this.lock.unlock();
+		assertThat(this.remoteLock.tryLock(1, TimeUnit.MINUTES)).isTrue();
+		this.remoteLock.unlock();
+		assertThatExceptionOfType(ConcurrentModificationException.class).isThrownBy(this.lock::unlock);
+		assertThat(keys).filteredOn((key) -> registry(1).obtain(key).tryLock()).isEmpty();
+		held.forEach(DistributedLock::unlock);
+		held.forEach(DistributedLock::unlock);
+	}
+
 	@Test
 	void holderKnowsItsFencingToken() {
 		this.lock.lock();

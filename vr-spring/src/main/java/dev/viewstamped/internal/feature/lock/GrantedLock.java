@@ -67,6 +67,12 @@ final class GrantedLock implements HeldLock {
 	}
 
 	@Override
+	public void setAutoRenewal(boolean enabled) {
+		this.request.setAutoRenewal(enabled);
+		this.requests.renewAutomatically(this.request);
+	}
+
+	@Override
 	public void onLoss(Runnable action) {
 		synchronized (this.released) {
 			if (!this.lost && this.request.isHeld()) {

@@ -1,12 +1,15 @@
 package dev.viewstamped.internal.feature.lock;
 
 import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 
 import dev.viewstamped.Command;
+import dev.viewstamped.VrOperations;
 import dev.viewstamped.internal.feature.lock.LockCommands.ReleaseLock;
 import dev.viewstamped.internal.feature.lock.LockCommands.RenewLock;
 import dev.viewstamped.internal.handler.execution.ChangeListener.Change;
@@ -56,6 +59,9 @@ final class LocalLockRequest {
 
 	/** The sequence number of the latest renewal of the explicit lease. */
 	private long renewals;
+
+	/** The latest automatic renewal of the explicit lease, or {@code null} if off. */
+	private @Nullable Future<?> autoRenewal;
 
 	/** Whether the lock is cached and not in use. */
 	private final AtomicBoolean free = new AtomicBoolean();
@@ -186,6 +192,24 @@ final class LocalLockRequest {
 
 	boolean hasExplicitLease() {
 		return this.leaseDeadline != null;
+	}
+
+	synchronized void setAutoRenewal(boolean enabled) {
+		this.autoRenewal = (enabled && hasExplicitLease()) ? CompletableFuture.completedFuture(null) : null;
+	}
+
+	synchronized void renewIfDue(Duration lease, VrOperations operations) {
+		if (this.autoRenewal != null && this.autoRenewal.isDone() && !this.abandoned && isHeld()
+				&& remainingNanos() < lease.toNanos() / 4 * 3) {
+			LeaseDeadline next = LeaseDeadline.startingNow(lease, this.time);
+			long number = nextRenewal();
+			this.autoRenewal = operations.submit(new RenewLock(this.id, number, lease.toMillis(), false, false))
+				.thenAccept((renewed) -> {
+					if (renewed.value()) {
+						onRenewed(number, next);
+					}
+				});
+		}
 	}
 
 	synchronized long nextRenewal() {

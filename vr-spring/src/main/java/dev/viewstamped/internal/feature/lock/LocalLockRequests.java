@@ -335,6 +335,10 @@ final class LocalLockRequests {
 		return true;
 	}
 
+	void renewAutomatically(LocalLockRequest request) {
+		request.renewIfDue(this.lease, this.operations);
+	}
+
 	private void scheduleMaintenance() {
 		this.background.schedule(this::maintainAll, this.lease.toNanos() / ROUNDS, TimeUnit.NANOSECONDS);
 	}
@@ -368,6 +372,7 @@ final class LocalLockRequests {
 	}
 
 	private void maintain(LocalLockRequest request) {
+		renewAutomatically(request);
 		if (request.needsRelease()) {
 			abandon(request);
 		}

@@ -143,6 +143,11 @@ public final class MemoryLocks implements ReplicatedLocks {
 		}
 
 		@Override
+		public void setAutoRenewal(boolean enabled) {
+			throw new UnsupportedOperationException();
+		}
+
+		@Override
 		public void onLoss(Runnable action) {
 			synchronized (MemoryLocks.this) {
 				this.onLoss = action;

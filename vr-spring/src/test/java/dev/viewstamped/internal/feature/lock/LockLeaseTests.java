@@ -138,6 +138,45 @@ class LockLeaseTests {
 	}
 
 	@Test
+	void autoRenewalOutlastsABriefOutageButNotItsHolder() throws Exception {
+		this.watch.primary = true;
+		HeldLock lock = Objects.requireNonNull(this.holder.locks.tryLock("stock", Duration.ZERO, ROUND));
+		lock.setAutoRenewal(true);
+		for (int i = 0; i < 10; i++) {
+			this.holder.cutOff = true;
+			this.world.pass(LockWorld.LEASE.dividedBy(2));
+			this.holder.cutOff = false;
+			this.world.pass(Duration.ofMillis(400L * (i + 1)));
+		}
+		assertThat(lock.isHeld()).isTrue();
+		this.holder.cutOff = true;
+		assertThat(timeToGrant(lock)).isLessThan(LockWorld.LEASE.plusSeconds(1));
+	}
+
+	@Test
+	void autoRenewalNeverShortensALeaseAndCanBeTurnedOff() throws Exception {
+		this.watch.primary = true;
+		HeldLock lock = Objects
+			.requireNonNull(this.holder.locks.tryLock("stock", Duration.ZERO, Duration.ofSeconds(30)));
+		lock.setAutoRenewal(true);
+		assertThat(lock.remaining()).isGreaterThan(Duration.ofSeconds(28));
+		this.world.pass(Duration.ofSeconds(40));
+		assertThat(lock.isHeld()).isTrue();
+		lock.setAutoRenewal(false);
+		assertThat(timeToGrant(lock)).isLessThan(LockWorld.LEASE.plusSeconds(1));
+	}
+
+	@Test
+	void autoRenewalDoesNotPostponeADelayedRelease() throws Exception {
+		this.watch.primary = true;
+		HeldLock lock = Objects.requireNonNull(this.holder.locks.tryLock("stock", Duration.ZERO, ROUND));
+		lock.setAutoRenewal(true);
+		lock.releaseAfter(Duration.ofSeconds(1));
+		lock.setAutoRenewal(true);
+		assertThat(timeToGrant(lock)).isLessThan(Duration.ofSeconds(2));
+	}
+
+	@Test
 	void lockWithExplicitLeaseIsNotRenewedAutomatically() throws Exception {
 		this.watch.primary = true;
 		HeldLock lock = Objects
