@@ -28,6 +28,7 @@ import org.springframework.session.SaveMode;
 import org.springframework.session.SessionIdGenerator;
 import org.springframework.session.UuidSessionIdGenerator;
 import org.springframework.util.ClassUtils;
+import org.springframework.web.server.WebSession;
 
 /**
  * The counterpart of {@link ReplicatedSessionRepository} for WebFlux, with the same store
@@ -104,10 +105,17 @@ public final class ReactiveReplicatedSessionRepository implements ReactiveSessio
 
 	@Override
 	public Mono<Void> save(ReplicatedSession session) {
-		return WebSessionRequest.with((request) -> request
-			.write(WebSessionRequest
-				.call(() -> session.saveLater((command) -> this.vr.submit(command).thenApply(CommandResult::value))))
-			.doOnSuccess((saved) -> request.onSaved(Objects.requireNonNull(session.savedId()))));
+		return WebSessionRequest.with((request) -> {
+			WebSession own = request.own(session.getId());
+			if (own != null && !own.isStarted() && session.savedId() == null) {
+				// A gateway's SaveSession filter saves the session of every visitor
+				return Mono.empty();
+			}
+			return request
+				.write(WebSessionRequest.call(
+						() -> session.saveLater((command) -> this.vr.submit(command).thenApply(CommandResult::value))))
+				.doOnSuccess((saved) -> request.onSaved(Objects.requireNonNull(session.savedId())));
+		});
 	}
 
 	@Override
@@ -135,7 +143,7 @@ public final class ReactiveReplicatedSessionRepository implements ReactiveSessio
 
 	@Override
 	public Mono<Map<String, ReplicatedSession>> findByIndexNameAndIndexValue(String indexName, String indexValue) {
-		Flux<String> ids = indexName.equals(PRINCIPAL_NAME_INDEX_NAME)
+		Flux<String> ids = ReplicatedSession.PRINCIPAL_INDEXES.contains(indexName)
 				? WebSessionRequest.query(this.vr, new FindSessionsOfUser(indexValue)).flatMapMany(Flux::fromIterable)
 				: Flux.empty();
 		return ids.concatMap(this::findUnexpired).collectMap(ReplicatedSession::getId);

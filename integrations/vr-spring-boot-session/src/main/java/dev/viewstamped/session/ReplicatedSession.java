@@ -3,6 +3,7 @@ package dev.viewstamped.session;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -26,6 +27,7 @@ import org.jspecify.annotations.Nullable;
 
 import org.springframework.session.FindByIndexNameSessionRepository;
 import org.springframework.session.PrincipalNameIndexResolver;
+import org.springframework.session.ReactiveFindByIndexNameSessionRepository;
 import org.springframework.session.Session;
 
 /**
@@ -35,8 +37,9 @@ import org.springframework.session.Session;
  */
 public final class ReplicatedSession implements Session {
 
-	private static final Set<String> PRINCIPAL_ATTRIBUTES = Set
-		.of(FindByIndexNameSessionRepository.PRINCIPAL_NAME_INDEX_NAME, StoredSession.SECURITY_CONTEXT);
+	/** Each web stack has its own name for the index of users, and for its attribute. */
+	static final List<String> PRINCIPAL_INDEXES = List.of(FindByIndexNameSessionRepository.PRINCIPAL_NAME_INDEX_NAME,
+			ReactiveFindByIndexNameSessionRepository.PRINCIPAL_NAME_INDEX_NAME);
 
 	private static final PrincipalNameIndexResolver<Session> PRINCIPAL_RESOLVER = new PrincipalNameIndexResolver<>();
 
@@ -230,6 +233,11 @@ public final class ReplicatedSession implements Session {
 		return (current != null) ? current.id : null;
 	}
 
+	private @Nullable String user() {
+		String named = getAttribute(ReactiveFindByIndexNameSessionRepository.PRINCIPAL_NAME_INDEX_NAME);
+		return (named != null) ? named : PRINCIPAL_RESOLVER.resolveIndexValueFor(this);
+	}
+
 	private static CompletableFuture<Void> send(@Nullable SaveSession command, Changes changes,
 			Function<SaveSession, CompletableFuture<SaveResult>> sender) {
 		return (command == null) ? CompletableFuture.completedFuture(null)
@@ -293,8 +301,9 @@ public final class ReplicatedSession implements Session {
 					&& !before.isOutdatedBy(this.usedAt)) {
 				return null;
 			}
-			boolean sameUser = attributes.keySet().stream().noneMatch(PRINCIPAL_ATTRIBUTES::contains);
-			String user = sameUser ? null : PRINCIPAL_RESOLVER.resolveIndexValueFor(ReplicatedSession.this);
+			boolean sameUser = !attributes.containsKey(StoredSession.SECURITY_CONTEXT)
+					&& PRINCIPAL_INDEXES.stream().noneMatch(attributes::containsKey);
+			String user = sameUser ? null : user();
 			long idleMillis = Math.max(0,
 					Duration.between(this.usedAt, ReplicatedSession.this.factory.now()).toMillis());
 			return new SaveSession(this.key, (before == null) ? getCreationTime() : null, sameId ? null : this.id,

@@ -168,7 +168,7 @@ public final class ReplicatedSessionRepository
 	@Override
 	public Map<String, ReplicatedSession> findByIndexNameAndIndexValue(String indexName, String indexValue) {
 		Map<String, ReplicatedSession> sessions = new HashMap<>();
-		if (indexName.equals(PRINCIPAL_NAME_INDEX_NAME)) {
+		if (ReplicatedSession.PRINCIPAL_INDEXES.contains(indexName)) {
 			for (String id : Objects.requireNonNull(query(new FindSessionsOfUser(indexValue)))) {
 				ReplicatedSession session = findUnexpired(id);
 				if (session != null) {

@@ -33,6 +33,7 @@ import org.springframework.security.core.context.SecurityContextImpl;
 import org.springframework.security.core.userdetails.User;
 import org.springframework.session.FindByIndexNameSessionRepository;
 import org.springframework.session.FlushMode;
+import org.springframework.session.ReactiveFindByIndexNameSessionRepository;
 import org.springframework.session.SaveMode;
 import org.springframework.session.Session;
 import org.springframework.session.events.AbstractSessionEvent;
@@ -189,6 +190,22 @@ class ReplicatedSessionRepositoryTests {
 		this.repository.deleteById(byName);
 		assertThat(this.repository.findByPrincipalName("ann")).isEmpty();
 		assertThat(this.repository.findByIndexNameAndIndexValue("colour", "blue")).isEmpty();
+	}
+
+	@Test
+	void bothStacksUnderstandBothNamesOfThePrincipalIndex(@Autowired VrOperations vr) {
+		String reactiveName = ReactiveFindByIndexNameSessionRepository.PRINCIPAL_NAME_INDEX_NAME;
+		String first = created(Map.of(PRINCIPAL_NAME_INDEX_NAME, "eve"));
+		String second = created(Map.of(reactiveName, "eve"));
+		for (String index : List.of(PRINCIPAL_NAME_INDEX_NAME, reactiveName)) {
+			assertThat(this.repository.findByIndexNameAndIndexValue(index, "eve")).containsOnlyKeys(first, second);
+			assertThat(new ReactiveReplicatedSessionRepository(vr).findByIndexNameAndIndexValue(index, "eve").block())
+				.containsOnlyKeys(first, second);
+		}
+		ReplicatedSession session = find(second);
+		session.removeAttribute(reactiveName);
+		this.repository.save(session);
+		assertThat(this.repository.findByPrincipalName("eve")).containsOnlyKeys(first);
 	}
 
 	@Test

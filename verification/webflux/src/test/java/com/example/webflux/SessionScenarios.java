@@ -2,6 +2,7 @@ package com.example.webflux;
 
 import java.net.http.HttpResponse;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 import org.junit.jupiter.api.Tag;
@@ -33,6 +34,25 @@ abstract class SessionScenarios {
 		browser.post("/invalidate");
 		assertThat(browser.cookie).isEqualTo("SESSION=");
 		assertThat(thief.get("/get/cart")).isEqualTo("null");
+	}
+
+	@Test
+	void onlyAStartedSessionGetsACookie() {
+		for (String steps : List.of("read", "change-id", "put,remove", "start", "read,put", "change-id,put")) {
+			Browser browser = browser();
+			assertThat(browser.post("/save/" + steps).statusCode()).isEqualTo(200);
+			assertThat(browser.cookie.startsWith("SESSION=")).as(steps).isEqualTo(steps.matches("start|.*put"));
+			assertThat(browser.get("/get/cart")).as(steps).isEqualTo(steps.endsWith("put") ? "[a]" : "null");
+		}
+	}
+
+	@Test
+	void sessionIsFoundByItsPrincipalNameAttribute() {
+		Browser browser = browser();
+		browser.post("/name/eve");
+		assertThat(browser.get("/sessions/eve")).isEqualTo("1");
+		browser.post("/name/joe");
+		assertThat(browser.get("/sessions/eve") + browser.get("/sessions/joe")).isEqualTo("01");
 	}
 
 	@Test

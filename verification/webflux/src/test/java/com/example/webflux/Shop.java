@@ -4,6 +4,7 @@ import java.security.Principal;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
@@ -35,6 +36,7 @@ import org.springframework.security.core.userdetails.MapReactiveUserDetailsServi
 import org.springframework.security.core.userdetails.User;
 import org.springframework.security.web.server.SecurityWebFilterChain;
 import org.springframework.security.web.server.authentication.SessionLimit;
+import org.springframework.session.ReactiveFindByIndexNameSessionRepository;
 import org.springframework.session.data.redis.ReactiveRedisIndexedSessionRepository;
 import org.springframework.session.security.SpringSessionBackedReactiveSessionRegistry;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -84,6 +86,12 @@ class Shop {
 	@RestController
 	static class Sessions {
 
+		private final ReactiveFindByIndexNameSessionRepository<?> repository;
+
+		Sessions(ReactiveFindByIndexNameSessionRepository<?> repository) {
+			this.repository = repository;
+		}
+
 		@GetMapping("/me")
 		Mono<String> me(Mono<Principal> user) {
 			return user.map(Principal::getName).defaultIfEmpty("nobody");
@@ -102,6 +110,30 @@ class Shop {
 		@PostMapping("/add/{name}")
 		void add(WebSession session, @PathVariable String name) {
 			session.<List<String>>getRequiredAttribute(name).add("b");
+		}
+
+		/** Save the session after each step, as the gateway's SaveSession filter does. */
+		@PostMapping("/save/{steps}")
+		Mono<Void> save(WebSession session, @PathVariable List<String> steps) {
+			return Flux.fromIterable(steps).concatMap((step) -> {
+				switch (step) {
+					case "start" -> session.start();
+					case "put" -> put(session, "cart");
+					case "remove" -> session.getAttributes().remove("cart");
+					default -> session.getAttribute("cart");
+				}
+				return step.equals("change-id") ? session.changeSessionId() : session.save();
+			}).then();
+		}
+
+		@PostMapping("/name/{user}")
+		void name(WebSession session, @PathVariable String user) {
+			session.getAttributes().put(ReactiveFindByIndexNameSessionRepository.PRINCIPAL_NAME_INDEX_NAME, user);
+		}
+
+		@GetMapping("/sessions/{user}")
+		Mono<Integer> sessions(@PathVariable String user) {
+			return this.repository.findByPrincipalName(user).map(Map::size);
 		}
 
 		@PostMapping("/expire")

@@ -5,6 +5,7 @@ import java.util.Map;
 
 import dev.viewstamped.VrOperations;
 import dev.viewstamped.session.ReplicatedSessionRepository;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.boot.autoconfigure.AutoConfigurations;
@@ -13,13 +14,19 @@ import org.springframework.boot.session.autoconfigure.SessionTimeout;
 import org.springframework.boot.test.context.FilteredClassLoader;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.boot.test.context.runner.WebApplicationContextRunner;
+import org.springframework.boot.tomcat.servlet.TomcatServletWebServerFactory;
+import org.springframework.boot.web.server.servlet.context.AnnotationConfigServletWebServerApplicationContext;
 import org.springframework.boot.web.servlet.DelegatingFilterProxyRegistrationBean;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.mock.web.MockHttpServletRequest;
+import org.springframework.mock.web.MockHttpServletResponse;
 import org.springframework.session.MapSessionRepository;
 import org.springframework.session.SessionIdGenerator;
 import org.springframework.session.SessionRepository;
 import org.springframework.session.config.SessionRepositoryCustomizer;
+import org.springframework.session.web.http.CookieSerializer;
+import org.springframework.session.web.http.CookieSerializer.CookieValue;
 import org.springframework.session.web.http.SessionRepositoryFilter;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -42,6 +49,23 @@ class VrSessionAutoConfigurationTests {
 			assertThat(context.getBean(ReplicatedSessionRepository.class).createSession().getMaxInactiveInterval())
 				.isEqualTo(Duration.ofMinutes(5));
 		});
+	}
+
+	@Test
+	@Tag("thorough")
+	void cookieCanBeSentWithAPostFromAnotherSite() {
+		new WebApplicationContextRunner(AnnotationConfigServletWebServerApplicationContext::new)
+			.withConfiguration(CONFIGURATIONS)
+			.withBean(VrOperations.class, () -> mock(VrOperations.class))
+			.withBean(TomcatServletWebServerFactory.class, () -> new TomcatServletWebServerFactory(0))
+			.withPropertyValues("server.servlet.session.cookie.same-site=none",
+					"server.servlet.session.cookie.secure=true")
+			.run((context) -> {
+				MockHttpServletResponse response = new MockHttpServletResponse();
+				context.getBean(CookieSerializer.class)
+					.writeCookieValue(new CookieValue(new MockHttpServletRequest(), response, "id"));
+				assertThat(response.getHeader("Set-Cookie")).contains("SameSite=None", "Secure");
+			});
 	}
 
 	@Test

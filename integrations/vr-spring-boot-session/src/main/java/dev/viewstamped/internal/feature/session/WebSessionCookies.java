@@ -39,7 +39,8 @@ public final class WebSessionCookies extends DefaultWebSessionManager {
 				getSessionIdResolver().expireSession(exchange);
 			}
 		}
-		else if (sentIds.indexOf(session.getId()) != 0 && WebSessionRequest.of(exchange).hasSaved(session.getId())) {
+		else if (session.isStarted() && sentIds.indexOf(session.getId()) != 0
+				&& WebSessionRequest.of(exchange).hasSaved(session.getId())) {
 			getSessionIdResolver().setSessionId(exchange, session.getId());
 		}
 	}
