@@ -64,6 +64,7 @@
 		<error-prone.version>2.42.0</error-prone.version>
 		<nullaway.version>0.14.3</nullaway.version>
 		<shedlock.version>7.2.1</shedlock.version>
+		<spring-cloud-gateway.version>5.1.0</spring-cloud-gateway.version>
 		<uplot.version>1.6.30</uplot.version>
 		<spring-boot.run.skip>true</spring-boot.run.skip>
 		<!-- Each published jar sets its own. -->
@@ -110,6 +111,11 @@
 			<dependency>
 				<groupId>dev.viewstamped</groupId>
 				<artifactId>vr-spring-boot-cache</artifactId>
+				<version>${project.version}</version>
+			</dependency>
+			<dependency>
+				<groupId>dev.viewstamped</groupId>
+				<artifactId>vr-spring-boot-gateway</artifactId>
 				<version>${project.version}</version>
 			</dependency>
 			<dependency>

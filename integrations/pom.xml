@@ -16,6 +16,7 @@
 
 	<modules>
 		<module>vr-spring-boot-cache</module>
+		<module>vr-spring-boot-gateway</module>
 		<module>vr-spring-boot-kubernetes</module>
 		<module>vr-spring-boot-lock-adapters</module>
 		<module>vr-spring-boot-session</module>

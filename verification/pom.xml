@@ -20,6 +20,7 @@
 		<module>booking</module>
 		<module>shop</module>
 		<module>webflux</module>
+		<module>gateway</module>
 	</modules>
 
 	<properties>

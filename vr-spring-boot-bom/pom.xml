@@ -47,6 +47,11 @@
 			</dependency>
 			<dependency>
 				<groupId>dev.viewstamped</groupId>
+				<artifactId>vr-spring-boot-gateway</artifactId>
+				<version>${project.version}</version>
+			</dependency>
+			<dependency>
+				<groupId>dev.viewstamped</groupId>
 				<artifactId>vr-spring-boot-kubernetes</artifactId>
 				<version>${project.version}</version>
 			</dependency>

@@ -28,6 +28,10 @@
 		</dependency>
 		<dependency>
 			<groupId>dev.viewstamped</groupId>
+			<artifactId>vr-spring-boot-gateway</artifactId>
+		</dependency>
+		<dependency>
+			<groupId>dev.viewstamped</groupId>
 			<artifactId>vr-spring-boot-kubernetes</artifactId>
 		</dependency>
 		<dependency>

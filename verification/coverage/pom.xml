@@ -36,6 +36,10 @@
 		</dependency>
 		<dependency>
 			<groupId>dev.viewstamped</groupId>
+			<artifactId>vr-spring-boot-gateway</artifactId>
+		</dependency>
+		<dependency>
+			<groupId>dev.viewstamped</groupId>
 			<artifactId>vr-spring-boot-kubernetes</artifactId>
 		</dependency>
 		<dependency>
@@ -83,6 +87,12 @@
 		<dependency>
 			<groupId>dev.viewstamped</groupId>
 			<artifactId>vr-shop</artifactId>
+			<version>${project.version}</version>
+			<scope>test</scope>
+		</dependency>
+		<dependency>
+			<groupId>dev.viewstamped</groupId>
+			<artifactId>vr-gateway-tests</artifactId>
 			<version>${project.version}</version>
 			<scope>test</scope>
 		</dependency>

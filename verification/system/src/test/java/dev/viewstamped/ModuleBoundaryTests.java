@@ -28,7 +28,7 @@ class ModuleBoundaryTests {
 
 	/** The packages and Maven groups of the projects that have an integration. */
 	private static final Pattern INTEGRATED = Pattern.compile(
-			"org\\.springframework\\.(session|integration|cache\\.caffeine)|org\\.springframework\\.boot\\.(session|cache)|spring-boot(-starter)?-(session|cache)|com\\.github\\.ben-?manes|io\\.fabric8|net\\.javacrumbs");
+			"org\\.springframework\\.(session|cloud|integration|cache\\.caffeine)|org\\.springframework\\.boot\\.(session|cache)|spring-boot(-starter)?-(session|cache)|com\\.github\\.ben-?manes|io\\.fabric8|net\\.javacrumbs");
 
 	private static final Pattern IMPORT = Pattern
 		.compile("(?m)^import (?:static )?(dev\\.viewstamped(?:\\.[a-z]\\w*)*\\.[A-Z]\\w*)");

@@ -41,11 +41,11 @@ class ConfigurationMetadataTests {
 			"vr.transport.ssl-bundle", "vr.transport.customize-tomcat", "vr.drain.timeout", "vr.upgrade.soak",
 			"vr.application.release", "vr.application.level", "vr.locks.lease", "vr.console.enabled",
 			"vr.console.home-url", "vr.console.notice", "vr.idempotency.retention", "vr.idempotency.max-size",
-			"vr.idempotency.scope-headers", "vr.kubernetes.enabled", "vr.kubernetes.namespace",
-			"vr.kubernetes.bootstrap-marker", "vr.groups.number", "vr.groups.first", "vr.embedded.groups",
-			"vr.discovery.dns", "vr.discovery.members", "vr.discovery.min-instances", "vr.discovery.replace-after",
-			"vr.discovery.location", "vr.cache.enabled", "vr.cache.time-to-live", "vr.cache.max-entries",
-			"vr.cache.max-staleness", "vr.transport.port");
+			"vr.idempotency.scope-headers", "vr.gateway.store-buckets", "vr.gateway.timeout", "vr.kubernetes.enabled",
+			"vr.kubernetes.namespace", "vr.kubernetes.bootstrap-marker", "vr.groups.number", "vr.groups.first",
+			"vr.embedded.groups", "vr.discovery.dns", "vr.discovery.members", "vr.discovery.min-instances",
+			"vr.discovery.replace-after", "vr.discovery.location", "vr.cache.enabled", "vr.cache.time-to-live",
+			"vr.cache.max-entries", "vr.cache.max-staleness", "vr.transport.port");
 
 	@Test
 	void everyPropertyHasDescriptionAndDefault() throws IOException {

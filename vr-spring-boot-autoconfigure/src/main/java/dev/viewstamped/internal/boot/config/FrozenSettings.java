@@ -40,6 +40,7 @@ public final class FrozenSettings implements BeanFactoryPostProcessor {
 			settings.put("'vr.mode'", OnReplicaCondition.matches(environment) ? "replica or witness" : "client");
 			settings.put("'vr.cache.enabled'", flag(environment, "vr.cache.enabled", false));
 			settings.put("'vr.console.enabled'", flag(environment, "vr.console.enabled", false));
+			settings.put("'vr.gateway.store-buckets'", flag(environment, "vr.gateway.store-buckets", false));
 			settings.put("'vr.transport.customize-tomcat'", flag(environment, "vr.transport.customize-tomcat", true));
 			settings.put(KUBERNETES, workload(environment));
 		}

@@ -9,6 +9,7 @@ import dev.viewstamped.internal.feature.lock.LockTable;
 import dev.viewstamped.internal.feature.timer.Timers;
 import dev.viewstamped.internal.group.FeatureLayout;
 import dev.viewstamped.internal.group.FeatureLayout.Maps;
+import dev.viewstamped.internal.map.ExpiryTimes;
 import dev.viewstamped.internal.protocol.state.StateArea;
 import dev.viewstamped.internal.protocol.state.StateArea.Reserve;
 import dev.viewstamped.internal.protocol.state.StateLayout;
@@ -26,6 +27,10 @@ public final class StandardLayout {
 	 */
 	private static final Maps CACHE = new Maps("vr.cache.", null, false);
 
+	/** The buckets of a gateway's rate limiter, which are bounded too. */
+	private static final List<Maps> GATEWAY = List.of(new Maps("vr.gateway.", null, false),
+			new Maps(ExpiryTimes.treeName("vr.gateway."), null, false));
+
 	/** The layout with the default quota shares for sessions, outbox and timers. */
 	public static final StateLayout DEFAULT = of(75, 10, 15);
 
@@ -35,7 +40,7 @@ public final class StandardLayout {
 	public static StateLayout of(int sessionsPercent, int outboxPercent, int timersPercent) {
 		return new FeatureLayout(Stream
 			.of(sessionMaps(sessionsPercent), EventExtension.maps(outboxPercent), Timers.maps(timersPercent),
-					LockTable.maps(), List.of(CACHE))
+					LockTable.maps(), List.of(CACHE), GATEWAY)
 			.flatMap(List::stream)
 			.toList(), new FencingTokens.Stored());
 	}
