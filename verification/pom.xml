@@ -21,6 +21,7 @@
 		<module>brokers</module>
 		<module>shop</module>
 		<module>webflux</module>
+		<module>gateway</module>
 	</modules>
 
 	<properties>

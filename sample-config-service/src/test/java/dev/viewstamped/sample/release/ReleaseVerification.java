@@ -37,7 +37,7 @@ class ReleaseVerification {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "vr-spring-boot-parent", "vr-integrations", "vr-spring-boot-bom", "vr-core", "vr-runtime",
-			"vr-spring", "vr-spring-boot-cache", "vr-spring-boot-kubernetes", "vr-spring-boot-lock-adapters",
+			"vr-spring", "vr-spring-boot-cache", "vr-spring-boot-gateway", "vr-spring-boot-kubernetes", "vr-spring-boot-lock-adapters",
 			"vr-spring-boot-messaging", "vr-spring-boot-session", "vr-spring-boot-autoconfigure",
 			"vr-spring-boot-starter", "vr-spring-boot-starter-core", "vr-spring-boot-test" })
 	void pomHasRequiredMetadata(String artifact) throws Exception {
@@ -52,7 +52,7 @@ class ReleaseVerification {
 	}
 
 	@ParameterizedTest
-	@ValueSource(strings = { "vr-core", "vr-runtime", "vr-spring", "vr-spring-boot-cache", "vr-spring-boot-kubernetes",
+	@ValueSource(strings = { "vr-core", "vr-runtime", "vr-spring", "vr-spring-boot-cache", "vr-spring-boot-gateway", "vr-spring-boot-kubernetes",
 			"vr-spring-boot-lock-adapters", "vr-spring-boot-messaging", "vr-spring-boot-session",
 			"vr-spring-boot-autoconfigure", "vr-spring-boot-starter", "vr-spring-boot-starter-core",
 			"vr-spring-boot-test" })
@@ -64,7 +64,7 @@ class ReleaseVerification {
 
 	@ParameterizedTest
 	@CsvSource({ "vr-core, core", "vr-runtime, runtime", "vr-spring-boot-cache, cache",
-			"vr-spring-boot-kubernetes, kubernetes", "vr-spring-boot-lock-adapters, locks",
+			"vr-spring-boot-gateway, gateway", "vr-spring-boot-kubernetes, kubernetes", "vr-spring-boot-lock-adapters, locks",
 			"vr-spring-boot-messaging, messaging", "vr-spring-boot-session, session", "vr-spring, spring",
 			"vr-spring-boot-autoconfigure, autoconfigure", "vr-spring-boot-starter, starter",
 			"vr-spring-boot-starter-core, starter.core", "vr-spring-boot-test, test" })
@@ -82,7 +82,7 @@ class ReleaseVerification {
 	void bomManagesOnlyTheModules() throws IOException {
 		String bom = Files.readString(file("vr-spring-boot-bom", ".pom"));
 		assertThat(bom).doesNotContain("<parent>", "org.springframework");
-		assertThat(StringUtils.countOccurrencesOf(bom, "<dependency>")).isEqualTo(12);
+		assertThat(StringUtils.countOccurrencesOf(bom, "<dependency>")).isEqualTo(13);
 	}
 
 	@Test
