@@ -10,7 +10,6 @@ import dev.viewstamped.Query;
 import dev.viewstamped.ReadOptions;
 import dev.viewstamped.ReplicatedEventListener;
 import dev.viewstamped.VrOperations;
-import dev.viewstamped.internal.feature.session.JavaSerialization;
 import dev.viewstamped.internal.feature.session.ReplicatedSessionEvent;
 import dev.viewstamped.internal.feature.session.SessionCommands.DeleteSession;
 import dev.viewstamped.internal.feature.session.SessionCommands.ExpireSession;
@@ -18,6 +17,7 @@ import dev.viewstamped.internal.feature.session.SessionCommands.FindSession;
 import dev.viewstamped.internal.feature.session.SessionCommands.FindSessionsOfUser;
 import dev.viewstamped.internal.feature.session.SessionCommands.FoundSession;
 import dev.viewstamped.internal.feature.session.SessionRequest;
+import dev.viewstamped.internal.spi.JavaSerialization;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.context.ApplicationEventPublisher;

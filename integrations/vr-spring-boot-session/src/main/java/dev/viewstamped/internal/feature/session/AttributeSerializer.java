@@ -4,7 +4,8 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
-import dev.viewstamped.internal.feature.session.JavaSerialization.Decoded;
+import dev.viewstamped.internal.spi.JavaSerialization;
+import dev.viewstamped.internal.spi.JavaSerialization.Decoded;
 import dev.viewstamped.internal.spi.log.NonBlockingLog;
 import org.apache.commons.logging.Log;
 import org.jspecify.annotations.Nullable;

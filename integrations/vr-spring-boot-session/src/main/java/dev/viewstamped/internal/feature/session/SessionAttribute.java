@@ -4,7 +4,7 @@ import java.util.Arrays;
 import java.util.Map;
 import java.util.Objects;
 
-import dev.viewstamped.internal.feature.session.JavaSerialization.Decoded;
+import dev.viewstamped.internal.spi.JavaSerialization.Decoded;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.util.ClassUtils;

@@ -12,9 +12,11 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Random;
 import java.util.Set;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 
+import dev.viewstamped.internal.spi.JavaSerialization;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -103,13 +105,36 @@ class SessionAttributeTests {
 	}
 
 	@Test
-	void depthAndArraysAreBounded() {
-		Object nested = "";
-		for (int depth = 0; depth < 301; depth++) {
-			nested = new Object[] { nested };
+	void onlyTheStackLimitsTheDepth() throws Exception {
+		assertThat(stored(studentsAndCourses(130)).get(true)).isNotNull();
+		FutureTask<byte[]> deep = new FutureTask<>(() -> {
+			assertThat(stored(studentsAndCourses(5_000)).get(true)).isNotNull();
+			return this.serializer.write("cart", studentsAndCourses(5_000));
+		});
+		new Thread(null, deep, "large-stack", 64 << 20).start();
+		byte[] bytes = deep.get();
+		assertThatIllegalArgumentException().isThrownBy(() -> stored(studentsAndCourses(5_000)))
+			.withMessageContaining("-Xss");
+		assertThatIllegalArgumentException().isThrownBy(() -> this.serializer.checkReadable("cart", bytes))
+			.withMessageContaining("-Xss");
+	}
+
+	/**
+	 * Return a chain of students and courses, of which neighbours refer to each other.
+	 */
+	private static Object studentsAndCourses(int count) {
+		Linked last = new Linked();
+		for (int i = 1; i < 2 * count; i++) {
+			Linked next = new Linked();
+			next.others.add(last);
+			last.others.add(next);
+			last = next;
 		}
-		Object deep = new Object[] { nested };
-		assertThatIllegalArgumentException().isThrownBy(() -> stored(deep)).withMessageContaining("300 deep");
+		return last;
+	}
+
+	@Test
+	void arraysAreBounded() {
 		assertThatIllegalArgumentException().isThrownBy(() -> stored(Collections.nCopies(100_000, "tea")))
 			.withMessageContaining("far more elements");
 	}
@@ -124,6 +149,13 @@ class SessionAttributeTests {
 		Map<String, byte @Nullable []> changes = new HashMap<>();
 		attribute.addChangeTo(changes);
 		return changes;
+	}
+
+	@SuppressWarnings("serial")
+	static class Linked implements Serializable {
+
+		private final List<Linked> others = new ArrayList<>();
+
 	}
 
 	@SuppressWarnings("serial")

@@ -1,4 +1,4 @@
-package dev.viewstamped.internal.feature.session;
+package dev.viewstamped.internal.spi;
 
 import java.io.ByteArrayInputStream;
 import java.io.Externalizable;
@@ -21,18 +21,20 @@ import org.jspecify.annotations.Nullable;
 
 import org.springframework.core.ConfigurableObjectInputStream;
 import org.springframework.core.convert.support.GenericConversionService;
+import org.springframework.core.serializer.DefaultSerializer;
 import org.springframework.core.serializer.support.SerializationFailedException;
-import org.springframework.core.serializer.support.SerializingConverter;
 import org.springframework.util.Assert;
 import org.springframework.util.ReflectionUtils;
 
 /**
- * The default conversion of session attributes. In addition to the JVM's filter, it
- * bounds the stack and the memory that a stream can claim.
+ * The serialization of session attributes and of the values of shared caches. In addition
+ * to the JVM's filter, it bounds the memory that a stream can claim. Only the stack of
+ * the calling thread limits how deeply objects are nested.
  */
 public final class JavaSerialization extends GenericConversionService {
 
-	private static final int MAX_DEPTH = 300;
+	private static final String TOO_DEEP = "Its objects are nested too deeply for the stack of this thread. "
+			+ "Store IDs instead of objects that refer to each other, or increase the stack with -Xss";
 
 	/** Limits the array elements in a stream, allowing for sparse hash tables. */
 	private static final int MAX_ARRAY_ELEMENTS_PER_BYTE = 8;
@@ -63,16 +65,31 @@ public final class JavaSerialization extends GenericConversionService {
 
 	public JavaSerialization(@Nullable ClassLoader classLoader) {
 		this.classLoader = classLoader;
-		addConverter(Object.class, byte[].class, new SerializingConverter());
+		addConverter(Object.class, byte[].class, this::write);
 		addConverter(byte[].class, Object.class, (bytes) -> Objects.requireNonNull(read(bytes).value()));
 	}
 
-	Decoded read(byte[] bytes) {
+	public byte[] write(Object value) {
+		try {
+			return new DefaultSerializer().serializeToByteArray(value);
+		}
+		catch (IOException ex) {
+			throw new SerializationFailedException("Failed to serialize a value", ex);
+		}
+		catch (StackOverflowError ex) {
+			throw new SerializationFailedException(TOO_DEEP);
+		}
+	}
+
+	public Decoded read(byte[] bytes) {
 		try (Input in = new Input(bytes)) {
 			return in.decode();
 		}
-		catch (IOException | ClassNotFoundException | StackOverflowError ex) {
-			throw new SerializationFailedException("Failed to deserialize an attribute", ex);
+		catch (IOException | ClassNotFoundException ex) {
+			throw new SerializationFailedException("Failed to deserialize a value", ex);
+		}
+		catch (StackOverflowError ex) {
+			throw new SerializationFailedException(TOO_DEEP);
 		}
 	}
 
@@ -82,7 +99,7 @@ public final class JavaSerialization extends GenericConversionService {
 	 * @param repeatable whether every value that is decoded from the same bytes is known
 	 * to serialize identically
 	 */
-	record Decoded(@Nullable Object value, boolean repeatable) {
+	public record Decoded(@Nullable Object value, boolean repeatable) {
 	}
 
 	private final class Input extends ConfigurableObjectInputStream {
@@ -106,7 +123,6 @@ public final class JavaSerialization extends GenericConversionService {
 		private Status checkLimits(FilterInfo info) {
 			this.elementsLeft -= Math.max(0, info.arrayLength());
 			Assert.isTrue(this.elementsLeft >= 0, "Its arrays claim far more elements than it has bytes");
-			Assert.isTrue(info.depth() <= MAX_DEPTH, "Its objects are nested more than " + MAX_DEPTH + " deep");
 			return Status.UNDECIDED;
 		}
 
