@@ -11,7 +11,7 @@
 
 	<artifactId>vr-spring-boot-cache</artifactId>
 	<name>Viewstamped Replication for Spring Boot: cache</name>
-	<description>A cache manager that keeps values in each instance with Caffeine, and replicates their invalidations.</description>
+	<description>A cache manager that keeps values in each instance with Caffeine, and replicates their invalidations, or keeps them in the replicated state.</description>
 
 	<properties>
 		<module.name>dev.viewstamped.cache</module.name>
@@ -31,6 +31,11 @@
 		<dependency>
 			<groupId>org.springframework</groupId>
 			<artifactId>spring-tx</artifactId>
+			<optional>true</optional>
+		</dependency>
+		<dependency>
+			<groupId>io.projectreactor</groupId>
+			<artifactId>reactor-core</artifactId>
 			<optional>true</optional>
 		</dependency>
 		<dependency>

@@ -11,7 +11,7 @@
 
 	<artifactId>vr-webflux-tests</artifactId>
 	<name>Viewstamped Replication for Spring Boot: WebFlux tests</name>
-	<description>Tests of replicas on Netty, without the servlet API, and of their sessions beside Spring Session's Redis repository.</description>
+	<description>Tests of replicas on Netty, without the servlet API, and of their sessions and caches beside Spring's Redis ones.</description>
 
 	<dependencies>
 		<dependency>
@@ -47,6 +47,16 @@
 		<dependency>
 			<groupId>com.github.ben-manes.caffeine</groupId>
 			<artifactId>caffeine</artifactId>
+			<scope>test</scope>
+		</dependency>
+		<dependency>
+			<groupId>org.springframework</groupId>
+			<artifactId>spring-r2dbc</artifactId>
+			<scope>test</scope>
+		</dependency>
+		<dependency>
+			<groupId>io.r2dbc</groupId>
+			<artifactId>r2dbc-h2</artifactId>
 			<scope>test</scope>
 		</dependency>
 		<dependency>

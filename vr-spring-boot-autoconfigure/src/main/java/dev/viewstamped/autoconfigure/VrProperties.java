@@ -352,9 +352,10 @@ public record VrProperties(@DefaultValue("true") boolean enabled, @DefaultValue(
 		 * @param outbox Maximum percentage of the state quota that undelivered events may
 		 * use.
 		 * @param timers Maximum percentage of the state quota that timers may use.
+		 * @param caches Maximum percentage of the state quota that shared caches may use.
 		 */
 		public record StateShares(@DefaultValue("75") int sessions, @DefaultValue("10") int outbox,
-				@DefaultValue("15") int timers) {
+				@DefaultValue("15") int timers, @DefaultValue("20") int caches) {
 		}
 
 	}

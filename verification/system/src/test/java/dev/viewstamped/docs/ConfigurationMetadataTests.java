@@ -26,7 +26,7 @@ class ConfigurationMetadataTests {
 			"vr.transport.ssl-bundle", "vr.kubernetes.namespace", "vr.application.release", "vr.limits.state-size",
 			"vr.idempotency.max-size", "vr.idempotency.scope-headers", "vr.console.home-url", "vr.console.notice",
 			"vr.groups.first", "vr.kubernetes.bootstrap-marker", "vr.discovery.dns", "vr.discovery.min-instances",
-			"vr.discovery.location", "vr.on-state-loss", "vr.transport.port");
+			"vr.discovery.location", "vr.on-state-loss", "vr.transport.port", "vr.cache.shared");
 
 	private static final Set<String> CONTRACT = Set.of("vr.enabled", "vr.mode", "vr.group", "vr.members", "vr.address",
 			"vr.member-id", "vr.join", "vr.bootstrap", "vr.witness.keep", "vr.restore.from", "vr.restore.reset-time",
@@ -45,7 +45,7 @@ class ConfigurationMetadataTests {
 			"vr.kubernetes.bootstrap-marker", "vr.groups.number", "vr.groups.first", "vr.embedded.groups",
 			"vr.discovery.dns", "vr.discovery.members", "vr.discovery.min-instances", "vr.discovery.replace-after",
 			"vr.discovery.location", "vr.cache.enabled", "vr.cache.time-to-live", "vr.cache.max-entries",
-			"vr.cache.max-staleness", "vr.transport.port");
+			"vr.cache.max-staleness", "vr.cache.shared", "vr.limits.state-shares.caches", "vr.transport.port");
 
 	@Test
 	void everyPropertyHasDescriptionAndDefault() throws IOException {

@@ -100,6 +100,9 @@ class PropertyReferenceTests {
 		if (TYPE_NAMES.containsKey(name)) {
 			return TYPE_NAMES.get(name);
 		}
+		if (name.startsWith("java.util.Map<")) {
+			return "Map of `" + type(name.substring(name.indexOf(',') + 1, name.length() - 1)) + "`";
+		}
 		Class<?> type = ClassUtils.resolveClassName(name, null);
 		if (!type.isEnum()) {
 			return type.getSimpleName();

@@ -20,7 +20,7 @@ import static org.awaitility.Awaitility.await;
  */
 class ReplicatedShopTests extends SessionScenarios {
 
-	private static final Map<String, Object> PROPERTIES = Map.of("spring.autoconfigure.exclude",
+	static final Map<String, Object> PROPERTIES = Map.of("spring.autoconfigure.exclude",
 			"org.springframework.boot.data.redis.autoconfigure.DataRedisAutoConfiguration,"
 					+ "org.springframework.boot.data.redis.autoconfigure.DataRedisReactiveAutoConfiguration",
 			"management.endpoints.web.exposure.include", "health,vr", "management.endpoint.vr.access", "unrestricted",

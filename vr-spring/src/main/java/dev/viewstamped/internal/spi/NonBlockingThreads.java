@@ -1,5 +1,8 @@
 package dev.viewstamped.internal.spi;
 
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+
 import reactor.core.scheduler.Schedulers;
 
 import org.springframework.util.ClassUtils;
@@ -18,6 +21,14 @@ public final class NonBlockingThreads {
 
 	public static boolean isCurrent() {
 		return REACTOR_PRESENT && Schedulers.isInNonBlockingThread();
+	}
+
+	/**
+	 * Return an executor on which the caller can continue after an asynchronous call. Its
+	 * threads may block only if the current one may.
+	 */
+	public static Executor executorLikeCurrent() {
+		return isCurrent() ? (task) -> Schedulers.parallel().schedule(task) : CompletableFuture::runAsync;
 	}
 
 	/**

@@ -1,14 +1,18 @@
 package dev.viewstamped.cache.autoconfigure;
 
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 
 import com.github.benmanes.caffeine.cache.CacheLoader;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import com.github.benmanes.caffeine.cache.CaffeineSpec;
 import dev.viewstamped.autoconfigure.VrAutoConfiguration;
+import dev.viewstamped.cache.autoconfigure.VrCacheProperties.Shared;
 import dev.viewstamped.internal.feature.cache.CacheExtension;
 import dev.viewstamped.internal.feature.cache.CacheSettings;
+import dev.viewstamped.internal.feature.cache.ReactiveTransactions;
 import dev.viewstamped.internal.spi.GroupContext;
 import dev.viewstamped.internal.spi.GroupExtension;
 import dev.viewstamped.internal.spi.StartupException;
@@ -38,6 +42,7 @@ import org.springframework.cache.interceptor.SimpleCacheErrorHandler;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.transaction.ReactiveTransactionManager;
 import org.springframework.util.ClassUtils;
 import org.springframework.util.StringUtils;
 
@@ -89,16 +94,30 @@ public final class VrCacheAutoConfiguration {
 				throw StartupException.ofProperty("vr.cache.max-entries", properties.maxEntries(),
 						"a cache must have room for an entry", "Set a positive number.");
 			}
+			Map<String, CacheSettings.Shared> shared = new HashMap<>();
+			properties.shared().forEach((name, own) -> shared.put(name, checked("vr.cache.shared." + name, own)));
 			CacheSettings settings = new CacheSettings(checked("vr.cache.time-to-live", properties.timeToLive()),
-					properties.maxEntries(), checked("vr.cache.max-staleness", properties.maxStaleness()));
+					properties.maxEntries(), checked("vr.cache.max-staleness", properties.maxStaleness()), shared,
+					context.getClassLoader());
 			return (group) -> new CacheExtension(settings, () -> errorHandler(context), group);
 		}
 
 		@Bean
-		MeterContributor vrCacheMeters(GroupContext group) {
+		MeterContributor vrCacheMeters(GroupContext group, VrCacheProperties properties) {
 			return (meters) -> group.extension(CacheExtension.class)
 				.filter((caches) -> !group.isWitness())
-				.ifPresent((caches) -> bindCaches(meters, caches));
+				.ifPresent((caches) -> {
+					bindCaches(meters, caches);
+					if (group.hasFullReplica()) {
+						properties.shared().forEach((name, own) -> bindShared(meters, caches, name, own));
+					}
+				});
+		}
+
+		private static void bindShared(Meters meters, CacheExtension caches, String name, Shared settings) {
+			Meters bytes = meters.tagged("cache", name).in("bytes");
+			bytes.gauge("vr.cache.shared.size", "Size of a shared cache", () -> caches.sharedBytes(name));
+			bytes.gauge("vr.cache.shared.limit", "Size at which it refuses entries", settings.maxSize()::toBytes);
 		}
 
 		private static void bindCaches(Meters meters, CacheExtension caches) {
@@ -108,8 +127,21 @@ public final class VrCacheAutoConfiguration {
 					() -> caches.statistics().bypassed() ? 1 : 0);
 			meters.counter("vr.cache.hits", "Lookups that found a value", caches, (it) -> it.statistics().hits());
 			meters.counter("vr.cache.misses", "Lookups that found no value", caches, (it) -> it.statistics().misses());
-			meters.counter("vr.cache.failures", "Invalidations that could not be replicated", caches,
-					(it) -> it.statistics().failedInvalidations());
+			meters.counter("vr.cache.failures", "Failed invalidations, and failed writes that no caller waited for",
+					caches, (it) -> it.statistics().failures());
+		}
+
+		private static CacheSettings.Shared checked(String prefix, Shared cache) {
+			if (cache.timeToLive() == null) {
+				throw StartupException.ofProperty(prefix + ".time-to-live", null,
+						"a shared cache drops an entry only when it expires", "Set a duration, such as '10m'.");
+			}
+			if (cache.maxSize().toKilobytes() < 1) {
+				throw StartupException.ofProperty(prefix + ".max-size", cache.maxSize(), "it must be at least 1KB",
+						"Set a size with its unit, such as '4MB'.");
+			}
+			return new CacheSettings.Shared(checked(prefix + ".time-to-live", cache.timeToLive()),
+					cache.maxSize().toBytes());
 		}
 
 		private static Duration checked(String property, Duration value) {
@@ -128,6 +160,21 @@ public final class VrCacheAutoConfiguration {
 		@Bean
 		static BeanFactoryPostProcessor vrDisplacedJCacheCheck() {
 			return DisplacedCacheFailureAnalyzer::refuseJCacheSettings;
+		}
+
+		@Configuration(proxyBeanMethods = false)
+		@ConditionalOnClass(
+				name = { "org.springframework.transaction.ReactiveTransactionManager", "reactor.core.publisher.Mono" })
+		static class ReactiveTransactionsConfiguration {
+
+			@Bean
+			SmartInitializingSingleton vrCacheTransactionListener(GroupContext group, ApplicationContext context) {
+				return () -> group.extension(CacheExtension.class)
+					.map(ReactiveTransactions::new)
+					.ifPresent((listener) -> context.getBeansOfType(ReactiveTransactionManager.class)
+						.forEach(listener::listenTo));
+			}
+
 		}
 
 		@Configuration(proxyBeanMethods = false)

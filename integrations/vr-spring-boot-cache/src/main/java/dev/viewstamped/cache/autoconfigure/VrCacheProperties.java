@@ -1,9 +1,13 @@
 package dev.viewstamped.cache.autoconfigure;
 
 import java.time.Duration;
+import java.util.Map;
+
+import org.jspecify.annotations.Nullable;
 
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
+import org.springframework.util.unit.DataSize;
 
 /**
  * Configuration properties for the cache manager.
@@ -16,8 +20,22 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param maxStaleness Longest time for which another instance can serve a value after its
  * eviction. An instance that has had no contact with the group for that long bypasses its
  * caches.
+ * @param shared Caches whose values are in the replicated state, by name. Each needs a
+ * 'time-to-live', and may have a 'max-size' (4MB). An expired entry can count towards
+ * that size for a further sixteenth of the time to live.
  */
-@ConfigurationProperties("vr.cache")
+@ConfigurationProperties(prefix = "vr.cache", ignoreUnknownFields = false)
 public record VrCacheProperties(@DefaultValue("false") boolean enabled, @DefaultValue("10m") Duration timeToLive,
-		@DefaultValue("10000") long maxEntries, @DefaultValue("5s") Duration maxStaleness) {
+		@DefaultValue("10000") long maxEntries, @DefaultValue("5s") Duration maxStaleness,
+		@DefaultValue Map<String, Shared> shared) {
+
+	/**
+	 * A shared cache.
+	 *
+	 * @param timeToLive How long a value is kept after it was stored. Required.
+	 * @param maxSize Size at which the cache refuses further entries.
+	 */
+	public record Shared(@Nullable Duration timeToLive, @DefaultValue("4MB") DataSize maxSize) {
+	}
+
 }

@@ -222,7 +222,7 @@ public final class GroupSettingsFactory {
 		VrProperties.Limits.StateShares shares = this.properties.limits().stateShares();
 		return new GroupSettings(this.settings.client(), this.settings.transport(memberId, memberCount, this.processId),
 				addresses, this.settings.links(), timing.requestTimeout(), timing.viewChangeTimeout(),
-				StandardLayout.of(shares.sessions(), shares.outbox(), shares.timers()),
+				StandardLayout.of(shares.sessions(), shares.outbox(), shares.timers(), shares.caches()),
 				this.properties.limits().parked(), this.heap, replica, discovery);
 	}
 

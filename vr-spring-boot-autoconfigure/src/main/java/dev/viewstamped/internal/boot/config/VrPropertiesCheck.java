@@ -196,6 +196,7 @@ public final class VrPropertiesCheck {
 		checkRange("vr.limits.state-shares.sessions", limits.stateShares().sessions(), 1, 100, action);
 		checkRange("vr.limits.state-shares.outbox", limits.stateShares().outbox(), 1, 100, action);
 		checkRange("vr.limits.state-shares.timers", limits.stateShares().timers(), 1, 100, action);
+		checkRange("vr.limits.state-shares.caches", limits.stateShares().caches(), 1, 100, action);
 	}
 
 	private static void checkIdempotency(VrProperties.Idempotency idempotency) {

@@ -9,15 +9,17 @@ import dev.viewstamped.internal.feature.lock.LockTable;
 import dev.viewstamped.internal.feature.timer.Timers;
 import dev.viewstamped.internal.group.FeatureLayout;
 import dev.viewstamped.internal.group.FeatureLayout.Maps;
+import dev.viewstamped.internal.map.ExpiryTimes;
 import dev.viewstamped.internal.protocol.state.StateArea;
 import dev.viewstamped.internal.protocol.state.StateArea.Reserve;
 import dev.viewstamped.internal.protocol.state.StateLayout;
 
 /**
- * The {@link StateLayout} of every group. It limits HTTP sessions, the outbox and timers
- * to shares of the state quota, so that none can crowd out the application's data. The
- * maps of optional integrations, such as Spring Session, are declared here so that all
- * members compute the same quota usage, whatever is on their classpath.
+ * The {@link StateLayout} of every group. It limits HTTP sessions, shared caches, the
+ * outbox and timers to shares of the state quota, so that none can crowd out the
+ * application's data. The maps of optional integrations, such as Spring Session, are
+ * declared here so that all members compute the same quota usage, whatever is on their
+ * classpath.
  */
 public final class StandardLayout {
 
@@ -26,18 +28,27 @@ public final class StandardLayout {
 	 */
 	private static final Maps CACHE = new Maps("vr.cache.", null, false);
 
-	/** The layout with the default quota shares for sessions, outbox and timers. */
-	public static final StateLayout DEFAULT = of(75, 10, 15);
+	/**
+	 * The layout with the default quota shares for sessions, outbox, timers and caches.
+	 */
+	public static final StateLayout DEFAULT = of(75, 10, 15, 20);
 
 	private StandardLayout() {
 	}
 
-	public static StateLayout of(int sessionsPercent, int outboxPercent, int timersPercent) {
+	public static StateLayout of(int sessionsPercent, int outboxPercent, int timersPercent, int cachesPercent) {
 		return new FeatureLayout(Stream
 			.of(sessionMaps(sessionsPercent), EventExtension.maps(outboxPercent), Timers.maps(timersPercent),
-					LockTable.maps(), List.of(CACHE))
+					LockTable.maps(), sharedCacheMaps(cachesPercent), List.of(CACHE))
 			.flatMap(List::stream)
 			.toList(), new FencingTokens.Stored());
+	}
+
+	private static List<Maps> sharedCacheMaps(int percent) {
+		StateArea caches = new StateArea(5, "caches", percent, Reserve.NEVER, false, StateArea.REJECTED,
+				"Shorten the time to live of shared caches", true);
+		String prefix = "vr.cache.shared.";
+		return List.of(new Maps(prefix, caches, true), new Maps(ExpiryTimes.treeName(prefix), caches, true));
 	}
 
 	private static List<Maps> sessionMaps(int percent) {

@@ -1,8 +1,12 @@
 package dev.viewstamped.internal.feature.cache;
 
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.WeakHashMap;
 import java.util.function.Consumer;
-
-import dev.viewstamped.VrException;
 
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
@@ -12,14 +16,31 @@ import org.springframework.util.ClassUtils;
  * Repeats a cache invalidation when the caller's database transaction has completed.
  * While it is open, other callers may cache the old value again, and the transaction
  * itself may cache a value that is then rolled back.
+ * <p>
+ * A reactive transaction is in the subscriber's context, which Spring does not pass to a
+ * cache. A write is therefore repeated after each reactive transaction that was open in
+ * this instance at the time. A needless repetition costs only a cache miss.
  */
 final class AfterTransaction {
+
+	/** Beyond this many writes, a reactive transaction clears their caches instead. */
+	private static final int MAX_WRITES = 256;
 
 	private static final boolean TRANSACTIONS_PRESENT = ClassUtils.isPresent(
 			"org.springframework.transaction.support.TransactionSynchronization",
 			AfterTransaction.class.getClassLoader());
 
-	private AfterTransaction() {
+	/** The open reactive transactions. One that is abandoned never reports its end. */
+	private final Map<Object, Reactive> open = new WeakHashMap<>();
+
+	private final Consumer<String> clear;
+
+	/**
+	 * Create an instance.
+	 * @param clear clears the local caches of a name on all instances
+	 */
+	AfterTransaction(Consumer<String> clear) {
+		this.clear = clear;
 	}
 
 	/**
@@ -27,23 +48,68 @@ final class AfterTransaction {
 	 * @param action receives whether the transaction has committed
 	 * @param onFailure receives its failure, which can no longer reach the caller
 	 */
-	static void run(Consumer<Boolean> action, Consumer<VrException> onFailure) {
+	void run(String cache, Consumer<Boolean> action, Consumer<Throwable> onFailure) {
+		Consumer<Boolean> guarded = (committed) -> {
+			try {
+				action.accept(committed);
+			}
+			catch (RuntimeException ex) {
+				onFailure.accept(ex);
+			}
+		};
 		if (TRANSACTIONS_PRESENT && TransactionSynchronizationManager.isSynchronizationActive()) {
-			new Synchronization(action, onFailure).register();
+			new Synchronization(guarded).register();
 		}
+		synchronized (this) {
+			this.open.values().forEach((transaction) -> transaction.add(cache, guarded));
+		}
+	}
+
+	synchronized void began(Object reactiveTransaction) {
+		this.open.put(reactiveTransaction, new Reactive());
+	}
+
+	void ended(Object reactiveTransaction, boolean committed) {
+		Reactive ended;
+		synchronized (this) {
+			ended = this.open.remove(reactiveTransaction);
+			if (ended == null) {
+				// Spring reports the end of a savepoint, but not its beginning
+				this.open.values().forEach((outer) -> outer.partlyRolledBack |= !committed);
+				return;
+			}
+		}
+		ended.overflowed.forEach(this.clear);
+		ended.actions.forEach((action) -> action.accept(committed && !ended.partlyRolledBack));
+	}
+
+	private static final class Reactive {
+
+		private final List<Consumer<Boolean>> actions = new ArrayList<>();
+
+		private final Set<String> overflowed = new HashSet<>();
+
+		private boolean partlyRolledBack;
+
+		void add(String cache, Consumer<Boolean> action) {
+			if (this.actions.size() < MAX_WRITES) {
+				this.actions.add(action);
+			}
+			else {
+				this.overflowed.add(cache);
+			}
+		}
+
 	}
 
 	private static final class Synchronization implements TransactionSynchronization {
 
 		private final Consumer<Boolean> action;
 
-		private final Consumer<VrException> onFailure;
-
 		private boolean partlyRolledBack;
 
-		Synchronization(Consumer<Boolean> action, Consumer<VrException> onFailure) {
+		Synchronization(Consumer<Boolean> action) {
 			this.action = action;
-			this.onFailure = onFailure;
 		}
 
 		void register() {
@@ -63,12 +129,7 @@ final class AfterTransaction {
 
 		@Override
 		public void afterCompletion(int status) {
-			try {
-				this.action.accept(status == STATUS_COMMITTED && !this.partlyRolledBack);
-			}
-			catch (VrException ex) {
-				this.onFailure.accept(ex);
-			}
+			this.action.accept(status == STATUS_COMMITTED && !this.partlyRolledBack);
 		}
 
 	}

@@ -3,6 +3,8 @@ package dev.viewstamped.internal.feature.cache;
 import java.util.UUID;
 import java.util.function.Supplier;
 
+import dev.viewstamped.ReadOptions;
+import dev.viewstamped.VrOperations;
 import dev.viewstamped.internal.spi.GroupContext;
 import dev.viewstamped.internal.spi.GroupExtension;
 import dev.viewstamped.internal.spi.thread.Worker;
@@ -21,11 +23,14 @@ public final class CacheExtension implements GroupExtension {
 
 	private final boolean witness;
 
+	private final VrOperations operations;
+
 	public CacheExtension(CacheSettings settings, Supplier<CacheErrorHandler> errorHandler, GroupContext group) {
 		this.caches = new ReplicatedCaches(group.operations(), settings, System::nanoTime, UUID.randomUUID(),
 				errorHandler);
 		this.worker = group.newWorker("cache");
 		this.witness = group.isWitness();
+		this.operations = group.operations();
 	}
 
 	public ReplicatedCaches caches() {
@@ -35,6 +40,11 @@ public final class CacheExtension implements GroupExtension {
 	/** Return the statistics, for callers that must not reference Caffeine's classes. */
 	public ReplicatedCaches.Statistics statistics() {
 		return this.caches.statistics();
+	}
+
+	/** Return the bytes that a shared cache uses, as far as this replica knows. */
+	public long sharedBytes(String cache) {
+		return this.operations.query(new CacheCommands.Measure(cache), ReadOptions.stale());
 	}
 
 	@Override

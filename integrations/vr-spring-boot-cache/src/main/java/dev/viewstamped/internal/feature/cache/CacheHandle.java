@@ -3,6 +3,8 @@ package dev.viewstamped.internal.feature.cache;
 import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 import dev.viewstamped.internal.feature.cache.LocalCache.Key;
@@ -11,7 +13,6 @@ import org.jspecify.annotations.NullUnmarked;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.cache.caffeine.CaffeineCache;
-import org.springframework.cache.interceptor.AbstractCacheInvoker;
 import org.springframework.cache.interceptor.CacheErrorHandler;
 import org.springframework.cache.support.SimpleValueWrapper;
 
@@ -27,19 +28,13 @@ import org.springframework.cache.support.SimpleValueWrapper;
  */
 final class CacheHandle extends CaffeineCache {
 
-	private static final StackWalker STACK = StackWalker.getInstance();
-
-	/**
-	 * How many stack frames to search to tell whether a put comes from Spring's cache
-	 * annotations. It leaves room for cache decorators.
-	 */
-	private static final int CALLER_FRAMES = 8;
-
 	private final LocalCache local;
 
 	private final Invalidations invalidations;
 
-	private final Supplier<CacheErrorHandler> errorHandler;
+	private final AfterTransaction afterTransaction;
+
+	private final LateFailures lateFailures;
 
 	private final long createdVersion;
 
@@ -54,12 +49,19 @@ final class CacheHandle extends CaffeineCache {
 	 */
 	private volatile @Nullable ThreadLocal<@Nullable Miss> lastMiss;
 
-	CacheHandle(LocalCache local, NativeCacheView view, Invalidations invalidations,
-			Supplier<CacheErrorHandler> errorHandler) {
+	/**
+	 * The key of the latest lookup if that was a miss. Each subscription to the result of
+	 * a reactive {@code @Cacheable} method puts it again.
+	 */
+	private volatile @Nullable Object missedKey;
+
+	CacheHandle(LocalCache local, NativeCacheView view, Invalidations invalidations, AfterTransaction afterTransaction,
+			LateFailures lateFailures) {
 		super(local.name(), view, local.allowsNull());
 		this.local = local;
 		this.invalidations = invalidations;
-		this.errorHandler = errorHandler;
+		this.afterTransaction = afterTransaction;
+		this.lateFailures = lateFailures;
 		this.createdVersion = local.version();
 	}
 
@@ -71,6 +73,9 @@ final class CacheHandle extends CaffeineCache {
 		if (found == null) {
 			missed(new Miss(key, version), first);
 		}
+		else if (!first) {
+			this.missedKey = null;
+		}
 		return found;
 	}
 
@@ -78,6 +83,7 @@ final class CacheHandle extends CaffeineCache {
 		ThreadLocal<@Nullable Miss> misses = Objects.requireNonNullElseGet(this.lastMiss, ThreadLocal::new);
 		misses.set(miss);
 		this.lastMiss = misses;
+		this.missedKey = miss.key();
 		this.firstMiss = first ? miss : null;
 	}
 
@@ -199,6 +205,9 @@ final class CacheHandle extends CaffeineCache {
 			write(new Key(key), value, own.version());
 		}
 		else {
+			if (!key.equals(this.missedKey)) {
+				this.local.onUsedAsStore();
+			}
 			write(new Key(key), value, first ? this.createdVersion : this.local.version());
 		}
 	}
@@ -208,6 +217,7 @@ final class CacheHandle extends CaffeineCache {
 		Key hashed = new Key(key);
 		long version = this.local.version();
 		startOperation();
+		this.local.onUsedAsStore();
 		ValueWrapper existing = awaitOrAdd(hashed, CompletableFuture.completedFuture(wrap(value)));
 		if (existing == null) {
 			write(hashed, value, version);
@@ -216,19 +226,19 @@ final class CacheHandle extends CaffeineCache {
 	}
 
 	private void write(Key key, @Nullable Object value, long sinceVersion) {
-		boolean direct = STACK.walk((frames) -> frames.limit(CALLER_FRAMES)
-			.noneMatch((frame) -> frame.getClassName().equals(AbstractCacheInvoker.class.getName())));
-		long written = this.local.replace(key, value, sinceVersion, direct);
-		AfterTransaction.run((committed) -> {
+		Consumer<Throwable> onFailure = this.lateFailures.of(getName(),
+				(handler, ex) -> handler.handleCachePutError(ex, this, key.value(), value));
+		long written = this.local.replace(key, value, sinceVersion);
+		this.afterTransaction.run(getName(), (committed) -> {
 			if (committed) {
-				this.local.replace(key, value, written, direct);
+				this.local.replace(key, value, written);
 			}
 			else {
 				this.local.evictKey(key);
 			}
-			this.invalidations.send(getName(), key.hash(), direct);
-		}, (ex) -> this.errorHandler.get().handleCachePutError(ex, this, key.value(), value));
-		this.invalidations.send(getName(), key.hash(), direct);
+			this.invalidations.send(getName(), key, onFailure);
+		}, onFailure);
+		this.invalidations.send(getName(), key, onFailure);
 	}
 
 	@Override
@@ -238,17 +248,7 @@ final class CacheHandle extends CaffeineCache {
 
 	@Override
 	public boolean evictIfPresent(Object key) {
-		startOperation();
-		Key hashed = new Key(key);
-		AfterTransaction.run((committed) -> evictEverywhere(hashed),
-				(ex) -> this.errorHandler.get().handleCacheEvictError(ex, this, key));
-		return evictEverywhere(hashed);
-	}
-
-	private boolean evictEverywhere(Key key) {
-		boolean present = this.local.evictKey(key);
-		this.invalidations.send(getName(), key.hash(), false);
-		return present;
+		return invalidate(new Key(key), (handler, ex) -> handler.handleCacheEvictError(ex, this, key));
 	}
 
 	@Override
@@ -258,16 +258,21 @@ final class CacheHandle extends CaffeineCache {
 
 	@Override
 	public boolean invalidate() {
-		startOperation();
-		AfterTransaction.run((committed) -> clearEverywhere(),
-				(ex) -> this.errorHandler.get().handleCacheClearError(ex, this));
-		return clearEverywhere();
+		return invalidate(null, (handler, ex) -> handler.handleCacheClearError(ex, this));
 	}
 
-	private boolean clearEverywhere() {
-		boolean hadEntries = this.local.clear();
-		this.invalidations.send(getName(), null, false);
-		return hadEntries;
+	/** Evict a key, or all keys, now and after the caller's transaction. */
+	private boolean invalidate(@Nullable Key key, BiConsumer<CacheErrorHandler, RuntimeException> method) {
+		startOperation();
+		Consumer<Throwable> onFailure = this.lateFailures.of(getName(), method);
+		this.afterTransaction.run(getName(), (committed) -> evictEverywhere(key, onFailure), onFailure);
+		return evictEverywhere(key, onFailure);
+	}
+
+	private boolean evictEverywhere(@Nullable Key key, Consumer<Throwable> onLateFailure) {
+		boolean present = (key != null) ? this.local.evictKey(key) : this.local.clear();
+		this.invalidations.send(getName(), key, onLateFailure);
+		return present;
 	}
 
 	/** Forget any earlier miss, and return whether this is the first operation. */

@@ -13,18 +13,14 @@ import dev.viewstamped.ReplicatedQuery;
 import dev.viewstamped.ReplicatedState;
 import dev.viewstamped.ReplicatedValue;
 import dev.viewstamped.UsesGlobalState;
-import dev.viewstamped.internal.spi.Essential;
-import dev.viewstamped.internal.spi.GroupExtension;
 import dev.viewstamped.internal.spi.LongPoll;
-import dev.viewstamped.internal.spi.Urgent;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The latest invalidations of all caches, numbered without gaps so that a reader knows
- * whether it has missed one. Every replica has this log, even with caching disabled, so
- * that a client or a newer release can use it.
+ * whether it has missed one.
  */
-public final class InvalidationLog implements GroupExtension {
+final class InvalidationLog {
 
 	static final int CAPACITY = 1024;
 
@@ -45,18 +41,12 @@ public final class InvalidationLog implements GroupExtension {
 	 */
 	private final ReplicatedMap<String, Boolean> names;
 
-	public InvalidationLog(ReplicatedState state) {
+	InvalidationLog(ReplicatedState state) {
 		this.ring = state.map(MAP, Long.class, Invalidation.class);
 		this.count = state.value("vr.cache.count", Long.class, 0L);
 		this.names = state.map(NAMES, String.class, Boolean.class);
 	}
 
-	@Override
-	public List<Object> handlers() {
-		return List.of(this);
-	}
-
-	@ReplicatedCommand("vr.cache.invalidate")
 	void append(Invalidation invalidation) {
 		long number = this.count.get();
 		this.ring.put(number % CAPACITY, invalidation);
@@ -86,17 +76,13 @@ public final class InvalidationLog implements GroupExtension {
 	}
 
 	/**
-	 * Command that tells the other instances to evict cached values.
+	 * Tells the other instances to evict cached values.
 	 *
 	 * @param origin the sending instance, which has already evicted the values
 	 * @param cache the hash code of the cache's name
 	 * @param key the {@link KeyHash}, or {@code null} for all keys
-	 * @param direct whether the cause is a direct call of {@code Cache.put}, not an
-	 * annotation
 	 */
-	@UsesGlobalState
-	record Invalidation(UUID origin, int cache, @Nullable Long key,
-			boolean direct) implements Command<Void>, Essential, Urgent {
+	record Invalidation(UUID origin, int cache, @Nullable Long key) {
 	}
 
 	@UsesGlobalState

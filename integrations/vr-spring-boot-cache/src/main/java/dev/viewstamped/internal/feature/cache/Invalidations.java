@@ -1,9 +1,9 @@
 package dev.viewstamped.internal.feature.cache;
 
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -17,10 +17,12 @@ import dev.viewstamped.ReadOptions;
 import dev.viewstamped.ReadToken;
 import dev.viewstamped.VrException;
 import dev.viewstamped.VrOperations;
+import dev.viewstamped.internal.feature.cache.CacheCommands.Remove;
 import dev.viewstamped.internal.feature.cache.InvalidationLog.Announce;
 import dev.viewstamped.internal.feature.cache.InvalidationLog.Invalidation;
 import dev.viewstamped.internal.feature.cache.InvalidationLog.Page;
 import dev.viewstamped.internal.feature.cache.InvalidationLog.Poll;
+import dev.viewstamped.internal.feature.cache.LocalCache.Key;
 import dev.viewstamped.internal.spi.NonBlockingThreads;
 import dev.viewstamped.internal.spi.log.NonBlockingLog;
 import org.apache.commons.logging.Log;
@@ -44,12 +46,6 @@ final class Invalidations {
 
 	private static final Duration RETRY_INTERVAL = Duration.ofMillis(100);
 
-	/**
-	 * A warning is logged once this many values that the application has {@code put} into
-	 * a cache were evicted by another instance's {@code put} of the same key.
-	 */
-	private static final int CONTESTED_PUTS = 20;
-
 	private final VrOperations operations;
 
 	private final Map<String, LocalCache> caches;
@@ -67,8 +63,6 @@ final class Invalidations {
 	 * They are cleared on the other instances after the next successful poll.
 	 */
 	private final Set<String> unsent = ConcurrentHashMap.newKeySet();
-
-	private final Map<String, Integer> contestedPuts = new HashMap<>();
 
 	/** The names of the caches that the group knows. */
 	private volatile Set<String> announced = Set.of();
@@ -133,33 +127,40 @@ final class Invalidations {
 	/**
 	 * Replicate an invalidation. If that fails, or the application is still creating its
 	 * beans, the whole cache is invalidated as soon as the group responds.
-	 * @param key the hash of the key, or {@code null} for all keys
-	 * @param direct whether the cause is a direct call of {@code Cache.put}, not an
-	 * annotation
+	 * @param key the key, or {@code null} for all keys
+	 * @param onLateFailure receives the failure if this thread must not wait for it
 	 */
-	void send(String cache, @Nullable Long key, boolean direct) {
+	void send(String cache, @Nullable Key key, Consumer<Throwable> onLateFailure) {
 		if (!this.started) {
 			this.unsent.add(cache);
 			return;
 		}
-		Invalidation invalidation = new Invalidation(this.origin, cache.hashCode(), key, direct);
+		Remove remove = (key != null) ? new Remove(cache, KeyDigest.ofLocal(key.value()), false,
+				new Invalidation(this.origin, cache.hashCode(), key.hash())) : Remove.all(cache, this.origin);
 		if (NonBlockingThreads.isCurrent()) {
-			// Send asynchronously, because this thread (such as a Reactor event loop)
-			// must not block
-			this.operations.submit(invalidation).whenComplete((result, failure) -> {
-				if (failure != null) {
-					onSendFailed();
-				}
+			LateFailures.watch(remove.submit(this.operations), (failure) -> {
+				onSendFailed();
+				onLateFailure.accept(failure);
 			});
 			return;
 		}
+		execute(remove);
+	}
+
+	private void execute(Remove remove) {
 		try {
-			this.operations.execute(invalidation);
+			remove.execute(this.operations);
 		}
 		catch (RuntimeException ex) {
 			onSendFailed();
 			throw ex;
 		}
+	}
+
+	/** Clear a cache here at once, and on the other instances after the next poll. */
+	void clearLater(String cache) {
+		Objects.requireNonNull(this.caches.get(cache)).clear();
+		this.unsent.add(cache);
 	}
 
 	/**
@@ -168,8 +169,7 @@ final class Invalidations {
 	 * make Spring skip the remaining evictions of the same annotated method.
 	 */
 	private void onSendFailed() {
-		this.caches.values().forEach(LocalCache::clear);
-		this.unsent.addAll(this.caches.keySet());
+		this.caches.keySet().forEach(this::clearLater);
 		this.failures.increment();
 	}
 
@@ -186,7 +186,8 @@ final class Invalidations {
 			this.warned = false;
 			for (String cache : List.copyOf(this.unsent)) {
 				this.unsent.remove(cache);
-				send(cache, null, false);
+				// Nobody has asked for this, so it must not remove shared entries
+				execute(new Remove(cache, null, false, new Invalidation(this.origin, cache.hashCode(), null)));
 			}
 			this.caches.keySet().forEach(this::announce);
 			return Duration.ZERO;
@@ -227,24 +228,12 @@ final class Invalidations {
 				return;
 			}
 			if (invalidation.key() != null) {
-				if (invalidation.direct() && cache.hasDirectPut(invalidation.key())) {
-					onContestedPut(name);
-				}
 				cache.evict(invalidation.key());
 			}
 			else {
 				cache.clear();
 			}
 		});
-	}
-
-	private void onContestedPut(String cache) {
-		if (this.contestedPuts.merge(cache, 1, Integer::sum) == CONTESTED_PUTS) {
-			logger.warn(("The instances keep evicting each other's values in the cache '%s', because each calls "
-					+ "Cache.put for the same keys, and a put invalidates all others. To load or preload a value, "
-					+ "call Cache.get(key, loader) instead")
-				.formatted(cache));
-		}
 	}
 
 }

@@ -6,11 +6,13 @@ import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.LongPredicate;
 import java.util.function.LongSupplier;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Policy;
+import dev.viewstamped.internal.spi.log.NonBlockingLog;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.cache.Cache.ValueWrapper;
@@ -60,6 +62,8 @@ final class LocalCache {
 	 */
 	private final long[] invalidated = new long[STRIPES];
 
+	private final AtomicBoolean warned = new AtomicBoolean();
+
 	private volatile long version;
 
 	/** A lower bound for the time at which the oldest cached value was stored. */
@@ -94,6 +98,18 @@ final class LocalCache {
 
 	long version() {
 		return this.version;
+	}
+
+	/** Warn once that the application writes values that it may expect to read back. */
+	void onUsedAsStore() {
+		if (this.warned.compareAndSet(false, true)) {
+			NonBlockingLog.of(LocalCache.class)
+				.warn(("The cache '%1$s' is local, so a value that is put there stays in this instance, and the others "
+						+ "only evict theirs. If they cannot load it themselves, as with a code, a counter or a revoked "
+						+ "token, share the cache by setting 'vr.cache.shared.%1$s.time-to-live'. To preload a value, "
+						+ "call Cache.get(key, loader)")
+					.formatted(name()));
+		}
 	}
 
 	/** Drop the values that are too old, and return whether the others may be served. */
@@ -131,7 +147,7 @@ final class LocalCache {
 	/** Finish a load, and cache its value unless it failed or was invalidated. */
 	synchronized void loaded(Key key, CompletableFuture<ValueWrapper> load, @Nullable ValueWrapper value) {
 		if (this.loading.remove(key, load) && value != null) {
-			put(key, value.get(), false);
+			put(key, value.get());
 		}
 	}
 
@@ -141,7 +157,7 @@ final class LocalCache {
 	 */
 	synchronized void store(Key key, @Nullable Object value, long sinceVersion) {
 		if (isUnchanged(key, sinceVersion)) {
-			put(key, value, false);
+			put(key, value);
 		}
 	}
 
@@ -149,26 +165,25 @@ final class LocalCache {
 	 * Invalidate a key, and store its new value. Nothing is stored if the key was also
 	 * invalidated concurrently, because it is then unknown which write came last.
 	 * @param sinceVersion the invalidation counter before the value was computed
-	 * @param direct whether the caller is {@code Cache.put} rather than an annotation
 	 * @return the {@code sinceVersion} for repeating this write after a transaction
 	 * commits
 	 */
-	synchronized long replace(Key key, @Nullable Object value, long sinceVersion, boolean direct) {
+	synchronized long replace(Key key, @Nullable Object value, long sinceVersion) {
 		boolean unchanged = isUnchanged(key, sinceVersion);
 		evictKey(key);
 		if (unchanged) {
-			put(key, value, direct);
+			put(key, value);
 		}
 		return unchanged ? this.version : OUTDATED;
 	}
 
-	private void put(Key key, @Nullable Object value, boolean direct) {
+	private void put(Key key, @Nullable Object value) {
 		long nowNanos = this.nanoTime.getAsLong();
 		Stored before = this.index.remove(key.slot());
 		if (before != null && !before.key().equals(key.value())) {
 			this.values.evict(before.key());
 		}
-		this.index.put(key.slot(), new Stored(key.value(), nowNanos, direct));
+		this.index.put(key.slot(), new Stored(key.value(), nowNanos));
 		this.values.put(key.value(), value);
 		if (this.index.size() > 2 * caffeine().estimatedSize() + STRIPES) {
 			this.index.values().removeIf((stored) -> !caffeine().asMap().containsKey(stored.key()));
@@ -187,15 +202,6 @@ final class LocalCache {
 			this.values.evict(stored.key());
 		}
 		this.oldestNanos = nowNanos;
-	}
-
-	/**
-	 * Return whether the value for a key hash was stored by a direct call of
-	 * {@code Cache.put}, rather than by a cache annotation or a loader.
-	 */
-	synchronized boolean hasDirectPut(Object slot) {
-		Stored stored = this.index.get(slot);
-		return stored != null && stored.direct();
 	}
 
 	/**
@@ -243,7 +249,7 @@ final class LocalCache {
 
 	}
 
-	private record Stored(Object key, long nanos, boolean direct) {
+	private record Stored(Object key, long nanos) {
 	}
 
 }

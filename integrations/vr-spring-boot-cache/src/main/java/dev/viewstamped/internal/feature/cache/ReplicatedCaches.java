@@ -1,10 +1,13 @@
 package dev.viewstamped.internal.feature.cache;
 
+import java.util.Collection;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 import com.github.benmanes.caffeine.cache.AsyncCache;
 import com.github.benmanes.caffeine.cache.AsyncCacheLoader;
@@ -13,6 +16,7 @@ import com.github.benmanes.caffeine.cache.Caffeine;
 import com.github.benmanes.caffeine.cache.LoadingCache;
 import com.github.benmanes.caffeine.cache.stats.CacheStats;
 import dev.viewstamped.VrOperations;
+import dev.viewstamped.internal.spi.JavaSerialization;
 import dev.viewstamped.internal.spi.StartupException;
 import org.jspecify.annotations.Nullable;
 
@@ -23,17 +27,22 @@ import org.springframework.cache.interceptor.CacheErrorHandler;
 
 /**
  * A {@link CaffeineCacheManager} that keeps values in this instance, and replicates their
- * invalidations. It is configured like any other.
+ * invalidations. It is configured like any other. It also provides the
+ * {@linkplain SharedCache shared caches}, to which Caffeine's settings do not apply.
  */
 public final class ReplicatedCaches extends CaffeineCacheManager {
 
 	private final Map<String, LocalCache> caches = new ConcurrentHashMap<>();
 
+	private final Map<String, SharedCache> shared = new HashMap<>();
+
 	private final CacheSettings settings;
 
 	private final LongSupplier nanoTime;
 
-	private final Supplier<CacheErrorHandler> errorHandler;
+	private final LateFailures lateFailures;
+
+	private final AfterTransaction afterTransaction;
 
 	private final Invalidations invalidations;
 
@@ -41,15 +50,26 @@ public final class ReplicatedCaches extends CaffeineCacheManager {
 			Supplier<CacheErrorHandler> errorHandler) {
 		this.settings = settings;
 		this.nanoTime = nanoTime;
-		this.errorHandler = errorHandler;
+		this.lateFailures = new LateFailures(errorHandler);
 		this.invalidations = new Invalidations(operations, this.caches, this::getCache, settings.maxStaleness(),
 				nanoTime, instanceId);
+		this.afterTransaction = new AfterTransaction(this.invalidations::clearLater);
+		JavaSerialization serialization = new JavaSerialization(settings.classLoader());
+		settings.shared()
+			.forEach((name, own) -> this.shared.put(name,
+					new SharedCache(name, own, operations, instanceId, serialization, this.lateFailures)));
 		setCaffeine(Caffeine.newBuilder().maximumSize(settings.maxEntries()).recordStats());
 	}
 
 	@Override
 	public @Nullable Cache getCache(String name) {
-		return (super.getCache(name) instanceof Registered registered) ? registered.newHandle() : null;
+		Cache found = this.shared.get(name);
+		return (found == null && super.getCache(name) instanceof Registered local) ? local.newHandle() : found;
+	}
+
+	@Override
+	public Collection<String> getCacheNames() {
+		return Stream.concat(super.getCacheNames().stream(), this.shared.keySet().stream()).distinct().toList();
 	}
 
 	@Override
@@ -105,6 +125,10 @@ public final class ReplicatedCaches extends CaffeineCacheManager {
 		return this.invalidations;
 	}
 
+	AfterTransaction afterTransaction() {
+		return this.afterTransaction;
+	}
+
 	public Statistics statistics() {
 		long entries = 0;
 		CacheStats total = CacheStats.empty();
@@ -112,12 +136,17 @@ public final class ReplicatedCaches extends CaffeineCacheManager {
 			entries += cache.caffeine().estimatedSize();
 			total = total.plus(cache.caffeine().stats());
 		}
-		return new Statistics(entries, total.hitCount(), total.missCount(), this.invalidations.failures(),
+		long failures = this.invalidations.failures();
+		for (SharedCache cache : this.shared.values()) {
+			total = total.plus(cache.lookups());
+			failures += cache.failures();
+		}
+		return new Statistics(entries, total.hitCount(), total.missCount(), failures,
 				!this.invalidations.isCurrent(this.nanoTime.getAsLong()));
 	}
 
 	/** The totals of all caches of this instance. */
-	public record Statistics(long entries, long hits, long misses, long failedInvalidations, boolean bypassed) {
+	public record Statistics(long entries, long hits, long misses, long failures, boolean bypassed) {
 	}
 
 	/** The cache that the superclass stores for a name. Callers get a handle instead. */
@@ -136,7 +165,7 @@ public final class ReplicatedCaches extends CaffeineCacheManager {
 
 		CacheHandle newHandle() {
 			return new CacheHandle(this.local, this.view, ReplicatedCaches.this.invalidations,
-					ReplicatedCaches.this.errorHandler);
+					ReplicatedCaches.this.afterTransaction, ReplicatedCaches.this.lateFailures);
 		}
 
 	}

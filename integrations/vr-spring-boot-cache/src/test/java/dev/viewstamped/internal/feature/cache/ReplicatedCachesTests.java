@@ -14,15 +14,19 @@ import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 import com.github.benmanes.caffeine.cache.Caffeine;
+import dev.viewstamped.Command;
+import dev.viewstamped.CommandRejectedException;
 import dev.viewstamped.ReplicaUnavailableException;
 import dev.viewstamped.VrOperations;
 import dev.viewstamped.embedded.EmbeddedVrCluster;
@@ -37,6 +41,8 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import reactor.core.publisher.Mono;
+import reactor.core.scheduler.Schedulers;
 
 import org.springframework.aop.framework.ProxyFactory;
 import org.springframework.aop.support.AopUtils;
@@ -70,7 +76,8 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 @SuppressWarnings("NullAway")
 class ReplicatedCachesTests {
 
-	private static final CacheSettings SETTINGS = new CacheSettings(Duration.ofMillis(9), 100, Duration.ofMillis(4));
+	private static final CacheSettings SETTINGS = new CacheSettings(Duration.ofMillis(9), 100, Duration.ofMillis(4),
+			Map.of(), null);
 
 	private static final EmbeddedVrCluster cluster = group();
 
@@ -254,17 +261,154 @@ class ReplicatedCachesTests {
 	}
 
 	@Test
-	void preloadingKeepsValuesOnlyWithALoader(CapturedOutput output) {
-		for (Instance instance : List.of(this.first, this.second)) {
-			IntStream.range(0, 30).forEach((key) -> instance.caches.getCache("loaded").get(key, () -> "value"));
-			IntStream.range(0, 30).forEach((key) -> instance.catalog.save(key, "value", NOTHING));
-			IntStream.range(0, 30).forEach((key) -> instance.caches.getCache("put").put(key, "value"));
-			instance.poll();
+	void localCacheThatIsUsedAsAStoreWarnsOnce(CapturedOutput output) {
+		this.first.caches.getCache("first").put("a", "b");
+		loads().forEach((load) -> load.accept(this.second.catalog, () -> this.first.catalog.change("a", "new")));
+		this.second.catalog.find("a");
+		this.second.catalog.findExisting("c");
+		Cache aside = this.first.caches.getCache("aside");
+		Cache counter = this.first.caches.getCache("counter");
+		for (int i = 0; i < 3; i++) {
+			aside.get(i);
+			aside.put(i, "loaded");
+			aside.get("other", () -> "loaded");
+			counter.get("ann");
+			counter.put("ann", i);
+			this.first.caches.getCache("codes").put(i, "1234");
+			this.first.caches.getCache("proofs").putIfAbsent(i, true);
+			this.first.catalog.save(i, "revoked", NOTHING);
 		}
+		this.first.caches.getCache("last").put("a", "b");
+		Awaitility.await().until(() -> output.getAll().contains("'vr.cache.shared.last.time-to-live'"));
+		assertThat(Pattern.compile("vr.cache.shared.(\\w+).time").matcher(output).results().map((it) -> it.group(1)))
+			.endsWith("first", "codes", "proofs", "catalog", "counter", "last");
+	}
+
+	@Test
+	void writesReachBothKindsDuringARollout() {
+		Catalog shared = new Instance("catalog", 10_000).catalog;
+		List<BiConsumer<Catalog, String>> writes = List.of((catalog, value) -> catalog.change(7L, value),
+				(catalog, value) -> catalog.save(7L, value, NOTHING), (catalog, value) -> {
+					catalog.deleteAll();
+					this.database.put(7L, value);
+				});
+		int step = 0;
+		for (BiConsumer<Catalog, String> write : writes) {
+			for (Catalog writer : List.of(shared, this.first.catalog)) {
+				shared.find(7L);
+				this.first.poll().find(7L);
+				write.accept(writer, "v" + ++step);
+				assertThat(List.of(this.first.poll().find(7L), shared.find(7L))).containsOnly("v" + step);
+			}
+		}
+		shared.deleteAll();
+	}
+
+	@Test
+	void localCacheRemovesNoSharedEntryUnasked() {
+		Cache shared = shared("revoked", 10_000);
+		shared.put("token", true);
+		Cache local = this.first.caches.getCache("revoked");
+		local.evict(Set.of("without a hash"));
+		local.evict(new Object());
+		this.first.group = null;
+		assertThatExceptionOfType(ReplicaUnavailableException.class).isThrownBy(() -> local.evict("other"));
+		this.first.group = cluster;
 		this.first.poll();
-		assertThat(this.first.caches.getCache("loaded").get(7)).isNotNull();
-		assertThat(output.getAll().lines().filter((line) -> line.contains("keep evicting each other"))).isNotEmpty()
-			.allMatch((line) -> line.contains("'put'"));
+		assertThat(shared.get("token")).isNotNull();
+	}
+
+	@Test
+	void fullSharedCacheRefusesUntilEntriesLeave() {
+		Cache cache = shared("full", 3500);
+		cache.put(0, new byte[800]);
+		cluster.clock().advance(Duration.ofMinutes(30));
+		cache.put(1, new byte[800]);
+		cache.put(2, new byte[800]);
+		assertFull(cache);
+		cache.put(2, new byte[800]);
+		assertThat(cache.putIfAbsent(2, new byte[2000])).isNotNull();
+		shared("full2", 3500).put(0, new byte[800]);
+		assertThat(List.of(0, 1, 2)).allMatch((key) -> cache.get(key) != null);
+		assertThat(cache.evictIfPresent(2)).isTrue();
+		assertThat(cache.evictIfPresent(2)).isFalse();
+		cache.put(3, new byte[800]);
+		assertFull(cache);
+		cluster.clock().advance(Duration.ofMinutes(30));
+		assertThat(cache.get(0)).isNull();
+		cache.put(4, new byte[800]);
+		assertFull(cache);
+	}
+
+	private static void assertFull(Cache cache) {
+		assertThatExceptionOfType(CommandRejectedException.class).isThrownBy(() -> cache.put("new", new byte[800]))
+			.withMessageContaining("vr.cache.shared.full.max-size");
+	}
+
+	@ParameterizedTest
+	@ValueSource(booleans = { false, true })
+	void largeSharedCacheIsClearedInBatches(boolean blocking) {
+		Cache cache = shared("large", 1 << 20);
+		int count = 2 * CacheStore.MAX_REMOVED + 1;
+		onEventLoop(() -> IntStream.range(0, count).forEach((key) -> cache.put(key, key)));
+		assertThat(IntStream.range(0, count)).allMatch((key) -> key.equals(cache.get(key, Integer.class)));
+		if (blocking) {
+			cache.clear();
+		}
+		else {
+			onEventLoop(cache::clear);
+		}
+		assertThat(IntStream.range(0, count)).allMatch((key) -> cache.get(key) == null);
+		assertThat(cluster.replica(0).getBean(VrOperations.class).query(new CacheCommands.Measure("large"))).isZero();
+	}
+
+	@Test
+	void instanceSeesItsWritesInOrderWithoutWaitingForThem() {
+		Instance instance = new Instance("ordered", 1 << 20);
+		Cache cache = instance.caches.getCache("ordered");
+		CompletableFuture<Void> network = new CompletableFuture<>();
+		instance.delay = network;
+		onEventLoop(() -> cache.put("a", "cleared"));
+		instance.delay = null;
+		onEventLoop(() -> {
+			cache.clear();
+			cache.put("b", "replaced");
+			cache.put("b", "kept");
+		});
+		List<CompletableFuture<?>> reads = List.of(cache.retrieve("a"), cache.retrieve("b"));
+		assertThatExceptionOfType(CommandRejectedException.class)
+			.isThrownBy(
+					() -> onEventLoop(() -> IntStream.range(0, 2).forEach((i) -> cache.put("c", new byte[9 << 20]))))
+			.withMessageContaining("Too many writes");
+		assertThat(reads).noneMatch(CompletableFuture::isDone);
+		network.complete(null);
+		assertThat(reads.get(0).join()).isNull();
+		assertThat(((Cache.ValueWrapper) reads.get(1).join()).get()).isEqualTo("kept");
+		Awaitility.await().until(() -> instance.errors.contains("handleCachePutError"));
+	}
+
+	@Test
+	void loadDoesNotReplaceASharedValueThatWasPutMeanwhile() {
+		Cache cache = shared("loaded", 10_000);
+		assertThat(cache.get("token", () -> {
+			cache.put("token", "revoked");
+			return "valid";
+		})).isEqualTo("revoked");
+	}
+
+	@Test
+	void failureOnAnEventLoopReachesTheErrorHandler() {
+		this.first.delay = CompletableFuture.failedFuture(new ReplicaUnavailableException("partitioned"));
+		onEventLoop(() -> this.first.catalog.change("a", "new"));
+		Awaitility.await().untilAsserted(() -> assertThat(this.first.errors).containsExactly("handleCacheEvictError"));
+	}
+
+	private Cache shared(String name, long maxBytes) {
+		return new Instance(name, maxBytes).caches.getCache(name);
+	}
+
+	private static void onEventLoop(Runnable action) {
+		Mono.fromRunnable(action).subscribeOn(Schedulers.parallel()).block();
 	}
 
 	@Test
@@ -418,22 +562,39 @@ class ReplicatedCachesTests {
 		/** The group that this instance reaches, if any. */
 		private volatile EmbeddedVrCluster group = cluster;
 
-		private final List<String> errors = new ArrayList<>();
+		/** What the commands that do not block wait for, if anything. */
+		private volatile CompletableFuture<Void> delay;
+
+		private final List<String> errors = new CopyOnWriteArrayList<>();
 
 		private final ReplicatedCaches caches;
 
 		private final Catalog catalog;
 
 		Instance() {
+			this(SETTINGS);
+		}
+
+		Instance(String sharedCache, long maxBytes) {
+			this(new CacheSettings(SETTINGS.timeToLive(), SETTINGS.maxEntries(), SETTINGS.maxStaleness(),
+					Map.of(sharedCache, new CacheSettings.Shared(Duration.ofHours(1), maxBytes)), null));
+		}
+
+		private Instance(CacheSettings settings) {
 			MethodInterceptor connection = (call) -> {
 				if (this.group == null) {
 					throw new ReplicaUnavailableException("partitioned");
+				}
+				if (this.delay != null && call.getMethod().getName().equals("submit")) {
+					return this.delay.thenCompose((over) -> cluster.replica(0)
+						.getBean(VrOperations.class)
+						.submit((Command<?>) call.getArguments()[0]));
 				}
 				return AopUtils.invokeJoinpointUsingReflection(this.group.replica(0).getBean(VrOperations.class),
 						call.getMethod(), call.getArguments());
 			};
 			MethodInterceptor recorder = (call) -> this.errors.add(call.getMethod().getName());
-			this.caches = new ReplicatedCaches(ProxyFactory.getProxy(VrOperations.class, connection), SETTINGS,
+			this.caches = new ReplicatedCaches(ProxyFactory.getProxy(VrOperations.class, connection), settings,
 					ReplicatedCachesTests.this.nanos::get, UUID.randomUUID(),
 					() -> ProxyFactory.getProxy(CacheErrorHandler.class, recorder));
 			this.catalog = Catalog.cachedBy(this.caches, ReplicatedCachesTests.this.database);

@@ -24,15 +24,21 @@ import dev.viewstamped.embedded.EmbeddedVrCluster;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
+import org.springframework.aop.framework.ProxyFactory;
+import org.springframework.aop.target.EmptyTargetSource;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.cache.autoconfigure.CacheAutoConfiguration;
 import org.springframework.boot.cache.autoconfigure.CacheManagerCustomizer;
 import org.springframework.boot.test.context.FilteredClassLoader;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.cache.CacheManager;
 import org.springframework.cache.caffeine.CaffeineCache;
 import org.springframework.cache.caffeine.CaffeineCacheManager;
@@ -40,6 +46,7 @@ import org.springframework.cache.support.NoOpCacheManager;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
+import org.springframework.transaction.ReactiveTransactionManager;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -49,6 +56,7 @@ import static org.awaitility.Awaitility.await;
  */
 @Tag("slow")
 @Timeout(300)
+@ExtendWith(OutputCaptureExtension.class)
 class CacheClusterTests {
 
 	private static final Map<Object, String> database = new ConcurrentHashMap<>();
@@ -115,6 +123,31 @@ class CacheClusterTests {
 		this.enabled.withPropertyValues("vr.cache.max-staleness=5")
 			.run((context) -> assertThat(context).getFailure()
 				.hasMessageContaining("'vr.cache.max-staleness' has the value '5ms'"));
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "codes.max-size=1MB, 'vr.cache.shared.codes.time-to-live'' is not set'",
+			"codes.time-to-live=5, must be between", "codes.ttl=5m, vr.cache.shared.codes.ttl",
+			"a.b.time-to-live=5m, vr.cache.shared.a.b.time-to-live", "codes=5m, vr.cache.shared.codes",
+			"codes=, vr.cache.shared.codes" })
+	void sharedCacheWithAMistakeFailsTheStart(String property, String message) {
+		this.enabled.withPropertyValues("vr.cache.shared." + property)
+			.run((context) -> assertThat(context).getFailure().hasStackTraceContaining(message));
+	}
+
+	@Test
+	void sharedCacheNeedsTheCacheManager() {
+		new ApplicationContextRunner().withUserConfiguration(Application.class)
+			.withPropertyValues("vr.cache.shared.codes.time-to-live=5m")
+			.run((context) -> assertThat(context).getFailure().hasMessageContaining("'vr.cache.enabled' is not set"));
+	}
+
+	@Test
+	void transactionManagerWithoutListenersIsReported(CapturedOutput output) {
+		this.enabled
+			.withBean("custom", ReactiveTransactionManager.class,
+					() -> ProxyFactory.getProxy(ReactiveTransactionManager.class, EmptyTargetSource.INSTANCE))
+			.run((context) -> await().until(() -> output.getAll().contains("transactions of the bean 'custom'")));
 	}
 
 	@Test

@@ -1,0 +1,119 @@
+package dev.viewstamped.internal.feature.cache;
+
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+
+import dev.viewstamped.Command;
+import dev.viewstamped.UsesGlobalState;
+import dev.viewstamped.VrOperations;
+import dev.viewstamped.internal.feature.cache.InvalidationLog.Invalidation;
+import dev.viewstamped.internal.spi.BinaryValue;
+import dev.viewstamped.internal.spi.Essential;
+import dev.viewstamped.internal.spi.LocalQuery;
+import dev.viewstamped.internal.spi.Urgent;
+import dev.viewstamped.internal.spi.codec.ByteReader;
+import dev.viewstamped.internal.spi.codec.ByteWriter;
+import dev.viewstamped.internal.spi.codec.MalformedDataException;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The commands and queries of the {@link CacheStore}. Each key is a {@link KeyDigest}.
+ */
+final class CacheCommands {
+
+	private CacheCommands() {
+	}
+
+	@UsesGlobalState
+	record Get(String cache, UUID key) implements LocalQuery<@Nullable Entry> {
+	}
+
+	/** Query for the bytes that a shared cache uses. */
+	@UsesGlobalState
+	record Measure(String cache) implements LocalQuery<Long> {
+	}
+
+	/** Command that stores a value. Its result is the entry that prevented that. */
+	@UsesGlobalState
+	record Put(String cache, UUID key, byte[] value, boolean ifAbsent, long timeToLiveMillis, long maxBytes,
+			Invalidation invalidation) implements Command<@Nullable Entry>, BinaryValue {
+
+		Put(ByteReader in) throws MalformedDataException {
+			this(in.readString(in.remaining()), in.readUuid(), in.readBytes(), in.readBoolean(), in.readNumber(),
+					in.readNumber(),
+					new Invalidation(in.readUuid(), in.readInt(), in.readOptional(ByteReader::readLong)));
+		}
+
+		@Override
+		public void writeTo(ByteWriter out) {
+			out.writeString(this.cache);
+			out.writeUuid(this.key);
+			out.writeBytes(this.value);
+			out.writeBoolean(this.ifAbsent);
+			out.writeNumber(this.timeToLiveMillis);
+			out.writeNumber(this.maxBytes);
+			out.writeUuid(this.invalidation.origin());
+			out.writeInt(this.invalidation.cache());
+			out.writeOptional(this.invalidation.key(), ByteWriter::writeLong);
+		}
+
+	}
+
+	/**
+	 * Command that evicts from a cache of either kind.
+	 *
+	 * @param key the shared entry to remove, or {@code null} for none
+	 * @param onwards whether to remove the following entries too, in batches
+	 * @param invalidation what the local caches evict
+	 */
+	@UsesGlobalState
+	record Remove(String cache, @Nullable UUID key, boolean onwards,
+			Invalidation invalidation) implements Command<Removed>, Essential, Urgent {
+
+		static Remove all(String cache, UUID origin) {
+			return new Remove(cache, new UUID(0, 0), true, new Invalidation(origin, cache.hashCode(), null));
+		}
+
+		/** Execute all batches, and return whether there was a shared entry. */
+		boolean execute(VrOperations operations) {
+			Removed first = operations.execute(this);
+			for (UUID next = first.next(); next != null;) {
+				next = operations.execute(from(next)).next();
+			}
+			return first.any();
+		}
+
+		/** Execute all batches without blocking. */
+		CompletableFuture<Boolean> submit(VrOperations operations) {
+			return operations.submit(this)
+				.thenCompose(
+						(result) -> (result.value().next() != null) ? from(result.value().next()).submit(operations)
+								: CompletableFuture.completedFuture(result.value().any()));
+		}
+
+		private Remove from(UUID next) {
+			return new Remove(this.cache, next, true, this.invalidation);
+		}
+
+	}
+
+	/** Whether there was a shared entry, and the key at which the next batch starts. */
+	record Removed(boolean any, @Nullable UUID next) {
+	}
+
+	/** A serialized value, with the start of the period in which it expires. */
+	record Entry(long period, byte[] value) implements BinaryValue {
+
+		Entry(ByteReader in) throws MalformedDataException {
+			this(in.readNumber(), in.readBytes());
+		}
+
+		@Override
+		public void writeTo(ByteWriter out) {
+			out.writeNumber(this.period);
+			out.writeBytes(this.value);
+		}
+
+	}
+
+}

@@ -1,0 +1,253 @@
+package dev.viewstamped.internal.feature.cache;
+
+import java.util.UUID;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.function.BiConsumer;
+import java.util.function.Supplier;
+
+import com.github.benmanes.caffeine.cache.stats.CacheStats;
+import dev.viewstamped.ReadOptions;
+import dev.viewstamped.VrOperations;
+import dev.viewstamped.internal.feature.cache.CacheCommands.Entry;
+import dev.viewstamped.internal.feature.cache.CacheCommands.Get;
+import dev.viewstamped.internal.feature.cache.CacheCommands.Put;
+import dev.viewstamped.internal.feature.cache.CacheCommands.Remove;
+import dev.viewstamped.internal.feature.cache.InvalidationLog.Invalidation;
+import dev.viewstamped.internal.spi.JavaSerialization;
+import dev.viewstamped.internal.spi.NonBlockingThreads;
+import dev.viewstamped.internal.spi.log.NonBlockingLog;
+import org.apache.commons.logging.Log;
+import org.jspecify.annotations.NullUnmarked;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.cache.interceptor.CacheErrorHandler;
+import org.springframework.cache.support.AbstractValueAdaptingCache;
+import org.springframework.core.NestedExceptionUtils;
+import org.springframework.core.serializer.support.SerializationFailedException;
+
+/**
+ * A cache whose entries are in the {@link CacheStore}. Like Spring's {@code RedisCache},
+ * it takes no part in transactions, because a failed login must be counted even though
+ * its transaction rolls back.
+ */
+final class SharedCache extends AbstractValueAdaptingCache {
+
+	private static final Log logger = NonBlockingLog.of(SharedCache.class);
+
+	private final String name;
+
+	private final CacheSettings.Shared settings;
+
+	private final VrOperations operations;
+
+	private final UUID origin;
+
+	private final JavaSerialization serialization;
+
+	private final LateFailures lateFailures;
+
+	private final PendingWrites pending = new PendingWrites();
+
+	private final LongAdder hits = new LongAdder();
+
+	private final LongAdder misses = new LongAdder();
+
+	private final LongAdder failures = new LongAdder();
+
+	private final AtomicBoolean warned = new AtomicBoolean();
+
+	SharedCache(String name, CacheSettings.Shared settings, VrOperations operations, UUID origin,
+			JavaSerialization serialization, LateFailures lateFailures) {
+		super(true);
+		this.name = name;
+		this.settings = settings;
+		this.operations = operations;
+		this.origin = origin;
+		this.serialization = serialization;
+		this.lateFailures = lateFailures;
+	}
+
+	@Override
+	public String getName() {
+		return this.name;
+	}
+
+	@Override
+	public Object getNativeCache() {
+		return this;
+	}
+
+	@Override
+	protected @Nullable Object lookup(Object key) {
+		UUID digest = KeyDigest.of(key);
+		awaitPending(digest);
+		return read(counted(this.operations.query(new Get(this.name, digest), ReadOptions.linearizable())));
+	}
+
+	@Override
+	public CompletableFuture<@Nullable ValueWrapper> retrieve(Object key) {
+		UUID digest = KeyDigest.of(key);
+		return after(digest, () -> this.operations.submitQuery(new Get(this.name, digest), ReadOptions.linearizable()))
+			.thenApply((result) -> toValueWrapper(read(counted(result.value()))));
+	}
+
+	/** A loaded value never replaces one that was stored during the load. */
+	@Override
+	public <T> @Nullable T get(Object key, Callable<T> loader) {
+		ValueWrapper found = get(key);
+		if (found != null) {
+			return valueOr(found, null);
+		}
+		T loaded;
+		try {
+			loaded = loader.call();
+		}
+		catch (Exception ex) {
+			throw new ValueRetrievalException(key, loader, ex);
+		}
+		return valueOr(putIfAbsent(key, loaded), loaded);
+	}
+
+	@Override
+	public <T> CompletableFuture<T> retrieve(Object key, Supplier<CompletableFuture<T>> loader) {
+		return retrieve(key).thenCompose((found) -> (found != null)
+				? CompletableFuture.completedFuture(valueOr(found, null)) : loader.get().thenCompose((loaded) -> {
+					Put put = putOf(key, loaded, true);
+					return after(put.key(), () -> this.operations.submit(put))
+						.thenApply((result) -> valueOr(toValueWrapper(read(result.value())), loaded));
+				}));
+	}
+
+	@NullUnmarked
+	@SuppressWarnings("unchecked")
+	private static <T> T valueOr(ValueWrapper found, T other) {
+		return (found != null) ? (T) found.get() : other;
+	}
+
+	@Override
+	public void put(Object key, @Nullable Object value) {
+		Put put = putOf(key, value, false);
+		if (NonBlockingThreads.isCurrent()) {
+			writeLater(put.key(), put.value().length, () -> this.operations.submit(put),
+					(handler, ex) -> handler.handleCachePutError(ex, this, key, value));
+			return;
+		}
+		awaitPending(put.key());
+		this.operations.execute(put);
+	}
+
+	@Override
+	public @Nullable ValueWrapper putIfAbsent(Object key, @Nullable Object value) {
+		Put put = putOf(key, value, true);
+		awaitPending(put.key());
+		return toValueWrapper(read(this.operations.execute(put)));
+	}
+
+	@Override
+	public void evict(Object key) {
+		evictIfPresent(key);
+	}
+
+	@Override
+	public boolean evictIfPresent(Object key) {
+		return remove(new Remove(this.name, KeyDigest.of(key), false, invalidationOf(key)),
+				(handler, ex) -> handler.handleCacheEvictError(ex, this, key));
+	}
+
+	@Override
+	public void clear() {
+		invalidate();
+	}
+
+	@Override
+	public boolean invalidate() {
+		return remove(Remove.all(this.name, this.origin), (handler, ex) -> handler.handleCacheClearError(ex, this));
+	}
+
+	private boolean remove(Remove remove, BiConsumer<CacheErrorHandler, RuntimeException> onFailure) {
+		UUID key = remove.onwards() ? null : remove.key();
+		if (NonBlockingThreads.isCurrent()) {
+			writeLater(key, 0, () -> remove.submit(this.operations), onFailure);
+			return false;
+		}
+		awaitPending(key);
+		return remove.execute(this.operations);
+	}
+
+	private void writeLater(@Nullable UUID key, int bytes, Supplier<CompletableFuture<?>> write,
+			BiConsumer<CacheErrorHandler, RuntimeException> onFailure) {
+		if (this.warned.compareAndSet(false, true)) {
+			logger
+				.warn(("A write to the shared cache '%s' cannot wait on a non-blocking thread, so other instances see "
+						+ "it slightly later, and a failure reaches only the CacheErrorHandler or the log. If the caller "
+						+ "depends on the write, make it inside ReactiveVrOperations.call")
+					.formatted(this.name));
+		}
+		LateFailures.watch(this.pending.add(key, bytes, write), (failure) -> {
+			this.failures.increment();
+			this.lateFailures.of(this.name, onFailure).accept(failure);
+		});
+	}
+
+	private void awaitPending(@Nullable UUID key) {
+		NonBlockingThreads.refuse("shared cache", this.name);
+		this.pending.before(key).join();
+	}
+
+	/** Send a call after the pending writes, and complete off the library's threads. */
+	private <T> CompletableFuture<T> after(UUID key, Supplier<CompletableFuture<T>> call) {
+		return this.pending.before(key).thenCompose((ended) -> call.get()).whenCompleteAsync((result, failure) -> {
+		}, NonBlockingThreads.executorLikeCurrent());
+	}
+
+	private Invalidation invalidationOf(Object key) {
+		return new Invalidation(this.origin, this.name.hashCode(), KeyHash.of(key));
+	}
+
+	private Put putOf(Object key, @Nullable Object value, boolean ifAbsent) {
+		return new Put(this.name, KeyDigest.of(key), write(toStoreValue(value)), ifAbsent,
+				this.settings.timeToLive().toMillis(), this.settings.maxBytes(), invalidationOf(key));
+	}
+
+	/** Serialize a value, and check that it does not make each read of its key fail. */
+	private byte[] write(Object value) {
+		try {
+			byte[] bytes = this.serialization.write(value);
+			this.serialization.read(bytes);
+			return bytes;
+		}
+		catch (RuntimeException ex) {
+			throw new IllegalArgumentException(("The shared cache '%s' cannot store a value of %s: %s. The value and "
+					+ "everything it references must be Serializable")
+				.formatted(this.name, value.getClass(), NestedExceptionUtils.getMostSpecificCause(ex)), ex);
+		}
+	}
+
+	private @Nullable Object read(@Nullable Entry entry) {
+		try {
+			return (entry != null) ? toStoreValue(this.serialization.read(entry.value()).value()) : null;
+		}
+		catch (RuntimeException | LinkageError ex) {
+			throw new SerializationFailedException(("A value in the shared cache '%s' cannot be deserialized: %s. "
+					+ "If its class has changed, clear or rename the cache")
+				.formatted(this.name, NestedExceptionUtils.getMostSpecificCause(ex)), ex);
+		}
+	}
+
+	private @Nullable Entry counted(@Nullable Entry entry) {
+		((entry != null) ? this.hits : this.misses).increment();
+		return entry;
+	}
+
+	CacheStats lookups() {
+		return CacheStats.of(this.hits.sum(), this.misses.sum(), 0, 0, 0, 0, 0);
+	}
+
+	long failures() {
+		return this.failures.sum();
+	}
+
+}
