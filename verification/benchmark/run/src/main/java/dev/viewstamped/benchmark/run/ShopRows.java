@@ -33,6 +33,7 @@ final class ShopRows {
 		JOBS.put("new-lock", "Lock a new key");
 		JOBS.put("reused-lock", "Lock a reused key");
 		JOBS.put("shared-lock", "One shared lock");
+		JOBS.put("shared-cache", "Hit in a shared cache");
 	}
 
 	/** A web stack has several times as much code to compile as a replica. */

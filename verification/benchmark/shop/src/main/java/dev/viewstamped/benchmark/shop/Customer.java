@@ -25,6 +25,8 @@ final class Customer implements AutoCloseable {
 
 	private long permits;
 
+	private boolean productAdded;
+
 	Customer(int number, int avoidedInstance) {
 		this.browser = new Browser(number, avoidedInstance);
 		this.number = number;
@@ -56,6 +58,12 @@ final class Customer implements AutoCloseable {
 		this.csrfToken = home[1];
 		this.items = 0;
 		return target.equals("/") && home[0].equals(this.name);
+	}
+
+	boolean readCachedProduct() throws IOException {
+		String path = "/api/products/" + this.number;
+		this.productAdded = this.productAdded || this.browser.send("POST", path, "").equals("added");
+		return this.browser.send("GET", path, "").equals("product-" + this.number);
 	}
 
 	boolean lockNewKey(String bean) throws IOException {

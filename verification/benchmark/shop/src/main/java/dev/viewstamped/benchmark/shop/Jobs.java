@@ -16,7 +16,7 @@ public final class Jobs implements Kv {
 	private static final Map<String, Job> JOBS = Map.of("read", Customer::read, "change", Customer::change, "login",
 			Customer::logInAndOut, "new-lock", (customer) -> customer.lockNewKey("locks"), "reused-lock",
 			(customer) -> customer.lockReusedKey("locks"), "shared-lock", (customer) -> customer.lockSharedKey("locks"),
-			"rate-limit", Customer::acquirePermit);
+			"rate-limit", Customer::acquirePermit, "shared-cache", Customer::readCachedProduct);
 
 	private final Customer[] customers;
 

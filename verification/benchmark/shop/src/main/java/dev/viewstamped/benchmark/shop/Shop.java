@@ -11,6 +11,7 @@ import dev.viewstamped.benchmark.Settings;
 
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.cache.annotation.EnableCaching;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Import;
@@ -21,11 +22,15 @@ import org.springframework.security.web.SecurityFilterChain;
 
 /**
  * One instance of a Spring MVC application with Spring Security and Actuator. Each system
- * supplies its sessions, its {@link Locks} and its {@link RateLimit}.
+ * supplies its sessions, its cache, its {@link Locks} and its {@link RateLimit}.
  */
 @EnableAutoConfiguration
-@Import(ShopController.class)
+@EnableCaching
+@Import({ ShopController.class, Products.class, Products.Catalog.class })
 public class Shop {
+
+	/** The name of the cache that the instances share. */
+	public static final String CACHE = "products";
 
 	/**
 	 * Run an instance, and answer each line of the input with its role. Halt the process

@@ -1,6 +1,7 @@
 package dev.viewstamped.benchmark.shop.hazelcast;
 
 import java.io.IOException;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
@@ -21,6 +22,9 @@ import dev.viewstamped.benchmark.shop.Locks;
 import dev.viewstamped.benchmark.shop.RateLimit;
 import dev.viewstamped.benchmark.shop.Shop;
 
+import org.springframework.cache.CacheManager;
+import org.springframework.cache.concurrent.ConcurrentMapCache;
+import org.springframework.cache.support.SimpleCacheManager;
 import org.springframework.context.annotation.Bean;
 import org.springframework.session.MapSession;
 import org.springframework.session.hazelcast.HazelcastIndexedSessionRepository;
@@ -65,6 +69,13 @@ public class HazelcastShop {
 			.addSerializerConfig(new SerializerConfig().setImplementation(new HazelcastSessionSerializer())
 				.setTypeClass(MapSession.class));
 		return Hazelcast.newHazelcastInstance(config);
+	}
+
+	@Bean
+	CacheManager cacheManager(HazelcastInstance hazelcast) {
+		SimpleCacheManager manager = new SimpleCacheManager();
+		manager.setCaches(List.of(new ConcurrentMapCache(Shop.CACHE, hazelcast.getMap(Shop.CACHE), true)));
+		return manager;
 	}
 
 	@Bean

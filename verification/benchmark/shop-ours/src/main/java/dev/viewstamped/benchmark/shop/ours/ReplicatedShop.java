@@ -24,6 +24,8 @@ public class ReplicatedShop {
 		System.setProperty("vr.members", String.join(",", Settings.addresses()));
 		System.setProperty("vr.member-id", args[0]);
 		System.setProperty("vr.storage.directory", Settings.data().resolve("member-" + args[0]).toString());
+		System.setProperty("vr.cache.enabled", "true");
+		System.setProperty("vr.cache.shared." + Shop.CACHE + ".time-to-live", "1d");
 		Shop.run(ReplicatedShop.class, args, (context) -> context.getBean(GroupMonitor.class).status().isPrimary());
 	}
 

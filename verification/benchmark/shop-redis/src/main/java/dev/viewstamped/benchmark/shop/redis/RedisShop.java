@@ -40,6 +40,8 @@ public class RedisShop {
 		}
 		System.setProperty("spring.data.redis.host", "127.0.0.1");
 		System.setProperty("spring.data.redis.port", port);
+		System.setProperty("spring.cache.type", "redis");
+		System.setProperty("spring.cache.redis.time-to-live", "1d");
 		Shop.run(RedisShop.class, args, (context) -> false);
 	}
 
