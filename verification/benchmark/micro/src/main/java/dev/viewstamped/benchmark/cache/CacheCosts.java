@@ -50,8 +50,10 @@ public class CacheCosts {
 			.properties("server.port=0", "vr.enabled=" + replicated, "vr.cache.enabled=" + replicated,
 					"spring.cache.caffeine.spec=maximumSize=10000,expireAfterWrite=10m")
 			.run();
-if (context.containsBean("vrCacheExtension") != replicated) { throw new IllegalStateException("The application does not have the cache that is to be measured"); }
-return context.getBean(Prices.class);
+		if (context.containsBean("vrCacheExtension") != replicated) {
+			throw new IllegalStateException("The application does not have the cache that is to be measured");
+		}
+		return context.getBean(Prices.class);
 	}
 
 	private static void measure(String row, Prices prices, int round) {

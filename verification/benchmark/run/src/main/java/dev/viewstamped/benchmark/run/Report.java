@@ -22,8 +22,8 @@ final class Report {
 
 	private static final List<Target> TARGETS = List.of(overRedis("read", 32, 2), overRedis("change", 32, 1.4),
 			overRedis("login", 32, 1), overRedis("reused-lock", 32, 1.1), overRedis("rate-limit", 32, 1),
-			overRedis("rate-limit", 1, 0.9), overRedis("shared-cache", ANY, 1), overHazelcast("read", 32, 2.5), overHazelcast("change", 32, 2.2),
-			overHazelcast("login", 32, 2), overHazelcast("reused-lock", ANY, 1.1),
+			overRedis("rate-limit", 1, 0.9), overRedis("shared-cache", ANY, 1), overHazelcast("read", 32, 2.5),
+			overHazelcast("change", 32, 2.2), overHazelcast("login", 32, 2), overHazelcast("reused-lock", ANY, 1.1),
 			overHazelcast("shared-lock", ANY, 1.1), new Target("replicated", FLOOR, ANY, Limit.atMost(1.3)),
 			new Target("record", FLOOR, ANY, Limit.atMost(1.7)), new Target("class", FLOOR, ANY, Limit.atMost(1.7)),
 			new Target("client", JGROUPS, 1, Limit.atLeast(1.3)), new Target("client", JGROUPS, 64, Limit.atLeast(1.2)),
