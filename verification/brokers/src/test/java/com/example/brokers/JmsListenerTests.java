@@ -3,11 +3,14 @@ package com.example.brokers;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.CompletableFuture;
 
+import jakarta.jms.ConnectionFactory;
 import org.junit.jupiter.api.BeforeAll;
+import org.springframework.boot.jms.autoconfigure.DefaultJmsListenerContainerFactoryConfigurer;
 import org.springframework.jms.annotation.JmsListener;
 import org.springframework.jms.config.JmsListenerEndpointRegistry;
 import org.springframework.jms.core.JmsTemplate;
-import org.springframework.jms.listener.AbstractMessageListenerContainer;
+import org.springframework.context.annotation.Bean;
+import org.springframework.jms.config.DefaultJmsListenerContainerFactory;
 
 /**
  * The {@link ListenerScenarios} beside Artemis. The messages are bytes, which can be read
@@ -22,15 +25,7 @@ class JmsListenerTests extends ListenerScenarios {
 		this.artemis = new ArtemisServer();
 		start(Listener.class, "spring.artemis.mode=native", "spring.artemis.broker-url=" + this.artemis.url(),
 				"spring.jms.listener.receive-timeout=50ms");
-		// JMS has no way to keep a returned message from the error handler
-		((AbstractMessageListenerContainer) this.context.getBean(JmsListenerEndpointRegistry.class)
-			.getListenerContainers()
-			.iterator()
-			.next()).setErrorHandler((failure) -> {
-				if (!failure.getClass().getSimpleName().equals("MessageReturnedException")) {
-					this.script.failed.add(failure);
-				}
-			});
+
 	}
 
 	@Override
@@ -60,6 +55,15 @@ class JmsListenerTests extends ListenerScenarios {
 		@JmsListener(destination = "test")
 		void on(byte[] message) {
 			this.script.on(new String(message, StandardCharsets.UTF_8));
+		}
+
+		@Bean
+		static DefaultJmsListenerContainerFactory jmsListenerContainerFactory(
+				DefaultJmsListenerContainerFactoryConfigurer configurer, ConnectionFactory connections, Script script) {
+			DefaultJmsListenerContainerFactory factory = new DefaultJmsListenerContainerFactory();
+			configurer.configure(factory, connections);
+			factory.setErrorHandler(script.failed::add);
+			return factory;
 		}
 
 	}

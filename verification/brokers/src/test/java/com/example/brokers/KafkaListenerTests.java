@@ -17,6 +17,7 @@ import org.springframework.kafka.core.ConsumerFactory;
 import org.springframework.kafka.core.DefaultKafkaProducerFactory;
 import org.springframework.kafka.core.KafkaTemplate;
 import org.springframework.kafka.core.ProducerFactory;
+import org.springframework.kafka.listener.BatchMessageListener;
 import org.springframework.kafka.listener.CommonErrorHandler;
 import org.springframework.kafka.listener.ContainerProperties;
 import org.springframework.kafka.listener.DefaultAfterRollbackProcessor;
@@ -25,6 +26,7 @@ import org.springframework.kafka.listener.KafkaMessageListenerContainer;
 import org.springframework.kafka.listener.MessageListener;
 import org.springframework.kafka.listener.MessageListenerContainer;
 import org.springframework.kafka.transaction.KafkaTransactionManager;
+import org.springframework.util.Assert;
 import org.springframework.util.backoff.FixedBackOff;
 import dev.viewstamped.messaging.ListenerContainerConfigurer;
 
@@ -57,6 +59,29 @@ class KafkaListenerTests extends ListenerScenarios {
 				() -> this.script.invocations.get() >= 3 || !this.script.failed.isEmpty());
 		this.script.refusals.set(0);
 		awaitApplied("a");
+	}
+
+	@Test
+	void transientFailureDoesNotUseTheRetriesOfABatch() throws Exception {
+		KafkaMessageListenerContainer<String, String> container = container("retried");
+		container.getContainerProperties()
+			.setMessageListener((BatchMessageListener<String, String>) (batch) -> this.script.on(batch.get(0).value()));
+		container.setCommonErrorHandler(
+				new DefaultErrorHandler((record, ex) -> this.script.failed.add(ex), new FixedBackOff(0, 1)));
+		this.script.refusals.set(2);
+		this.script.listener = (message) -> {
+			Assert.state(this.script.invocations.get() > 1, "The first attempt fails");
+			this.vr.submit(new Apply(message)).join();
+		};
+		send("retried", "a");
+		this.context.getBean(ListenerContainerConfigurer.class).configure(container);
+		container.start();
+		try {
+			awaitApplied("a");
+		}
+		finally {
+			container.stop();
+		}
 	}
 
 	@Test

@@ -147,6 +147,22 @@ abstract class ListenerScenarios {
 	}
 
 	@Test
+	void commandInAfterCommitRepeatsTheTransactionOnlyOnce() throws Exception {
+		this.script.refusals.set(4);
+		this.script.listener = (message) -> inTransaction(message,
+				() -> TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
+
+					@Override
+					public void afterCommit() {
+						ListenerScenarios.this.vr.execute(new Apply(message));
+					}
+
+				}));
+		deliver("a");
+		assertThat(rows()).containsExactly("a", "a");
+	}
+
+	@Test
 	void stopEndsTheWaitAndKeepsTheMessage() throws Exception {
 		stopWhileWaiting();
 	}

@@ -12,6 +12,7 @@ import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.jms.config.JmsListenerEndpointRegistry;
 import org.springframework.jms.listener.AbstractMessageListenerContainer;
 import org.springframework.jms.support.JmsUtils;
+import org.springframework.util.ErrorHandler;
 
 /**
  * Adapts JMS listener containers. A JMS broker limits how often it delivers a message, so
@@ -55,6 +56,14 @@ public final class JmsBroker implements Broker {
 		@Override
 		public void install(Object listener, WaitingListener advice) {
 			this.container.setupMessageListener(advice.proxyFactory(listener).getProxy());
+			ErrorHandler handler = this.container.getErrorHandler();
+			if (handler != null) {
+				this.container.setErrorHandler((failure) -> {
+					if (!(failure instanceof MessageReturnedException)) {
+						handler.handleError(failure);
+					}
+				});
+			}
 		}
 
 		@Override
@@ -73,14 +82,13 @@ public final class JmsBroker implements Broker {
 		}
 
 		@Override
-		public boolean rewind(Object message) throws JMSException {
+		public void rewind(Object message) throws JMSException {
 			if (message instanceof BytesMessage bytes) {
 				bytes.reset();
 			}
 			else if (message instanceof StreamMessage stream) {
 				stream.reset();
 			}
-			return true;
 		}
 
 	}

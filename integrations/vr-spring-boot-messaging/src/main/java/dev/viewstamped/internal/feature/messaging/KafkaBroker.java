@@ -18,6 +18,7 @@ import org.springframework.kafka.core.ConsumerFactory;
 import org.springframework.kafka.listener.AbstractMessageListenerContainer;
 import org.springframework.kafka.listener.ContainerProperties;
 import org.springframework.kafka.listener.DelegatingMessageListener;
+import org.springframework.kafka.listener.adapter.AsyncRepliesAware;
 
 /**
  * Adapts Kafka listener containers. A consumer that does not poll in time loses its
@@ -102,6 +103,11 @@ public final class KafkaBroker implements Broker {
 
 		@Override
 		public void install(Object listener, WaitingListener advice) {
+			new KafkaRedelivery(advice).install(this.container);
+			if (isAsynchronous()) {
+				// A proxy would hide the listener's class, which Spring Kafka 4.0 tests
+				return;
+			}
 			ProxyFactory factory = advice.proxyFactory(listener);
 			// The container follows this interface to find the listener's own type
 			DelegatingMessageListener<Object> delegating = () -> listener;
@@ -110,7 +116,6 @@ public final class KafkaBroker implements Broker {
 			// The listener already has the application's advice, which must not run twice
 			properties.setAdviceChain();
 			properties.setMessageListener(factory.getProxy());
-			new KafkaRedelivery(advice).install(this.container);
 		}
 
 		@Override
@@ -127,22 +132,23 @@ public final class KafkaBroker implements Broker {
 			return this.container.isRunning() && this.waitedNanos.get() < this.patienceNanos;
 		}
 
-		/**
-		 * No transaction may stay open, because Kafka aborts one after a timeout.
-		 */
 		@Override
-		public int lastingResources(int bound) {
-			return 0;
+		public boolean redelivers() {
+			return true;
 		}
 
 		@Override
-		public boolean rewind(Object message) {
-			return false;
-		}
-
-		@Override
-		public void beforeReturn(@Nullable Object[] arguments) {
+		public void onRedelivery() {
 			this.waitedNanos.remove();
+		}
+
+		@Override
+		public boolean isAsynchronous() {
+			Object target = listener();
+			while (target instanceof DelegatingMessageListener<?> delegating) {
+				target = delegating.getDelegate();
+			}
+			return target instanceof AsyncRepliesAware aware && aware.isAsyncReplies();
 		}
 
 	}

@@ -1,31 +1,33 @@
 package dev.viewstamped.internal.feature.messaging;
 
+import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 
-import dev.viewstamped.internal.spi.Causes;
 import dev.viewstamped.internal.spi.log.NonBlockingLog;
 import org.aopalliance.intercept.MethodInterceptor;
-import org.aopalliance.intercept.MethodInvocation;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
-import org.jspecify.annotations.Nullable;
+import org.apache.kafka.clients.consumer.ConsumerRecords;
 import org.springframework.aop.framework.ProxyFactory;
+import org.springframework.aop.support.AopUtils;
 import org.springframework.core.log.LogAccessor;
+
 import org.springframework.kafka.KafkaException.Level;
 import org.springframework.kafka.listener.AbstractMessageListenerContainer;
 import org.springframework.kafka.listener.AfterRollbackProcessor;
 import org.springframework.kafka.listener.CommonErrorHandler;
 import org.springframework.kafka.listener.ContainerProperties;
+import org.springframework.kafka.listener.ContainerProperties.EOSMode;
 import org.springframework.kafka.listener.DefaultErrorHandler;
 import org.springframework.kafka.listener.MessageListenerContainer;
 import org.springframework.kafka.listener.SeekUtils;
+import org.springframework.util.ClassUtils;
 
 /**
- * Has the records that a {@link WaitingListener} returns delivered again. The container's
- * error handler and its processor of rollbacks do not see those records, so they neither
- * count an attempt nor skip them. They receive all other failures unchanged.
+ * Waits after a transient failure of a Kafka listener, and has its records delivered
+ * again. The container's error handler and its processor of rollbacks do not see that
+ * failure, so they neither count an attempt nor skip a record.
  */
 final class KafkaRedelivery {
 
@@ -38,16 +40,20 @@ final class KafkaRedelivery {
 	}
 
 	<K, V> void install(AbstractMessageListenerContainer<K, V> container) {
+		boolean transactional = isTransactional(container.getContainerProperties());
+		if (container.getAfterRollbackProcessor() instanceof WaitingListener.Installed) {
+			return;
+		}
 		CommonErrorHandler handler = container.getCommonErrorHandler();
-		if (handler == null && !isTransactional(container.getContainerProperties())) {
+		if (handler == null && !transactional) {
 			// The container would create this default when it starts
 			handler = new DefaultErrorHandler();
 		}
 		if (handler != null) {
-			container.setCommonErrorHandler(proxy(handler, this::handleError));
+			container.setCommonErrorHandler(override(handler, new ErrorHandler(handler, transactional)));
 		}
 		AfterRollbackProcessor<? super K, ? super V> processor = container.getAfterRollbackProcessor();
-		container.setAfterRollbackProcessor(proxy(processor, KafkaRedelivery::processRollback));
+		container.setAfterRollbackProcessor(override(processor, new RollbackProcessor<>(processor)));
 	}
 
 	@SuppressWarnings("removal") // The container still honours the deprecated property
@@ -55,60 +61,170 @@ final class KafkaRedelivery {
 		return properties.getKafkaAwareTransactionManager() != null || properties.getTransactionManager() != null;
 	}
 
+	/**
+	 * Return a proxy of the target, in which the methods that another object declares
+	 * replace the target's. The other methods differ between releases of Spring.
+	 */
 	@SuppressWarnings("unchecked")
-	private static <T> T proxy(T target, MethodInterceptor interceptor) {
+	private static <T> T override(T target, Object overrides) {
 		ProxyFactory factory = new ProxyFactory(target);
-		factory.addAdvice(interceptor);
+		factory.addInterface(WaitingListener.Installed.class);
+		factory.addAdvice((MethodInterceptor) (call) -> {
+			Method method = ClassUtils.getMostSpecificMethod(call.getMethod(), overrides.getClass());
+			return (method.getDeclaringClass() == overrides.getClass())
+					? AopUtils.invokeJoinpointUsingReflection(overrides, method, call.getArguments()) : call.proceed();
+		});
 		return (T) factory.getProxy();
 	}
 
-	/**
-	 * Intercept the methods of {@link CommonErrorHandler} that receive an exception,
-	 * records, a consumer and a container.
-	 */
-	private @Nullable Object handleError(MethodInvocation call) throws Throwable {
-		@Nullable Object[] arguments = call.getArguments();
-		if (!(arguments.length >= 4 && arguments[0] instanceof Exception thrown && arguments[1] != null
-				&& arguments[2] instanceof Consumer<?, ?> consumer
-				&& arguments[3] instanceof MessageListenerContainer container
-				&& (isReturned(thrown) || this.listener.delays(arguments[1], thrown)))) {
-			return call.proceed();
-		}
-		return switch (call.getMethod().getName()) {
-			case "handleOne" -> false;
-			case "handleBatchAndReturnRemaining" -> arguments[1];
-			default -> {
-				// Without a recovery, this seeks and throws what the container expects
-				SeekUtils.seekOrRecover(thrown, toList(arguments[1]), consumer, container, false, (record, ex) -> false,
-						logger, Level.DEBUG);
-				yield null;
-			}
-		};
-	}
-
-	/**
-	 * Intercept the methods of {@link AfterRollbackProcessor}, whose arguments start with
-	 * the records, and end with a consumer, a container, an exception and two options.
-	 */
-	private static @Nullable Object processRollback(MethodInvocation call) throws Throwable {
-		@Nullable Object[] arguments = call.getArguments();
-		int last = arguments.length - 1;
-		if (last >= 5 && arguments[last - 2] instanceof Exception thrown
-				&& arguments[last - 4] instanceof Consumer<?, ?> consumer && isReturned(thrown)) {
-			SeekUtils.doSeeksToBegin(toList(arguments[0]), consumer, logger);
-			return null;
-		}
-		return call.proceed();
-	}
-
-	private static boolean isReturned(Exception thrown) {
-		return Causes.first(thrown, (cause) -> (cause instanceof MessageReturnedException) ? cause : null) != null;
-	}
-
-	private static List<ConsumerRecord<?, ?>> toList(@Nullable Object records) {
+	private static List<ConsumerRecord<?, ?>> toList(Iterable<? extends ConsumerRecord<?, ?>> records) {
 		List<ConsumerRecord<?, ?>> list = new ArrayList<>();
-		((Iterable<?>) Objects.requireNonNull(records)).forEach((record) -> list.add((ConsumerRecord<?, ?>) record));
+		records.forEach(list::add);
 		return list;
+	}
+
+	private final class ErrorHandler implements CommonErrorHandler {
+
+		private final CommonErrorHandler delegate;
+
+		private final boolean transactional;
+
+		ErrorHandler(CommonErrorHandler delegate, boolean transactional) {
+			this.delegate = delegate;
+			this.transactional = transactional;
+		}
+
+		@Override
+		public boolean handleOne(Exception thrown, ConsumerRecord<?, ?> record, Consumer<?, ?> consumer,
+				MessageListenerContainer container) {
+			return !KafkaRedelivery.this.listener.delays(record, thrown)
+					&& this.delegate.handleOne(thrown, record, consumer, container);
+		}
+
+		@Override
+		public void handleRemaining(Exception thrown, List<ConsumerRecord<?, ?>> records, Consumer<?, ?> consumer,
+				MessageListenerContainer container) {
+			redeliverIfTransient(thrown, records, consumer, container);
+			this.delegate.handleRemaining(thrown, records, consumer, container);
+		}
+
+		@Override
+		public void handleBatch(Exception thrown, ConsumerRecords<?, ?> batch, Consumer<?, ?> consumer,
+				MessageListenerContainer container, Runnable retry) {
+			redeliverIfTransient(thrown, batch, consumer, container);
+			try {
+				this.delegate.handleBatch(thrown, batch, consumer, container, escaping(retry, batch));
+			}
+			catch (Escape escape) {
+				redeliver(escape.failure, batch, consumer, container);
+			}
+		}
+
+		@Override
+		@SuppressWarnings("unchecked")
+		public <K, V> ConsumerRecords<K, V> handleBatchAndReturnRemaining(Exception thrown, ConsumerRecords<?, ?> batch,
+				Consumer<?, ?> consumer, MessageListenerContainer container, Runnable retry) {
+			try {
+				return KafkaRedelivery.this.listener.delays(batch, thrown) ? (ConsumerRecords<K, V>) batch
+						: this.delegate.handleBatchAndReturnRemaining(thrown, batch, consumer, container,
+								escaping(retry, batch));
+			}
+			catch (Escape escape) {
+				return (ConsumerRecords<K, V>) batch;
+			}
+		}
+
+		/**
+		 * An error handler may retry a batch by itself, and would count any exception.
+		 */
+		private Runnable escaping(Runnable retry, ConsumerRecords<?, ?> batch) {
+			return () -> {
+				try {
+					retry.run();
+				}
+				catch (RuntimeException ex) {
+					if (isTransient(ex, batch)) {
+						throw new Escape(ex);
+					}
+					throw ex;
+				}
+			};
+		}
+
+		private void redeliverIfTransient(Exception thrown, Iterable<? extends ConsumerRecord<?, ?>> records,
+				Consumer<?, ?> consumer, MessageListenerContainer container) {
+			if (isTransient(thrown, records)) {
+				redeliver(thrown, records, consumer, container);
+			}
+		}
+
+		/**
+		 * In a transaction, the wait is left to the processor of the rollback.
+		 */
+		private boolean isTransient(Exception thrown, Object records) {
+			return this.transactional ? WaitingListener.transientCause(thrown) != null
+					: KafkaRedelivery.this.listener.delays(records, thrown);
+		}
+
+		private void redeliver(Exception thrown, Iterable<? extends ConsumerRecord<?, ?>> records,
+				Consumer<?, ?> consumer, MessageListenerContainer container) {
+			// Without a recovery, this seeks and throws the type that the container
+			// expects
+			SeekUtils.seekOrRecover(thrown, toList(records), consumer, container, false, (record, ex) -> false, logger,
+					Level.DEBUG);
+
+		}
+
+	}
+
+	private final class RollbackProcessor<K, V> implements AfterRollbackProcessor<K, V> {
+
+		private final AfterRollbackProcessor<K, V> delegate;
+
+		RollbackProcessor(AfterRollbackProcessor<K, V> delegate) {
+			this.delegate = delegate;
+		}
+
+		@Override
+		public void process(List<ConsumerRecord<K, V>> records, Consumer<K, V> consumer,
+				MessageListenerContainer container, Exception thrown, boolean recoverable, EOSMode mode) {
+			if (!redelivers(records, consumer, thrown)) {
+				this.delegate.process(records, consumer, container, thrown, recoverable, mode);
+			}
+		}
+
+		@Override
+		public void processBatch(ConsumerRecords<K, V> batch, List<ConsumerRecord<K, V>> records,
+				Consumer<K, V> consumer, MessageListenerContainer container, Exception thrown, boolean recoverable,
+				EOSMode mode) {
+			if (!redelivers(records, consumer, thrown)) {
+				this.delegate.processBatch(batch, records, consumer, container, thrown, recoverable, mode);
+			}
+		}
+
+		private boolean redelivers(List<ConsumerRecord<K, V>> records, Consumer<K, V> consumer, Exception thrown) {
+			boolean delayed = KafkaRedelivery.this.listener.delays(records, thrown);
+			if (delayed) {
+				SeekUtils.doSeeksToBegin(toList(records), consumer, logger);
+			}
+			return delayed;
+		}
+
+	}
+
+	/**
+	 * Carries a transient failure past the retries of an error handler.
+	 */
+	@SuppressWarnings("serial")
+	private static final class Escape extends Error {
+
+		private final RuntimeException failure;
+
+		Escape(RuntimeException failure) {
+			super(failure);
+			this.failure = failure;
+		}
+
 	}
 
 }

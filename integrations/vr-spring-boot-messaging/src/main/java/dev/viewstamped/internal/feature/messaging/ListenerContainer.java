@@ -32,28 +32,41 @@ public interface ListenerContainer {
 	boolean allowsWaiting(long waitedNanos);
 
 	/**
-	 * Return how many of the thread's transactional resources belong to the container,
-	 * and can stay open while the listener waits.
-	 * @param bound the number of resources when the listener is invoked
+	 * Return whether the container delivers a message again without using up an attempt.
+	 * It then calls {@link WaitingListener#delays} for a failure, once its own
+	 * transaction has ended.
 	 */
-	default int lastingResources(int bound) {
-		return bound;
+	default boolean redelivers() {
+		return false;
 	}
 
 	/**
-	 * Prepare to invoke the listener again with the same message.
-	 * @return {@code false} if the container should deliver the message again instead
+	 * Called after {@link WaitingListener#delays}, when the thread is about to poll.
 	 */
-	default boolean rewind(Object message) throws Exception {
-		return true;
+	default void onRedelivery() {
 	}
 
 	/**
-	 * Prepare for a {@link MessageReturnedException}, so that the message stays with the
-	 * broker whatever the application's error handling does.
+	 * Prepare a message for another invocation of the listener.
+	 */
+	default void rewind(Object message) throws Exception {
+	}
+
+	/**
+	 * Ensure that the broker keeps a message, whatever the application's error handling
+	 * does.
 	 * @param arguments the arguments of the listener
+	 * @return the exception to throw to the container
 	 */
-	default void beforeReturn(@Nullable Object[] arguments) throws Exception {
+	default RuntimeException giveBack(MessageReturnedException reason, @Nullable Object[] arguments) throws Exception {
+		return reason;
+	}
+
+	/**
+	 * Return whether the listener returns before its work is done.
+	 */
+	default boolean isAsynchronous() {
+		return false;
 	}
 
 }

@@ -6,7 +6,9 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 
 import dev.viewstamped.GroupMonitor;
+import dev.viewstamped.internal.spi.log.NonBlockingLog;
 import dev.viewstamped.messaging.ListenerContainerConfigurer;
+import org.apache.commons.logging.Log;
 import org.springframework.context.SmartLifecycle;
 import org.springframework.util.Assert;
 
@@ -15,6 +17,8 @@ import org.springframework.util.Assert;
  * lifecycle phase, when the containers of annotated methods exist but have not started.
  */
 public final class ListenerContainers implements ListenerContainerConfigurer, SmartLifecycle {
+
+	private static final Log logger = NonBlockingLog.of(ListenerContainers.class);
 
 	private final List<Broker> brokers;
 
@@ -47,6 +51,12 @@ public final class ListenerContainers implements ListenerContainerConfigurer, Sm
 	private void install(ListenerContainer container) {
 		Object listener = container.listener();
 		if (listener != null && !(listener instanceof WaitingListener.Installed)) {
+			if (container.isAsynchronous()) {
+				logger.warn(
+						("The listener of %s is asynchronous, so it can lose a message whose command fails during an outage. "
+								+ "If it sends commands, wait for their results in the listener")
+							.formatted(container.describe()));
+			}
 			container.install(listener,
 					new WaitingListener(container, this.monitor, this.waitingThreads, System::nanoTime, Thread::sleep));
 		}
@@ -58,7 +68,12 @@ public final class ListenerContainers implements ListenerContainerConfigurer, Sm
 
 	@Override
 	public void start() {
-		this.brokers.stream().flatMap(Broker::containers).flatMap(this::adapt).forEach(this::install);
+		this.brokers.stream()
+			.flatMap(Broker::containers)
+			.forEach((container) -> adapt(container).findFirst()
+				.ifPresentOrElse(this::install, () -> logger.warn(
+						"The listener of a %s does not wait for the group. If it sends commands, retry a VrException without a limit"
+							.formatted(container.getClass().getSimpleName()))));
 		this.running = true;
 	}
 

@@ -6,6 +6,7 @@ import java.util.stream.Stream;
 
 import com.rabbitmq.client.Channel;
 import org.jspecify.annotations.Nullable;
+import org.springframework.amqp.ImmediateRequeueAmqpException;
 import org.springframework.amqp.core.MessageListener;
 import org.springframework.amqp.rabbit.listener.AbstractMessageListenerContainer;
 import org.springframework.amqp.rabbit.listener.RabbitListenerEndpointRegistry;
@@ -70,10 +71,17 @@ public final class RabbitBroker implements Broker {
 		 * discarded.
 		 */
 		@Override
-		public void beforeReturn(@Nullable Object[] arguments) throws IOException {
+		public RuntimeException giveBack(MessageReturnedException reason, @Nullable Object[] arguments)
+				throws IOException {
 			if (arguments[arguments.length - 1] instanceof Channel channel) {
 				channel.abort();
 			}
+			return new ImmediateRequeueAmqpException(reason);
+		}
+
+		@Override
+		public boolean isAsynchronous() {
+			return listener() instanceof MessageListener listener && listener.isAsyncReplies();
 		}
 
 	}

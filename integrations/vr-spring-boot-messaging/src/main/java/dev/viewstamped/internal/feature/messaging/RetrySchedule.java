@@ -14,8 +14,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Decides whether and when the work for one message is retried.
  * <p>
- * There is one limit. If a command's outcome stays unknown although the group is
- * available and its members stay the same, the command itself is probably the cause.
+ * There is one limit. If the primary does not know a command, or its outcome stays
+ * unknown, although the group is available and its members stay the same, then no rollout
+ * or failover is about to help.
  */
 final class RetrySchedule {
 
@@ -33,7 +34,9 @@ final class RetrySchedule {
 
 	private long delayMillis;
 
-	/** Since when the outcome has been unknown in a healthy group. */
+	private volatile boolean committed;
+
+	/** Since when the command or its outcome has been unknown in a healthy group. */
 	private @Nullable Long unknownSinceNanos;
 
 	private List<GroupStatus.Member> members = List.of();
@@ -54,7 +57,9 @@ final class RetrySchedule {
 	 * @return the delay before the next attempt, or {@code null} to give up
 	 */
 	synchronized @Nullable Duration next(VrException failure, GroupStatus status, long nowNanos) {
-		boolean unknown = failure instanceof CommandOutcomeUnknownException && status.available();
+		boolean mayBeApplied = failure instanceof CommandOutcomeUnknownException;
+		boolean unknown = status.available() && (mayBeApplied || (failure instanceof CommandRejectedException rejection
+				&& rejection.getReason() == Reason.UNKNOWN_COMMAND));
 		List<GroupStatus.Member> current = (status.replica() != null) ? status.replica().members() : List.of();
 		if (!unknown || this.unknownSinceNanos == null || !current.equals(this.members)) {
 			this.unknownSinceNanos = unknown ? nowNanos : null;
@@ -67,8 +72,19 @@ final class RetrySchedule {
 			return Duration.ofMillis(OUTAGE_DELAY_MILLIS);
 		}
 		this.delayMillis = Math.min(Math.max(FIRST_DELAY_MILLIS, 2 * this.delayMillis),
-				unknown ? MAX_UNKNOWN_DELAY_MILLIS : MAX_DELAY_MILLIS);
+				mayBeApplied ? MAX_UNKNOWN_DELAY_MILLIS : MAX_DELAY_MILLIS);
 		return Duration.ofMillis(this.delayMillis);
+	}
+
+	/**
+	 * Record that an attempt has committed its transaction although a call in it failed.
+	 */
+	void onCommit() {
+		this.committed = true;
+	}
+
+	boolean hasCommitted() {
+		return this.committed;
 	}
 
 }

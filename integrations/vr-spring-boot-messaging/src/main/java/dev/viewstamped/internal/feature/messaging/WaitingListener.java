@@ -84,7 +84,8 @@ public final class WaitingListener implements MethodInterceptor {
 		Delivery delivery = new Delivery(Objects.requireNonNull(invocation.getArguments()[0]));
 		CallRetry outer = CallRetry.bind(delivery);
 		try {
-			return delivery.run((ProxyMethodInvocation) invocation);
+			delivery.run((ProxyMethodInvocation) invocation);
+			return null;
 		}
 		finally {
 			CallRetry.bind(outer);
@@ -93,8 +94,7 @@ public final class WaitingListener implements MethodInterceptor {
 	}
 
 	/**
-	 * Wait before a message is delivered again, if its listener has failed asynchronously
-	 * for a transient reason.
+	 * Wait before a container delivers a message again, if its failure is transient.
 	 * @return whether the message should be delivered again
 	 */
 	boolean delays(Object message, Throwable thrown) {
@@ -105,10 +105,11 @@ public final class WaitingListener implements MethodInterceptor {
 		}
 		finally {
 			delivery.endWait();
+			this.container.onRedelivery();
 		}
 	}
 
-	private static @Nullable VrException transientCause(Throwable thrown) {
+	static @Nullable VrException transientCause(Throwable thrown) {
 		VrException failure = Causes.first(thrown, (cause) -> (cause instanceof VrException found) ? found : null);
 		return (failure != null && RetrySchedule.isTransient(failure)) ? failure : null;
 	}
@@ -134,7 +135,10 @@ public final class WaitingListener implements MethodInterceptor {
 
 		private final ListenerContainer container = WaitingListener.this.container;
 
-		private final int lastingResources = this.container.lastingResources(boundResources());
+		/** How many transactional resources may stay open during a wait. */
+		private final int lastingResources = this.container.redelivers() ? 0 : boundResources();
+
+		private final boolean inContainerTransaction = TransactionSynchronizationManager.isActualTransactionActive();
 
 		private final Object message;
 
@@ -154,7 +158,7 @@ public final class WaitingListener implements MethodInterceptor {
 			this.message = message;
 		}
 
-		@Nullable Object run(ProxyMethodInvocation invocation) throws Throwable {
+		void run(ProxyMethodInvocation invocation) throws Throwable {
 			while (true) {
 				Exception thrown = null;
 				this.unresolved = null;
@@ -164,25 +168,33 @@ public final class WaitingListener implements MethodInterceptor {
 				catch (Exception ex) {
 					thrown = ex;
 				}
-				VrException failure = (this.unresolved != null || thrown == null) ? this.unresolved
-						: transientCause(thrown);
-				Next next = (failure != null) ? await(failure) : Next.GIVE_UP;
-				if (failure == null || next == Next.GIVE_UP) {
-					return finish(thrown);
+				VrException escaped = (thrown != null) ? transientCause(thrown) : null;
+				VrException failure = (escaped != null) ? escaped : this.unresolved;
+				if (failure == null && thrown == null) {
+					forgetFailures();
+					return;
 				}
-				if (next == Next.RETURN || !this.container.rewind(this.message)) {
-					this.container.beforeReturn(invocation.getArguments());
-					throw new MessageReturnedException(failure);
+				if (failure != null && this.container.redelivers()) {
+					throw (thrown != null && escaped != null) ? thrown : new MessageReturnedException(failure);
+				}
+				if (failure == null || !awaitInvocation(failure, invocation)) {
+					throw Objects.requireNonNullElse(thrown, failure);
 				}
 			}
 		}
 
-		private @Nullable Object finish(@Nullable Exception thrown) throws Exception {
-			if (thrown != null) {
-				throw thrown;
+		/**
+		 * Wait until the listener can be invoked again.
+		 * @return {@code false} to give up
+		 */
+		private boolean awaitInvocation(VrException failure, MethodInvocation invocation) throws Exception {
+			Next next = await(failure);
+			// The container's transaction would commit the work of both invocations
+			if (next == Next.RETURN || (next == Next.RETRY && this.inContainerTransaction)) {
+				throw this.container.giveBack(new MessageReturnedException(failure), invocation.getArguments());
 			}
-			forgetFailures();
-			return null;
+			this.container.rewind(this.message);
+			return next == Next.RETRY;
 		}
 
 		@Override
@@ -206,7 +218,7 @@ public final class WaitingListener implements MethodInterceptor {
 			boolean synchronizing = TransactionSynchronizationManager.isSynchronizationActive();
 			// After its completion, a transaction cannot roll back and holds no locks
 			boolean completed = TransactionSynchronizationManager.isActualTransactionActive() && !synchronizing;
-			if (!completed && boundResources() > this.lastingResources) {
+			if (!completed && boundResources() > this.lastingResources && !schedule().hasCommitted()) {
 				this.unresolved = failure;
 				if (synchronizing) {
 					TransactionSynchronizationManager.registerSynchronization(this);
@@ -221,12 +233,14 @@ public final class WaitingListener implements MethodInterceptor {
 		}
 
 		/**
-		 * A listener that has caught the failure and committed has dealt with it.
+		 * A listener that commits despite the failure has either dealt with it, or has
+		 * made the call from {@code afterCommit}. The next such call waits.
 		 */
 		@Override
 		public void afterCompletion(int status) {
 			if (status == STATUS_COMMITTED && !this.returning) {
 				this.unresolved = null;
+				schedule().onCommit();
 			}
 		}
 
@@ -234,9 +248,9 @@ public final class WaitingListener implements MethodInterceptor {
 			if (this.returning) {
 				return Next.RETURN;
 			}
-			this.key = (this.key != null) ? this.key : this.container.keyOf(this.message);
+
 			GroupStatus status = WaitingListener.this.monitor.status();
-			Duration delay = WaitingListener.this.schedules.get(this.key).next(failure, status, now());
+			Duration delay = schedule().next(failure, status, now());
 			if (delay == null) {
 				return Next.GIVE_UP;
 			}
@@ -273,6 +287,11 @@ public final class WaitingListener implements MethodInterceptor {
 			long sinceNanos = Objects.requireNonNull(this.reportedNanos);
 			this.reportedNanos = now();
 			return this.container.allowsWaiting(this.reportedNanos - sinceNanos);
+		}
+
+		private RetrySchedule schedule() {
+			this.key = (this.key != null) ? this.key : this.container.keyOf(this.message);
+			return WaitingListener.this.schedules.get(this.key);
 		}
 
 		private void forgetFailures() {

@@ -53,9 +53,8 @@ class WaitingListenerTests implements ListenerContainer, GroupMonitor {
 	private int attempts;
 
 	static Stream<VrException> transientFailures() {
-		return Stream.concat(Stream.of(UNAVAILABLE),
-				Stream.of(Reason.BUSY, Reason.UNKNOWN_COMMAND, Reason.INDEX_INCOMPLETE, Reason.STATE_FULL)
-					.map((reason) -> new CommandRejectedException("Refused", reason)));
+		return Stream.concat(Stream.of(UNAVAILABLE), Stream.of(Reason.BUSY, Reason.INDEX_INCOMPLETE, Reason.STATE_FULL)
+			.map((reason) -> new CommandRejectedException("Refused", reason)));
 	}
 
 	static Stream<RuntimeException> lastingFailures() {
@@ -97,6 +96,13 @@ class WaitingListenerTests implements ListenerContainer, GroupMonitor {
 		Duration gaveUp = this.now;
 		assertThatException().isThrownBy(() -> deliver(failUntil(Duration.ofDays(1), UNKNOWN))).isSameAs(UNKNOWN);
 		assertThat(this.now).as("the error handler's own retry does not wait again").isEqualTo(gaveUp);
+	}
+
+	@Test
+	void commandThatStaysUnknownReachesTheErrorHandlerAfter30Minutes() {
+		VrException unknown = new CommandRejectedException("No handler", Reason.UNKNOWN_COMMAND);
+		assertThatException().isThrownBy(() -> deliver(failUntil(Duration.ofDays(1), unknown))).isSameAs(unknown);
+		assertThat(this.now).isBetween(Duration.ofMinutes(30), Duration.ofMinutes(30).plusSeconds(3));
 	}
 
 	@Test
