@@ -180,9 +180,9 @@ public class RandomMessages {
 	}
 
 	private GroupAncestry ancestry() {
-		return this.random.nextBoolean() ? new GroupAncestry(List.of(), configuration().members(), null)
+		return this.random.nextBoolean() ? new GroupAncestry(List.of(), configuration().members(), null, 0)
 				: new GroupAncestry(List.of((UUID) value(UUID.class, "group"), (UUID) value(UUID.class, "predecessor")),
-						configuration().members(), (Succession) record(Succession.class));
+						configuration().members(), (Succession) record(Succession.class), this.random.nextInt(2));
 	}
 
 	private Object field(long seed, Type type, String name) {

@@ -37,7 +37,7 @@ class ProbesTests {
 	private static final ProbeResult ANSWER = new ProbeResult.InGroup("a:1", 7,
 			new GroupSummary(new UUID(1, 2),
 					GroupAncestry.NONE.succeededBy(new UUID(1, 2), new UUID(3, 4), List.of(),
-							new Succession(new Viewstamp(1, 2, 3), false, 8, true)),
+							new Succession(new Viewstamp(1, 2, 3), false, 8, true, false)),
 					5, true, List.of(new Member(6, "b:1")), true, false, new Viewstamp(5, 0, 9),
 					Map.of(6, Lifecycle.STOPPING)));
 

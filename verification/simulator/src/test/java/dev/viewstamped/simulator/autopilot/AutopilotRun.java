@@ -9,6 +9,7 @@ import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 
 import dev.viewstamped.simulator.SimulationFailure;
+import dev.viewstamped.simulator.autopilot.SimulatedArbiter.Mode;
 import dev.viewstamped.simulator.network.PacketOptions;
 import dev.viewstamped.simulator.network.PacketSimulator;
 import org.jspecify.annotations.Nullable;
@@ -39,9 +40,13 @@ public final class AutopilotRun {
 	private final List<Instance> ended = new ArrayList<>();
 
 	AutopilotRun(long seed, boolean printing) {
-		this.random = new SplittableRandom(seed * 31);
+		this(FleetOptions.fromSeed(seed), printing);
+	}
+
+	AutopilotRun(FleetOptions options, boolean printing) {
+		this.random = new SplittableRandom(options.seed() * 31);
 		this.zones = Zones.values()[this.random.nextInt(Zones.values().length)];
-		this.fleet = new Fleet(FleetOptions.fromSeed(seed), printing).spreadOver(this.zones);
+		this.fleet = new Fleet(options, printing).spreadOver(this.zones);
 		this.template = this.fleet.template();
 		this.operator = new FleetOperator(this.fleet);
 	}
@@ -61,6 +66,14 @@ public final class AutopilotRun {
 	}
 
 	/**
+	 * Give the instances an arbiter, which has faults of its own.
+	 */
+	AutopilotRun withArbiter() {
+		this.fleet.useArbiter();
+		return this;
+	}
+
+	/**
 	 * Perform the run.
 	 * @return the situations that it has reached
 	 */
@@ -69,7 +82,8 @@ public final class AutopilotRun {
 		boolean inMemory = !this.fleet.options().durable();
 		this.template.formsSmallGroups = inMemory && this.random.nextBoolean();
 		this.template.continuesOnStateLoss = inMemory && this.random.nextBoolean();
-		if (inMemory && this.random.nextInt(4) > 0) {
+		SimulatedArbiter arbiter = this.template.arbiter;
+		if (arbiter != null || (inMemory && this.random.nextInt(4) > 0)) {
 			this.template.useDefaults();
 			this.template.usesFeatures = true;
 		}
@@ -84,6 +98,12 @@ public final class AutopilotRun {
 				}
 				this.fleet.later(this.random.nextDouble(this.random.nextBoolean() ? 0.4 : 2.5));
 				noteVoters();
+				if (arbiter != null && faulty && this.random.nextInt(4) == 0) {
+					arbiter.setMode(Mode.values()[this.random.nextInt(Mode.values().length)]);
+				}
+			}
+			if (arbiter != null) {
+				arbiter.setMode(Mode.RELIABLE);
 			}
 			settle(faulty);
 		});

@@ -2,10 +2,12 @@ package dev.viewstamped.simulator.autopilot;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Function;
+import java.util.function.LongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -40,24 +42,32 @@ class AutopilotSimulatorTests {
 	@Test
 	@DisabledIfSystemProperty(named = "seed", matches = ".+")
 	void everyRunReturnsToItsSize() {
+		runSeeds("Autopilot", (seed) -> new AutopilotRun(seed, false).run(), SITUATIONS);
+	}
+
+	/**
+	 * Perform the runs that the system properties select.
+	 * @param situations those that many runs must reach
+	 */
+	static void runSeeds(String name, LongFunction<Set<String>> run, List<String> situations) {
 		long first = Long.getLong("firstSeed", 1);
 		long seeds = Long.getLong("seeds", SEEDS);
 		SortedMap<Long, String> failures = new ConcurrentSkipListMap<>();
 		Map<String, Long> counts = LongStream.range(first, first + seeds).parallel().boxed().flatMap((seed) -> {
 			try {
-				return new AutopilotRun(seed, false).run().stream();
+				return run.apply(seed).stream();
 			}
 			catch (SimulationFailure ex) {
 				failures.put(seed, String.valueOf(ex.getMessage()).lines().findFirst().orElseThrow());
 				return Stream.empty();
 			}
 		}).collect(Collectors.groupingBy(Function.identity(), TreeMap::new, Collectors.counting()));
-		System.out.printf("Autopilot, seeds %d to %d: %d failed. Waits for an operator: %s%n%s%n", first,
+		System.out.printf("%s, seeds %d to %d: %d failed. Waits for an operator: %s%n%s%n", name, first,
 				first + seeds - 1, failures.size(), ServiceRule.Wait.summary(counts), counts);
 		assertThat(String.join("\n", failures.values())).as("failing seeds").isEmpty();
 		if (seeds >= COVERING_SEEDS) {
 			assertThat(counts.get("OPERATOR_NEEDED")).isLessThan(seeds / 4);
-			for (String situation : SITUATIONS) {
+			for (String situation : situations) {
 				assertThat(counts.getOrDefault(situation, 0L)).as("%s", situation)
 					.isGreaterThanOrEqualTo(seeds / RUNS_PER_SITUATION);
 			}

@@ -65,7 +65,7 @@ final class ContinuityChecker {
 	 * Record that the founders of a group have reported it as new and empty.
 	 */
 	void onFormed(GroupChecker group) {
-		this.origins.putIfAbsent(group, new Origin(null, true, false));
+		this.origins.putIfAbsent(group, new Origin(null, true, false, false));
 	}
 
 	/**
@@ -73,7 +73,7 @@ final class ContinuityChecker {
 	 */
 	void onRecovered(RecoveryOutcome.Recovered outcome) {
 		this.origins.put(this.fleet.group(outcome.groupId()),
-				new Origin(this.fleet.group(outcome.predecessor()), !outcome.complete(), !outcome.automatic()));
+				new Origin(this.fleet.group(outcome.predecessor()), !outcome.complete(), !outcome.automatic(), outcome.succession().takeover()));
 		if (!outcome.complete()) {
 			this.fleet.note("LOSS_REPORTED");
 		}
@@ -91,7 +91,33 @@ final class ContinuityChecker {
 				checkSessions(group, at.features());
 			}
 		}
+		for (GroupChecker later : this.origins.keySet()) {
+			if (hasTakenOver(later, group)) {
+				Applied kept = later.safety().canon(later.id()).get(opNumber);
+				check(kept != null && kept.command().equals(command), "S36-ONE-HISTORY", "'%s' is acknowledged after a takeover that lacks it", command);
+			}
+		}
 		this.writes.add(new Acknowledged(group, command, opNumber, this.fleet.nowNanos()));
+	}
+
+	/**
+	 * Check that a group does not answer a read that began after its successor had
+	 * acknowledged a write.
+	 */
+	void onRead(GroupChecker group, long invokedNanos) {
+		for (Acknowledged write : this.writes) {
+			check(write.group() == group || write.nanos() >= invokedNanos || !hasTakenOver(write.group(), group), "S36-ONE-HISTORY",
+					"a read misses '%s', which was written after a takeover", write.subject());
+		}
+	}
+
+	/**
+	 * Return whether only takeovers lead from one group to a later one.
+	 */
+	private boolean hasTakenOver(GroupChecker later, GroupChecker earlier) {
+		Origin origin = this.origins.get(later);
+		return origin != null && origin.takeover()
+				&& (origin.predecessor() == earlier || hasTakenOver(Objects.requireNonNull(origin.predecessor()), earlier));
 	}
 
 	private void checkWrites(GroupChecker group) {
@@ -191,7 +217,7 @@ final class ContinuityChecker {
 		}
 		boolean related = ancestry(group).contains(before.group());
 		boolean warned = !related && before.token() > nowMicros() + SKEW_MICROS;
-		boolean sideBySide = before.group() != group && before.group().hasServedBeside(group);
+		boolean sideBySide = before.group() != group && before.group().hasServedBeside(group) && !hasTakenOver(group, before.group());
 		check(token > before.token() || warned || sideBySide, "S35-FENCING", "'%s' has token %d after token %d", lock,
 				token, before.token());
 		check(!before.held().getAsBoolean() || sideBySide, "S35-ONE-HOLDER",
@@ -224,8 +250,9 @@ final class ContinuityChecker {
 	 * @param predecessor the group that it has replaced in a recovery, if any
 	 * @param reportsLoss whether it may lack acknowledged writes
 	 * @param byOperator whether an operator has asked for it, and has been told so
+	 * @param takeover whether an arbiter has allowed it
 	 */
-	private record Origin(@Nullable GroupChecker predecessor, boolean reportsLoss, boolean byOperator) {
+	private record Origin(@Nullable GroupChecker predecessor, boolean reportsLoss, boolean byOperator, boolean takeover) {
 	}
 
 	/**

@@ -139,7 +139,7 @@ final class Fleet {
 			steps.accept(this);
 		}
 		catch (AssertionError | RuntimeException ex) {
-			throw new SimulationFailure(this.options.seed(), "-Psimulate -Dtest=AutopilotSimulatorTests", this.options,
+			throw new SimulationFailure(this.options.seed(), "-Psimulate -Dtest=" + ((this.template.arbiter != null) ? "Arbiter" : "Autopilot") + "SimulatorTests", this.options,
 					this.log, this.time, ex);
 		}
 	}
@@ -248,6 +248,18 @@ final class Fleet {
 
 	long probeNanos() {
 		return this.random.nextLong(this.minProbeNanos, this.maxProbeNanos);
+	}
+
+	/**
+	 * Give the instances that start from now on the defaults of memory mode, locks,
+	 * sessions and a new arbiter.
+	 */
+	SimulatedArbiter useArbiter() {
+		SimulatedArbiter arbiter = new SimulatedArbiter(this);
+		this.template.useDefaults();
+		this.template.usesFeatures = true;
+		this.template.arbiter = arbiter;
+		return arbiter;
 	}
 
 	Template template() {
@@ -447,7 +459,7 @@ final class Fleet {
 	 * Return whether the network is partitioned, or a member is missing.
 	 */
 	boolean hasFaults() {
-		return this.partitioned || this.groups.values()
+		return this.partitioned || this.instances.stream().anyMatch(Instance::isPaused) || this.groups.values()
 			.stream()
 			.anyMatch((group) -> this.instances.stream().anyMatch((it) -> it.group() == group)
 					&& group.isMissingAMember());

@@ -43,6 +43,10 @@ record FleetOptions(long seed, int members, long replaceAfterNanos, boolean dura
 				random.nextInt(4) == 0, random.nextInt(4) == 0, random.nextBoolean() ? random.nextInt(5, 40) : 1000);
 	}
 
+	FleetOptions inMemory() {
+		return new FleetOptions(this.seed, this.members, this.replaceAfterNanos, false, this.leases, this.checkpointInterval);
+	}
+
 	FleetOptions withMembers(int count) {
 		return new FleetOptions(this.seed, count, this.replaceAfterNanos, this.durable, this.leases,
 				this.checkpointInterval);
@@ -63,7 +67,7 @@ record FleetOptions(long seed, int members, long replaceAfterNanos, boolean dura
 			.withUpgrades(new UpgradeOptions(new Build(new Versions(Versions.NEWEST_PROTOCOL, release), release + ".0"),
 					2 * SECOND, true))
 			.withAutopilot(new AutopilotOptions(template.members, this.replaceAfterNanos, DRAIN_TIMEOUT_NANOS, location,
-					false, null))
+					false, null, template.arbiter))
 			.withContinuationOnStateLoss(template.continuesOnStateLoss);
 	}
 

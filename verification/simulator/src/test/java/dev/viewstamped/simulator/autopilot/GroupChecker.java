@@ -93,6 +93,11 @@ final class GroupChecker {
 
 	private boolean hasYielded;
 
+	private boolean takenOver;
+
+	/** Whether a successor has claimed to have every acknowledged command. */
+	private boolean continued;
+
 	/** The log of the survivor from which a recovery has built this group, if any. */
 	private @Nullable Inheritance inheritance;
 
@@ -208,6 +213,7 @@ final class GroupChecker {
 	private void onApplied(Membership next, ReplicaReport report) {
 		Configuration old = next.oldConfiguration();
 		if (old != null && next.epoch() > Objects.requireNonNull(this.membership).epoch()) {
+			check(!this.takenOver, "S30-PREDECESSOR-ENDS", "the group enters %s after a takeover", next);
 			check(next.checkedEpoch() >= old.epoch(), "S31-ONE-CHANGE", "%s follows an incomplete change", next);
 			int size = this.fleet.template().members;
 			check(next.configuration().size() <= Math.max(size, old.size()), "S31-SIZE", "%s is too large", next);
@@ -317,10 +323,11 @@ final class GroupChecker {
 		RecoveryOutcome.Recovered outcome = successor.outcome();
 		this.fleet.log().note(survivor + " founds " + outcome);
 		this.fleet.note(outcome.automatic() ? "CONTINUED" : "RECOVERED_BY_OPERATOR");
+		checkSuccessor(outcome, own);
 		this.ended = true;
 
 		this.fleet.continuity().onRecovered(outcome);
-		this.fleet.group(outcome.groupId()).inheritance = new Inheritance(this, own.position());
+		this.fleet.group(outcome.groupId()).inheritance = new Inheritance(this, own.position(), outcome.complete());
 		List<Entry> unapplied = (own.inside().status() != Status.RECOVERING) ? own.inside().unappliedCommands()
 				: this.fleet.volume(survivor.host()).unappliedCommands();
 		CanonicalLog canon = this.safety.canon(this.id);
@@ -352,6 +359,24 @@ final class GroupChecker {
 			}
 		}
 		this.fleet.group(outcome.groupId()).safety.inherit(successor, kept);
+	}
+
+	/**
+	 * Check that a takeover is the only lossless continuation of this group, and that the
+	 * group can commit nothing more.
+	 */
+	private void checkSuccessor(RecoveryOutcome.Recovered outcome, HostedReplica own) {
+		boolean takeover = outcome.succession().takeover();
+		check(!outcome.complete() || !(this.takenOver || (takeover && this.continued)), "S30-ONE-SUCCESSOR",
+				"%s is the second complete successor", outcome);
+		this.takenOver |= takeover;
+		this.continued |= outcome.complete();
+		if (takeover) {
+			this.fleet.note("TAKEOVER");
+			Configuration voters = Objects.requireNonNull(this.membership).configuration();
+			check(voters.epoch() <= own.inside().epoch() && own.inside().membership().configuration().size() == 2
+					&& own.replica().isMember(), "S30-PREDECESSOR-ENDS", "member %d takes over from %s", own.memberId(), voters);
+		}
 	}
 
 	private static Applied asApplied(Entry entry) {
@@ -416,7 +441,7 @@ final class GroupChecker {
 	 */
 	boolean hasInherited(HostedReplica replica) {
 		return this.inheritance != null && this.inheritance.from() == replica.group()
-				&& replica.position().compareTo(this.inheritance.position()) <= 0;
+				&& (this.inheritance.complete() || replica.position().compareTo(this.inheritance.position()) <= 0);
 	}
 
 	boolean isMissingAMember() {
@@ -453,7 +478,7 @@ final class GroupChecker {
 		return this.ended || this.hasLostMajority || (this.membership == null && this.fleet.hasHadExits());
 	}
 
-	private record Inheritance(GroupChecker from, Viewstamp position) {
+	private record Inheritance(GroupChecker from, Viewstamp position, boolean complete) {
 	}
 
 }

@@ -1,6 +1,7 @@
 package dev.viewstamped.simulator.autopilot;
 
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.UUID;
@@ -17,6 +18,7 @@ import dev.viewstamped.internal.protocol.model.Member;
 import dev.viewstamped.internal.protocol.replica.Replica;
 import dev.viewstamped.internal.protocol.replica.ReplicaChangeDetector;
 import dev.viewstamped.internal.protocol.replica.ReplicaInternals;
+import dev.viewstamped.internal.protocol.replica.port.BackgroundExecutor;
 import dev.viewstamped.internal.protocol.replica.port.Condition;
 import dev.viewstamped.internal.protocol.replica.port.Ending;
 import dev.viewstamped.internal.protocol.replica.port.Network;
@@ -83,8 +85,10 @@ final class HostedReplica implements Network, ClientNetwork {
 		if (features != null) {
 			features.service().restore(0, Snapshot.EMPTY);
 		}
+		BackgroundExecutor background = this.process.background(SECOND / 500);
+		SimulatedArbiter arbiter = (SimulatedArbiter) Objects.requireNonNull(options.autopilot()).arbiter();
 		this.replica = new Replica(options, this, this.process.clock(), random.split(), stateMachine,
-				this.process.background(SECOND / 500), storage);
+				(arbiter != null) ? arbiter.around(background) : background, storage);
 		this.inside = ReplicaInternals.of(this.replica);
 		this.changes = new ReplicaChangeDetector(this.replica);
 		this.client = new ClientSession(

@@ -57,6 +57,8 @@ final class Instance implements SimulatedNode.Environment {
 
 	private boolean eligible;
 
+	private boolean paused;
+
 	private @Nullable HostedReplica replica;
 
 	private @Nullable HostedReplica lastWithState;
@@ -99,6 +101,10 @@ final class Instance implements SimulatedNode.Environment {
 
 	private void tick() {
 		if (!isUp()) {
+			return;
+		}
+		if (this.paused) {
+			this.fleet.events().after(TICK_NANOS, this::tick);
 			return;
 		}
 		if (this.replica != null) {
@@ -203,6 +209,26 @@ final class Instance implements SimulatedNode.Environment {
 		int memberId = memberId();
 		kill();
 		this.fleet.closeAt(this.host, memberId);
+	}
+
+	/**
+	 * Pause the replica, as a long garbage collection would.
+	 */
+	void pause(double seconds) {
+		if (!this.paused) {
+			this.paused = true;
+			this.process.loop().pause();
+			this.fleet.events().after((long) (seconds * SECOND), () -> {
+				this.paused = false;
+				if (isUp()) {
+					this.process.loop().resume();
+				}
+			});
+		}
+	}
+
+	boolean isPaused() {
+		return this.paused;
 	}
 
 	/**

@@ -1,5 +1,7 @@
 package dev.viewstamped.simulator.autopilot;
 
+import org.jspecify.annotations.Nullable;
+
 /**
  * The settings of the instances that start from now on.
  */
@@ -27,6 +29,9 @@ final class Template {
 	boolean continuesOnStateLoss;
 
 	boolean firstRollout;
+
+	/** The arbiter of the instances, if they have one. */
+	@Nullable SimulatedArbiter arbiter;
 
 	/** Whether the application uses locks and HTTP sessions. */
 	boolean usesFeatures;

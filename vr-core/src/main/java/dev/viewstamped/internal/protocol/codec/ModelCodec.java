@@ -186,13 +186,17 @@ public final class ModelCodec {
 			out.writeBoolean(succession.complete());
 			out.writeNumber(succession.outOfContactNanos());
 			out.writeBoolean(succession.sessionsEnded());
+			out.writeBoolean(succession.takeover());
+			out.writeNumber(ancestry.complete());
 		}
 	}
 
 	public static GroupAncestry readAncestry(ByteReader in) throws MalformedDataException {
 		List<UUID> groupIds = in.readList(GroupAncestry.MAX_GROUPS, ByteReader::readUuid);
-		return new GroupAncestry(groupIds, in.readList(MAX_LISTED_MEMBERS, ModelCodec::readMember), groupIds.isEmpty()
-				? null : new Succession(readViewstamp(in), in.readBoolean(), in.readNumber(), in.readBoolean()));
+		List<Member> absent = in.readList(MAX_LISTED_MEMBERS, ModelCodec::readMember);
+		return groupIds.isEmpty() ? new GroupAncestry(groupIds, absent, null, 0) : new GroupAncestry(groupIds, absent,
+				new Succession(readViewstamp(in), in.readBoolean(), in.readNumber(), in.readBoolean(), in.readBoolean()),
+				in.readNumber(1 << GroupAncestry.MAX_GROUPS));
 	}
 
 	public static Membership readMembership(ByteReader in) throws MalformedDataException {

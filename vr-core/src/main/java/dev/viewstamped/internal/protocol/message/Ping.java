@@ -1,9 +1,12 @@
 package dev.viewstamped.internal.protocol.message;
 
+import java.util.UUID;
+
 import dev.viewstamped.internal.protocol.model.Build;
 import dev.viewstamped.internal.protocol.model.Holdings;
 import dev.viewstamped.internal.protocol.model.Lifecycle;
 import dev.viewstamped.internal.protocol.model.Obstacle;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Heartbeat between members, answered by {@link Pong}. It is not in the paper, and lets
@@ -22,10 +25,11 @@ import dev.viewstamped.internal.protocol.model.Obstacle;
  * @param sentAtNanos the sender's monotonic clock, which the response echoes
  * @param holdings whether the sender is a witness, and which committed log entries it can
  * supply
+ * @param arbiterToken identifies the arbiter that the sender has checked, if any
  */
 public record Ping(Header header, boolean normal, Lifecycle lifecycle, String location, Obstacle obstacle,
 		boolean stalling, Build build, long stateQuotaBytes, long sentAtNanos,
-		Holdings holdings) implements PeerMessage {
+		Holdings holdings, @Nullable UUID arbiterToken) implements PeerMessage {
 
 	@Override
 	public Kind kind() {

@@ -16,11 +16,13 @@ import org.jspecify.annotations.Nullable;
  * order of ID. They keep their IDs, and become members again without an operator
  * @param succession what the group has inherited, or {@code null} if it has no
  * predecessor
+ * @param complete a bit for each of the {@link #predecessors()}, starting with the lowest,
+ * which is set if its successor has kept all of its acknowledged commands
  */
-public record GroupAncestry(List<UUID> groupIds, List<Member> absent, @Nullable Succession succession) {
+public record GroupAncestry(List<UUID> groupIds, List<Member> absent, @Nullable Succession succession, int complete) {
 
 	/** The ancestry of a group that was bootstrapped or restored. */
-	public static final GroupAncestry NONE = new GroupAncestry(List.of(), List.of(), null);
+	public static final GroupAncestry NONE = new GroupAncestry(List.of(), List.of(), null, 0);
 
 	/** The maximum number of group IDs. Earlier predecessors are forgotten. */
 	public static final int MAX_GROUPS = 16;
@@ -36,7 +38,7 @@ public record GroupAncestry(List<UUID> groupIds, List<Member> absent, @Nullable 
 	public GroupAncestry succeededBy(UUID successor, UUID own, List<Member> absentMembers, Succession inherited) {
 		return new GroupAncestry(
 				Stream.concat(Stream.of(successor, own), predecessors().stream()).limit(MAX_GROUPS).toList(),
-				absentMembers, inherited);
+				absentMembers, inherited, (this.complete << 1 | (inherited.complete() ? 1 : 0)) & ((1 << (MAX_GROUPS - 1)) - 1));
 	}
 
 	/**
@@ -47,12 +49,14 @@ public record GroupAncestry(List<UUID> groupIds, List<Member> absent, @Nullable 
 	}
 
 	/**
-	 * Return whether this group directly replaced the given group in a forced recovery,
-	 * and started from a log that is at least as recent as the given position.
+	 * Return whether a replica of the given group loses nothing by joining this one. That
+	 * is so if a successor has kept every acknowledged command of that group, or if this
+	 * group has directly replaced it with a log that is as recent as the replica's.
 	 */
 	public boolean hasInherited(UUID groupId, Viewstamp logPosition) {
-		return this.succession != null && predecessors().indexOf(groupId) == 0
-				&& logPosition.compareTo(this.succession.position()) <= 0;
+		int index = predecessors().indexOf(groupId);
+		return index >= 0 && this.succession != null && ((this.complete >> index & 1) == 1
+				|| (index == 0 && logPosition.compareTo(this.succession.position()) <= 0));
 	}
 
 	public boolean isAbsent(int memberId) {
@@ -68,7 +72,7 @@ public record GroupAncestry(List<UUID> groupIds, List<Member> absent, @Nullable 
 		List<Member> remaining = this.absent.stream().filter((member) -> !next.contains(member.memberId())).toList();
 		boolean onlyReturns = next.size() == before.size() + this.absent.size() - remaining.size()
 				&& before.members().stream().allMatch((member) -> next.contains(member.memberId()));
-		return new GroupAncestry(this.groupIds, onlyReturns ? remaining : List.of(), this.succession);
+		return new GroupAncestry(this.groupIds, onlyReturns ? remaining : List.of(), this.succession, this.complete);
 	}
 
 }

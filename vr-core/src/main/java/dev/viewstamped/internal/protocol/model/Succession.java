@@ -11,7 +11,9 @@ import dev.viewstamped.Viewstamp;
  * survivor, or 0 if the log is complete
  * @param sessionsEnded whether HTTP sessions and login tokens were removed, because they
  * may have been revoked in that time
+ * @param takeover whether the survivor was one of two voters, and an arbiter let it
+ * continue without the consent of the other
  */
-public record Succession(Viewstamp position, boolean complete, long outOfContactNanos, boolean sessionsEnded) {
+public record Succession(Viewstamp position, boolean complete, long outOfContactNanos, boolean sessionsEnded, boolean takeover) {
 
 }

@@ -205,7 +205,7 @@ class JoinerTests {
 		found(0, Groups.location(GROUP, 0, 0, 0, 1, 2));
 		Configuration alone = new Configuration(1, List.of(new Member(0, "survivor:8080")));
 		GroupAncestry ancestry = GroupAncestry.NONE.succeededBy(ClientFixture.OTHER_GROUP, GROUP, List.of(),
-				new Succession(Viewstamp.ZERO, false, 0, false));
+				new Succession(Viewstamp.ZERO, false, 0, false, false));
 		found(0, new GroupLocation(ClientFixture.OTHER_GROUP, new Membership(alone, List.of(0L), null,
 				new Viewstamp(0, 0, 9), List.of(), 3, 0, Versions.FIRST, ancestry), 0));
 		assertThat(this.network.followed()).last().isEqualTo(List.of(0));

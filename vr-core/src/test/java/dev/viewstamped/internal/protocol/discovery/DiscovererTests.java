@@ -219,7 +219,7 @@ class DiscovererTests {
 
 	private Discoverer discoverer() {
 		return new Discoverer(new DiscoveryOptions(3, this.firstRollout, false, this.continues),
-				new AutopilotOptions(3, 0, 0, "", false, null), new UUID(0, 1));
+				new AutopilotOptions(3, 0, 0, "", false, null, null), new UUID(0, 1));
 	}
 
 	private void start(String... addresses) {
@@ -260,7 +260,7 @@ class DiscovererTests {
 		GroupAncestry ancestry = GroupAncestry.NONE;
 		for (UUID predecessor : predecessors) {
 			ancestry = ancestry.succeededBy(id, predecessor, List.of(),
-					new Succession(Viewstamp.ZERO, false, 0, false));
+					new Succession(Viewstamp.ZERO, false, 0, false, false));
 		}
 		return new GroupSummary(id, ancestry, 1, true, List.of(), hasQuorum, false, Viewstamp.ZERO, Map.of());
 	}

@@ -224,7 +224,7 @@ class NodeSettings {
 			.withBackup(backup())
 			.withAutopilot(new AutopilotOptions(discovery.members(), discovery.replaceAfter().toNanos(),
 					this.properties.drain().timeout().toNanos(),
-					Objects.requireNonNullElse(discovery.location(), "").strip(), false, null))
+					Objects.requireNonNullElse(discovery.location(), "").strip(), false, null, null))
 			.withContinuationOnStateLoss((this.properties.onStateLoss() != null)
 					? this.properties.onStateLoss() == VrProperties.OnStateLoss.CONTINUE
 					: inMemory && this.properties.bootstrap() != Bootstrap.NEVER);

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 
 import dev.viewstamped.internal.protocol.message.Ping;
 import dev.viewstamped.internal.protocol.message.Pong;
@@ -56,6 +57,8 @@ public final class FailureDetector {
 	private long lastStandbyPingNanos = NEVER;
 
 	private Obstacle ownObstacle = Obstacle.NONE;
+
+	private @Nullable UUID ownArbiterToken;
 
 	private boolean mixedReleases;
 
@@ -242,6 +245,17 @@ public final class FailureDetector {
 		return (peer.obstacle == Obstacle.NONE && outsideView) ? Obstacle.NO_PRIMARY : peer.obstacle;
 	}
 
+	/**
+	 * Record which arbiter this replica has checked, for its next pings.
+	 */
+	public void announceArbiterToken(UUID token) {
+		this.ownArbiterToken = token;
+	}
+
+	public @Nullable UUID arbiterToken(int memberId) {
+		return peer(memberId).arbiterToken;
+	}
+
 	public boolean isStalling(int memberId) {
 		return peer(memberId).stalling;
 	}
@@ -284,6 +298,7 @@ public final class FailureDetector {
 		peer.pingNanos = this.state.nowNanos();
 		peer.lifecycle = ping.lifecycle();
 		peer.location = ping.location();
+		peer.arbiterToken = ping.arbiterToken();
 		peer.obstacle = ping.obstacle();
 		peer.stalling = ping.stalling();
 		peer.normalView = ping.normal() ? ping.header().view() : -1;
@@ -346,7 +361,7 @@ public final class FailureDetector {
 			send(new Ping(this.state.header(), this.state.isNormal(), this.ownLifecycle, location(this.state.self()),
 					this.ownObstacle, this.state.stalls().isStalling(this.state.nowNanos()),
 					this.state.options().upgrades().build(), quotaBytes, this.state.nowNanos(),
-					this.state.witnesses().own()));
+					this.state.witnesses().own(), this.ownArbiterToken));
 		}
 	}
 

@@ -1,5 +1,7 @@
 package dev.viewstamped.internal.protocol.replica.core;
 
+import java.util.UUID;
+
 import dev.viewstamped.internal.protocol.model.Build;
 import dev.viewstamped.internal.protocol.model.Holdings;
 import dev.viewstamped.internal.protocol.model.Lifecycle;
@@ -76,6 +78,9 @@ public final class Peer {
 	 * The view in which the peer was normal at its last ping, or -1 if it was not normal.
 	 */
 	long normalView = -1;
+
+	/** The token of the arbiter in the peer's last ping. */
+	@Nullable UUID arbiterToken;
 
 	/** Why the peer did not acknowledge entries at its last ping. */
 	Obstacle obstacle = Obstacle.NONE;

@@ -1,5 +1,6 @@
 package dev.viewstamped.internal.protocol.replica.port;
 
+import dev.viewstamped.internal.spi.arbiter.Arbiter;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,18 +17,24 @@ import org.jspecify.annotations.Nullable;
  * one
  * @param inventory proves which instances are gone, or {@code null} if the platform
  * cannot
+ * @param arbiter lets one of two voters continue alone, or {@code null} if there is none
  */
 public record AutopilotOptions(int members, long replaceAfterNanos, long drainTimeoutNanos, String location,
-		boolean provisional, @Nullable InstanceInventory inventory) {
+		boolean provisional, @Nullable InstanceInventory inventory, @Nullable Arbiter arbiter) {
 
 	public AutopilotOptions withInventory(InstanceInventory newInventory) {
 		return new AutopilotOptions(this.members, this.replaceAfterNanos, this.drainTimeoutNanos, this.location,
-				this.provisional, newInventory);
+				this.provisional, newInventory, this.arbiter);
+	}
+
+	public AutopilotOptions withArbiter(Arbiter newArbiter) {
+		return new AutopilotOptions(this.members, this.replaceAfterNanos, this.drainTimeoutNanos, this.location,
+				this.provisional, this.inventory, newArbiter);
 	}
 
 	public AutopilotOptions withProvisional(boolean isProvisional) {
 		return new AutopilotOptions(this.members, this.replaceAfterNanos, this.drainTimeoutNanos, this.location,
-				isProvisional, this.inventory);
+				isProvisional, this.inventory, this.arbiter);
 	}
 
 }

@@ -43,6 +43,13 @@ public interface BackgroundExecutor {
 	}
 
 	/**
+	 * Return the executor for calls of the arbiter, which block for seconds if it is down.
+	 */
+	default BackgroundExecutor forArbiter() {
+		return forCommands();
+	}
+
+	/**
 	 * Return the executor for queries, which run concurrently and in any order.
 	 */
 	default BackgroundExecutor forQueries() {

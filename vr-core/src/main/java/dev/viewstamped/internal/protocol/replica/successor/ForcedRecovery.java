@@ -33,6 +33,7 @@ import dev.viewstamped.internal.protocol.replica.core.FailureDetector;
 import dev.viewstamped.internal.protocol.replica.core.ReplicaState;
 import dev.viewstamped.internal.protocol.replica.epoch.Epochs;
 import dev.viewstamped.internal.protocol.replica.epoch.Readmission;
+import dev.viewstamped.internal.protocol.replica.port.ArbiterReport;
 import dev.viewstamped.internal.protocol.replica.port.AutopilotOptions;
 import dev.viewstamped.internal.protocol.replica.port.BackgroundExecutor;
 import dev.viewstamped.internal.protocol.replica.port.InstanceInventory;
@@ -44,6 +45,7 @@ import dev.viewstamped.internal.protocol.replica.port.RecoveryReport;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaOptions;
 import dev.viewstamped.internal.protocol.replica.port.Status;
 import dev.viewstamped.internal.protocol.replica.port.Successor;
+import dev.viewstamped.internal.protocol.replica.read.LeaseGrant;
 import dev.viewstamped.internal.protocol.state.StateLayout;
 import org.jspecify.annotations.Nullable;
 
@@ -63,6 +65,8 @@ import org.jspecify.annotations.Nullable;
  * If there is an {@link InstanceInventory}, an automatic recovery takes one before the
  * election and one after it. They must be equal, or else the state could have moved to an
  * instance that was not asked.
+ * <p>
+ * A {@link Takeover} needs no election, and uses only the second half.
  */
 public final class ForcedRecovery {
 
@@ -91,6 +95,10 @@ public final class ForcedRecovery {
 
 	private final ContactWatch contact;
 
+	private final LeaseGrant grant;
+
+	private final @Nullable Takeover takeover;
+
 	/** The IDs of the replicas that, according to discovery, no longer hold any state. */
 	private Set<Integer> vanished = Set.of();
 
@@ -108,7 +116,7 @@ public final class ForcedRecovery {
 	private @Nullable Successor successor;
 
 	public ForcedRecovery(ReplicaState state, FailureDetector failureDetector, Checkpoints checkpoints, Epochs epochs,
-			SuccessorVoter voter, BooleanSupplier lagging, StateLayout layout, BackgroundExecutor background) {
+			SuccessorVoter voter, LeaseGrant grant, BooleanSupplier lagging, StateLayout layout, BackgroundExecutor background) {
 		this.state = state;
 		this.failureDetector = failureDetector;
 		this.checkpoints = checkpoints;
@@ -117,6 +125,10 @@ public final class ForcedRecovery {
 		this.layout = layout;
 		this.background = background;
 		this.contact = new ContactWatch(state, failureDetector, lagging);
+		this.grant = grant;
+		AutopilotOptions autopilot = state.options().autopilot();
+		this.takeover = (autopilot == null || autopilot.arbiter() == null) ? null : new Takeover(state, failureDetector, epochs,
+				this.contact, new Arbitration(state, failureDetector, autopilot.arbiter(), background.forArbiter()));
 		postpone(AUTOMATIC_AFTER_TIMEOUTS);
 	}
 
@@ -125,7 +137,9 @@ public final class ForcedRecovery {
 	 * {@code null} until its state has been built.
 	 */
 	public @Nullable Successor successor() {
-		return this.successor;
+		// After a takeover, the other voter may still read on a lease from this replica
+		boolean waits = this.successor != null && this.successor.outcome().succession().takeover() && this.grant.isBinding();
+		return waits ? null : this.successor;
 	}
 
 	/**
@@ -155,7 +169,12 @@ public final class ForcedRecovery {
 	public RecoveryReport report() {
 		// Omit the last refusal once the replica has stopped, as it no longer retries
 		boolean obsolete = this.latest instanceof Refused && this.state.status() == Status.STOPPED;
-		return new RecoveryReport(this.state.participants().membership().ancestry(), obsolete ? null : this.latest);
+		RecoveryOutcome outcome = obsolete ? null : this.latest;
+		ArbiterReport arbiter = (this.takeover != null) ? this.takeover.arbitration().report() : null;
+		if (arbiter != null && arbiter.lost() && outcome instanceof Refused it && it.reason() == Reason.SILENT) {
+			outcome = new Refused(Reason.TAKEN_OVER, it.replicas());
+		}
+		return new RecoveryReport(this.state.participants().membership().ancestry(), outcome, arbiter);
 	}
 
 	/**
@@ -215,7 +234,7 @@ public final class ForcedRecovery {
 		Configuration last = surviving.lastMembership().configuration();
 		found(this.attempt, surviving, successorId(surviving), last,
 				last.members().stream().map(Member::memberId).toList(),
-				new Succession(copy.position(), false, this.state.nowNanos() - copy.caughtUpNanos(), true));
+				new Succession(copy.position(), false, this.state.nowNanos() - copy.caughtUpNanos(), true, false));
 	}
 
 	/**
@@ -229,12 +248,29 @@ public final class ForcedRecovery {
 
 	public void tick() {
 		this.contact.tick();
+		if (this.takeover != null && !hasLeftGroup()) {
+			tickTakeover(this.takeover);
+		}
 		Attempt current = this.attempt;
 		if (current == null) {
 			tickAutomatic();
 		}
 		else if (current.election != null && !current.electionEnded) {
 			proceed(current, current.election);
+		}
+		else if (current.election != null && current.claiming && !awaitsClaim(current, current.election)) {
+			current.claiming = false;
+			confirm(current, current.election);
+		}
+	}
+
+	private void tickTakeover(Takeover policy) {
+		policy.tick();
+		if (policy.isDue() && (this.attempt == null || this.attempt.automatic)) {
+			SurvivingState surviving = this.checkpoints.captureWithLog();
+			this.attempt = new Attempt(true, Set.of(), (outcome) -> this.latest = outcome);
+			found(this.attempt, surviving, successorId(surviving), this.state.configuration(), List.of(policy.other()),
+					new Succession(this.state.logPosition(), true, 0, false, true));
 		}
 	}
 
@@ -386,7 +422,8 @@ public final class ForcedRecovery {
 	 * and only this replica is eligible to be the primary.
 	 */
 	private boolean takesPrecedenceOver(ProposeSuccessor automatic) {
-		if (this.attempt != null && !this.attempt.automatic) {
+		if ((this.attempt != null && !this.attempt.automatic)
+				|| (this.takeover != null && this.takeover.precedesRecoveryOf(automatic.header().from()))) {
 			return true;
 		}
 		return triesAutomatically() && this.state.kind() == MemberKind.FULL
@@ -433,6 +470,42 @@ public final class ForcedRecovery {
 		if (refuses(election)) {
 			return;
 		}
+		Arbitration arbitration = arbitrationOf(election);
+		if (arbitration == null) {
+			confirm(current, election);
+			return;
+		}
+		arbitration.claim(election.latestConfiguration().epoch());
+		current.claiming = true;
+		current.deadlineNanos = this.state.nowNanos() + ELECTION_TIMEOUTS * this.state.timing().viewChangeTimeoutNanos();
+	}
+
+	/**
+	 * Return the arbitration if a voter of the old group may have taken over. That voter
+	 * may since have restarted and consented, so only a claim shows that it has not.
+	 */
+	private @Nullable Arbitration arbitrationOf(SuccessorElection election) {
+		return (this.takeover != null && Takeover.appliesTo(election.latestConfiguration())) ? this.takeover.arbitration() : null;
+	}
+
+	/**
+	 * Return whether to keep waiting for the arbiter. An operator's recovery does not wait
+	 * for long, and its log then counts as incomplete.
+	 */
+	private boolean awaitsClaim(Attempt current, SuccessorElection election) {
+		Arbitration arbitration = Objects.requireNonNull(arbitrationOf(election));
+		long epoch = election.latestConfiguration().epoch();
+		if (this.state.epoch() > epoch) {
+			return false;
+		}
+		arbitration.claim(epoch);
+		return arbitration.verdict(epoch) == null && (current.automatic ? triesAutomatically() : this.state.nowNanos() - current.deadlineNanos < 0);
+	}
+
+	/**
+	 * Decide, unless the instances or the votes have changed since the election began.
+	 */
+	private void confirm(Attempt current, SuccessorElection election) {
 		takeInventory(current, (instances) -> {
 			if (!Objects.equals(instances, current.instances)) {
 				refuse(new Refused(Reason.BUSY));
@@ -478,15 +551,17 @@ public final class ForcedRecovery {
 	 * automatic recovery ends all HTTP sessions, because a lost command may be a logout.
 	 */
 	private Succession succession(Attempt current, SuccessorElection election, SurvivingState surviving) {
-		boolean mayHaveSuccessor = !election.haveLogs(this.contact.supported());
+		Arbitration arbitration = arbitrationOf(election);
+		boolean mayHaveSuccessor = !election.haveLogs(this.contact.supported())
+				|| (arbitration != null && arbitration.verdict(election.latestConfiguration().epoch()) != Arbitration.Verdict.WON);
 		Viewstamp position = this.voter.ownVote(election.proposal().successor()).position();
 		if (election.isLogComplete() && !mayHaveSuccessor) {
-			return new Succession(position, true, 0, false);
+			return new Succession(position, true, 0, false, false);
 		}
 		long nanos = this.contact.knowsAgeOfLog() ? this.contact.outOfContactNanos(mayHaveSuccessor)
 				: Math.max(0, wallClockNanos() - surviving.timestampNanos());
 		return new Succession(position, false, nanos,
-				current.automatic && nanos > this.state.timing().viewChangeTimeoutNanos());
+				current.automatic && nanos > this.state.timing().viewChangeTimeoutNanos(), false);
 	}
 
 	private long wallClockNanos() {
@@ -601,6 +676,9 @@ public final class ForcedRecovery {
 		 * Whether voting has ended. This replica then consents to no other recovery.
 		 */
 		private boolean electionEnded;
+
+		/** Whether the arbiter's verdict is awaited. */
+		private boolean claiming;
 
 		/** Whether the election has succeeded. */
 		private boolean founding;

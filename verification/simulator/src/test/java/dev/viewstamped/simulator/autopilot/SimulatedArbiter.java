@@ -1,0 +1,186 @@
+package dev.viewstamped.simulator.autopilot;
+
+import java.util.SplittableRandom;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+import dev.viewstamped.internal.protocol.replica.port.BackgroundExecutor;
+import dev.viewstamped.internal.spi.arbiter.Arbiter;
+import dev.viewstamped.simulator.EventQueue;
+
+import static dev.viewstamped.simulator.autopilot.FleetOptions.SECOND;
+import static dev.viewstamped.simulator.check.InvariantViolation.check;
+
+/**
+ * A database row that all instances of a {@link Fleet} reach, whatever the partitions
+ * between them. A call takes effect even if its process ends meanwhile.
+ */
+final class SimulatedArbiter implements Arbiter {
+
+	private final Fleet fleet;
+
+	private final SplittableRandom random;
+
+	private Row row = new Row("0", "");
+
+	private Mode mode = Mode.RELIABLE;
+
+	private int writes;
+
+	SimulatedArbiter(Fleet fleet) {
+		this.fleet = fleet;
+		this.random = new SplittableRandom(fleet.options().seed() ^ 0xA2B17E2);
+	}
+
+	void setMode(Mode next) {
+		this.fleet.log().note("the arbiter is " + next);
+		this.mode = next;
+	}
+
+	Mode mode() {
+		return this.mode;
+	}
+
+	/**
+	 * Delete the row, as an operator might.
+	 */
+	void clear() {
+		this.fleet.log().note("the arbiter's row is deleted");
+		store("");
+	}
+
+	String text() {
+		return this.row.text();
+	}
+
+	/**
+	 * Return whether any replica has claimed an epoch of a group.
+	 */
+	boolean hasClaim(GroupChecker group, long epoch) {
+		return text().lines().anyMatch((line) -> line.startsWith(group.id().toString()) && line.contains(" " + epoch + " "));
+	}
+
+	@Override
+	public Row read() {
+		failIf(this.mode == Mode.DOWN || isLost());
+		return this.row;
+	}
+
+	@Override
+	public boolean replace(Row expected, String text) {
+		failIf(this.mode == Mode.DOWN || this.mode == Mode.READ_ONLY);
+		if (isLost()) {
+			this.fleet.note("LATE_WRITE");
+			this.fleet.events().after(this.random.nextLong(20 * SECOND), () -> compareAndSet(expected, text));
+			failIf(true);
+		}
+		boolean replaced = compareAndSet(expected, text);
+		if (replaced && (this.mode == Mode.NO_REPLIES || isLost())) {
+			this.fleet.note("REPLY_LOST");
+			failIf(true);
+		}
+		return replaced;
+	}
+
+	private boolean compareAndSet(Row expected, String text) {
+		boolean current = expected.version().equals(this.row.version());
+		if (current) {
+			store(text);
+		}
+		return current;
+	}
+
+	private void store(String text) {
+		check(text.length() <= MAX_LENGTH, "S36-ROW-SIZE", "the row has %d characters", text.length());
+		this.row = new Row(Integer.toString(++this.writes), text);
+	}
+
+	private boolean isLost() {
+		return this.mode == Mode.LOSSY && this.random.nextInt(4) == 0;
+	}
+
+	private static void failIf(boolean fails) {
+		if (fails) {
+			throw new IllegalStateException("The database does not answer");
+		}
+	}
+
+	/**
+	 * Add the delays of the arbiter to the executor of an incarnation.
+	 */
+	BackgroundExecutor around(BackgroundExecutor background) {
+		return new BackgroundExecutor() {
+
+			@Override
+			public <T> void run(Supplier<T> work, Consumer<T> done, Consumer<Throwable> failed) {
+				background.run(work, done, failed);
+			}
+
+			@Override
+			public BackgroundExecutor forQueries() {
+				return background.forQueries();
+			}
+
+			@Override
+			public BackgroundExecutor forArbiter() {
+				return new Connection(background.forQueries());
+			}
+
+		};
+	}
+
+	private long delayNanos() {
+		return this.random.nextLong((this.mode == Mode.SLOW || this.mode == Mode.DOWN) ? 2 * SECOND : SECOND / 100);
+	}
+
+	enum Mode {
+
+		RELIABLE,
+
+		/** Each request and each reply takes up to two seconds. */
+		SLOW,
+
+		/** Some calls fail: without an effect, after their effect, or long before it. */
+		LOSSY,
+
+		/** Each write takes effect, and then fails. */
+		NO_REPLIES,
+
+		READ_ONLY,
+
+		DOWN
+
+	}
+
+	private final class Connection implements BackgroundExecutor {
+
+		private final BackgroundExecutor results;
+
+		Connection(BackgroundExecutor results) {
+			this.results = results;
+		}
+
+		@Override
+		public <T> void run(Supplier<T> work, Consumer<T> done, Consumer<Throwable> failed) {
+			EventQueue events = SimulatedArbiter.this.fleet.events();
+			events.after(delayNanos(), () -> {
+				Supplier<T> outcome = outcomeOf(work);
+				events.after(delayNanos(), () -> this.results.run(outcome, done, failed));
+			});
+		}
+
+		private static <T> Supplier<T> outcomeOf(Supplier<T> work) {
+			try {
+				T result = work.get();
+				return () -> result;
+			}
+			catch (IllegalStateException ex) {
+				return () -> {
+					throw ex;
+				};
+			}
+		}
+
+	}
+
+}

@@ -1,0 +1,133 @@
+package dev.viewstamped.internal.protocol.replica.successor;
+
+import java.util.Set;
+
+import dev.viewstamped.internal.protocol.model.Configuration;
+import dev.viewstamped.internal.protocol.model.Member;
+import dev.viewstamped.internal.protocol.replica.core.FailureDetector;
+import dev.viewstamped.internal.protocol.replica.core.Peer;
+import dev.viewstamped.internal.protocol.replica.core.ReplicaState;
+import dev.viewstamped.internal.protocol.replica.epoch.Epochs;
+import dev.viewstamped.internal.protocol.replica.successor.Arbitration.Verdict;
+
+/**
+ * Decides when one of two voters continues without the other. Not in the paper.
+ * <p>
+ * Two voters commit and read only together. Each therefore has every acknowledged command,
+ * and ends the group by leaving it. A survivor lacks only the promise that the other does
+ * not continue too, which a claim in the {@link Arbitration} gives. It stays in its group
+ * until it has won, so an arbiter that is down does no harm. Timers decide only when a
+ * claim is made, and never who wins.
+ */
+final class Takeover {
+
+	/** How many view-change timeouts without a quorum precede a claim. */
+	private static final int CLAIM_AFTER_TIMEOUTS = 2;
+
+	/** A replica that is starting or stopping gives the other voter a head start. */
+	private static final int UNFIT_CLAIM_AFTER_TIMEOUTS = 5;
+
+	private final ReplicaState state;
+
+	private final FailureDetector failureDetector;
+
+	private final Epochs epochs;
+
+	private final ContactWatch contact;
+
+	private final Arbitration arbitration;
+
+	private long stalledNanos = Peer.NEVER;
+
+	Takeover(ReplicaState state, FailureDetector failureDetector, Epochs epochs, ContactWatch contact,
+			Arbitration arbitration) {
+		this.state = state;
+		this.failureDetector = failureDetector;
+		this.epochs = epochs;
+		this.contact = contact;
+		this.arbitration = arbitration;
+	}
+
+	/**
+	 * Return whether a configuration is one in which a voter can take over.
+	 */
+	static boolean appliesTo(Configuration configuration) {
+		return configuration.size() == 2 && configuration.replicationQuorum() == 2;
+	}
+
+	Arbitration arbitration() {
+		return this.arbitration;
+	}
+
+	void tick() {
+		if (this.failureDetector.quorum().hasQuorum() || !isPossible()) {
+			this.stalledNanos = Peer.NEVER;
+		}
+		else if (this.stalledNanos == Peer.NEVER) {
+			this.stalledNanos = this.state.nowNanos();
+		}
+		else if (this.state.nowNanos() - this.stalledNanos >= patienceNanos()) {
+			this.arbitration.claim(this.state.epoch());
+		}
+		this.arbitration.tick();
+	}
+
+	private long patienceNanos() {
+		return this.state.timing().viewChangeTimeoutNanos()
+				* (this.failureDetector.isEligible(this.state.self()) ? CLAIM_AFTER_TIMEOUTS : UNFIT_CLAIM_AFTER_TIMEOUTS);
+	}
+
+	/**
+	 * Return whether this replica must now capture its log and leave its group, in one
+	 * step. It does so even if the other voter is back, because that voter could no longer
+	 * take over in this epoch.
+	 */
+	boolean isDue() {
+		return this.arbitration.verdict(this.state.epoch()) == Verdict.WON && isPossible();
+	}
+
+	/**
+	 * Return whether this replica may still take over, and must therefore not consent to
+	 * a standby's automatic recovery.
+	 */
+	boolean precedesRecoveryOf(int memberId) {
+		Verdict verdict = this.arbitration.verdict(this.state.epoch());
+		return !this.state.configuration().contains(memberId) && (verdict == null || verdict == Verdict.WON) && isPossible();
+	}
+
+	private boolean isPossible() {
+		if (!isOneOfTwoVoters() || isEpochEnding()) {
+			return false;
+		}
+		// A recovery to which this replica has consented may succeed without a claim
+		return this.arbitration.isSharedWith(other()) && Set.of(other()).containsAll(this.contact.supported());
+	}
+
+	private boolean isOneOfTwoVoters() {
+		return appliesTo(this.state.configuration()) && this.state.isMember() && this.state.status().hasLog()
+				&& !this.state.isOutsideEpoch();
+	}
+
+	/**
+	 * Return whether a reconfiguration may have been committed, after which other replicas
+	 * can commit without this one.
+	 */
+	private boolean isEpochEnding() {
+		return this.state.participants().endsEpoch() || this.epochs.nextEpoch() > this.state.epoch()
+				|| this.epochs.relocation() != null;
+	}
+
+	/**
+	 * Return the ID of the other voter.
+	 */
+	int other() {
+		return this.state.configuration()
+			.members()
+			.stream()
+			.mapToInt(Member::memberId)
+			.filter((memberId) -> memberId != this.state.self())
+			.findFirst()
+			.orElseThrow();
+	}
+
+}
