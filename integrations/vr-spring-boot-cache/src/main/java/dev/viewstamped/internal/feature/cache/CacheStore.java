@@ -80,7 +80,7 @@ public final class CacheStore implements GroupExtension {
 		Entry entry = new Entry(expiry.toEpochMilli() / periodMillis * periodMillis, command.value());
 		long growth = bytesOf(key, entry) - ((before != null) ? bytesOf(key, before) : 0);
 		if (growth > 0) {
-			checkRoom(command, growth);
+			checkRoom(command, growth, bytesOf(key, entry));
 		}
 		else {
 			// A full quota must not stop a counter, whose new period adds a few bytes
@@ -96,13 +96,16 @@ public final class CacheStore implements GroupExtension {
 		return null;
 	}
 
-	private void checkRoom(Put command, long growth) {
+	private void checkRoom(Put command, long growth, long bytes) {
 		long used = measure(new Measure(command.cache()));
 		if (used + growth > command.maxBytes()) {
+			// A message listener waits for a full cache, so it must learn if that is
+			// futile
+			Reason reason = (bytes > command.maxBytes()) ? Reason.TOO_LARGE : Reason.STATE_FULL;
 			throw new HandlerRefusal(("The shared cache '%1$s' is full: it has %2$s bytes, its limit is %3$s, and the "
 					+ "entry would add %4$s. Nothing was changed. Shorten its time to live, or increase "
 					+ "vr.cache.shared.%1$s.max-size")
-				.formatted(command.cache(), used, command.maxBytes(), growth), Reason.STATE_FULL);
+				.formatted(command.cache(), used, command.maxBytes(), growth), reason);
 		}
 	}
 

@@ -51,7 +51,7 @@ final class KeyDigest {
 		try {
 			return of(key);
 		}
-		catch (RuntimeException ex) {
+		catch (RuntimeException | StackOverflowError ex) {
 			return null;
 		}
 	}

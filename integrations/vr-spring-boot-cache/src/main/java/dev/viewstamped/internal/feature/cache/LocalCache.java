@@ -106,9 +106,9 @@ final class LocalCache {
 			NonBlockingLog.of(LocalCache.class)
 				.warn(("The cache '%1$s' is local, so a value that is put there stays in this instance, and the others "
 						+ "only evict theirs. If they cannot load it themselves, as with a code, a counter or a revoked "
-						+ "token, share the cache by setting 'vr.cache.shared.%1$s.time-to-live'. To preload a value, "
+						+ "token, share the cache by setting 'vr.cache.shared%2$s.time-to-live'. To preload a value, "
 						+ "call Cache.get(key, loader)")
-					.formatted(name()));
+					.formatted(name(), name().matches("[\\w-]+") ? "." + name() : "[" + name() + "]"));
 		}
 	}
 

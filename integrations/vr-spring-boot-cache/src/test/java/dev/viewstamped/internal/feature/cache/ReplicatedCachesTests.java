@@ -20,6 +20,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -29,6 +30,7 @@ import dev.viewstamped.Command;
 import dev.viewstamped.CommandRejectedException;
 import dev.viewstamped.ReplicaUnavailableException;
 import dev.viewstamped.VrOperations;
+import dev.viewstamped.cache.autoconfigure.VrCacheProperties;
 import dev.viewstamped.embedded.EmbeddedVrCluster;
 import org.aopalliance.intercept.MethodInterceptor;
 import org.awaitility.Awaitility;
@@ -47,6 +49,8 @@ import reactor.core.scheduler.Schedulers;
 import org.springframework.aop.framework.ProxyFactory;
 import org.springframework.aop.support.AopUtils;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.boot.context.properties.source.MapConfigurationPropertySource;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.cache.Cache;
@@ -284,6 +288,31 @@ class ReplicatedCachesTests {
 			.endsWith("first", "codes", "proofs", "catalog", "counter", "last");
 	}
 
+	@ParameterizedTest
+	@ValueSource(strings = { "auth:tokens", "com.example.Tokens", "revoked/tokens", "revoked_Tokens-2" })
+	void warningNamesAPropertyThatSharesTheCache(String name, CapturedOutput output) {
+		this.first.caches.getCache(name).put("a", "b");
+		Pattern warning = Pattern.compile(Pattern.quote("The cache '" + name + "' is local") + ".*setting '([^']+)'");
+		String property = Awaitility.await().until(() -> warning.matcher(output), Matcher::find).group(1);
+		Binder binder = new Binder(new MapConfigurationPropertySource(Map.of(property, "1h")));
+		assertThat(binder.bindOrCreate("vr.cache", VrCacheProperties.class).shared()).containsOnlyKeys(name);
+	}
+
+	@Test
+	void localKeyWhoseTextNeverEndsIsEvicted() {
+		Object entity = new Object() {
+			@Override
+			public String toString() {
+				return "Owner" + List.of(this);
+			}
+		};
+		this.second.catalog.find("a");
+		this.first.caches.getCache("catalog").evict(entity);
+		assertThat(this.second.poll().loads()).isOne();
+		this.second.catalog.find("a");
+		assertThat(this.second.catalog.loads()).isEqualTo(2);
+	}
+
 	@Test
 	void writesReachBothKindsDuringARollout() {
 		Catalog shared = new Instance("catalog", 10_000).catalog;
@@ -338,6 +367,15 @@ class ReplicatedCachesTests {
 		assertThat(cache.get(0)).isNull();
 		cache.put(4, new byte[800]);
 		assertFull(cache);
+	}
+
+	@Test
+	void entryThatCanNeverFitIsTooLarge() {
+		assertThatExceptionOfType(CommandRejectedException.class)
+			.isThrownBy(() -> shared("small", 1024).put("a", new byte[1024]))
+			.withMessageContaining("vr.cache.shared.small.max-size")
+			.extracting(CommandRejectedException::getReason)
+			.isEqualTo(CommandRejectedException.Reason.TOO_LARGE);
 	}
 
 	private static void assertFull(Cache cache) {
