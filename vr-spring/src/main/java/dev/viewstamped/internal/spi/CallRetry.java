@@ -18,7 +18,7 @@ public abstract class CallRetry {
 	 * @return the result of the attempt that succeeded
 	 * @throws VrException the failure of the last attempt
 	 */
-	protected abstract <T> T retry(VrException failure, Supplier<T> call);
+	protected abstract <T extends @Nullable Object> T retry(VrException failure, Supplier<T> call);
 
 	/**
 	 * Set the retry of the calling thread.
@@ -33,7 +33,7 @@ public abstract class CallRetry {
 	/**
 	 * Make a blocking call, and pass its failure to the thread's retry, if there is one.
 	 */
-	public static <T> T call(Supplier<T> call) {
+	public static <T extends @Nullable Object> T call(Supplier<T> call) {
 		try {
 			return call.get();
 		}

@@ -60,9 +60,14 @@ import org.springframework.util.StringUtils;
 public final class VrCacheAutoConfiguration {
 
 	@Bean
-	SmartInitializingSingleton vrUnusedCacheWarning(GroupContext group) {
+	SmartInitializingSingleton vrUnusedCacheWarning(GroupContext group, VrCacheProperties properties) {
 		return () -> {
 			if (group.extension(CacheExtension.class).isEmpty()) {
+				if (!properties.shared().isEmpty() && !group.isWitness()) {
+					throw StartupException.ofProperty("vr.cache.shared", properties.shared().keySet(),
+							"these caches would not be shared, because the application has its own CacheManager or sets 'spring.cache.type'",
+							"Remove that, or remove the shared caches.");
+				}
 				LogFactory.getLog(VrCacheAutoConfiguration.class)
 					.warn("'vr.cache.enabled' is ignored, because the application has its own CacheManager or sets "
 							+ "'spring.cache.type'. Remove that for evictions to reach the other instances, and configure the caches with 'spring.cache.caffeine.spec' or a CacheManagerCustomizer<CaffeineCacheManager>");

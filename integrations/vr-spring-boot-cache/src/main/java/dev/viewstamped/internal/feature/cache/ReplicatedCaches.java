@@ -2,6 +2,7 @@ package dev.viewstamped.internal.feature.cache;
 
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.Locale;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
@@ -24,6 +25,7 @@ import org.springframework.cache.Cache;
 import org.springframework.cache.caffeine.CaffeineCache;
 import org.springframework.cache.caffeine.CaffeineCacheManager;
 import org.springframework.cache.interceptor.CacheErrorHandler;
+import org.springframework.util.Assert;
 
 /**
  * A {@link CaffeineCacheManager} that keeps values in this instance, and replicates their
@@ -92,10 +94,20 @@ public final class ReplicatedCaches extends CaffeineCacheManager {
 		if (cache instanceof LoadingCache) {
 			throw refusalOfLoader();
 		}
+		for (String configured : this.shared.keySet()) {
+			Assert.state(configured.equals(name) || !relaxed(configured).equals(relaxed(name)),
+					() -> ("The cache '%1$s' would be local, because the shared one is named '%2$s'. The name of a property loses "
+							+ "punctuation, and in an environment variable its case. Set 'vr.cache.shared[%1$s].time-to-live' in a file")
+						.formatted(name, configured));
+		}
 		Registered registered = new Registered(name, cache);
 		this.caches.put(name, registered.local);
 		this.invalidations.announce(name);
 		return registered;
+	}
+
+	private static String relaxed(String name) {
+		return name.toLowerCase(Locale.ROOT).replaceAll("[^\\p{L}\\d]", "");
 	}
 
 	/**

@@ -3,6 +3,7 @@ package dev.viewstamped.internal.feature.cache;
 import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.BiConsumer;
@@ -16,6 +17,7 @@ import dev.viewstamped.internal.feature.cache.CacheCommands.Get;
 import dev.viewstamped.internal.feature.cache.CacheCommands.Put;
 import dev.viewstamped.internal.feature.cache.CacheCommands.Remove;
 import dev.viewstamped.internal.feature.cache.InvalidationLog.Invalidation;
+import dev.viewstamped.internal.spi.CallRetry;
 import dev.viewstamped.internal.spi.JavaSerialization;
 import dev.viewstamped.internal.spi.NonBlockingThreads;
 import dev.viewstamped.internal.spi.log.NonBlockingLog;
@@ -84,7 +86,8 @@ final class SharedCache extends AbstractValueAdaptingCache {
 	protected @Nullable Object lookup(Object key) {
 		UUID digest = KeyDigest.of(key);
 		awaitPending(digest);
-		return read(counted(this.operations.query(new Get(this.name, digest), ReadOptions.linearizable())));
+		return read(counted(
+				CallRetry.call(() -> this.operations.query(new Get(this.name, digest), ReadOptions.linearizable()))));
 	}
 
 	@Override
@@ -136,14 +139,14 @@ final class SharedCache extends AbstractValueAdaptingCache {
 			return;
 		}
 		awaitPending(put.key());
-		this.operations.execute(put);
+		CallRetry.call(() -> this.operations.execute(put));
 	}
 
 	@Override
 	public @Nullable ValueWrapper putIfAbsent(Object key, @Nullable Object value) {
 		Put put = putOf(key, value, true);
 		awaitPending(put.key());
-		return toValueWrapper(read(this.operations.execute(put)));
+		return toValueWrapper(read(CallRetry.call(() -> this.operations.execute(put))));
 	}
 
 	@Override
@@ -174,7 +177,7 @@ final class SharedCache extends AbstractValueAdaptingCache {
 			return false;
 		}
 		awaitPending(key);
-		return remove.execute(this.operations);
+		return CallRetry.call(() -> remove.execute(this.operations));
 	}
 
 	private void writeLater(@Nullable UUID key, int bytes, Supplier<CompletableFuture<?>> write,
@@ -183,10 +186,18 @@ final class SharedCache extends AbstractValueAdaptingCache {
 			logger
 				.warn(("A write to the shared cache '%s' cannot wait on a non-blocking thread, so other instances see "
 						+ "it slightly later, and a failure reaches only the CacheErrorHandler or the log. If the caller "
-						+ "depends on the write, make it inside ReactiveVrOperations.call")
+						+ "depends on the write, call the Cache itself inside ReactiveVrOperations.call")
 					.formatted(this.name));
 		}
-		LateFailures.watch(this.pending.add(key, bytes, write), (failure) -> {
+		CompletableFuture<?> outcome = this.pending.add(key, bytes, write);
+		try {
+			// During an outage, the write has already been refused
+			outcome.getNow(null);
+		}
+		catch (CompletionException ex) {
+			throw (ex.getCause() instanceof RuntimeException refusal) ? refusal : ex;
+		}
+		LateFailures.watch(outcome, (failure) -> {
 			this.failures.increment();
 			this.lateFailures.of(this.name, onFailure).accept(failure);
 		});

@@ -441,6 +441,21 @@ class ReplicatedCachesTests {
 		Awaitility.await().untilAsserted(() -> assertThat(this.first.errors).containsExactly("handleCacheEvictError"));
 	}
 
+	@Test
+	void sharedWriteOnAnEventLoopThrowsDuringAnOutage() {
+		Instance instance = new Instance("refused", 10_000);
+		instance.delay = CompletableFuture.failedFuture(new ReplicaUnavailableException("partitioned"));
+		assertThatExceptionOfType(ReplicaUnavailableException.class)
+			.isThrownBy(() -> onEventLoop(() -> instance.caches.getCache("refused").put("token", true)));
+	}
+
+	@Test
+	void cacheWhoseNameAPropertyHasChangedIsRefused() {
+		assertThatExceptionOfType(IllegalStateException.class)
+			.isThrownBy(() -> new Instance("otpcodes", 10_000).caches.getCache("otp:Codes"))
+			.withMessageContaining("vr.cache.shared[otp:Codes].time-to-live");
+	}
+
 	private Cache shared(String name, long maxBytes) {
 		return new Instance(name, maxBytes).caches.getCache(name);
 	}

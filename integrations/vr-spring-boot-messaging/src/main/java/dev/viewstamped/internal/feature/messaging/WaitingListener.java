@@ -198,7 +198,7 @@ public final class WaitingListener implements MethodInterceptor {
 		}
 
 		@Override
-		protected <T> T retry(VrException first, Supplier<T> call) {
+		protected <T extends @Nullable Object> T retry(VrException first, Supplier<T> call) {
 			VrException failure = first;
 			while (RetrySchedule.isTransient(failure) && awaitInCall(failure)) {
 				try {
