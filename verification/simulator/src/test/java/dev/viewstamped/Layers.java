@@ -11,8 +11,8 @@ import java.util.stream.Stream;
 public final class Layers {
 
 	/** The values, messages and state that the protocol works with. */
-	public static final List<List<String>> DATA = below("internal.", "spi.codec spi.arbiter", "protocol.model", "protocol.message",
-			"protocol.codec", "protocol.state");
+	public static final List<List<String>> DATA = below("internal.", "spi.codec spi.arbiter", "protocol.model",
+			"protocol.message", "protocol.codec", "protocol.state");
 
 	/** The parts of a replica. */
 	public static final List<List<String>> REPLICA = below("internal.protocol.replica.", "port", "log session clock",

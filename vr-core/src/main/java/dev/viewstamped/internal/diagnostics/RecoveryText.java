@@ -34,8 +34,7 @@ public final class RecoveryText {
 
 	private static String recovered(RecoveryOutcome.Recovered it) {
 		String kept = "%s has replaced group %s with group %s, which has this replica's whole log up to op %s and continues after op %s. "
-			.formatted(kind(it),
-					Header.format(it.predecessor()), Header.format(it.groupId()), it.lastOpNumber(),
+			.formatted(kind(it), Header.format(it.predecessor()), Header.format(it.groupId()), it.lastOpNumber(),
 					it.foundingOpNumber());
 		// Name the last committed op-number. Only the time of the last log entry is
 		// known, so add the time only if that entry is the committed one
@@ -107,8 +106,10 @@ public final class RecoveryText {
 					+ ". If they come back with their state, nothing is lost, and if "
 					+ "they still serve, a recovery creates a second group. Make sure that they are gone for good, and "
 					+ confirm;
-			case TAKEN_OVER -> "The arbiter has let " + replicas + " continue alone, and this replica rejoins when it reaches that member. "
-				+ "If that member and all that have joined it are gone for good, their commands are lost. Then " + confirm;
+			case TAKEN_OVER -> "The arbiter has let " + replicas
+					+ " continue alone, and this replica rejoins when it reaches that member. "
+					+ "If that member and all that have joined it are gone for good, their commands are lost. Then "
+					+ confirm;
 			case UNKNOWN_INSTANCE -> "The instances " + it.detail()
 					+ " have not said that they are without state. They may still be starting, or the group may have moved to them";
 			case NO_PROOF -> "The platform cannot say which instances still exist: " + it.detail();

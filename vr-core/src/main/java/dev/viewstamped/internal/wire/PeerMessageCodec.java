@@ -107,8 +107,8 @@ public final class PeerMessageCodec {
 			out.writeOptional(ping.arbiterToken(), ByteWriter::writeUuid);
 		}, (in) -> new Ping(readHeader(in), in.readBoolean(), LIFECYCLES.read(in),
 				in.readString(Placement.MAX_LOCATION_BYTES), OBSTACLES.read(in), in.readBoolean(),
-				ModelCodec.readBuild(in), in.readLong(), in.readLong(), readHoldings(in), in.readOptional(ByteReader::readUuid))),
-				type(2, Pong.class, (out, pong) -> {
+				ModelCodec.readBuild(in), in.readLong(), in.readLong(), readHoldings(in),
+				in.readOptional(ByteReader::readUuid))), type(2, Pong.class, (out, pong) -> {
 					out.writeLong(pong.sentAtNanos());
 					out.writeLong(pong.wallClockNanos());
 					out.writeLong(pong.monotonicNanos());

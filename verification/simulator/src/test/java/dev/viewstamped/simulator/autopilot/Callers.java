@@ -57,12 +57,11 @@ final class Callers {
 		Source source = new Source(at.memberId(), at.replica().number());
 		at.replica()
 			.client()
-			.query(text.getBytes(StandardCharsets.UTF_8), consistency, 0, TIMEOUT_NANOS,
-					completion(call, (reply) -> {
-						this.history.queryCompleted(call, source, reply.groupId(), reply.opNumber(),
-								new String(reply.result(), StandardCharsets.UTF_8));
-						this.fleet.continuity().onRead(this.fleet.group(reply.groupId()), invokedNanos);
-					}));
+			.query(text.getBytes(StandardCharsets.UTF_8), consistency, 0, TIMEOUT_NANOS, completion(call, (reply) -> {
+				this.history.queryCompleted(call, source, reply.groupId(), reply.opNumber(),
+						new String(reply.result(), StandardCharsets.UTF_8));
+				this.fleet.continuity().onRead(this.fleet.group(reply.groupId()), invokedNanos);
+			}));
 	}
 
 	private <T> Completion<T> completion(Invocation call, Consumer<T> check) {

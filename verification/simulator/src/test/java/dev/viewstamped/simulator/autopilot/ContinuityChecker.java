@@ -72,8 +72,8 @@ final class ContinuityChecker {
 	 * Record what a survivor reports about its recovery.
 	 */
 	void onRecovered(RecoveryOutcome.Recovered outcome) {
-		this.origins.put(this.fleet.group(outcome.groupId()),
-				new Origin(this.fleet.group(outcome.predecessor()), !outcome.complete(), !outcome.automatic(), outcome.succession().takeover()));
+		this.origins.put(this.fleet.group(outcome.groupId()), new Origin(this.fleet.group(outcome.predecessor()),
+				!outcome.complete(), !outcome.automatic(), outcome.succession().takeover()));
 		if (!outcome.complete()) {
 			this.fleet.note("LOSS_REPORTED");
 		}
@@ -94,7 +94,8 @@ final class ContinuityChecker {
 		for (GroupChecker later : this.origins.keySet()) {
 			if (hasTakenOver(later, group)) {
 				Applied kept = later.safety().canon(later.id()).get(opNumber);
-				check(kept != null && kept.command().equals(command), "S36-ONE-HISTORY", "'%s' is acknowledged after a takeover that lacks it", command);
+				check(kept != null && kept.command().equals(command), "S36-ONE-HISTORY",
+						"'%s' is acknowledged after a takeover that lacks it", command);
 			}
 		}
 		this.writes.add(new Acknowledged(group, command, opNumber, this.fleet.nowNanos()));
@@ -106,8 +107,8 @@ final class ContinuityChecker {
 	 */
 	void onRead(GroupChecker group, long invokedNanos) {
 		for (Acknowledged write : this.writes) {
-			check(write.group() == group || write.nanos() >= invokedNanos || !hasTakenOver(write.group(), group), "S36-ONE-HISTORY",
-					"a read misses '%s', which was written after a takeover", write.subject());
+			check(write.group() == group || write.nanos() >= invokedNanos || !hasTakenOver(write.group(), group),
+					"S36-ONE-HISTORY", "a read misses '%s', which was written after a takeover", write.subject());
 		}
 	}
 
@@ -116,8 +117,8 @@ final class ContinuityChecker {
 	 */
 	private boolean hasTakenOver(GroupChecker later, GroupChecker earlier) {
 		Origin origin = this.origins.get(later);
-		return origin != null && origin.takeover()
-				&& (origin.predecessor() == earlier || hasTakenOver(Objects.requireNonNull(origin.predecessor()), earlier));
+		return origin != null && origin.takeover() && (origin.predecessor() == earlier
+				|| hasTakenOver(Objects.requireNonNull(origin.predecessor()), earlier));
 	}
 
 	private void checkWrites(GroupChecker group) {
@@ -217,7 +218,8 @@ final class ContinuityChecker {
 		}
 		boolean related = ancestry(group).contains(before.group());
 		boolean warned = !related && before.token() > nowMicros() + SKEW_MICROS;
-		boolean sideBySide = before.group() != group && before.group().hasServedBeside(group) && !hasTakenOver(group, before.group());
+		boolean sideBySide = before.group() != group && before.group().hasServedBeside(group)
+				&& !hasTakenOver(group, before.group());
 		check(token > before.token() || warned || sideBySide, "S35-FENCING", "'%s' has token %d after token %d", lock,
 				token, before.token());
 		check(!before.held().getAsBoolean() || sideBySide, "S35-ONE-HOLDER",
@@ -252,7 +254,8 @@ final class ContinuityChecker {
 	 * @param byOperator whether an operator has asked for it, and has been told so
 	 * @param takeover whether an arbiter has allowed it
 	 */
-	private record Origin(@Nullable GroupChecker predecessor, boolean reportsLoss, boolean byOperator, boolean takeover) {
+	private record Origin(@Nullable GroupChecker predecessor, boolean reportsLoss, boolean byOperator,
+			boolean takeover) {
 	}
 
 	/**

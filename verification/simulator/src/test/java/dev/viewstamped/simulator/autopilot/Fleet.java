@@ -139,8 +139,10 @@ final class Fleet {
 			steps.accept(this);
 		}
 		catch (AssertionError | RuntimeException ex) {
-			throw new SimulationFailure(this.options.seed(), "-Psimulate -Dtest=" + ((this.template.arbiter != null) ? "Arbiter" : "Autopilot") + "SimulatorTests", this.options,
-					this.log, this.time, ex);
+			throw new SimulationFailure(
+					this.options.seed(), "-Psimulate -Dtest="
+							+ ((this.template.arbiter != null) ? "Arbiter" : "Autopilot") + "SimulatorTests",
+					this.options, this.log, this.time, ex);
 		}
 	}
 
@@ -459,10 +461,11 @@ final class Fleet {
 	 * Return whether the network is partitioned, or a member is missing.
 	 */
 	boolean hasFaults() {
-		return this.partitioned || this.instances.stream().anyMatch(Instance::isPaused) || this.groups.values()
-			.stream()
-			.anyMatch((group) -> this.instances.stream().anyMatch((it) -> it.group() == group)
-					&& group.isMissingAMember());
+		return this.partitioned || this.instances.stream().anyMatch(Instance::isPaused)
+				|| this.groups.values()
+					.stream()
+					.anyMatch((group) -> this.instances.stream().anyMatch((it) -> it.group() == group)
+							&& group.isMissingAMember());
 	}
 
 	/**

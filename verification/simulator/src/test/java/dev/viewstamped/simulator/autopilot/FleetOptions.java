@@ -44,7 +44,8 @@ record FleetOptions(long seed, int members, long replaceAfterNanos, boolean dura
 	}
 
 	FleetOptions inMemory() {
-		return new FleetOptions(this.seed, this.members, this.replaceAfterNanos, false, this.leases, this.checkpointInterval);
+		return new FleetOptions(this.seed, this.members, this.replaceAfterNanos, false, this.leases,
+				this.checkpointInterval);
 	}
 
 	FleetOptions withMembers(int count) {

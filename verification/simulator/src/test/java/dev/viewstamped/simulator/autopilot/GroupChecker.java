@@ -375,7 +375,8 @@ final class GroupChecker {
 			this.fleet.note("TAKEOVER");
 			Configuration voters = Objects.requireNonNull(this.membership).configuration();
 			check(voters.epoch() <= own.inside().epoch() && own.inside().membership().configuration().size() == 2
-					&& own.replica().isMember(), "S30-PREDECESSOR-ENDS", "member %d takes over from %s", own.memberId(), voters);
+					&& own.replica().isMember(), "S30-PREDECESSOR-ENDS", "member %d takes over from %s", own.memberId(),
+					voters);
 		}
 	}
 

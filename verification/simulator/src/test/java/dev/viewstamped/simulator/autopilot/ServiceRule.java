@@ -82,7 +82,8 @@ final class ServiceRule {
 		if (this.fleet.instances().stream().anyMatch(this::isReplaced)) {
 			return Wait.REPLACED_GROUP;
 		}
-		return (awaitsSilentReplica() && this.fleet.instances().stream().noneMatch(this::mustTakeOver)) ? Wait.SILENT_REPLICA : null;
+		return (awaitsSilentReplica() && this.fleet.instances().stream().noneMatch(this::mustTakeOver))
+				? Wait.SILENT_REPLICA : null;
 	}
 
 	/**
@@ -99,10 +100,11 @@ final class ServiceRule {
 		ArbiterReport checks = Objects.requireNonNull(report.membership().recovery().arbiter());
 		GroupChecker group = Objects.requireNonNull(instance.group());
 		boolean reconfiguring = Objects.requireNonNull(group.membership()).epoch() > inside.epoch()
-				|| inside.membership().epoch() > inside.epoch()
-				|| (inside.opNumber() > report.appliedNumber() && inside.entry(inside.opNumber()).operation() == Operation.RECONFIGURE);
-		return report.status().hasLog() && report.configuration().size() == 2 && report.configuration().contains(instance.memberId())
-				&& checks.unconfirmed().isEmpty() && !reconfiguring && !(checks.lost() && arbiter.hasClaim(group, inside.epoch()));
+				|| inside.membership().epoch() > inside.epoch() || (inside.opNumber() > report.appliedNumber()
+						&& inside.entry(inside.opNumber()).operation() == Operation.RECONFIGURE);
+		return report.status().hasLog() && report.configuration().size() == 2
+				&& report.configuration().contains(instance.memberId()) && checks.unconfirmed().isEmpty()
+				&& !reconfiguring && !(checks.lost() && arbiter.hasClaim(group, inside.epoch()));
 	}
 
 	private boolean waitsBySettings() {

@@ -57,7 +57,8 @@ final class SimulatedArbiter implements Arbiter {
 	 * Return whether any replica has claimed an epoch of a group.
 	 */
 	boolean hasClaim(GroupChecker group, long epoch) {
-		return text().lines().anyMatch((line) -> line.startsWith(group.id().toString()) && line.contains(" " + epoch + " "));
+		return text().lines()
+			.anyMatch((line) -> line.startsWith(group.id().toString()) && line.contains(" " + epoch + " "));
 	}
 
 	@Override

@@ -14,8 +14,8 @@ import static dev.viewstamped.simulator.check.InvariantViolation.check;
 
 /**
  * A random run of two instances with an arbiter, under load. In half of the runs, the
- * faults come one at a time, and each must end without an operator and without a loss.
- * In the others they overlap, with short pauses around the time of a claim.
+ * faults come one at a time, and each must end without an operator and without a loss. In
+ * the others they overlap, with short pauses around the time of a claim.
  */
 final class TakeoverRun {
 
@@ -39,10 +39,11 @@ final class TakeoverRun {
 	 * Wait until a fleet has settled, and all instances have checked the arbiter.
 	 */
 	static void awaitProtection(Fleet fleet) {
-		fleet.until("the instances have checked the arbiter", () -> fleet.isSettled() && fleet.instances().stream().allMatch((it) -> {
-			ArbiterReport report = it.report().membership().recovery().arbiter();
-			return Objects.requireNonNull(report).isReady();
-		}));
+		fleet.until("the instances have checked the arbiter",
+				() -> fleet.isSettled() && fleet.instances().stream().allMatch((it) -> {
+					ArbiterReport report = it.report().membership().recovery().arbiter();
+					return Objects.requireNonNull(report).isReady();
+				}));
 	}
 
 	/**
@@ -55,7 +56,8 @@ final class TakeoverRun {
 			this.fleet.load(this.random.nextDouble(2, 12));
 			this.fleet.dns().staleAnswers(this.random.nextLong(5 * SECOND));
 			if (this.random.nextBoolean()) {
-				this.fleet.packets().setOptions(new PacketOptions(100_000, 20_000_000, 0.005, SECOND, 0.02, 0.05, 0.5, 200));
+				this.fleet.packets()
+					.setOptions(new PacketOptions(100_000, 20_000_000, 0.005, SECOND, 0.02, 0.05, 0.5, 200));
 			}
 			if (this.random.nextBoolean()) {
 				singleFaults();
@@ -81,13 +83,16 @@ final class TakeoverRun {
 			}
 			double seconds = 1.5;
 			this.fleet.later(seconds);
-			seconds += this.fleet.until("an instance serves", () -> this.fleet.instances().stream().anyMatch((it) -> !it.isPaused() && it.isReady()));
-			check(seconds <= MAX_OUTAGE_SECONDS || mode == Mode.SLOW || mode == Mode.LOSSY, "L15-TAKEOVER", "the service returns after %.1f s", seconds);
+			seconds += this.fleet.until("an instance serves",
+					() -> this.fleet.instances().stream().anyMatch((it) -> !it.isPaused() && it.isReady()));
+			check(seconds <= MAX_OUTAGE_SECONDS || mode == Mode.SLOW || mode == Mode.LOSSY, "L15-TAKEOVER",
+					"the service returns after %.1f s", seconds);
 			this.fleet.later(this.random.nextDouble(3));
 			repair();
 			awaitProtection(this.fleet);
 		}
-		check(!this.fleet.seen().contains("LOSS_REPORTED") && !this.fleet.continuity().hasLostWrites(), "L15-TAKEOVER", "a single fault has caused a loss");
+		check(!this.fleet.seen().contains("LOSS_REPORTED") && !this.fleet.continuity().hasLostWrites(), "L15-TAKEOVER",
+				"a single fault has caused a loss");
 	}
 
 	private void overlappingFaults() {
@@ -112,7 +117,8 @@ final class TakeoverRun {
 		}
 		repair();
 		this.fleet.later(2);
-		this.fleet.until("the drains have ended", () -> this.fleet.instances().stream().noneMatch(Instance::isStopping));
+		this.fleet.until("the drains have ended",
+				() -> this.fleet.instances().stream().noneMatch(Instance::isStopping));
 		repair();
 		new ServiceRule(this.fleet).awaitService();
 	}

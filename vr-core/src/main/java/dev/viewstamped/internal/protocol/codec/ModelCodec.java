@@ -194,9 +194,10 @@ public final class ModelCodec {
 	public static GroupAncestry readAncestry(ByteReader in) throws MalformedDataException {
 		List<UUID> groupIds = in.readList(GroupAncestry.MAX_GROUPS, ByteReader::readUuid);
 		List<Member> absent = in.readList(MAX_LISTED_MEMBERS, ModelCodec::readMember);
-		return groupIds.isEmpty() ? new GroupAncestry(groupIds, absent, null, 0) : new GroupAncestry(groupIds, absent,
-				new Succession(readViewstamp(in), in.readBoolean(), in.readNumber(), in.readBoolean(), in.readBoolean()),
-				in.readNumber(1 << GroupAncestry.MAX_GROUPS));
+		return groupIds.isEmpty() ? new GroupAncestry(groupIds, absent, null, 0)
+				: new GroupAncestry(groupIds, absent, new Succession(readViewstamp(in), in.readBoolean(),
+						in.readNumber(), in.readBoolean(), in.readBoolean()),
+						in.readNumber(1 << GroupAncestry.MAX_GROUPS));
 	}
 
 	public static Membership readMembership(ByteReader in) throws MalformedDataException {

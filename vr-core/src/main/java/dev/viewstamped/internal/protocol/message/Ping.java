@@ -28,8 +28,8 @@ import org.jspecify.annotations.Nullable;
  * @param arbiterToken identifies the arbiter that the sender has checked, if any
  */
 public record Ping(Header header, boolean normal, Lifecycle lifecycle, String location, Obstacle obstacle,
-		boolean stalling, Build build, long stateQuotaBytes, long sentAtNanos,
-		Holdings holdings, @Nullable UUID arbiterToken) implements PeerMessage {
+		boolean stalling, Build build, long stateQuotaBytes, long sentAtNanos, Holdings holdings,
+		@Nullable UUID arbiterToken) implements PeerMessage {
 
 	@Override
 	public Kind kind() {

@@ -16,8 +16,8 @@ import org.jspecify.annotations.Nullable;
  * order of ID. They keep their IDs, and become members again without an operator
  * @param succession what the group has inherited, or {@code null} if it has no
  * predecessor
- * @param complete a bit for each of the {@link #predecessors()}, starting with the lowest,
- * which is set if its successor has kept all of its acknowledged commands
+ * @param complete a bit for each of the {@link #predecessors()}, starting with the
+ * lowest, which is set if its successor has kept all of its acknowledged commands
  */
 public record GroupAncestry(List<UUID> groupIds, List<Member> absent, @Nullable Succession succession, int complete) {
 
@@ -38,7 +38,8 @@ public record GroupAncestry(List<UUID> groupIds, List<Member> absent, @Nullable 
 	public GroupAncestry succeededBy(UUID successor, UUID own, List<Member> absentMembers, Succession inherited) {
 		return new GroupAncestry(
 				Stream.concat(Stream.of(successor, own), predecessors().stream()).limit(MAX_GROUPS).toList(),
-				absentMembers, inherited, (this.complete << 1 | (inherited.complete() ? 1 : 0)) & ((1 << (MAX_GROUPS - 1)) - 1));
+				absentMembers, inherited,
+				(this.complete << 1 | (inherited.complete() ? 1 : 0)) & ((1 << (MAX_GROUPS - 1)) - 1));
 	}
 
 	/**

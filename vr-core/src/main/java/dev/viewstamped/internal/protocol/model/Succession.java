@@ -14,6 +14,7 @@ import dev.viewstamped.Viewstamp;
  * @param takeover whether the survivor was one of two voters, and an arbiter let it
  * continue without the consent of the other
  */
-public record Succession(Viewstamp position, boolean complete, long outOfContactNanos, boolean sessionsEnded, boolean takeover) {
+public record Succession(Viewstamp position, boolean complete, long outOfContactNanos, boolean sessionsEnded,
+		boolean takeover) {
 
 }

@@ -1,8 +1,8 @@
 package dev.viewstamped.internal.spi.arbiter;
 
 /**
- * A short text that all instances of an application can read and replace atomically,
- * such as a row in their database. When two voters lose contact, it decides which of them
+ * A short text that all instances of an application can read and replace atomically, such
+ * as a row in their database. When two voters lose contact, it decides which of them
  * continues. It plays the part of the master in Vertical Paxos (Lamport, Malkhi and Zhou,
  * 2009), and is not in the paper.
  * <p>

@@ -19,6 +19,7 @@ import dev.viewstamped.internal.runtime.DiscoverySettings;
 import dev.viewstamped.internal.runtime.HeapBudget;
 import dev.viewstamped.internal.runtime.JoinSettings;
 import dev.viewstamped.internal.spi.StartupException;
+import dev.viewstamped.internal.spi.arbiter.Arbiter;
 import dev.viewstamped.internal.spi.boot.OnDeploymentCondition;
 import dev.viewstamped.internal.spi.boot.StatefulSetPod;
 import dev.viewstamped.internal.transport.MemberAddresses;
@@ -73,7 +74,9 @@ public final class GroupSettingsFactory {
 		WebStack stack = WebStack.of(context);
 		DiscoverySource source = this.settings.fromProperties() ? DiscoverySource.find(this.properties,
 				this.environment, context.getBeanProvider(VrDiscovery.class).getIfAvailable()) : null;
+		ArbiterSource arbiter = new ArbiterSource(this.properties, context.getBeanProvider(Arbiter.class));
 		if (source == null) {
+			arbiter.checkWithoutDiscovery();
 			return create();
 		}
 		MemberAddresses addresses = this.settings.discoveredAddresses(source, stack);
@@ -92,7 +95,7 @@ public final class GroupSettingsFactory {
 					SecretCheck.REMEDY);
 		}
 		return settings(TransportSettings.NO_MEMBER, 0, addresses,
-				replica(this.settings.discoveringReplica(this.processId), null), source.settings());
+				replica(arbiter.addTo(this.settings.discoveringReplica(this.processId)), null), source.settings());
 	}
 
 	/**

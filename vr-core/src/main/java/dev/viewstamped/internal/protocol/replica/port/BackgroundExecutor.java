@@ -43,7 +43,8 @@ public interface BackgroundExecutor {
 	}
 
 	/**
-	 * Return the executor for calls of the arbiter, which block for seconds if it is down.
+	 * Return the executor for calls of the arbiter, which block for seconds if it is
+	 * down.
 	 */
 	default BackgroundExecutor forArbiter() {
 		return forCommands();

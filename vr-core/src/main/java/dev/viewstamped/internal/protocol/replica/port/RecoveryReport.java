@@ -12,7 +12,8 @@ import org.jspecify.annotations.Nullable;
  * else the reason why its latest automatic attempt was refused
  * @param arbiter the state of the arbiter, or {@code null} if there is none
  */
-public record RecoveryReport(GroupAncestry ancestry, @Nullable RecoveryOutcome latest, @Nullable ArbiterReport arbiter) {
+public record RecoveryReport(GroupAncestry ancestry, @Nullable RecoveryOutcome latest,
+		@Nullable ArbiterReport arbiter) {
 
 	public static final RecoveryReport NONE = new RecoveryReport(GroupAncestry.NONE, null, null);
 

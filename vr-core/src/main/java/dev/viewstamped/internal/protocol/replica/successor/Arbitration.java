@@ -132,7 +132,8 @@ final class Arbitration {
 	 * have read it too.
 	 */
 	private boolean isTrusted(UUID found) {
-		return found.equals(this.firstToken) || otherVoters().stream().allMatch((voter) -> isSharedWith(voter.memberId()));
+		return found.equals(this.firstToken)
+				|| otherVoters().stream().allMatch((voter) -> isSharedWith(voter.memberId()));
 	}
 
 	private void write(Reading reading, Line line, Runnable written) {
@@ -183,12 +184,16 @@ final class Arbitration {
 	}
 
 	private List<Member> otherVoters() {
-		return this.state.configuration().members().stream().filter((it) -> it.memberId() != this.state.self()).toList();
+		return this.state.configuration()
+			.members()
+			.stream()
+			.filter((it) -> it.memberId() != this.state.self())
+			.toList();
 	}
 
 	ArbiterReport report() {
-		boolean overdue = this.busy
-				&& this.state.nowNanos() - this.dueNanos > OVERDUE_TIMEOUTS * this.state.timing().viewChangeTimeoutNanos();
+		boolean overdue = this.busy && this.state.nowNanos() - this.dueNanos > OVERDUE_TIMEOUTS
+				* this.state.timing().viewChangeTimeoutNanos();
 		return new ArbiterReport(this.token != null, overdue ? "It does not answer" : this.failure,
 				otherVoters().stream().filter((voter) -> !isSharedWith(voter.memberId())).toList(),
 				verdict(this.state.epoch()) == Verdict.LOST);

@@ -34,7 +34,8 @@ record Claims(List<Line> lines) {
 	 * Return the text in which a line has replaced that of its group.
 	 */
 	String with(Line written) {
-		return Stream.concat(Stream.of(written), this.lines.stream().filter((line) -> !line.groupId().equals(written.groupId())))
+		return Stream
+			.concat(Stream.of(written), this.lines.stream().filter((line) -> !line.groupId().equals(written.groupId())))
 			.limit(MAX_LINES)
 			.map(Line::format)
 			.collect(Collectors.joining("\n"));

@@ -116,7 +116,8 @@ public final class ForcedRecovery {
 	private @Nullable Successor successor;
 
 	public ForcedRecovery(ReplicaState state, FailureDetector failureDetector, Checkpoints checkpoints, Epochs epochs,
-			SuccessorVoter voter, LeaseGrant grant, BooleanSupplier lagging, StateLayout layout, BackgroundExecutor background) {
+			SuccessorVoter voter, LeaseGrant grant, BooleanSupplier lagging, StateLayout layout,
+			BackgroundExecutor background) {
 		this.state = state;
 		this.failureDetector = failureDetector;
 		this.checkpoints = checkpoints;
@@ -127,8 +128,9 @@ public final class ForcedRecovery {
 		this.contact = new ContactWatch(state, failureDetector, lagging);
 		this.grant = grant;
 		AutopilotOptions autopilot = state.options().autopilot();
-		this.takeover = (autopilot == null || autopilot.arbiter() == null) ? null : new Takeover(state, failureDetector, epochs,
-				this.contact, new Arbitration(state, failureDetector, autopilot.arbiter(), background.forArbiter()));
+		this.takeover = (autopilot == null || autopilot.arbiter() == null) ? null
+				: new Takeover(state, failureDetector, epochs, this.contact,
+						new Arbitration(state, failureDetector, autopilot.arbiter(), background.forArbiter()));
 		postpone(AUTOMATIC_AFTER_TIMEOUTS);
 	}
 
@@ -138,7 +140,8 @@ public final class ForcedRecovery {
 	 */
 	public @Nullable Successor successor() {
 		// After a takeover, the other voter may still read on a lease from this replica
-		boolean waits = this.successor != null && this.successor.outcome().succession().takeover() && this.grant.isBinding();
+		boolean waits = this.successor != null && this.successor.outcome().succession().takeover()
+				&& this.grant.isBinding();
 		return waits ? null : this.successor;
 	}
 
@@ -477,7 +480,8 @@ public final class ForcedRecovery {
 		}
 		arbitration.claim(election.latestConfiguration().epoch());
 		current.claiming = true;
-		current.deadlineNanos = this.state.nowNanos() + ELECTION_TIMEOUTS * this.state.timing().viewChangeTimeoutNanos();
+		current.deadlineNanos = this.state.nowNanos()
+				+ ELECTION_TIMEOUTS * this.state.timing().viewChangeTimeoutNanos();
 	}
 
 	/**
@@ -485,12 +489,13 @@ public final class ForcedRecovery {
 	 * may since have restarted and consented, so only a claim shows that it has not.
 	 */
 	private @Nullable Arbitration arbitrationOf(SuccessorElection election) {
-		return (this.takeover != null && Takeover.appliesTo(election.latestConfiguration())) ? this.takeover.arbitration() : null;
+		return (this.takeover != null && Takeover.appliesTo(election.latestConfiguration()))
+				? this.takeover.arbitration() : null;
 	}
 
 	/**
-	 * Return whether to keep waiting for the arbiter. An operator's recovery does not wait
-	 * for long, and its log then counts as incomplete.
+	 * Return whether to keep waiting for the arbiter. An operator's recovery does not
+	 * wait for long, and its log then counts as incomplete.
 	 */
 	private boolean awaitsClaim(Attempt current, SuccessorElection election) {
 		Arbitration arbitration = Objects.requireNonNull(arbitrationOf(election));
@@ -499,7 +504,8 @@ public final class ForcedRecovery {
 			return false;
 		}
 		arbitration.claim(epoch);
-		return arbitration.verdict(epoch) == null && (current.automatic ? triesAutomatically() : this.state.nowNanos() - current.deadlineNanos < 0);
+		return arbitration.verdict(epoch) == null
+				&& (current.automatic ? triesAutomatically() : this.state.nowNanos() - current.deadlineNanos < 0);
 	}
 
 	/**
@@ -552,8 +558,8 @@ public final class ForcedRecovery {
 	 */
 	private Succession succession(Attempt current, SuccessorElection election, SurvivingState surviving) {
 		Arbitration arbitration = arbitrationOf(election);
-		boolean mayHaveSuccessor = !election.haveLogs(this.contact.supported())
-				|| (arbitration != null && arbitration.verdict(election.latestConfiguration().epoch()) != Arbitration.Verdict.WON);
+		boolean mayHaveSuccessor = !election.haveLogs(this.contact.supported()) || (arbitration != null
+				&& arbitration.verdict(election.latestConfiguration().epoch()) != Arbitration.Verdict.WON);
 		Viewstamp position = this.voter.ownVote(election.proposal().successor()).position();
 		if (election.isLogComplete() && !mayHaveSuccessor) {
 			return new Succession(position, true, 0, false, false);

@@ -35,7 +35,8 @@ import org.jspecify.annotations.Nullable;
  * <p>
  * A replica of the old group stops on that message, even if it has a quorum, and keeps
  * its state for the operator. It joins the new group instead only if it has nothing to
- * lose: it has no state, or it has consented and its log has not grown since. With discovery, it also joins a group that has all of its acknowledged commands.
+ * lose: it has no state, or it has consented and its log has not grown since. With
+ * discovery, it also joins a group that has all of its acknowledged commands.
  */
 public final class SuccessorVoter {
 

@@ -13,11 +13,11 @@ import dev.viewstamped.internal.protocol.replica.successor.Arbitration.Verdict;
 /**
  * Decides when one of two voters continues without the other. Not in the paper.
  * <p>
- * Two voters commit and read only together. Each therefore has every acknowledged command,
- * and ends the group by leaving it. A survivor lacks only the promise that the other does
- * not continue too, which a claim in the {@link Arbitration} gives. It stays in its group
- * until it has won, so an arbiter that is down does no harm. Timers decide only when a
- * claim is made, and never who wins.
+ * Two voters commit and read only together. Each therefore has every acknowledged
+ * command, and ends the group by leaving it. A survivor lacks only the promise that the
+ * other does not continue too, which a claim in the {@link Arbitration} gives. It stays
+ * in its group until it has won, so an arbiter that is down does no harm. Timers decide
+ * only when a claim is made, and never who wins.
  */
 final class Takeover {
 
@@ -73,14 +73,14 @@ final class Takeover {
 	}
 
 	private long patienceNanos() {
-		return this.state.timing().viewChangeTimeoutNanos()
-				* (this.failureDetector.isEligible(this.state.self()) ? CLAIM_AFTER_TIMEOUTS : UNFIT_CLAIM_AFTER_TIMEOUTS);
+		return this.state.timing().viewChangeTimeoutNanos() * (this.failureDetector.isEligible(this.state.self())
+				? CLAIM_AFTER_TIMEOUTS : UNFIT_CLAIM_AFTER_TIMEOUTS);
 	}
 
 	/**
 	 * Return whether this replica must now capture its log and leave its group, in one
-	 * step. It does so even if the other voter is back, because that voter could no longer
-	 * take over in this epoch.
+	 * step. It does so even if the other voter is back, because that voter could no
+	 * longer take over in this epoch.
 	 */
 	boolean isDue() {
 		return this.arbitration.verdict(this.state.epoch()) == Verdict.WON && isPossible();
@@ -92,7 +92,8 @@ final class Takeover {
 	 */
 	boolean precedesRecoveryOf(int memberId) {
 		Verdict verdict = this.arbitration.verdict(this.state.epoch());
-		return !this.state.configuration().contains(memberId) && (verdict == null || verdict == Verdict.WON) && isPossible();
+		return !this.state.configuration().contains(memberId) && (verdict == null || verdict == Verdict.WON)
+				&& isPossible();
 	}
 
 	private boolean isPossible() {
@@ -109,8 +110,8 @@ final class Takeover {
 	}
 
 	/**
-	 * Return whether a reconfiguration may have been committed, after which other replicas
-	 * can commit without this one.
+	 * Return whether a reconfiguration may have been committed, after which other
+	 * replicas can commit without this one.
 	 */
 	private boolean isEpochEnding() {
 		return this.state.participants().endsEpoch() || this.epochs.nextEpoch() > this.state.epoch()
