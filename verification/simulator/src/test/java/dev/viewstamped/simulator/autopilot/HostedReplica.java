@@ -88,7 +88,7 @@ final class HostedReplica implements Network, ClientNetwork {
 		BackgroundExecutor background = this.process.background(SECOND / 500);
 		SimulatedArbiter arbiter = (SimulatedArbiter) Objects.requireNonNull(options.autopilot()).arbiter();
 		this.replica = new Replica(options, this, this.process.clock(), random.split(), stateMachine,
-				(arbiter != null) ? arbiter.around(background) : background, storage);
+				(arbiter != null) ? arbiter.around(background, instance) : background, storage);
 		this.inside = ReplicaInternals.of(this.replica);
 		this.changes = new ReplicaChangeDetector(this.replica);
 		this.client = new ClientSession(

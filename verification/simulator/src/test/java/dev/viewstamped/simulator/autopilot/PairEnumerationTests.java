@@ -15,6 +15,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 import dev.viewstamped.SourceTree;
+import dev.viewstamped.simulator.autopilot.SimulatedArbiter.Mode;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
@@ -23,9 +25,10 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Every pair of events on a platform, for one to five instances. This takes minutes, so
- * it runs only by name: {@code -Psimulate -Dtest=PairEnumerationTests}. To run a part,
- * add {@code -Dpairs=} with a regular expression for the start of its names, such as
+ * Every pair of events on a platform, for one to five instances, and for two and three
+ * with an arbiter that is slow, down or loses calls. This takes minutes, so it runs only
+ * by name: {@code -Psimulate -Dtest=PairEnumerationTests}. To run a part, add
+ * {@code -Dpairs=} with a regular expression for the start of its names, such as
  * {@code 3,EVICTION}. To see the events of one run, give its whole name in
  * {@code -Dpair}.
  */
@@ -43,9 +46,7 @@ class PairEnumerationTests {
 			.collect(Collectors.toCollection(ArrayList::new));
 		// The pairs of many instances take longest, and should be spread over the threads
 		Collections.shuffle(pairs, new Random(0));
-		List<PairRun.Result> results = pairs.parallelStream()
-			.flatMap((pair) -> PairRun.atAllOffsets(pair.instances(), pair.first(), pair.second()).stream())
-			.toList();
+		List<PairRun.Result> results = pairs.parallelStream().flatMap((pair) -> pair.atAllOffsets().stream()).toList();
 		List<String> failures = results.stream()
 			.filter((result) -> result.failure() != null)
 			.map((result) -> "-Dpair=%s %s".formatted(result.run(),
@@ -58,17 +59,16 @@ class PairEnumerationTests {
 
 		assertThat(String.join("\n", failures)).as("failing runs").isEmpty();
 		if (selected.pattern().isEmpty()) {
-			assertThat(Files.readAllLines(SourceTree.ROOT.resolve("docs/operations/platforms.md")))
-				.containsSequence(new SurvivalTable(results).rows());
+			assertThat(Files.readAllLines(SourceTree.ROOT.resolve("docs/operations/platforms.md"))).containsSequence(
+					new SurvivalTable(results.stream().filter((result) -> result.run().arbiter() == null).toList())
+						.rows());
 		}
 	}
 
 	@Test
 	@EnabledIfSystemProperty(named = "pair", matches = ".+")
 	void oneRun() {
-		PairRun.Result result = pairs()
-			.flatMap((pair) -> PairRun.OFFSETS.stream()
-				.map((offset) -> new PairRun(pair.instances(), pair.first(), pair.second(), offset)))
+		PairRun.Result result = pairs().flatMap((pair) -> PairRun.OFFSETS.stream().map(pair::withOffset))
 			.filter((run) -> run.toString().equals(System.getProperty("pair")))
 			.findFirst()
 			.orElseThrow()
@@ -78,13 +78,18 @@ class PairEnumerationTests {
 	}
 
 	private static Stream<PairRun> pairs() {
-		return IntStream.rangeClosed(1, MAX_INSTANCES)
-			.boxed()
-			.flatMap((instances) -> PlatformEvent.all(instances, false)
+		return Stream
+			.of(IntStream.rangeClosed(1, MAX_INSTANCES).boxed().flatMap((instances) -> pairs(instances, null)),
+					pairs(2, Mode.SLOW), pairs(2, Mode.DOWN), pairs(2, Mode.LOSSY), pairs(3, Mode.LOSSY))
+			.flatMap(Function.identity());
+	}
+
+	private static Stream<PairRun> pairs(int instances, @Nullable Mode arbiter) {
+		return PlatformEvent.all(instances, false)
+			.stream()
+			.flatMap((first) -> PlatformEvent.all(instances, true)
 				.stream()
-				.flatMap((first) -> PlatformEvent.all(instances, true)
-					.stream()
-					.map((second) -> new PairRun(instances, first, second, 0))));
+				.map((second) -> new PairRun(instances, first, second, 0, arbiter)));
 	}
 
 	private static Map<String, Long> count(Stream<String> names) {

@@ -6,6 +6,7 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 import dev.viewstamped.simulator.SimulationFailure;
+import dev.viewstamped.simulator.autopilot.SimulatedArbiter.Mode;
 import org.jspecify.annotations.Nullable;
 
 import static dev.viewstamped.simulator.autopilot.FleetOptions.SECOND;
@@ -17,8 +18,9 @@ import static dev.viewstamped.simulator.check.InvariantViolation.check;
  *
  * @param instances the number of instances at the start
  * @param offsetSeconds the time between the events
+ * @param arbiter the arbiter's behaviour from the first event on, if there is one
  */
-record PairRun(int instances, PlatformEvent first, PlatformEvent second, double offsetSeconds) {
+record PairRun(int instances, PlatformEvent first, PlatformEvent second, double offsetSeconds, @Nullable Mode arbiter) {
 
 	/**
 	 * An offset on each side of every timer: the heartbeat (0.1 s), the notice of a stop
@@ -34,10 +36,10 @@ record PairRun(int instances, PlatformEvent first, PlatformEvent second, double 
 	 * Perform the runs of two events. Once the group has settled before the second, a
 	 * later one would show nothing new.
 	 */
-	static List<Result> atAllOffsets(int instances, PlatformEvent first, PlatformEvent second) {
+	List<Result> atAllOffsets() {
 		List<Result> results = new ArrayList<>();
 		for (double offset : OFFSETS) {
-			Result result = new PairRun(instances, first, second, offset).run(false);
+			Result result = withOffset(offset).run(false);
 			results.add(result);
 			if (result.apart()) {
 				break;
@@ -46,10 +48,17 @@ record PairRun(int instances, PlatformEvent first, PlatformEvent second, double 
 		return results;
 	}
 
+	PairRun withOffset(double seconds) {
+		return new PairRun(this.instances, this.first, this.second, seconds, this.arbiter);
+	}
+
 	Result run(boolean printing) {
 		Fleet fleet = new Fleet(new FleetOptions(toString().hashCode(), 3, 10 * SECOND, false, false, 1000), printing);
 		fleet.template().useDefaults();
 		fleet.template().usesFeatures = true;
+		if (this.arbiter != null) {
+			fleet.useArbiter();
+		}
 		AtomicBoolean apart = new AtomicBoolean();
 		try {
 			fleet.run(this.instances, (settled) -> perform(fleet, apart));
@@ -66,6 +75,10 @@ record PairRun(int instances, PlatformEvent first, PlatformEvent second, double 
 		fleet.later(1.5);
 		fleet.template().readyAfterNanos = SECOND;
 		Deployment deployment = new Deployment(fleet);
+		if (this.arbiter != null) {
+			TakeoverRun.awaitProtection(fleet);
+			deployment.disturbArbiter(this.arbiter);
+		}
 		Instance victim = this.first.happen(fleet, deployment, null);
 		fleet.later(this.offsetSeconds);
 		apart.set(this.offsetSeconds > 0 && deployment.isDone());
@@ -83,7 +96,8 @@ record PairRun(int instances, PlatformEvent first, PlatformEvent second, double 
 
 	@Override
 	public String toString() {
-		return "%s,%s,%s,%s".formatted(this.instances, this.first, this.second, this.offsetSeconds);
+		return ((this.arbiter != null) ? this.arbiter + "," : "")
+				+ "%s,%s,%s,%s".formatted(this.instances, this.first, this.second, this.offsetSeconds);
 	}
 
 	/**

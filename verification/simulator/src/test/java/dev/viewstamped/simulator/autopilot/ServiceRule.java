@@ -100,7 +100,9 @@ final class ServiceRule {
 		ArbiterReport checks = Objects.requireNonNull(report.membership().recovery().arbiter());
 		GroupChecker group = Objects.requireNonNull(instance.group());
 		boolean reconfiguring = Objects.requireNonNull(group.membership()).epoch() > inside.epoch()
-				|| inside.membership().epoch() > inside.epoch() || (inside.opNumber() > report.appliedNumber()
+				|| inside.membership().epoch() > inside.epoch()
+
+				|| (inside.opNumber() > report.appliedNumber()
 						&& inside.entry(inside.opNumber()).operation() == Operation.RECONFIGURE);
 		return report.status().hasLog() && report.configuration().size() == 2
 				&& report.configuration().contains(instance.memberId()) && checks.unconfirmed().isEmpty()

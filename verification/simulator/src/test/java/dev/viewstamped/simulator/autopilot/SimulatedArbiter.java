@@ -7,6 +7,7 @@ import java.util.function.Supplier;
 import dev.viewstamped.internal.protocol.replica.port.BackgroundExecutor;
 import dev.viewstamped.internal.spi.arbiter.Arbiter;
 import dev.viewstamped.simulator.EventQueue;
+import org.jspecify.annotations.Nullable;
 
 import static dev.viewstamped.simulator.autopilot.FleetOptions.SECOND;
 import static dev.viewstamped.simulator.check.InvariantViolation.check;
@@ -25,6 +26,8 @@ final class SimulatedArbiter implements Arbiter {
 
 	private Mode mode = Mode.RELIABLE;
 
+	private @Nullable Instance only;
+
 	private int writes;
 
 	SimulatedArbiter(Fleet fleet) {
@@ -37,8 +40,12 @@ final class SimulatedArbiter implements Arbiter {
 		this.mode = next;
 	}
 
-	Mode mode() {
-		return this.mode;
+	/**
+	 * Work reliably, but only for one instance, or with {@code null} for all again.
+	 */
+	void onlyAnswer(@Nullable Instance instance) {
+		setMode(Mode.RELIABLE);
+		this.only = instance;
 	}
 
 	/**
@@ -109,7 +116,7 @@ final class SimulatedArbiter implements Arbiter {
 	/**
 	 * Add the delays of the arbiter to the executor of an incarnation.
 	 */
-	BackgroundExecutor around(BackgroundExecutor background) {
+	BackgroundExecutor around(BackgroundExecutor background, Instance owner) {
 		return new BackgroundExecutor() {
 
 			@Override
@@ -124,14 +131,18 @@ final class SimulatedArbiter implements Arbiter {
 
 			@Override
 			public BackgroundExecutor forArbiter() {
-				return new Connection(background.forQueries());
+				return new Connection(background.forQueries(), owner);
 			}
 
 		};
 	}
 
 	private long delayNanos() {
-		return this.random.nextLong((this.mode == Mode.SLOW || this.mode == Mode.DOWN) ? 2 * SECOND : SECOND / 100);
+		return this.random.nextLong(switch (this.mode) {
+			case SLOW -> 2 * SECOND;
+			case DOWN -> SECOND / 3;
+			default -> SECOND / 100;
+		});
 	}
 
 	enum Mode {
@@ -157,7 +168,10 @@ final class SimulatedArbiter implements Arbiter {
 
 		private final BackgroundExecutor results;
 
-		Connection(BackgroundExecutor results) {
+		private final Instance owner;
+
+		Connection(BackgroundExecutor results, Instance owner) {
+			this.owner = owner;
 			this.results = results;
 		}
 
@@ -170,8 +184,9 @@ final class SimulatedArbiter implements Arbiter {
 			});
 		}
 
-		private static <T> Supplier<T> outcomeOf(Supplier<T> work) {
+		private <T> Supplier<T> outcomeOf(Supplier<T> work) {
 			try {
+				failIf(SimulatedArbiter.this.only != null && SimulatedArbiter.this.only != this.owner);
 				T result = work.get();
 				return () -> result;
 			}

@@ -101,6 +101,9 @@ final class TakeoverRun {
 			if (dice < 35) {
 				fault();
 			}
+			else if (dice < 42) {
+				restartServingInstance();
+			}
 			else if (dice < 55) {
 				this.arbiter.setMode(anyMode());
 			}
@@ -121,6 +124,17 @@ final class TakeoverRun {
 				() -> this.fleet.instances().stream().noneMatch(Instance::isStopping));
 		repair();
 		new ServiceRule(this.fleet).awaitService();
+	}
+
+	/**
+	 * Restart an instance that may just have taken over, and let it meet the loser.
+	 */
+	private void restartServingInstance() {
+		this.fleet.instances().stream().filter(Instance::isReady).findFirst().ifPresent((serving) -> {
+			serving.crash();
+			this.fleet.heal();
+			this.fleet.startAt(serving.host());
+		});
 	}
 
 	private void stopAny() {

@@ -245,7 +245,7 @@ final class RoutingTable {
 	}
 
 	private static void onRecovery(SubProtocols protocols, Recovery request) {
-		if (!protocols.forcedRecovery.isInProgress()) {
+		if (protocols.forcedRecovery.allowsRecovery()) {
 			protocols.recovery.on(request);
 		}
 	}

@@ -91,6 +91,7 @@ public final class FailureDetector {
 		peer.statelessNanos = this.state.nowNanos();
 		peer.pingNanos = NEVER;
 		peer.lifecycle = Lifecycle.STARTING;
+		peer.arbiterToken = null;
 		peer.disconnected = false;
 		peer.obstacle = Obstacle.NONE;
 	}

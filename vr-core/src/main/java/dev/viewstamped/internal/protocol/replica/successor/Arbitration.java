@@ -74,6 +74,13 @@ final class Arbitration {
 	}
 
 	/**
+	 * Return whether another replica may rely on this one to use the arbiter.
+	 */
+	boolean hasAnnouncedToken() {
+		return this.token != null;
+	}
+
+	/**
 	 * Start to claim an epoch, unless that has been done.
 	 */
 	void claim(long epoch) {

@@ -146,11 +146,13 @@ public final class ForcedRecovery {
 	}
 
 	/**
-	 * Return whether a forced recovery has begun its election. This replica must then not
-	 * help a member to recover, because that member may have voted that it has no state.
+	 * Decide whether this replica may help a member to recover. It must not once a forced
+	 * recovery has begun its election, because that member may have voted that it has no
+	 * state.
 	 */
-	public boolean isInProgress() {
-		return this.attempt != null && this.attempt.election != null;
+	public boolean allowsRecovery() {
+		return (this.attempt == null || this.attempt.election == null)
+				&& (this.takeover == null || this.takeover.allowsRecovery());
 	}
 
 	/**

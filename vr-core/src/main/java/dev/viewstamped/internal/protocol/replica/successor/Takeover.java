@@ -96,10 +96,24 @@ final class Takeover {
 				&& isPossible();
 	}
 
+	/**
+	 * Decide whether this replica may help the other voter to recover. That voter may
+	 * have taken over before it restarted, and its recovery would then revive a group
+	 * that has been replaced. Only a claim rules that out.
+	 */
+	boolean allowsRecovery() {
+		if (!appliesTo(this.state.configuration()) || !this.state.isMember() || !this.arbitration.hasAnnouncedToken()) {
+			return true;
+		}
+		this.arbitration.claim(this.state.epoch());
+		return this.arbitration.verdict(this.state.epoch()) == Verdict.WON;
+	}
+
 	private boolean isPossible() {
 		if (!isOneOfTwoVoters() || isEpochEnding()) {
 			return false;
 		}
+
 		// A recovery to which this replica has consented may succeed without a claim
 		return this.arbitration.isSharedWith(other()) && Set.of(other()).containsAll(this.contact.supported());
 	}
