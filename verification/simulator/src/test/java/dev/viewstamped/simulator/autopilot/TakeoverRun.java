@@ -139,7 +139,8 @@ final class TakeoverRun {
 
 	private void stopAny() {
 		Instance instance = this.fleet.any();
-		if (!instance.isStopping()) {
+		// The loop of a paused process would drop the signal like a message
+		if (!instance.isStopping() && !instance.isPaused()) {
 			instance.stop();
 		}
 	}
