@@ -16,7 +16,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        test: ['', ArbiterSimulatorTests, GroupsSimulatorTests, ModelTests, PairEnumerationTests]
+        test: ['', GroupsSimulatorTests, ModelTests, PairEnumerationTests]
     steps:
       - uses: actions/checkout@v5
       - uses: actions/setup-java@v5

@@ -1,5 +1,6 @@
 package dev.viewstamped.simulator.autopilot;
 
+import java.util.List;
 import java.util.Objects;
 import java.util.function.BooleanSupplier;
 
@@ -23,11 +24,12 @@ import static dev.viewstamped.simulator.autopilot.FleetStories.expect;
  * simpler rules.
  */
 @DisabledIfSystemProperty(named = "seed", matches = ".+")
+@SuppressWarnings("NullAway.Init") // The roles are known once the group has formed
 class ArbiterStoryTests {
 
-	private final Fleet fleet = new Fleet(new FleetOptions(1, 3, 10 * SECOND, false, true, 10), false);
+	private Fleet fleet = new Fleet(FleetOptions.DEFAULTS, false);
 
-	private final SimulatedArbiter arbiter = this.fleet.useArbiter();
+	private SimulatedArbiter arbiter = this.fleet.useArbiter();
 
 	private Instance primary;
 
@@ -71,6 +73,50 @@ class ArbiterStoryTests {
 			expect(!hasTakenOver() && reportOf(this.primary).failure() != null, "the same group serves, and warns");
 			this.arbiter.setMode(Mode.RELIABLE);
 			this.fleet.later(3);
+			expect(!hasTakenOver(), "a claim that was never sent has been withdrawn");
+		});
+	}
+
+	@Test
+	@Tag("thorough")
+	void primaryThatWinsPreparesNothingMore() {
+		run(2, () -> {
+			claimWithUnknownOutcome(this.primary, this.backup);
+			this.fleet.load(6000);
+			this.fleet.later(0.3);
+			this.arbiter.setMode(Mode.RELIABLE);
+			stepUntil(this::hasTakenOver);
+			this.fleet.load(10);
+		});
+	}
+
+	@Test
+	@Tag("thorough")
+	void restartInPlaceCostsOneTakeover() {
+		run(2, () -> {
+			this.backup.crash();
+			this.fleet.startAt(this.backup.host());
+			this.fleet.later(2);
+			expect(this.primary.isReady() && hasTakenOver(), "the survivor serves");
+			this.fleet.later(10);
+			expect(this.fleet.groups().size() == 2 && !this.fleet.seen().contains("LOSS_REPORTED"),
+					"nothing else happens");
+		});
+	}
+
+	@Test
+	@Tag("thorough")
+	void arbiterThatHasNeverWorkedDoesNoHarm() {
+		this.arbiter.setMode(Mode.DOWN);
+		this.fleet.run(2, (formed) -> {
+			this.fleet.settle();
+			for (Role role : List.of(Role.BACKUP, Role.PRIMARY)) {
+				Instance victim = withRole(role);
+				victim.crash();
+				this.fleet.startAt(victim.host());
+				this.fleet.settle();
+			}
+			expect(!this.fleet.seen().contains("LOSS_REPORTED"), "no loss is reported");
 		});
 	}
 
@@ -187,8 +233,10 @@ class ArbiterStoryTests {
 	@Test
 	@Tag("thorough")
 	void winnerKeepsWhatWasCommittedDuringItsClaimAndOutwaitsItsLease() {
+		this.fleet = new Fleet(new FleetOptions(1, 3, 10 * SECOND, false, true, 10), false);
+		this.arbiter = this.fleet.useArbiter();
 		run(2, () -> {
-			claimWithUnknownOutcome();
+			claimWithUnknownOutcome(this.backup, this.primary);
 			this.fleet.load(200);
 			this.fleet.later(1);
 			this.arbiter.setMode(Mode.RELIABLE);
@@ -203,7 +251,7 @@ class ArbiterStoryTests {
 	@Tag("thorough")
 	void claimIsVoidOnceTheEpochHasChanged() {
 		run(2, () -> {
-			claimWithUnknownOutcome();
+			claimWithUnknownOutcome(this.backup, this.primary);
 			Instance replacement = this.fleet.startReady();
 			this.primary.stop();
 			this.fleet.until("it has exited", () -> !this.primary.isUp());
@@ -221,7 +269,7 @@ class ArbiterStoryTests {
 	@Tag("thorough")
 	void loserKeepsItsStateIfTheWinnerDiesBeforeItContinues() {
 		run(2, () -> {
-			claimWithUnknownOutcome();
+			claimWithUnknownOutcome(this.backup, this.primary);
 			this.backup.kill();
 			this.arbiter.setMode(Mode.RELIABLE);
 			this.fleet.later(20);
@@ -294,14 +342,14 @@ class ArbiterStoryTests {
 	}
 
 	/**
-	 * Let the backup claim the epoch while the primary is paused, and lose the reply. The
+	 * Let one voter claim the epoch while the other is paused, and lose the reply. The
 	 * group then serves again, and the arbiter is down.
 	 */
-	private void claimWithUnknownOutcome() {
+	private void claimWithUnknownOutcome(Instance claimant, Instance other) {
 		GroupChecker group = this.fleet.checker();
-		long epoch = this.backup.replica().inside().epoch();
+		long epoch = claimant.replica().inside().epoch();
 		this.arbiter.setMode(Mode.NO_REPLIES);
-		this.primary.pause(4);
+		other.pause(4);
 		stepUntil(() -> this.arbiter.hasClaim(group, epoch));
 		this.arbiter.setMode(Mode.DOWN);
 		this.fleet.later(3);

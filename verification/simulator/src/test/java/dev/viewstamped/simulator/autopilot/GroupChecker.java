@@ -93,7 +93,8 @@ final class GroupChecker {
 
 	private boolean hasYielded;
 
-	private boolean takenOver;
+	/** The end of the log with which a voter has taken over, if one has. */
+	private long takenOverNumber = Long.MAX_VALUE;
 
 	/** Whether a successor has claimed to have every acknowledged command. */
 	private boolean continued;
@@ -213,7 +214,7 @@ final class GroupChecker {
 	private void onApplied(Membership next, ReplicaReport report) {
 		Configuration old = next.oldConfiguration();
 		if (old != null && next.epoch() > Objects.requireNonNull(this.membership).epoch()) {
-			check(!this.takenOver, "S30-PREDECESSOR-ENDS", "the group enters %s after a takeover", next);
+
 			check(next.checkedEpoch() >= old.epoch(), "S31-ONE-CHANGE", "%s follows an incomplete change", next);
 			int size = this.fleet.template().members;
 			check(next.configuration().size() <= Math.max(size, old.size()), "S31-SIZE", "%s is too large", next);
@@ -221,6 +222,8 @@ final class GroupChecker {
 					|| old.members().stream().anyMatch((it) -> this.stopped.contains(it.memberId())), "S31-SIZE",
 					"%s shrinks although no member stops", old);
 		}
+		check(report.appliedNumber() <= this.takenOverNumber, "S30-PREDECESSOR-ENDS",
+				"op %d is committed after a takeover", report.appliedNumber());
 		this.appliedNumber = report.appliedNumber();
 		this.membership = next;
 		this.firstNanos = Math.min(this.firstNanos, this.fleet.nowNanos());
@@ -367,12 +370,13 @@ final class GroupChecker {
 	 */
 	private void checkSuccessor(RecoveryOutcome.Recovered outcome, HostedReplica own) {
 		boolean takeover = outcome.succession().takeover();
-		check(!outcome.complete() || !(this.takenOver || (takeover && this.continued)), "S30-ONE-SUCCESSOR",
-				"%s is the second complete successor", outcome);
-		this.takenOver |= takeover;
+		check(!outcome.complete() || !(this.takenOverNumber != Long.MAX_VALUE || (takeover && this.continued)),
+				"S30-ONE-SUCCESSOR", "%s is the second complete successor", outcome);
+
 		this.continued |= outcome.complete();
 		if (takeover) {
 			this.fleet.note("TAKEOVER");
+			this.takenOverNumber = outcome.lastOpNumber();
 			Configuration voters = Objects.requireNonNull(this.membership).configuration();
 			check(voters.epoch() <= own.inside().epoch() && own.inside().membership().configuration().size() == 2
 					&& own.replica().isMember(), "S30-PREDECESSOR-ENDS", "member %d takes over from %s", own.memberId(),

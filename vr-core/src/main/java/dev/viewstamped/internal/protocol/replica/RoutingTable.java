@@ -245,7 +245,7 @@ final class RoutingTable {
 	}
 
 	private static void onRecovery(SubProtocols protocols, Recovery request) {
-		if (protocols.forcedRecovery.allowsRecovery()) {
+		if (protocols.forcedRecovery.allowsRecoveryOf(request.header().from())) {
 			protocols.recovery.on(request);
 		}
 	}

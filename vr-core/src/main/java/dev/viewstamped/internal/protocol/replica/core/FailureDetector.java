@@ -91,7 +91,7 @@ public final class FailureDetector {
 		peer.statelessNanos = this.state.nowNanos();
 		peer.pingNanos = NEVER;
 		peer.lifecycle = Lifecycle.STARTING;
-		peer.arbiterToken = null;
+
 		peer.disconnected = false;
 		peer.obstacle = Obstacle.NONE;
 	}
@@ -251,6 +251,10 @@ public final class FailureDetector {
 	 */
 	public void announceArbiterToken(UUID token) {
 		this.ownArbiterToken = token;
+	}
+
+	public void forgetArbiterToken(int memberId) {
+		peer(memberId).arbiterToken = null;
 	}
 
 	public @Nullable UUID arbiterToken(int memberId) {

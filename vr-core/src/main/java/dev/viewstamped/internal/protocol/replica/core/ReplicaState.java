@@ -86,6 +86,8 @@ public final class ReplicaState {
 
 	private @Nullable Header header;
 
+	private boolean silent;
+
 	public ReplicaState(ReplicaOptions options, Network network, Time time, RandomGenerator random, Storage storage) {
 		this.options = options;
 		this.network = network;
@@ -431,8 +433,16 @@ public final class ReplicaState {
 		return current;
 	}
 
+	/**
+	 * Send nothing more to other replicas, because this one has left its group. A backup
+	 * could otherwise commit an entry on its receipt alone.
+	 */
+	public void fallSilent() {
+		this.silent = true;
+	}
+
 	public void send(int memberId, PeerMessage message) {
-		if (this.status != Status.STOPPED) {
+		if (this.status != Status.STOPPED && !this.silent) {
 			this.durability.send(memberId, message);
 		}
 	}

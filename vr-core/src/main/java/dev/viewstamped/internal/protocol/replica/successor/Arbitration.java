@@ -19,9 +19,9 @@ import org.jspecify.annotations.Nullable;
  * A replica's use of the {@link Arbiter}, in the background and one call at a time.
  * <p>
  * A periodic check rewrites the group's line, and announces its token to the other
- * replicas. A claim asks for the sole right to continue the group from one epoch. It is
- * repeated until its outcome is known, even if the quorum returns, because a claim that
- * was written blocks everyone else in that epoch.
+ * replicas. A claim asks for the sole right to continue the group from one epoch. Once
+ * sent, it is repeated until its outcome is known, even if the quorum returns, because a
+ * claim that was written blocks everyone else in that epoch.
  */
 final class Arbitration {
 
@@ -51,6 +51,9 @@ final class Arbitration {
 
 	/** The outcome for that epoch, or {@code null} while it is not known. */
 	private @Nullable Verdict verdict;
+
+	/** Whether the claim for that epoch may have been written. */
+	private boolean sent;
 
 	private boolean busy;
 
@@ -86,9 +89,19 @@ final class Arbitration {
 	void claim(long epoch) {
 		if (epoch != this.claimedEpoch) {
 			this.claimedEpoch = epoch;
+			this.sent = false;
 			// Without a check, there is no telling whether the others use this arbiter
 			this.verdict = (this.token != null) ? null : Verdict.UNKNOWN_LINE;
 			this.dueNanos = this.busy ? this.dueNanos : this.state.nowNanos();
+		}
+	}
+
+	/**
+	 * Give up a claim whose outcome is open, unless it may have been written.
+	 */
+	void withdraw() {
+		if (this.verdict == null && !this.sent) {
+			this.claimedEpoch = -1;
 		}
 	}
 
@@ -129,6 +142,7 @@ final class Arbitration {
 			conclude(epoch, line.equals(line.claimedBy(this.claimant, epoch)) ? Verdict.WON : Verdict.LOST);
 		}
 		else {
+			this.sent = true;
 			write(reading, line.claimedBy(this.claimant, epoch), () -> conclude(epoch, Verdict.WON));
 		}
 	}

@@ -150,9 +150,9 @@ public final class ForcedRecovery {
 	 * recovery has begun its election, because that member may have voted that it has no
 	 * state.
 	 */
-	public boolean allowsRecovery() {
+	public boolean allowsRecoveryOf(int memberId) {
 		return (this.attempt == null || this.attempt.election == null)
-				&& (this.takeover == null || this.takeover.allowsRecovery());
+				&& (this.takeover == null || this.takeover.allowsRecoveryOf(memberId));
 	}
 
 	/**
@@ -272,6 +272,7 @@ public final class ForcedRecovery {
 	private void tickTakeover(Takeover policy) {
 		policy.tick();
 		if (policy.isDue() && (this.attempt == null || this.attempt.automatic)) {
+			this.state.fallSilent();
 			SurvivingState surviving = this.checkpoints.captureWithLog();
 			this.attempt = new Attempt(true, Set.of(), (outcome) -> this.latest = outcome);
 			found(this.attempt, surviving, successorId(surviving), this.state.configuration(), List.of(policy.other()),
@@ -491,7 +492,7 @@ public final class ForcedRecovery {
 	 * may since have restarted and consented, so only a claim shows that it has not.
 	 */
 	private @Nullable Arbitration arbitrationOf(SuccessorElection election) {
-		return (this.takeover != null && Takeover.appliesTo(election.latestConfiguration()))
+		return (this.takeover != null && this.takeover.mayHaveHappenedIn(election.latestConfiguration()))
 				? this.takeover.arbitration() : null;
 	}
 
@@ -500,9 +501,9 @@ public final class ForcedRecovery {
 	 * wait for long, and its log then counts as incomplete.
 	 */
 	private boolean awaitsClaim(Attempt current, SuccessorElection election) {
-		Arbitration arbitration = Objects.requireNonNull(arbitrationOf(election));
+		Arbitration arbitration = arbitrationOf(election);
 		long epoch = election.latestConfiguration().epoch();
-		if (this.state.epoch() > epoch) {
+		if (arbitration == null || this.state.epoch() > epoch) {
 			return false;
 		}
 		arbitration.claim(epoch);

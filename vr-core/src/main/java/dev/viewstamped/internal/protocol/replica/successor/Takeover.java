@@ -51,7 +51,7 @@ final class Takeover {
 	/**
 	 * Return whether a configuration is one in which a voter can take over.
 	 */
-	static boolean appliesTo(Configuration configuration) {
+	private static boolean appliesTo(Configuration configuration) {
 		return configuration.size() == 2 && configuration.replicationQuorum() == 2;
 	}
 
@@ -60,7 +60,11 @@ final class Takeover {
 	}
 
 	void tick() {
-		if (this.failureDetector.quorum().hasQuorum() || !isPossible()) {
+		boolean hasQuorum = this.failureDetector.quorum().hasQuorum();
+		if (hasQuorum) {
+			this.arbitration.withdraw();
+		}
+		if (hasQuorum || !isPossible()) {
 			this.stalledNanos = Peer.NEVER;
 		}
 		else if (this.stalledNanos == Peer.NEVER) {
@@ -97,16 +101,30 @@ final class Takeover {
 	}
 
 	/**
-	 * Decide whether this replica may help the other voter to recover. That voter may
-	 * have taken over before it restarted, and its recovery would then revive a group
-	 * that has been replaced. Only a claim rules that out.
+	 * Return whether another replica may have taken over in a configuration. It cannot
+	 * have without this replica's token, if this replica is its other voter.
 	 */
-	boolean allowsRecovery() {
-		if (!appliesTo(this.state.configuration()) || !this.state.isMember() || !this.arbitration.hasAnnouncedToken()) {
-			return true;
+	boolean mayHaveHappenedIn(Configuration configuration) {
+		return appliesTo(configuration)
+				&& (this.arbitration.hasAnnouncedToken() || !configuration.contains(this.state.self()));
+	}
+
+	/**
+	 * Decide whether this replica helps a member to recover. The other of two voters may
+	 * have taken over before it restarted, and its recovery would then revive a group
+	 * that has been replaced. Only a claim rules that out, and a takeover is then
+	 * preferred.
+	 */
+	boolean allowsRecoveryOf(int memberId) {
+		if (this.state.isMember() && mayHaveHappenedIn(this.state.configuration())) {
+			this.arbitration.claim(this.state.epoch());
+			if (this.arbitration.verdict(this.state.epoch()) != Verdict.WON || isPossible()) {
+				return false;
+			}
 		}
-		this.arbitration.claim(this.state.epoch());
-		return this.arbitration.verdict(this.state.epoch()) == Verdict.WON;
+		// The new incarnation does not know which token the old one has announced
+		this.failureDetector.forgetArbiterToken(memberId);
+		return true;
 	}
 
 	private boolean isPossible() {
