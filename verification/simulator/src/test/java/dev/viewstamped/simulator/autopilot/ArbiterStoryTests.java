@@ -82,11 +82,14 @@ class ArbiterStoryTests {
 	void primaryThatWinsPreparesNothingMore() {
 		run(2, () -> {
 			claimWithUnknownOutcome(this.primary, this.backup);
-			this.fleet.load(6000);
-			this.fleet.later(0.3);
+			this.arbiter.slowBackgroundWork();
 			this.arbiter.setMode(Mode.RELIABLE);
-			stepUntil(this::hasTakenOver);
-			this.fleet.load(10);
+			for (int i = 0; i < 100 && !hasTakenOver(); i++) {
+				// These wait at the primary, which executes them one by one
+				this.fleet.callers().write(this.backup, "30ms-slow-");
+				this.fleet.later(0.02);
+			}
+			expect(hasTakenOver(), "the primary has taken over");
 		});
 	}
 

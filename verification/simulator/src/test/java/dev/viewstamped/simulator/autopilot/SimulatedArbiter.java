@@ -7,6 +7,7 @@ import java.util.function.Supplier;
 import dev.viewstamped.internal.protocol.replica.port.BackgroundExecutor;
 import dev.viewstamped.internal.spi.arbiter.Arbiter;
 import dev.viewstamped.simulator.EventQueue;
+import dev.viewstamped.simulator.process.SimulatedBackground;
 import org.jspecify.annotations.Nullable;
 
 import static dev.viewstamped.simulator.autopilot.FleetOptions.SECOND;
@@ -30,6 +31,8 @@ final class SimulatedArbiter implements Arbiter {
 
 	private int writes;
 
+	private long backgroundNanos;
+
 	SimulatedArbiter(Fleet fleet) {
 		this.fleet = fleet;
 		this.random = new SplittableRandom(fleet.options().seed() ^ 0xA2B17E2);
@@ -46,6 +49,13 @@ final class SimulatedArbiter implements Arbiter {
 	void onlyAnswer(@Nullable Instance instance) {
 		setMode(Mode.RELIABLE);
 		this.only = instance;
+	}
+
+	/**
+	 * Make the other background work slow, such as the building of a successor.
+	 */
+	void slowBackgroundWork() {
+		this.backgroundNanos = SECOND / 5;
 	}
 
 	/**
@@ -121,7 +131,13 @@ final class SimulatedArbiter implements Arbiter {
 
 			@Override
 			public <T> void run(Supplier<T> work, Consumer<T> done, Consumer<Throwable> failed) {
-				background.run(work, done, failed);
+				background.run(new SimulatedBackground.Slow<>(SimulatedArbiter.this.backgroundNanos, work), done,
+						failed);
+			}
+
+			@Override
+			public BackgroundExecutor forShortWork() {
+				return background.forShortWork();
 			}
 
 			@Override

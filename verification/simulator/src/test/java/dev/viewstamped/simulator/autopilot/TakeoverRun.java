@@ -59,6 +59,9 @@ final class TakeoverRun {
 				this.fleet.packets()
 					.setOptions(new PacketOptions(100_000, 20_000_000, 0.005, SECOND, 0.02, 0.05, 0.5, 200));
 			}
+			if (this.random.nextInt(4) == 0) {
+				this.arbiter.slowBackgroundWork();
+			}
 			if (this.random.nextBoolean()) {
 				singleFaults();
 			}

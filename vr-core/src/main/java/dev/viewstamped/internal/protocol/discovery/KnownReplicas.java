@@ -75,8 +75,12 @@ final class KnownReplicas {
 	}
 
 	private void adopt(GroupSummary summary) {
-		if (!summary.id().equals(groupId())) {
-			this.stopping.clear();
+		UUID known = groupId();
+		if (!summary.id().equals(known)) {
+			// A replica that founds a successor during its drain is still stopping
+			if (known == null || !summary.succeeds(known)) {
+				this.stopping.clear();
+			}
 			this.stateless.clear();
 		}
 		this.group = summary;
