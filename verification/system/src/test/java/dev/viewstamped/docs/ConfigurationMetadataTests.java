@@ -42,11 +42,11 @@ class ConfigurationMetadataTests {
 			"vr.application.release", "vr.application.level", "vr.locks.lease", "vr.console.enabled",
 			"vr.console.home-url", "vr.console.notice", "vr.idempotency.retention", "vr.idempotency.max-size",
 			"vr.idempotency.scope-headers", "vr.gateway.store-buckets", "vr.gateway.timeout", "vr.kubernetes.enabled",
-			"vr.kubernetes.namespace", "vr.kubernetes.bootstrap-marker", "vr.groups.number", "vr.groups.first",
-			"vr.embedded.groups", "vr.discovery.dns", "vr.discovery.members", "vr.discovery.min-instances",
-			"vr.discovery.replace-after", "vr.discovery.location", "vr.cache.enabled", "vr.cache.time-to-live",
-			"vr.cache.max-entries", "vr.cache.max-staleness", "vr.cache.shared", "vr.limits.state-shares.caches",
-			"vr.transport.port");
+			"vr.kubernetes.namespace", "vr.kubernetes.bootstrap-marker", "vr.kubernetes.lease", "vr.groups.number",
+			"vr.groups.first", "vr.embedded.groups", "vr.discovery.dns", "vr.discovery.members",
+			"vr.discovery.min-instances", "vr.discovery.replace-after", "vr.discovery.location", "vr.cache.enabled",
+			"vr.cache.time-to-live", "vr.cache.max-entries", "vr.cache.max-staleness", "vr.cache.shared",
+			"vr.limits.state-shares.caches", "vr.transport.port");
 
 	@Test
 	void everyPropertyHasDescriptionAndDefault() throws IOException {

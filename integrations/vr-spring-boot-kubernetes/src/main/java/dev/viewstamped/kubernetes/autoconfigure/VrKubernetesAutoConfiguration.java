@@ -21,6 +21,7 @@ import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.ConfigBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.KubernetesClientBuilder;
+import org.jspecify.annotations.Nullable;
 
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
@@ -72,8 +73,8 @@ public final class VrKubernetesAutoConfiguration {
 	@Conditional(OnStatefulSetCondition.class)
 	KubernetesCluster vrKubernetesCluster(KubernetesClient client, VrKubernetesProperties properties, VrProperties vr,
 			Environment environment) {
-		return new KubernetesCluster(client, namespace(client, properties, environment), addresses(environment).set(),
-				markerName(properties, vr));
+		return new KubernetesCluster(client, namespace(client.getNamespace(), properties, environment),
+				addresses(environment).set(), markerName(properties, vr));
 	}
 
 	@Bean
@@ -112,7 +113,7 @@ public final class VrKubernetesAutoConfiguration {
 	@Conditional(OnDeploymentCondition.class)
 	DeploymentPods vrDeploymentPods(KubernetesClient client, VrKubernetesProperties properties, VrProperties vr,
 			Environment environment) {
-		return new DeploymentPods(client, namespace(client, properties, environment),
+		return new DeploymentPods(client, namespace(client.getNamespace(), properties, environment),
 				Objects.requireNonNull(vr.discovery().dns()), markerName(properties, vr));
 	}
 
@@ -130,14 +131,13 @@ public final class VrKubernetesAutoConfiguration {
 		return Objects.requireNonNull(pod(environment).addresses(), "Not running in a pod of a StatefulSet");
 	}
 
-	private static String namespace(KubernetesClient client, VrKubernetesProperties properties,
-			Environment environment) {
+	static String namespace(@Nullable String ofClient, VrKubernetesProperties properties, Environment environment) {
 		String namespace = properties.namespace();
 		if (!StringUtils.hasText(namespace)) {
 			namespace = environment.getProperty("POD_NAMESPACE");
 		}
 		if (!StringUtils.hasText(namespace)) {
-			namespace = client.getNamespace();
+			namespace = ofClient;
 		}
 		return StringUtils.hasText(namespace) ? namespace : "default";
 	}
