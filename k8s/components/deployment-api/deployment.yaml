@@ -5,7 +5,6 @@ metadata:
 spec:
   template:
     spec:
-      serviceAccountName: vr
       automountServiceAccountToken: true
       containers:
       - name: vr

@@ -1,10 +1,3 @@
-apiVersion: v1
-kind: ServiceAccount
-metadata:
-  name: vr
-  labels:
-    app.kubernetes.io/name: vr
----
 # The selector of the headless Service says which pods belong to the group.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: Role

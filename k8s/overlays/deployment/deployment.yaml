@@ -21,6 +21,7 @@ spec:
         app.kubernetes.io/name: vr
         app.kubernetes.io/component: replica
     spec:
+      serviceAccountName: vr
       automountServiceAccountToken: false
       # Must exceed the whole shutdown: preStop, leadership transfer and drain, in-flight requests, locks and transport.
       terminationGracePeriodSeconds: 180

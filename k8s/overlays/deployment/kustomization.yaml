@@ -5,6 +5,7 @@ kind: Kustomization
 namespace: vr-deployment
 resources:
 - deployment.yaml
+- serviceaccount.yaml
 - services.yaml
 - networkpolicy.yaml
 - hpa.yaml

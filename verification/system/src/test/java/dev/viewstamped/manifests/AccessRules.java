@@ -80,7 +80,7 @@ final class AccessRules {
 			.forEach((permission) -> require(false, "Role: grants an unused permission: " + permission));
 	}
 
-	private static Set<String> permissions(PolicyRule rule) {
+	static Set<String> permissions(PolicyRule rule) {
 		Set<String> permissions = new TreeSet<>();
 		List<String> names = rule.getResourceNames().isEmpty() ? List.of("") : rule.getResourceNames();
 		for (String group : rule.getApiGroups()) {
