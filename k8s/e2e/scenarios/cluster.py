@@ -48,6 +48,7 @@ class Cluster:
         self.next_image = os.environ["E2E_NEXT_IMAGE"]
         self.power = os.environ.get("E2E_POWER")
         self.powered_off = []
+        self.cordoned = []
 
     def zones(self):
         """Returns the zone of each node."""
@@ -55,6 +56,14 @@ class Cluster:
 
     def ready_nodes(self):
         return {node["metadata"]["name"] for node in items("nodes") if is_ready(node)}
+
+    def cordon(self, node):
+        kubectl("cordon", node)
+        self.cordoned.append(node)
+
+    def uncordon(self):
+        while self.cordoned:
+            kubectl("uncordon", self.cordoned.pop())
 
     def power_off(self, nodes):
         if not self.power:

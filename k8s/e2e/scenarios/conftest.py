@@ -22,6 +22,7 @@ def pytest_configure(config):
 def cluster():
     cluster = Cluster()
     yield cluster
+    cluster.uncordon()
     cluster.power_on()
 
 

@@ -75,6 +75,8 @@ class Customers(Load):
 
 class Shop(Group):
 
+    size = 3
+
     def __init__(self, *arguments, api=False, **variables):
         super().__init__(*arguments)
         self.steps = self.section("A Deployment")
@@ -84,19 +86,23 @@ class Shop(Group):
             self.edit_overlay("# - ", "- ")
         patch = [{"op": "add", "path": "/spec/template/spec/containers/0/env/-", "value": {"name": name, "value": value}}
                  for name, value in (DATABASE | variables).items()]
-        self.edit_overlay("images:", f"patches:\n- target: {{kind: Deployment}}\n  patch: '{json.dumps(patch)}'\nimages:")
+        with open(self.directory / "k8s/overlays/deployment/kustomization.yaml", "a") as file:
+            file.write(f"patches:\n- target: {{kind: Deployment}}\n  patch: '{json.dumps(patch)}'\n")
 
     def boot(self):
         self.steps.run("kubectl create namespace $NS")
         self.created = True
+        self.start_database()
+        self.steps.run("kubectl -n $NS create secret generic vr-transport --from-literal=secret=$(openssl rand -hex 32)")
+        self.load = Customers(self.namespace)
+        self.steps.run("kubectl apply -k k8s/overlays/$OVERLAY")
+        self.await_ready(self.size)
+
+    def start_database(self):
         database = self.directory / "database.yaml"
         database.write_text(Path(__file__).with_name(database.name).read_text().replace("E2E_H2_IMAGE", os.environ["E2E_H2_IMAGE"]))
         kubectl("-n", self.namespace, "apply", "--filename", str(database))
         kubectl("-n", self.namespace, "wait", "pod/database", "--for=condition=Ready", "--timeout=5m")
-        self.steps.run("kubectl -n $NS create secret generic vr-transport --from-literal=secret=$(openssl rand -hex 32)")
-        self.load = Customers(self.namespace)
-        self.steps.run("kubectl apply -k k8s/overlays/$OVERLAY")
-        self.await_ready(3)
 
     def pods(self):
         return {pod["metadata"]["name"]: pod for pod in items("pods", "-n", self.namespace, "--selector=app.kubernetes.io/name=vr")}
@@ -137,7 +143,7 @@ class Shop(Group):
 
     def open(self):
         """Waits for the group, and starts the writes."""
-        self.id = self.await_group(3)
+        self.id = self.await_group(self.size)
         with PortForward(self.namespace, self.members()[0]) as forward:
             self.load.log_in(forward.url)
         self.load.await_writes()
