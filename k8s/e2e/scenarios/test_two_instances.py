@@ -44,7 +44,8 @@ class TwoInstances(Shop):
 
     def await_protection(self):
         self.id = self.await_group(2)
-        eventually(lambda: str(UUID(self.id)) in self.claims(), "the group has used the Lease")
+        eventually(lambda: all(self.report(pod)["arbiter"]["ready"] for pod in self.pods()), "either pod could take over")
+        assert str(UUID(self.id)) in self.claims()
         self.load.await_writes()
         assert len(set(self.nodes().values())) == 2
 
