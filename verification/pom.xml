@@ -22,6 +22,7 @@
 		<module>shop</module>
 		<module>webflux</module>
 		<module>gateway</module>
+		<module>jdbc</module>
 	</modules>
 
 	<properties>

@@ -210,7 +210,8 @@ class ArchitectureTests {
 			.resideInAnyPackage(ROOT, PROTOCOL + "..", CODEC)
 			.should()
 			.onlyDependOnClassesThat()
-			.resideInAnyPackage("java..", "org.jspecify..", ROOT, PROTOCOL + "..", CODEC)
+			.resideInAnyPackage("java..", "org.jspecify..", ROOT, PROTOCOL + "..", CODEC,
+					ROOT + ".internal.spi.arbiter")
 			.check(CLASSES);
 	}
 

@@ -7,9 +7,11 @@ import dev.viewstamped.internal.spi.StartupException;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import org.springframework.boot.autoconfigure.AutoConfigurations;
+import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.boot.test.context.runner.WebApplicationContextRunner;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -36,6 +38,27 @@ class DiscoveryPropertiesTests {
 				.hasMessageStartingWith("Property '" + setting.replace("=", "' has the value '")));
 	}
 
+	@ParameterizedTest
+	@CsvSource(delimiter = '|', textBlock = """
+			vr.storage.mode=durable                         | only in memory mode
+			vr.on-state-loss=wait                           | without an operator
+			vr.bootstrap=never                              | without an operator
+			vr.discovery.dns= vr.members=a:1 vr.member-id=0 | needs discovery
+			vr.discovery.dns= vr.join=a:1                   | needs discovery
+			vr.discovery.arbiter=jdbc                       | spring-boot-starter-jdbc
+			vr.discovery.arbiter=lease                      | kubernetes-client
+			""")
+	void arbiterThatCannotWorkIsRefused(String settings, String reason) {
+		new ApplicationContextRunner().withConfiguration(AutoConfigurations.of(VrAutoConfiguration.class))
+			.withPropertyValues("vr.discovery.dns=shop.invalid", "vr.discovery.arbiter=jdbc", "vr.transport.port=7000",
+					"vr.transport.secret=0123456789abcdef0123456789abcdef", "vr.storage.directory=target/unused")
+			.withPropertyValues(settings.split(" "))
+			.run((context) -> assertThat(context).getFailure()
+				.rootCause()
+				.isInstanceOf(StartupException.class)
+				.hasMessageContainingAll("Property 'vr.discovery.arbiter'", reason));
+	}
+
 	@Test
 	void nameNeedsPortIfTheServersIsRandom() {
 		this.runner.withPropertyValues("vr.mode=client", "server.port=0")
@@ -44,9 +67,10 @@ class DiscoveryPropertiesTests {
 
 	@Test
 	void mockWebEnvironmentRunsGroupOfOne() {
-		this.runner.run((context) -> Awaitility.await()
-			.atMost(Duration.ofMinutes(1))
-			.until(() -> context.getBean(GroupMonitor.class).status().available()));
+		this.runner.withPropertyValues("vr.discovery.arbiter=jdbc")
+			.run((context) -> Awaitility.await()
+				.atMost(Duration.ofMinutes(1))
+				.until(() -> context.getBean(GroupMonitor.class).status().available()));
 	}
 
 }

@@ -37,10 +37,10 @@ class ReleaseVerification {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "vr-spring-boot-parent", "vr-integrations", "vr-spring-boot-bom", "vr-core", "vr-runtime",
-			"vr-spring", "vr-spring-boot-cache", "vr-spring-boot-gateway", "vr-spring-boot-kubernetes",
-			"vr-spring-boot-lock-adapters", "vr-spring-boot-messaging", "vr-spring-boot-session",
-			"vr-spring-boot-autoconfigure", "vr-spring-boot-starter", "vr-spring-boot-starter-core",
-			"vr-spring-boot-test" })
+			"vr-spring", "vr-spring-boot-cache", "vr-spring-boot-gateway", "vr-spring-boot-jdbc",
+			"vr-spring-boot-kubernetes", "vr-spring-boot-lock-adapters", "vr-spring-boot-messaging",
+			"vr-spring-boot-session", "vr-spring-boot-autoconfigure", "vr-spring-boot-starter",
+			"vr-spring-boot-starter-core", "vr-spring-boot-test" })
 	void pomHasRequiredMetadata(String artifact) throws Exception {
 		Document pom = DocumentBuilderFactory.newInstance().newDocumentBuilder().parse(file(artifact, ".pom").toFile());
 		XPath path = XPathFactory.newInstance().newXPath();
@@ -54,9 +54,9 @@ class ReleaseVerification {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "vr-core", "vr-runtime", "vr-spring", "vr-spring-boot-cache", "vr-spring-boot-gateway",
-			"vr-spring-boot-kubernetes", "vr-spring-boot-lock-adapters", "vr-spring-boot-messaging",
-			"vr-spring-boot-session", "vr-spring-boot-autoconfigure", "vr-spring-boot-starter",
-			"vr-spring-boot-starter-core", "vr-spring-boot-test" })
+			"vr-spring-boot-jdbc", "vr-spring-boot-kubernetes", "vr-spring-boot-lock-adapters",
+			"vr-spring-boot-messaging", "vr-spring-boot-session", "vr-spring-boot-autoconfigure",
+			"vr-spring-boot-starter", "vr-spring-boot-starter-core", "vr-spring-boot-test" })
 	void jarHasSourcesJavadocAndBillOfMaterials(String artifact) throws IOException {
 		for (String suffix : List.of(".jar", "-sources.jar", "-javadoc.jar", "-cyclonedx.json")) {
 			assertThat(file(artifact, suffix)).isNotEmptyFile();
@@ -65,7 +65,7 @@ class ReleaseVerification {
 
 	@ParameterizedTest
 	@CsvSource({ "vr-core, core", "vr-runtime, runtime", "vr-spring-boot-cache, cache",
-			"vr-spring-boot-gateway, gateway", "vr-spring-boot-kubernetes, kubernetes",
+			"vr-spring-boot-gateway, gateway", "vr-spring-boot-jdbc, jdbc", "vr-spring-boot-kubernetes, kubernetes",
 			"vr-spring-boot-lock-adapters, locks", "vr-spring-boot-messaging, messaging",
 			"vr-spring-boot-session, session", "vr-spring, spring", "vr-spring-boot-autoconfigure, autoconfigure",
 			"vr-spring-boot-starter, starter", "vr-spring-boot-starter-core, starter.core",
@@ -84,7 +84,7 @@ class ReleaseVerification {
 	void bomManagesOnlyTheModules() throws IOException {
 		String bom = Files.readString(file("vr-spring-boot-bom", ".pom"));
 		assertThat(bom).doesNotContain("<parent>", "org.springframework");
-		assertThat(StringUtils.countOccurrencesOf(bom, "<dependency>")).isEqualTo(13);
+		assertThat(StringUtils.countOccurrencesOf(bom, "<dependency>")).isEqualTo(14);
 	}
 
 	@Test

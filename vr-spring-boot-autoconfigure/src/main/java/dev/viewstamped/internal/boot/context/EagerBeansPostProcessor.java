@@ -16,13 +16,14 @@ import org.springframework.beans.factory.config.BeanDefinition;
 import org.springframework.beans.factory.config.BeanFactoryPostProcessor;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.beans.factory.support.RootBeanDefinition;
+import org.springframework.context.annotation.Lazy;
 import org.springframework.core.ResolvableType;
 
 /**
  * Disables lazy initialization for singletons that are injected with
  * {@link ReplicatedState}, because maps must be declared before the replica starts. Also
  * disables it for this library's own beans, some of which must run even though no other
- * bean depends on them.
+ * bean depends on them, unless they are declared as {@link Lazy}.
  */
 public final class EagerBeansPostProcessor implements BeanFactoryPostProcessor {
 
@@ -53,7 +54,7 @@ public final class EagerBeansPostProcessor implements BeanFactoryPostProcessor {
 	}
 
 	private static boolean isOwn(String name, Method factory) {
-		return name.startsWith("vr")
+		return name.startsWith("vr") && !factory.isAnnotationPresent(Lazy.class)
 				&& factory.getDeclaringClass().getPackageName().startsWith(VrOperations.class.getPackageName() + ".");
 	}
 

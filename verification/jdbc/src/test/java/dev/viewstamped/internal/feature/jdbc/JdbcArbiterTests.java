@@ -1,0 +1,150 @@
+package dev.viewstamped.internal.feature.jdbc;
+
+import java.net.ServerSocket;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.UUID;
+
+import javax.sql.DataSource;
+
+import com.zaxxer.hikari.HikariDataSource;
+import dev.viewstamped.GroupMonitor;
+import dev.viewstamped.ReplicatedLocks;
+import dev.viewstamped.internal.spi.StartupException;
+import dev.viewstamped.internal.spi.arbiter.Arbiter;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import org.springframework.boot.LazyInitializationBeanFactoryPostProcessor;
+import org.springframework.boot.jdbc.DataSourceBuilder;
+import org.springframework.boot.test.context.FilteredClassLoader;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.jdbc.datasource.DriverManagerDataSource;
+import org.springframework.jdbc.datasource.LazyConnectionDataSourceProxy;
+import org.springframework.jdbc.datasource.embedded.EmbeddedDatabase;
+import org.springframework.jdbc.datasource.embedded.EmbeddedDatabaseBuilder;
+import org.springframework.jdbc.datasource.embedded.EmbeddedDatabaseType;
+import org.springframework.jdbc.datasource.lookup.AbstractRoutingDataSource;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.assertj.core.api.Assertions.assertThatNoException;
+
+/**
+ * Tests of the JDBC arbiter that need no database server.
+ */
+class JdbcArbiterTests {
+
+	@Test
+	void guideHasTheStatementThatCreatesTheTable() {
+		assertThat(Path.of("../../docs/operations/discovery.md")).content()
+			.containsIgnoringWhitespaces(JdbcArbiter.CREATE + ";");
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "jdbc:h2:mem:mysql;MODE=PostgreSQL;PASSWORD=secret", "jdbc:hsqldb:mem:shop",
+			"jdbc:derby:memory:shop", "jdbc:sqlite:/data/shop.db", "jdbc:p6spy:h2:mem:shop",
+			"jdbc:oracle:thin:shop/secret@db:1521", "jdbc:sqlserver://db;password=secret" })
+	void otherDatabaseIsRefusedByItsUrl(String url) {
+		DataSource source = new LazyConnectionDataSourceProxy(new DriverManagerDataSource(url));
+		assertThatExceptionOfType(StartupException.class).isThrownBy(() -> new ArbiterDatabase(source, 1))
+			.withMessageContainingAll("vr.discovery.arbiter", url.substring(0, 10), "not PostgreSQL, MariaDB or MySQL")
+			.withMessageNotContaining("secret");
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "jdbc:postgresql://db/shop", "jdbc:postgresql:shop", "jdbc:mariadb:sequential://a,b/shop",
+			"jdbc:mysql+srv://db/shop", "jdbc:aws-wrapper:postgresql://db/shop" })
+	void supportedUrlIsAccepted(String url) {
+		assertThatNoException().isThrownBy(() -> new ArbiterDatabase(new DriverManagerDataSource(url), 1));
+	}
+
+	@Test
+	void embeddedDatabaseIsRefusedEvenIfItsUrlIsHidden() {
+		EmbeddedDatabase embedded = new EmbeddedDatabaseBuilder().setType(EmbeddedDatabaseType.H2)
+			.generateUniqueName(true)
+			.build();
+		assertThatExceptionOfType(StartupException.class).isThrownBy(() -> new ArbiterDatabase(embedded, 1));
+		ArbiterDatabase hidden = new ArbiterDatabase(new AbstractRoutingDataSource() {
+
+			@Override
+			protected DataSource determineTargetDataSource() {
+				return embedded;
+			}
+
+			@Override
+			protected Object determineCurrentLookupKey() {
+				return "";
+			}
+
+		}, 1);
+		assertThatExceptionOfType(StartupException.class)
+			.isThrownBy(new JdbcArbiter(() -> hidden, "shop", UUID::randomUUID)::read)
+			.withMessageContaining("the database is 'H2'");
+		embedded.shutdown();
+	}
+
+	@ParameterizedTest
+	@ValueSource(booleans = { false, true })
+	@Tag("thorough")
+	void startFailsWithSpringBootsEmbeddedDatabase(boolean lazy) {
+		Applications.runner().withInitializer((context) -> {
+			if (lazy) {
+				context.addBeanFactoryPostProcessor(new LazyInitializationBeanFactoryPostProcessor());
+			}
+		}).run((context) -> assertThat(context).getFailure().rootCause().hasMessageContaining("'jdbc:h2:mem:"));
+	}
+
+	@Test
+	@Tag("thorough")
+	void startFailsWithoutSpringBootsJdbcSupport() {
+		Applications.runner()
+			.withClassLoader(new FilteredClassLoader(DataSourceBuilder.class))
+			.run((context) -> assertThat(context).getFailure()
+				.rootCause()
+				.hasMessageContaining("spring-boot-starter-jdbc"));
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "vr.mode=client", "vr.enabled=false", "vr.discovery.arbiter=none" })
+	@Tag("thorough")
+	void applicationWithoutAVoteIgnoresItsDatabase(String property) {
+		Applications.runner()
+			.withPropertyValues(property)
+			.run((context) -> assertThat(context.getBeanFactory().getSingletonNames()).doesNotContain("vrJdbcArbiter",
+					"vrArbiterDatabase"));
+	}
+
+	@Test
+	@Tag("thorough")
+	void groupServesBesideASilentDatabaseWhosePoolDependsOnTheGroup() throws Exception {
+		try (ServerSocket silent = new ServerSocket(0)) {
+			Applications.runner()
+				.withUserConfiguration(DependentPool.class)
+				.withBean(ServerSocket.class, () -> silent)
+				.run((context) -> {
+					assertThat(context.getBeanFactory().getSingleton("vrJdbcArbiter")).isInstanceOf(Arbiter.class);
+					Awaitility.await()
+						.atMost(Duration.ofMinutes(1))
+						.until(() -> context.getBean(GroupMonitor.class).status().available());
+				});
+		}
+	}
+
+	@Configuration(proxyBeanMethods = false)
+	static class DependentPool {
+
+		@Bean
+		HikariDataSource dataSource(ReplicatedLocks locks, ServerSocket silent) {
+			HikariDataSource pool = new HikariDataSource();
+			pool.setJdbcUrl("jdbc:postgresql://127.0.0.1:" + silent.getLocalPort() + "/shop");
+			return pool;
+		}
+
+	}
+
+}
