@@ -31,6 +31,56 @@ tests:
   promql_expr_test:
   - {expr: *firing, eval_time: 19m}
   - {expr: *firing, eval_time: 45m, exp_samples: [{labels: '{alertname="VrGroupTooSmall"}', value: 1}]}
+- name: VrArbiterNotReady, and no other alert for two voters until then
+  interval: 1m
+  input_series:
+  - series: vr_members{job="vr", instance="vr-0"}
+    values: 2x60
+  - series: vr_members_missing{job="vr", instance="vr-0"}
+    values: 1x60
+  - series: vr_quorum_reachable{job="vr", instance="vr-0"}
+    values: 2x60
+  - series: vr_quorum_needed{job="vr", instance="vr-0"}
+    values: 2x60
+  - series: vr_arbiter_ready{job="vr", instance="vr-0"}
+    values: 1x19 0x40
+  - series: vr_arbiter_ready{job="vr", instance="vr-1"}
+    values: 1x60
+  - series: vr_arbiter_ready{job="without-arbiter", instance="vr-0"}
+    values: NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN NaN
+  promql_expr_test:
+  - {expr: *firing, eval_time: 19m}
+  - {expr: *firing, eval_time: 27m, exp_samples: [{labels: '{alertname="VrArbiterNotReady"}', value: 1}]}
+  - expr: *firing
+    eval_time: 45m
+    exp_samples:
+    - {labels: '{alertname="VrArbiterNotReady"}', value: 1}
+    - {labels: '{alertname="VrCannotLoseMember"}', value: 1}
+    - {labels: '{alertname="VrGroupTooSmall"}', value: 1}
+- name: An arbiter does not help a single voter
+  interval: 1m
+  input_series:
+  - series: vr_members{job="vr", instance="vr-0"}
+    values: 1x60
+  - series: vr_members_missing{job="vr", instance="vr-0"}
+    values: 2x60
+  - series: vr_arbiter_ready{job="vr", instance="vr-0"}
+    values: 1x60
+  promql_expr_test:
+  - {expr: *firing, eval_time: 45m, exp_samples: [{labels: '{alertname="VrGroupTooSmall"}', value: 1}]}
+- name: An arbiter does not help two of three voters
+  interval: 1m
+  input_series:
+  - series: vr_members{job="vr", instance="vr-0"}
+    values: 3x60
+  - series: vr_quorum_reachable{job="vr", instance="vr-0"}
+    values: 2x60
+  - series: vr_quorum_needed{job="vr", instance="vr-0"}
+    values: 2x60
+  - series: vr_arbiter_ready{job="vr", instance="vr-0"}
+    values: 1x60
+  promql_expr_test:
+  - {expr: *firing, eval_time: 45m, exp_samples: [{labels: '{alertname="VrCannotLoseMember"}', value: 1}]}
 - name: VrGroupRecovered
   interval: 1m
   input_series:

@@ -25,7 +25,9 @@ spec:
         summary: No replica of a group can be scraped.
         runbook: docs/reference/troubleshooting.md#the-application-does-not-start
     - alert: VrCannotLoseMember
-      expr: max by (namespace, job) (vr_quorum_reachable) == max by (namespace, job) (vr_quorum_needed > 1)
+      expr: >-
+        max by (namespace, job) (vr_quorum_reachable) == max by (namespace, job) (vr_quorum_needed > 1)
+        unless (max by (namespace, job) (vr_members) == 2 and min by (namespace, job) (vr_arbiter_ready) == 1)
       for: 15m
       labels:
         severity: warning
@@ -80,13 +82,24 @@ spec:
         summary: Members have not returned since a forced recovery.
         runbook: docs/operations/lost-majority.md#after-a-recovery
     - alert: VrGroupTooSmall
-      expr: max by (namespace, job) (vr_members_missing) > 0
+      expr: >-
+        max by (namespace, job) (vr_members_missing) > 0
+        unless (max by (namespace, job) (vr_members_missing) == 1
+        and max by (namespace, job) (vr_members) == 2 and min by (namespace, job) (vr_arbiter_ready) == 1)
       for: 10m
       labels:
         severity: warning
       annotations:
         summary: Fewer instances vote than vr.discovery.members, so the group tolerates fewer crashes or none.
         runbook: docs/operations/platforms.md#what-a-group-survives
+    - alert: VrArbiterNotReady
+      expr: min by (namespace, job) (vr_arbiter_ready) == 0
+      for: 5m
+      labels:
+        severity: warning
+      annotations:
+        summary: An instance could not take over from another. Its health detail arbiterWarning gives the reason.
+        runbook: docs/operations/discovery.md#two-instances
     - alert: VrGroupRecovered
       expr: max by (namespace, job) (vr_recoveries) > min by (namespace, job) (min_over_time(vr_recoveries[1h]) >= 0)
       labels:

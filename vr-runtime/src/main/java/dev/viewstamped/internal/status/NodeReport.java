@@ -68,7 +68,11 @@ public record NodeReport(String group, @Nullable ReplicaReport replica, int prim
 	 * @return the condition, or {@code null} if the node is healthy
 	 */
 	public @Nullable GroupCondition condition() {
-		return (this.diagnosis != null) ? this.diagnosis.describe(this.storage != null) : null;
+		GroupCondition it = (this.diagnosis != null) ? this.diagnosis.describe(this.storage != null) : null;
+		return (it != null && it.code() == GroupCondition.Code.NO_QUORUM && VoterWarnings
+			.hasLostClaim(this.replica)) ? new GroupCondition(it.code(), it.unreachable(), VoterWarnings.TAKEN_OVER
+					+ ". Do not stop that voter, which may have the only copy of the latest commands. If it is gone for good, force a recovery here")
+					: it;
 	}
 
 	/**

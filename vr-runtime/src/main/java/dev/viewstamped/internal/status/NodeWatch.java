@@ -11,6 +11,7 @@ import dev.viewstamped.internal.diagnostics.RecoveryText;
 import dev.viewstamped.internal.protocol.message.Header;
 import dev.viewstamped.internal.protocol.model.GroupAge;
 import dev.viewstamped.internal.protocol.model.Member;
+import dev.viewstamped.internal.protocol.replica.port.ArbiterReport;
 import dev.viewstamped.internal.protocol.replica.port.Condition;
 import dev.viewstamped.internal.protocol.replica.port.RecoveryOutcome;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
@@ -52,6 +53,8 @@ public final class NodeWatch {
 
 	private @Nullable String votersWarning;
 
+	private boolean arbiterFails;
+
 	public NodeWatch(Log log, long graceNanos) {
 		this.log = log;
 		this.conditions = new ConditionWatch(log, graceNanos);
@@ -81,6 +84,7 @@ public final class NodeWatch {
 			logResumption(report, replica);
 			logRecovery(report, replica);
 			logVoters(report, replica);
+			logArbiter(report, replica);
 			replica.decisionsSince((this.last != null) ? this.last.replica() : null)
 				.forEach((decision) -> this.log.info(name(report) + ": " + DecisionText.of(decision)));
 			logStatus(report, replica);
@@ -102,7 +106,8 @@ public final class NodeWatch {
 		Diagnosis diagnosis = report.diagnosis();
 		ReplicaReport replica = report.replica();
 		if (replica != null) {
-			return Arrays.asList(replica.condition(), diagnosis != null && diagnosis.missingMayBeAlive());
+			return Arrays.asList(replica.condition(), diagnosis != null && diagnosis.missingMayBeAlive(),
+					VoterWarnings.hasLostClaim(replica));
 		}
 		return (diagnosis == null) ? List.of() : List.of(diagnosis.condition(),
 				diagnosis.unreachable().stream().map(ConnectionReport::failure).toList());
@@ -118,7 +123,8 @@ public final class NodeWatch {
 		WitnessReport witness = replica.membership().witness();
 		String kept = witness.kind().keepsState() ? "its state"
 				: "at most " + witness.maxLogBytes() / MEGABYTE + " MB of the log";
-		String inMemory = (member || size > 1) ? survival(size, spare) : "The group stops with its only member";
+		String inMemory = (member || size > 1) ? survival(size, VoterWarnings.isArbitrated(replica) ? 1 : spare)
+				: "The group stops with its only member";
 		String where = (storage != null) ? " on disk in " + storage.location() + ". " + durability(spare)
 				: " in memory only. " + inMemory;
 		this.log.info(node + " in group '" + report.group() + "'"
@@ -195,6 +201,18 @@ public final class NodeWatch {
 				this.log.warn(name(report) + ": " + warning);
 			}
 			this.votersWarning = warning;
+		}
+	}
+
+	private void logArbiter(NodeReport report, ReplicaReport replica) {
+		ArbiterReport arbiter = replica.membership().recovery().arbiter();
+		if (arbiter != null && !this.arbiterFails && arbiter.failure() != null) {
+			this.arbiterFails = true;
+			this.log.warn(name(report) + ": " + VoterWarnings.arbiter(replica));
+		}
+		else if (arbiter != null && this.arbiterFails && arbiter.failure() == null && arbiter.checked()) {
+			this.arbiterFails = false;
+			this.log.info(name(report) + ": The arbiter works again");
 		}
 	}
 

@@ -16,6 +16,7 @@ import dev.viewstamped.internal.protocol.model.Configuration;
 import dev.viewstamped.internal.protocol.model.Versions;
 import dev.viewstamped.internal.protocol.replica.port.PeerReport;
 import dev.viewstamped.internal.protocol.replica.port.RecoveryOutcome;
+import dev.viewstamped.internal.protocol.replica.port.RecoveryReport;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
 import dev.viewstamped.internal.protocol.replica.port.Status;
 import dev.viewstamped.internal.protocol.replica.port.Time;
@@ -74,6 +75,9 @@ public final class Timeline {
 	public void accept(NodeReport report) {
 		ReplicaReport replica = Objects.requireNonNull(report.replica());
 		replica.decisionsSince(this.last).forEach((it) -> add(Type.DECISION, replica, DecisionText.of(it) + "."));
+		if (VoterWarnings.hasLostClaim(replica) && !VoterWarnings.hasLostClaim(this.last)) {
+			add(Type.RECOVERY, replica, VoterWarnings.TAKEN_OVER + ".");
+		}
 		this.last = replica;
 		if (replica.status() == Status.RECOVERING || replica.status() == Status.RETIRED
 				|| replica.status() == Status.STOPPED) {
@@ -116,10 +120,11 @@ public final class Timeline {
 			}
 			else if (this.up.remove(memberId)) {
 				this.down.add(memberId);
-				add(Type.MEMBER_DOWN, replica,
-						report.reaches(peer) ? "Member " + memberId + " restarted without its state."
-								: "Lost contact with member " + memberId + "."
-										+ ((replica.membership().autopilot() != null) ? KEEPS_VOTE : ""));
+				add(Type.MEMBER_DOWN, replica, report.reaches(peer)
+						? "Member " + memberId + " restarted without its state."
+						: "Lost contact with member " + memberId + "."
+								+ ((replica.membership().autopilot() != null && !VoterWarnings.isArbitrated(replica))
+										? KEEPS_VOTE : ""));
 			}
 		}
 	}
@@ -149,6 +154,12 @@ public final class Timeline {
 	private void acceptNormal(ReplicaReport replica) {
 		ReplicaReport before = this.lastNormal;
 		this.lastNormal = replica;
+		RecoveryReport recovery = replica.membership().recovery();
+		if ((before == null || !before.groupId().equals(replica.groupId())) && recovery.isTakeover()
+				&& !(recovery.latest() instanceof RecoveryOutcome.Recovered)) {
+			add(Type.RECOVERY, replica,
+					"This replica has joined the group after a takeover, which lost no acknowledged command.");
+		}
 		if (before == null) {
 			String start = replica.membership().formedGroup() ? "formed the group" : "started with the group's state";
 			add(Type.STARTED, replica,

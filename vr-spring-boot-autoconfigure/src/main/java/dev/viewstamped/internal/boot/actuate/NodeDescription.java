@@ -14,6 +14,7 @@ import dev.viewstamped.internal.protocol.model.Configuration;
 import dev.viewstamped.internal.protocol.model.Obstacle;
 import dev.viewstamped.internal.protocol.model.Standby;
 import dev.viewstamped.internal.protocol.model.Versions;
+import dev.viewstamped.internal.protocol.replica.port.ArbiterReport;
 import dev.viewstamped.internal.protocol.replica.port.AutopilotReport;
 import dev.viewstamped.internal.protocol.replica.port.CheckpointReport;
 import dev.viewstamped.internal.protocol.replica.port.PeerReport;
@@ -27,6 +28,7 @@ import dev.viewstamped.internal.protocol.state.StateQuota;
 import dev.viewstamped.internal.spi.actuate.JsonObject;
 import dev.viewstamped.internal.spi.platform.ControllerReport;
 import dev.viewstamped.internal.status.NodeReport;
+import dev.viewstamped.internal.status.VoterWarnings;
 import dev.viewstamped.internal.storage.StorageReport;
 import org.jspecify.annotations.Nullable;
 
@@ -120,7 +122,7 @@ public final class NodeDescription {
 			.with("configuration", member, (it) -> members(it.configuration()))
 			.with("standbys", member, (it) -> standbys(it.membership().standbys()))
 			.with("autopilot", (member != null) ? member.membership().autopilot() : null, NodeDescription::autopilot)
-
+			.with("arbiter", member, NodeDescription::arbiter)
 			.with("recovery", member, (it) -> RecoveryOperation.describe(it.membership().recovery()))
 			.with("quorum", member, NodeDescription::quorum)
 			.with("clock", member, ClockDescription::own)
@@ -190,6 +192,14 @@ public final class NodeDescription {
 			.with("replaceAfterMillis", TimeUnit.NANOSECONDS.toMillis(autopilot.options().replaceAfterNanos()))
 			.with("location", autopilot.options().location().isEmpty() ? null : autopilot.options().location())
 			.with("domainOfMajority", autopilot.domainOfMajority());
+	}
+
+	private static @Nullable JsonObject arbiter(ReplicaReport replica) {
+		ArbiterReport arbiter = replica.membership().recovery().arbiter();
+		return (arbiter == null) ? null
+				: new JsonObject().with("ready", arbiter.isReady())
+					.with("lost", arbiter.lost())
+					.with("warning", VoterWarnings.arbiter(replica));
 	}
 
 	private static JsonObject build(Build build) {

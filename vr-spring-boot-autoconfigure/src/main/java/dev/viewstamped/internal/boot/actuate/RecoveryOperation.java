@@ -111,10 +111,11 @@ final class RecoveryOperation {
 	 */
 	static @Nullable JsonObject describe(RecoveryReport report) {
 		List<UUID> predecessors = report.ancestry().predecessors();
-		return report.equals(RecoveryReport.NONE) ? null
+		return (predecessors.isEmpty() && report.latest() == null) ? null
 				: new JsonObject()
 					.with("predecessor", predecessors.isEmpty() ? null : Header.format(predecessors.get(0)))
 					.with("absent", predecessors.isEmpty() ? null : members(report.ancestry().absent()))
+					.with("takeover", report.isTakeover() ? true : null)
 					.with("latest", report.latest(), RecoveryOperation::describe);
 	}
 

@@ -146,6 +146,7 @@ public class VrHealthIndicator extends AbstractHealthIndicator {
 			builder.withDetail("voting", replica.configuration().contains(replica.memberId()));
 		}
 		warn(builder, "membersWarning", VoterWarnings.size(replica));
+		warn(builder, "arbiterWarning", VoterWarnings.arbiter(replica));
 		warn(builder, "locationWarning", VoterWarnings.location(replica));
 		warn(builder, "recoveryWarning", VoterWarnings.recovery(replica));
 	}

@@ -3,8 +3,10 @@ package dev.viewstamped.internal.boot.actuate;
 import java.util.function.ToDoubleFunction;
 
 import dev.viewstamped.internal.protocol.model.GroupChange;
+import dev.viewstamped.internal.protocol.model.GroupAncestry;
 import dev.viewstamped.internal.protocol.model.MemberKind;
 import dev.viewstamped.internal.protocol.model.Obstacle;
+import dev.viewstamped.internal.protocol.replica.port.ArbiterReport;
 import dev.viewstamped.internal.protocol.replica.port.AutopilotReport;
 import dev.viewstamped.internal.protocol.replica.port.Condition;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
@@ -86,8 +88,16 @@ public class VrMeterBinder implements MeterBinder {
 				(replica) -> replica.membership().recovery().ancestry().absent().size());
 		gauge(meters, "vr.members.missing", "Members that a group with discovery lacks for vr.discovery.members",
 				(replica) -> inGroup(replica, missingMembers(replica)));
-		gauge(meters, "vr.recoveries", "Recoveries after a lost majority that have led to this group, up to 15",
-				(replica) -> inGroup(replica, replica.membership().recovery().ancestry().predecessors().size()));
+		gauge(meters, "vr.recoveries",
+				"Recoveries that may have lost commands, among the 15 that have led to this group", (replica) -> {
+					GroupAncestry ancestry = replica.membership().recovery().ancestry();
+					return inGroup(replica, ancestry.predecessors().size() - Integer.bitCount(ancestry.complete()));
+				});
+		gauge(meters, "vr.arbiter.ready", "Whether the arbiter would let this replica take over from any other voter",
+				(replica) -> {
+					ArbiterReport arbiter = replica.membership().recovery().arbiter();
+					return (arbiter == null) ? Double.NaN : inGroup(replica, arbiter.isReady() ? 1 : 0);
+				});
 		gauge(meters, "vr.quorum.needed", "Members required for a view change",
 				(replica) -> replica.quorum().viewChange());
 		gauge(meters, "vr.quorum.replication", "Members required for a commit",

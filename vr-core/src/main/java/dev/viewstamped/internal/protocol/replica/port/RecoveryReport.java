@@ -17,4 +17,11 @@ public record RecoveryReport(GroupAncestry ancestry, @Nullable RecoveryOutcome l
 
 	public static final RecoveryReport NONE = new RecoveryReport(GroupAncestry.NONE, null, null);
 
+	/**
+	 * Return whether a takeover has created this replica's group.
+	 */
+	public boolean isTakeover() {
+		return this.ancestry.succession() != null && this.ancestry.succession().takeover();
+	}
+
 }
