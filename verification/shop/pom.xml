@@ -124,6 +124,18 @@
 					<type>test-jar</type>
 					<scope>test</scope>
 				</dependency>
+				<dependency>
+					<groupId>dev.viewstamped</groupId>
+					<artifactId>vr-spring-boot-jdbc</artifactId>
+					<version>${project.version}</version>
+					<type>test-jar</type>
+					<scope>test</scope>
+				</dependency>
+				<dependency>
+					<groupId>org.postgresql</groupId>
+					<artifactId>postgresql</artifactId>
+					<scope>test</scope>
+				</dependency>
 			</dependencies>
 		</profile>
 		<profile>
@@ -143,6 +155,9 @@
 							<excludes>
 								<exclude>**/replicated/**</exclude>
 							</excludes>
+							<testExcludes>
+								<testExclude>**/TwoInstancesVerification.java</testExclude>
+							</testExcludes>
 						</configuration>
 					</plugin>
 				</plugins>

@@ -102,8 +102,9 @@ final class CounterLoad {
 
 	/**
 	 * Wait for further writes, and print the figures of the phase that has ended.
+	 * @return the longest pause between two writes
 	 */
-	void endPhase(String name) throws ExecutionException, InterruptedException {
+	Duration endPhase(String name) throws ExecutionException, InterruptedException {
 		long target = highest() + 100;
 		Awaitility.await()
 			.atMost(Duration.ofMinutes(1))
@@ -118,8 +119,10 @@ final class CounterLoad {
 					"%s: longest write pause %d ms, slowest write %d ms. So far %d writes acknowledged, %d failed%n",
 					name, TimeUnit.NANOSECONDS.toMillis(this.longestPauseNanos),
 					TimeUnit.NANOSECONDS.toMillis(this.slowestNanos), this.acknowledged.size(), this.failed.get());
+			Duration pause = Duration.ofNanos(this.longestPauseNanos);
 			this.longestPauseNanos = 0;
 			this.slowestNanos = 0;
+			return pause;
 		}
 	}
 

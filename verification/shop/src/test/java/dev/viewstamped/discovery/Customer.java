@@ -38,6 +38,14 @@ final class Customer {
 		this.token = get(host, "/me").get("csrf").asString();
 	}
 
+	String cookie() {
+		return this.cookie;
+	}
+
+	void useCookie(String other) {
+		this.cookie = other;
+	}
+
 	void logOut(int host) throws IOException, InterruptedException {
 		assertThat(send(host, "POST", "/logout").statusCode()).isEqualTo(302);
 	}

@@ -89,12 +89,14 @@ abstract class ShopProcesses {
 				ShopApplication.class.getName(), "--vr.discovery.dns=" + dnsName, "--vr.transport.secret=" + SECRET,
 				"--vr.storage.mode=" + System.getProperty("discovery.storage", "memory"),
 				"--vr.storage.directory=data-" + host, "--management.endpoint.health.show-details=always",
-				"--spring.application.version=1.0",
-				"--spring.datasource.url=jdbc:h2:tcp://%s:%s/mem:%s;DB_CLOSE_DELAY=-1".formatted(
-						PrivateNetwork.address(PrivateNetwork.TEST), Objects.requireNonNull(this.database).getPort(),
-						databaseName)));
+				"--spring.application.version=1.0", "--spring.datasource.url=" + databaseUrl(databaseName)));
 		command.addAll(List.of(arguments));
 		this.processes.put(host, this.network.start(host, command));
+	}
+
+	String databaseUrl(String name) {
+		return "jdbc:h2:tcp://%s:%s/mem:%s;DB_CLOSE_DELAY=-1".formatted(PrivateNetwork.address(PrivateNetwork.TEST),
+				Objects.requireNonNull(this.database).getPort(), name);
 	}
 
 	/**
