@@ -3,17 +3,17 @@ package dev.viewstamped.internal.feature.messaging;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
 
-import dev.viewstamped.internal.spi.log.NonBlockingLog;
 import org.aopalliance.intercept.MethodInterceptor;
 import org.apache.kafka.clients.consumer.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.ConsumerRecords;
+import org.apache.kafka.common.TopicPartition;
 import org.springframework.aop.framework.ProxyFactory;
 import org.springframework.aop.support.AopUtils;
-import org.springframework.core.log.LogAccessor;
 
-import org.springframework.kafka.KafkaException.Level;
 import org.springframework.kafka.listener.AbstractMessageListenerContainer;
 import org.springframework.kafka.listener.AfterRollbackProcessor;
 import org.springframework.kafka.listener.CommonErrorHandler;
@@ -21,8 +21,8 @@ import org.springframework.kafka.listener.ContainerProperties;
 import org.springframework.kafka.listener.ContainerProperties.EOSMode;
 import org.springframework.kafka.listener.DefaultErrorHandler;
 import org.springframework.kafka.listener.MessageListenerContainer;
-import org.springframework.kafka.listener.SeekUtils;
 import org.springframework.util.ClassUtils;
+import org.springframework.util.backoff.FixedBackOff;
 
 /**
  * Waits after a transient failure of a Kafka listener, and has its records delivered
@@ -31,12 +31,15 @@ import org.springframework.util.ClassUtils;
  */
 final class KafkaRedelivery {
 
-	private static final LogAccessor logger = new LogAccessor(NonBlockingLog.of(KafkaRedelivery.class));
+	/** Seeks to the failed records, and never gives up on one. */
+	private final DefaultErrorHandler seeking = new DefaultErrorHandler(
+			new FixedBackOff(0, FixedBackOff.UNLIMITED_ATTEMPTS));
 
 	private final WaitingListener listener;
 
 	KafkaRedelivery(WaitingListener listener) {
 		this.listener = listener;
+		this.seeking.setClassifications(Map.of(), true);
 	}
 
 	<K, V> void install(AbstractMessageListenerContainer<K, V> container) {
@@ -168,10 +171,8 @@ final class KafkaRedelivery {
 
 		private void redeliver(Exception thrown, Iterable<? extends ConsumerRecord<?, ?>> records,
 				Consumer<?, ?> consumer, MessageListenerContainer container) {
-			// Without a recovery, this seeks and throws the type that the container
-			// expects
-			SeekUtils.seekOrRecover(thrown, toList(records), consumer, container, false, (record, ex) -> false, logger,
-					Level.DEBUG);
+			// This throws the exception that tells the container of a retry
+			KafkaRedelivery.this.seeking.handleRemaining(thrown, toList(records), consumer, container);
 
 		}
 
@@ -205,7 +206,10 @@ final class KafkaRedelivery {
 		private boolean redelivers(List<ConsumerRecord<K, V>> records, Consumer<K, V> consumer, Exception thrown) {
 			boolean delayed = KafkaRedelivery.this.listener.delays(records, thrown);
 			if (delayed) {
-				SeekUtils.doSeeksToBegin(toList(records), consumer, logger);
+				records.stream()
+					.collect(Collectors.toMap((record) -> new TopicPartition(record.topic(), record.partition()),
+							ConsumerRecord::offset, Math::min))
+					.forEach(consumer::seek);
 			}
 			return delayed;
 		}
