@@ -46,7 +46,8 @@ public final class RecoveryText {
 		return kept + lost + ((it.uncommitted() > 0)
 				? ". Entries that were not known to be committed have now taken effect: " + it.uncommitted() : "")
 				+ tokens(it.tokensAheadNanos())
-				+ ". The new group starts with this member alone, and takes the others back once they run without state";
+				+ ". The new group starts with this member alone, and takes the others back "
+				+ (it.succession().takeover() ? "when they reach it" : "once they run without state");
 	}
 
 	/**

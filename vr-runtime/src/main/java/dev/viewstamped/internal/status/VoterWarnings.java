@@ -43,7 +43,7 @@ public final class VoterWarnings {
 		return replica.configuration().size() == 2 && replica.membership().recovery().arbiter() != null;
 	}
 
-	static boolean hasLostClaim(@Nullable ReplicaReport replica) {
+	public static boolean hasLostClaim(@Nullable ReplicaReport replica) {
 		ArbiterReport arbiter = (replica != null) ? replica.membership().recovery().arbiter() : null;
 		return arbiter != null && arbiter.lost();
 	}

@@ -6,8 +6,10 @@ import javax.sql.DataSource;
 
 import dev.viewstamped.internal.feature.jdbc.ArbiterDatabase;
 import dev.viewstamped.internal.feature.jdbc.JdbcArbiter;
+import dev.viewstamped.internal.spi.StartupException;
 import dev.viewstamped.internal.spi.arbiter.Arbiter;
 
+import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
@@ -31,12 +33,21 @@ import org.springframework.core.env.Environment;
 @ConditionalOnMissingBean(Arbiter.class)
 public final class VrJdbcAutoConfiguration {
 
+	private static final String OWN_DATA_SOURCE = "vrArbiterDataSource";
+
 	private static final int TIMEOUT_SECONDS = 2;
 
 	@Bean
 	@Lazy
 	@DependsOnDatabaseInitialization
-	ArbiterDatabase vrArbiterDatabase(DataSource dataSource) {
+	ArbiterDatabase vrArbiterDatabase(BeanFactory beans) {
+		DataSource dataSource = beans.containsBean(OWN_DATA_SOURCE) ? beans.getBean(OWN_DATA_SOURCE, DataSource.class)
+				: beans.getBeanProvider(DataSource.class).getIfUnique();
+		if (dataSource == null) {
+			throw StartupException.ofProperty("vr.discovery.arbiter", "jdbc",
+					"the application has no primary DataSource",
+					"Declare one, or a DataSource bean named '" + OWN_DATA_SOURCE + "'.");
+		}
 		return new ArbiterDatabase(dataSource, TIMEOUT_SECONDS);
 	}
 

@@ -34,7 +34,7 @@ public final class VrLeaseArbiterAutoConfiguration {
 
 	private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(2);
 
-	// With the prefix "vr", or an interface as its type, the bean would not stay lazy
+	// With an interface as its type, the bean would not stay lazy
 	@Bean
 	@Lazy
 	@ConditionalOnMissingBean(Arbiter.class)

@@ -95,6 +95,20 @@ class ArbiterStoryTests {
 
 	@Test
 	@Tag("thorough")
+	void winnerThatCannotBuildItsSuccessorStaysInItsGroup() {
+		run(2, () -> {
+			claimWithUnknownOutcome(this.backup, this.primary);
+			this.arbiter.failToBuild(true);
+			this.arbiter.setMode(Mode.RELIABLE);
+			this.fleet.later(5);
+			expect(this.primary.isReady() && !hasTakenOver(), "the old group still serves");
+			this.arbiter.failToBuild(false);
+			this.fleet.until("it has taken over", this::hasTakenOver);
+		});
+	}
+
+	@Test
+	@Tag("thorough")
 	void restartInPlaceCostsOneTakeover() {
 		run(2, () -> {
 			this.backup.crash();

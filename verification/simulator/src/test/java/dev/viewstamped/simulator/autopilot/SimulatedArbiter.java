@@ -1,5 +1,6 @@
 package dev.viewstamped.simulator.autopilot;
 
+import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -33,6 +34,8 @@ final class SimulatedArbiter implements Arbiter {
 
 	private long backgroundNanos;
 
+	private boolean failsToBuild;
+
 	SimulatedArbiter(Fleet fleet) {
 		this.fleet = fleet;
 		this.random = new SplittableRandom(fleet.options().seed() ^ 0xA2B17E2);
@@ -56,6 +59,14 @@ final class SimulatedArbiter implements Arbiter {
 	 */
 	void slowBackgroundWork() {
 		this.backgroundNanos = SECOND / 5;
+	}
+
+	/**
+	 * Let the building of a successor fail, which is the only background work of these
+	 * runs whose result is optional.
+	 */
+	void failToBuild(boolean fails) {
+		this.failsToBuild = fails;
 	}
 
 	/**
@@ -131,8 +142,11 @@ final class SimulatedArbiter implements Arbiter {
 
 			@Override
 			public <T> void run(Supplier<T> work, Consumer<T> done, Consumer<Throwable> failed) {
-				background.run(new SimulatedBackground.Slow<>(SimulatedArbiter.this.backgroundNanos, work), done,
-						failed);
+				background.run(new SimulatedBackground.Slow<>(SimulatedArbiter.this.backgroundNanos, () -> {
+					T result = work.get();
+					failIf(SimulatedArbiter.this.failsToBuild && result instanceof Optional);
+					return result;
+				}), done, failed);
 			}
 
 			@Override

@@ -8,6 +8,7 @@ import dev.viewstamped.internal.protocol.replica.port.Condition;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
 import dev.viewstamped.internal.protocol.replica.port.Status;
 import dev.viewstamped.internal.status.NodeReport;
+import dev.viewstamped.internal.status.VoterWarnings;
 import dev.viewstamped.internal.transport.ConnectionReport;
 
 import org.springframework.boot.availability.ApplicationAvailability;
@@ -53,13 +54,15 @@ public final class CatchUpReadiness extends ReadinessStateHealthIndicator {
 	}
 
 	/**
-	 * Return whether the replica has stopped, or cannot join because the group is full.
-	 * Unlike an outage, this persists and affects only this instance.
+	 * Return whether the replica has stopped, has been left behind in a takeover, or
+	 * cannot join because the group is full. Unlike an outage, this persists and affects
+	 * only this instance.
 	 */
 	private boolean isStoppedOrCannotJoin() {
 		ReplicaReport replica = this.group.node().report().replica();
 		return replica != null
-				&& (replica.status() == Status.STOPPED || replica.condition() instanceof Condition.GroupFull);
+				&& (replica.status() == Status.STOPPED || replica.condition() instanceof Condition.GroupFull
+						|| (VoterWarnings.hasLostClaim(replica) && !replica.available()));
 	}
 
 	private boolean hasNothingToFetch() {

@@ -9,6 +9,7 @@ import java.util.UUID;
 
 import dev.viewstamped.Viewstamp;
 import dev.viewstamped.internal.feature.layout.StandardLayout;
+import dev.viewstamped.internal.group.ReplicaGroup;
 import dev.viewstamped.internal.protocol.model.Configuration;
 import dev.viewstamped.internal.protocol.model.GroupAncestry;
 import dev.viewstamped.internal.protocol.model.GroupChange;
@@ -42,10 +43,15 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
+import org.springframework.boot.availability.ApplicationAvailability;
+import org.springframework.boot.availability.ReadinessState;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.mockito.BDDMockito.given;
+import static org.mockito.Mockito.RETURNS_DEEP_STUBS;
+import static org.mockito.Mockito.mock;
 
 /**
  * Tests for what the operators of two voters see in the health, meters, log and timeline.
@@ -123,6 +129,18 @@ class ArbiterStatusTests {
 			.map(TimelineEvent::message)
 			.satisfiesExactly((it) -> assertThat(it).contains("joined the group after a takeover"),
 					(it) -> assertThat(it).contains("has taken over"));
+	}
+
+	@Test
+	void loserGetsNoTraffic() {
+		ApplicationAvailability availability = mock();
+		given(availability.getReadinessState()).willReturn(ReadinessState.ACCEPTING_TRAFFIC);
+		ReplicaGroup group = mock(RETURNS_DEEP_STUBS);
+		CatchUpReadiness readiness = new CatchUpReadiness(availability, group, () -> true);
+		assertThat(List.of(READY, LOST, READY)).map((arbiter) -> {
+			given(group.node().report()).willReturn(report(arbiter));
+			return readiness.getState(availability) == ReadinessState.ACCEPTING_TRAFFIC;
+		}).containsExactly(true, false, true);
 	}
 
 	private void succeed(boolean takeover) {

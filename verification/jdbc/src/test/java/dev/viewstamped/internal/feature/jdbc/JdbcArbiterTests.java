@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+import org.springframework.beans.factory.support.AbstractBeanDefinition;
 import org.springframework.boot.LazyInitializationBeanFactoryPostProcessor;
 import org.springframework.boot.jdbc.DataSourceBuilder;
 import org.springframework.boot.test.context.FilteredClassLoader;
@@ -133,6 +134,15 @@ class JdbcArbiterTests {
 						.until(() -> context.getBean(GroupMonitor.class).status().available());
 				});
 		}
+	}
+
+	@Test
+	@Tag("thorough")
+	void dataSourceOfTheArbiterPrecedesThePrimaryOne() {
+		Applications.runner()
+			.withBean("vrArbiterDataSource", DataSource.class, () -> new DriverManagerDataSource("jdbc:sqlite:own"),
+					(definition) -> ((AbstractBeanDefinition) definition).setDefaultCandidate(false))
+			.run((context) -> assertThat(context).getFailure().rootCause().hasMessageContaining("'jdbc:sqlite:own'"));
 	}
 
 	@Configuration(proxyBeanMethods = false)

@@ -434,11 +434,11 @@ public final class ReplicaState {
 	}
 
 	/**
-	 * Send nothing more to other replicas, because this one has left its group. A backup
-	 * could otherwise commit an entry on its receipt alone.
+	 * Set whether to send nothing to other replicas, because this one has left its group.
+	 * A backup could otherwise commit an entry on its receipt alone.
 	 */
-	public void fallSilent() {
-		this.silent = true;
+	public void setSilent(boolean silent) {
+		this.silent = silent;
 	}
 
 	public void send(int memberId, PeerMessage message) {

@@ -111,6 +111,8 @@ public final class ForcedRecovery {
 
 	private long nextAutomaticNanos;
 
+	private long nextTakeoverNanos;
+
 	private @Nullable RecoveryOutcome latest;
 
 	private @Nullable Successor successor;
@@ -127,6 +129,7 @@ public final class ForcedRecovery {
 		this.background = background;
 		this.contact = new ContactWatch(state, failureDetector, lagging);
 		this.grant = grant;
+		this.nextTakeoverNanos = state.nowNanos();
 		AutopilotOptions autopilot = state.options().autopilot();
 		this.takeover = (autopilot == null || autopilot.arbiter() == null) ? null
 				: new Takeover(state, failureDetector, epochs, this.contact,
@@ -271,10 +274,16 @@ public final class ForcedRecovery {
 
 	private void tickTakeover(Takeover policy) {
 		policy.tick();
-		if (policy.isDue() && (this.attempt == null || this.attempt.automatic)) {
-			this.state.fallSilent();
+		if (policy.isDue() && this.state.nowNanos() - this.nextTakeoverNanos >= 0
+				&& (this.attempt == null || this.attempt.automatic)) {
+			this.state.setSilent(true);
 			SurvivingState surviving = this.checkpoints.captureWithLog();
-			this.attempt = new Attempt(true, Set.of(), (outcome) -> this.latest = outcome);
+			this.attempt = new Attempt(true, Set.of(), (outcome) -> {
+				this.latest = outcome;
+				// If the successor could not be built, stay in the group and try again
+				this.state.setSilent(outcome instanceof Recovered);
+				this.nextTakeoverNanos = this.nextAutomaticNanos;
+			});
 			found(this.attempt, surviving, successorId(surviving), this.state.configuration(), List.of(policy.other()),
 					new Succession(this.state.logPosition(), true, 0, false, true));
 		}
