@@ -184,8 +184,8 @@ class ConfigServiceTests {
 			.filteredOn((metric) -> !exported.contains(metric))
 			.as("the metrics of features that this service does not use")
 			.containsExactly("vr_certificate_expiring", "vr_controller_blocked", "vr_index_failed",
-					"vr_outbox_age_seconds", "vr_outbox_parked", "vr_partition_lock_oldest_seconds",
-					"vr_witness_log_usage_ratio");
+					"vr_listeners_waiting", "vr_outbox_age_seconds", "vr_outbox_parked",
+					"vr_partition_lock_oldest_seconds", "vr_witness_log_usage_ratio");
 	}
 
 	@Test

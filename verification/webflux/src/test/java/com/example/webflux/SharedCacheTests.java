@@ -179,8 +179,7 @@ class SharedCacheTests extends CacheScenarios {
 	}
 
 	@Test
-	void restoredGroupHasTheEntriesAndFailsWithoutAQuorum(@TempDir Path directory, CapturedOutput output)
-			throws Exception {
+	void restoredGroupHasTheEntriesAndFailsWithoutAQuorum(@TempDir Path directory) throws Exception {
 		Path backup = directory.resolve("backup");
 		store(0).put("personal-key", "kept");
 		this.cluster.takeBackup(0, backup);
@@ -199,9 +198,7 @@ class SharedCacheTests extends CacheScenarios {
 			assertThatExceptionOfType(VrException.class).isThrownBy(() -> cache.putIfAbsent("b", "c"));
 			Accounts accounts = restored.replica(0).getBean(Accounts.class);
 			assertThatExceptionOfType(VrException.class).isThrownBy(() -> onEventLoop(() -> accounts.name("ann")));
-			onEventLoop(() -> accounts.forget("ann"));
-			await().atMost(Duration.ofMinutes(1))
-				.until(() -> output.getAll().contains("A write to the cache 'store' has failed"));
+			assertThatExceptionOfType(VrException.class).isThrownBy(() -> onEventLoop(() -> accounts.forget("ann")));
 		}
 	}
 

@@ -486,6 +486,10 @@ final class Fleet {
 		if (membership == null || membership.checkedEpoch() < membership.epoch() || !checker().canServe()) {
 			return false;
 		}
+		if (this.template.arbiter != null && this.template.arbiter.hasClaim(checker(), membership.epoch())) {
+			// The claimant takes over even though the quorum is back
+			return false;
+		}
 		long voters = this.instances.stream()
 			.filter((it) -> membership.configuration().contains(it.memberId()))
 			.count();

@@ -22,7 +22,7 @@ class RecoveryMutationTests {
 							"this.applier.appliedNumber() + 1, this.state.commitNumber())"),
 					"keepsEntriesThatAreNotKnownToBeCommitted", "S30-WHOLE-LOG"),
 			new Mutation("lets automatic attempts interrupt an operator",
-					NaiveRule.replace("if (this.attempt != null && !this.attempt.automatic) { return true; }", ""),
+					NaiveRule.replace("if ((this.attempt != null && !this.attempt.automatic) ||", "if ("),
 					"automaticAttemptsDoNotInterruptAnOperator", "STORY"),
 			// Each transition of a node with fixed addresses, and what it does to the
 			// disk
@@ -64,9 +64,9 @@ class RecoveryMutationTests {
 					NaiveRule.replace("onConsent(proposal.header().from()); if (this.attempt != null)",
 							"onConsent(proposal.header().from()); if (false)"),
 					"survivorsWithEqualLogsDoNotBothContinue", "S30-ONE-SUCCESSOR"),
-			new Mutation("serves on beside its successor",
-					NaiveRule.replace("if (hasState() && !hasConsentedTo(location.groupId())) {",
-							"if (hasState() && !hasConsentedTo(location.groupId())) { if (true) { return; }"),
+			new Mutation("serves on beside its successor", NaiveRule.replace(
+					"if (hasState() && !hasConsentedTo(location.groupId()) && !inherited) {",
+					"if (hasState() && !hasConsentedTo(location.groupId()) && !inherited) { if (true) { return; }"),
 					"predecessorStopsOnContactDespiteItsQuorum", "STORY"),
 			new Mutation("does not pass the announcement on", NaiveRule.replace(
 					".broadcastToFollowers(new StartEpoch(this.state.header(), message.membership(), message.history()));",
