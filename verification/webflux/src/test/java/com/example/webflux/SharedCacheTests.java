@@ -24,15 +24,12 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import reactor.core.publisher.Mono;
 
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.builder.SpringApplicationBuilder;
-import org.springframework.boot.test.system.CapturedOutput;
-import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.cache.Cache;
 import org.springframework.cache.CacheManager;
 import org.springframework.context.ApplicationContext;
@@ -48,7 +45,6 @@ import static org.awaitility.Awaitility.await;
  * Runs the scenarios on the shared caches of three replicas, with what goes beyond Redis.
  */
 @Tag("thorough")
-@ExtendWith(OutputCaptureExtension.class)
 @SuppressWarnings("NullAway")
 class SharedCacheTests extends CacheScenarios {
 

@@ -79,7 +79,7 @@ class ArbiterMutationTests {
 					"winnerThatHasRestartedNeitherRevivesTheOldGroupNorHidesTheLoss", "S30-PREDECESSOR-ENDS"),
 
 			new Mutation("prepares entries after it has captured its log",
-					NaiveRule.replace("this.state.setSilent(true);", ""), "primaryThatWinsPreparesNothingMore", "S30-"),
+					NaiveRule.replace("this.state.fallSilent();", ""), "primaryThatWinsPreparesNothingMore", "S30-"),
 			new Mutation("keeps a claim that it has never sent", NaiveRule.replace("this.arbitration.withdraw();", ""),
 					"groupResumesWhileTheArbiterIsDown", "STORY"),
 			new Mutation("suspects a takeover without having announced a token",

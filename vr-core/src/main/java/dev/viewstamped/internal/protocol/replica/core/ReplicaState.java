@@ -434,11 +434,15 @@ public final class ReplicaState {
 	}
 
 	/**
-	 * Set whether to send nothing to other replicas, because this one has left its group.
-	 * A backup could otherwise commit an entry on its receipt alone.
+	 * Send nothing more to other replicas, because this one has left its group. A backup
+	 * could otherwise commit an entry on its receipt alone.
 	 */
-	public void setSilent(boolean silent) {
-		this.silent = silent;
+	public void fallSilent() {
+		this.silent = true;
+	}
+
+	public void endSilence() {
+		this.silent = false;
 	}
 
 	public void send(int memberId, PeerMessage message) {

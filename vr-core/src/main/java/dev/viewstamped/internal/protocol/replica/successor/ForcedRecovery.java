@@ -276,13 +276,16 @@ public final class ForcedRecovery {
 		policy.tick();
 		if (policy.isDue() && this.state.nowNanos() - this.nextTakeoverNanos >= 0
 				&& (this.attempt == null || this.attempt.automatic)) {
-			this.state.setSilent(true);
+			this.state.fallSilent();
 			SurvivingState surviving = this.checkpoints.captureWithLog();
 			this.attempt = new Attempt(true, Set.of(), (outcome) -> {
 				this.latest = outcome;
-				// If the successor could not be built, stay in the group and try again
-				this.state.setSilent(outcome instanceof Recovered);
-				this.nextTakeoverNanos = this.nextAutomaticNanos;
+				if (outcome instanceof Refused) {
+					// The successor could not be built, so stay in the group and try
+					// again
+					this.state.endSilence();
+					this.nextTakeoverNanos = this.nextAutomaticNanos;
+				}
 			});
 			found(this.attempt, surviving, successorId(surviving), this.state.configuration(), List.of(policy.other()),
 					new Succession(this.state.logPosition(), true, 0, false, true));
