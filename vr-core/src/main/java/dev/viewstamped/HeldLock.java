@@ -62,6 +62,9 @@ public interface HeldLock extends AutoCloseable {
 
 	/**
 	 * Set whether an explicit lease is extended by {@code vr.locks.lease} before it ends.
+	 * This method does not block. The lock is still lost if this process dies, or cannot
+	 * reach the group before the lease ends. It has no effect on a lock without an
+	 * explicit lease, which is always extended.
 	 * @param enabled whether to extend it in the background from now on
 	 */
 	void setAutoRenewal(boolean enabled);

@@ -138,7 +138,7 @@ export function healthOf(node) {
 	}
 	const count = `${available} of ${size}, can lose ${(spare > 0) ? spare : 'none'}`;
 	if (size === 1 && node.recovery?.takeover) {
-		return health(tone, `At risk: ${count}`, 'The group has continued with a takeover, and has lost nothing. It has one copy of the state until a second instance joins.');
+		return health(tone, `At risk: ${count}`, 'The group has continued with a takeover, and has lost nothing. Only one replica has the state until a second instance joins.');
 	}
 	if (size === 1) {
 		return health(tone, `At risk: ${count}`, 'A group of one tolerates no failure. Add two members to make it survive one.');

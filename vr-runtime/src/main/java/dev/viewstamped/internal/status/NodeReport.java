@@ -71,7 +71,7 @@ public record NodeReport(String group, @Nullable ReplicaReport replica, int prim
 		GroupCondition it = (this.diagnosis != null) ? this.diagnosis.describe(this.storage != null) : null;
 		return (it != null && it.code() == GroupCondition.Code.NO_QUORUM && VoterWarnings
 			.hasLostClaim(this.replica)) ? new GroupCondition(it.code(), it.unreachable(), VoterWarnings.TAKEN_OVER
-					+ ". Do not stop that voter, which may have the only copy of the latest commands. If it is gone for good, force a recovery here")
+					+ ". Do not stop that voter, which may be the only replica with the latest commands. If it is gone for good, force a recovery here")
 					: it;
 	}
 

@@ -92,7 +92,7 @@ class ArbiterMutationTests {
 			new Mutation("erases the lines of other groups", NaiveRule.replace(".limit(MAX_LINES)", ".limit(1)"),
 					"oneSideOfAPartitionContinuesAndTheOtherRejoins", "STORY"),
 			new Mutation("rejoins only if the successor has its whole log",
-					NaiveRule.replace("(this.complete >> index & 1) == 1", "false"),
+					NaiveRule.replace("(this.completeMask >> index & 1) == 1", "false"),
 					"loserWithALongerLogRejoinsAfterTwoTakeovers", "L13-"),
 			new Mutation("consents to a standby's recovery",
 					NaiveRule.replace("this.takeover.precedesRecoveryOf(automatic.header().from())", "false"),

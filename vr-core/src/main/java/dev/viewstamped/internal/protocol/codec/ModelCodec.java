@@ -187,7 +187,7 @@ public final class ModelCodec {
 			out.writeNumber(succession.outOfContactNanos());
 			out.writeBoolean(succession.sessionsEnded());
 			out.writeBoolean(succession.takeover());
-			out.writeNumber(ancestry.complete());
+			out.writeNumber(ancestry.completeMask());
 		}
 	}
 

@@ -16,10 +16,11 @@ import org.jspecify.annotations.Nullable;
  * order of ID. They keep their IDs, and become members again without an operator
  * @param succession what the group has inherited, or {@code null} if it has no
  * predecessor
- * @param complete a bit for each of the {@link #predecessors()}, starting with the
+ * @param completeMask a bit for each of the {@link #predecessors()}, starting with the
  * lowest, which is set if its successor has kept all of its acknowledged commands
  */
-public record GroupAncestry(List<UUID> groupIds, List<Member> absent, @Nullable Succession succession, int complete) {
+public record GroupAncestry(List<UUID> groupIds, List<Member> absent, @Nullable Succession succession,
+		int completeMask) {
 
 	/** The ancestry of a group that was bootstrapped or restored. */
 	public static final GroupAncestry NONE = new GroupAncestry(List.of(), List.of(), null, 0);
@@ -39,7 +40,7 @@ public record GroupAncestry(List<UUID> groupIds, List<Member> absent, @Nullable 
 		return new GroupAncestry(
 				Stream.concat(Stream.of(successor, own), predecessors().stream()).limit(MAX_GROUPS).toList(),
 				absentMembers, inherited,
-				(this.complete << 1 | (inherited.complete() ? 1 : 0)) & ((1 << (MAX_GROUPS - 1)) - 1));
+				(this.completeMask << 1 | (inherited.complete() ? 1 : 0)) & ((1 << (MAX_GROUPS - 1)) - 1));
 	}
 
 	/**
@@ -56,7 +57,7 @@ public record GroupAncestry(List<UUID> groupIds, List<Member> absent, @Nullable 
 	 */
 	public boolean hasInherited(UUID groupId, Viewstamp logPosition) {
 		int index = predecessors().indexOf(groupId);
-		return index >= 0 && this.succession != null && ((this.complete >> index & 1) == 1
+		return index >= 0 && this.succession != null && ((this.completeMask >> index & 1) == 1
 				|| (index == 0 && logPosition.compareTo(this.succession.position()) <= 0));
 	}
 
@@ -73,7 +74,8 @@ public record GroupAncestry(List<UUID> groupIds, List<Member> absent, @Nullable 
 		List<Member> remaining = this.absent.stream().filter((member) -> !next.contains(member.memberId())).toList();
 		boolean onlyReturns = next.size() == before.size() + this.absent.size() - remaining.size()
 				&& before.members().stream().allMatch((member) -> next.contains(member.memberId()));
-		return new GroupAncestry(this.groupIds, onlyReturns ? remaining : List.of(), this.succession, this.complete);
+		return new GroupAncestry(this.groupIds, onlyReturns ? remaining : List.of(), this.succession,
+				this.completeMask);
 	}
 
 }

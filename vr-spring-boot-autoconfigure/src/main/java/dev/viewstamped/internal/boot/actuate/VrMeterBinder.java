@@ -91,7 +91,7 @@ public class VrMeterBinder implements MeterBinder {
 		gauge(meters, "vr.recoveries",
 				"Recoveries that may have lost commands, among the 15 that have led to this group", (replica) -> {
 					GroupAncestry ancestry = replica.membership().recovery().ancestry();
-					return inGroup(replica, ancestry.predecessors().size() - Integer.bitCount(ancestry.complete()));
+					return inGroup(replica, ancestry.predecessors().size() - Integer.bitCount(ancestry.completeMask()));
 				});
 		gauge(meters, "vr.arbiter.ready", "Whether the arbiter would let this replica take over from any other voter",
 				(replica) -> {

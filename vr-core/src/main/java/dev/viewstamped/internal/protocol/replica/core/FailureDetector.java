@@ -91,7 +91,6 @@ public final class FailureDetector {
 		peer.statelessNanos = this.state.nowNanos();
 		peer.pingNanos = NEVER;
 		peer.lifecycle = Lifecycle.STARTING;
-
 		peer.disconnected = false;
 		peer.obstacle = Obstacle.NONE;
 	}

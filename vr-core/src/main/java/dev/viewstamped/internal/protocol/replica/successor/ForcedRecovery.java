@@ -66,7 +66,7 @@ import org.jspecify.annotations.Nullable;
  * election and one after it. They must be equal, or else the state could have moved to an
  * instance that was not asked.
  * <p>
- * A {@link Takeover} needs no election, and uses only the second half.
+ * A {@link Takeover} needs no election, and builds its successor in the same way.
  */
 public final class ForcedRecovery {
 
