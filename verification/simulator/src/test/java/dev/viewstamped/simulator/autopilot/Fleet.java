@@ -498,7 +498,8 @@ final class Fleet {
 				&& this.instances.stream()
 					.allMatch((it) -> !it.isStopping() && it.group() == checker()
 							&& membership.incarnation(it.memberId()) >= 0
-							&& it.replica().inside().epoch() == membership.epoch() && it.isReady());
+							&& it.replica().inside().epoch() == membership.epoch() && it.isReady()
+							&& !it.replica().inside().hasOpenClaim());
 	}
 
 	/**

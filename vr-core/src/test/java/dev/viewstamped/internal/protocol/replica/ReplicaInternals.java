@@ -211,6 +211,8 @@ public interface ReplicaInternals {
 
 		private final Map<?, ?> doViewChanges;
 
+		private final @Nullable Object arbitration;
+
 		private final Map<Long, Entry> recent = new HashMap<>();
 
 		private OfReplica(Replica replica) {
@@ -224,6 +226,8 @@ public interface ReplicaInternals {
 			@SuppressWarnings("unchecked")
 			Map<UUID, ClientTableEntry> table = read(this.applier.clientTable(), "sessions", Map.class);
 			this.sessions = table;
+			Object takeover = read(protocols.forcedRecovery, "takeover", Object.class);
+			this.arbitration = (takeover != null) ? read(takeover, "arbitration", Object.class) : null;
 		}
 
 		@Override
@@ -244,6 +248,16 @@ public interface ReplicaInternals {
 		 */
 		public int rememberedReplicas() {
 			return Math.max(this.state.peers().size(), this.state.crashVector().size());
+		}
+
+		/**
+		 * Return whether the replica has sent a claim for its epoch to the arbiter, and
+		 * does not know the outcome yet.
+		 */
+		public boolean hasOpenClaim() {
+			return this.arbitration != null && read(this.arbitration, "sent", Boolean.class)
+					&& read(this.arbitration, "claimedEpoch", Long.class) == epoch()
+					&& read(this.arbitration, "verdict", Object.class) == null;
 		}
 
 		public Membership membership() {
