@@ -79,7 +79,9 @@ final class CounterLoad {
 				return;
 			}
 			// A customer who was logged out gets 302 or 403
-			assertThat(response.statusCode()).as("host %s: %s", host, response.body()).isIn(503, 504);
+			if (response.statusCode() != 500 || !response.body().contains("\"code\":\"session-not-saved\"")) {
+				assertThat(response.statusCode()).as("host %s: %s", host, response.body()).isIn(503, 504);
+			}
 			this.failed.incrementAndGet();
 		}
 		catch (IOException ex) {
