@@ -78,8 +78,10 @@ final class CounterLoad {
 				acknowledge(Long.parseLong(response.body()), before, sentNanos);
 				return;
 			}
-			// A customer who was logged out gets 302 or 403
-			if (response.statusCode() != 500 || !response.body().contains("\"code\":\"session-not-saved\"")) {
+			boolean sessionNotSaved = response.statusCode() == 500
+					&& response.body().contains("\"code\":\"session-not-saved\"");
+			if (!sessionNotSaved) {
+				// A customer who was logged out gets 302 or 403
 				assertThat(response.statusCode()).as("host %s: %s", host, response.body()).isIn(503, 504);
 			}
 			this.failed.incrementAndGet();
