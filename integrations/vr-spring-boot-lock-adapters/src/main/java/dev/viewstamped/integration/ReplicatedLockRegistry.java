@@ -1,8 +1,6 @@
 package dev.viewstamped.integration;
 
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
 import java.util.HexFormat;
 import java.util.Map;
@@ -11,6 +9,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import dev.viewstamped.ReplicatedLocks;
 import dev.viewstamped.integration.ReentrantReplicatedLock.Hold;
 import dev.viewstamped.integration.ReentrantReplicatedLock.Owner;
+import dev.viewstamped.internal.spi.codec.Sha256;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.integration.support.locks.DistributedLock;
@@ -68,13 +67,7 @@ public final class ReplicatedLockRegistry
 		if (PREFIX.length() + key.length() <= ReplicatedLocks.MAX_NAME_LENGTH) {
 			return PREFIX + key;
 		}
-		try {
-			byte[] digest = MessageDigest.getInstance("SHA-256").digest(key.getBytes(StandardCharsets.UTF_8));
-			return DIGEST_PREFIX + HexFormat.of().formatHex(digest);
-		}
-		catch (NoSuchAlgorithmException ex) {
-			throw new IllegalStateException("SHA-256 is not available in this JVM", ex);
-		}
+		return DIGEST_PREFIX + HexFormat.of().formatHex(Sha256.create().digest(key.getBytes(StandardCharsets.UTF_8)));
 	}
 
 	/**

@@ -2,10 +2,10 @@ package dev.viewstamped.internal.protocol.state;
 
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.function.IntConsumer;
 
 import dev.viewstamped.internal.protocol.model.Digest;
+import dev.viewstamped.internal.spi.codec.Sha256;
 
 /**
  * Computes the SHA-256 digests of checkpoint pages. Not thread-safe.
@@ -29,12 +29,7 @@ final class Digester {
 	 */
 	Digester(IntConsumer onPage) {
 		this.onPage = onPage;
-		try {
-			this.sha256 = MessageDigest.getInstance("SHA-256");
-		}
-		catch (NoSuchAlgorithmException ex) {
-			throw new IllegalStateException("SHA-256 is not available in this JVM", ex);
-		}
+		this.sha256 = Sha256.create();
 	}
 
 	Digest digest(byte[] bytes) {

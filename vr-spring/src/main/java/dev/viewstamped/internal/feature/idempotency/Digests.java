@@ -2,8 +2,9 @@ package dev.viewstamped.internal.feature.idempotency;
 
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.List;
+
+import dev.viewstamped.internal.spi.codec.Sha256;
 
 /**
  * Computes SHA-256 digests of sequences, so that different sequences have different
@@ -17,12 +18,7 @@ final class Digests {
 	private final MessageDigest sha256;
 
 	Digests() {
-		try {
-			this.sha256 = MessageDigest.getInstance("SHA-256");
-		}
-		catch (NoSuchAlgorithmException ex) {
-			throw new IllegalStateException("Every Java platform must support SHA-256", ex);
-		}
+		this.sha256 = Sha256.create();
 	}
 
 	byte[] ofStrings(List<String> parts) {

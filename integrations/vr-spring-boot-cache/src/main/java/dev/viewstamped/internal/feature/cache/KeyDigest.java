@@ -1,15 +1,13 @@
 package dev.viewstamped.internal.feature.cache;
 
-import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.Objects;
 import java.util.UUID;
 import java.util.stream.Collectors;
 
+import dev.viewstamped.internal.spi.codec.Sha256;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.cache.interceptor.SimpleKey;
@@ -36,14 +34,7 @@ final class KeyDigest {
 	}
 
 	static UUID of(Object key) {
-		try {
-			ByteBuffer hash = ByteBuffer
-				.wrap(MessageDigest.getInstance("SHA-256").digest(textOf(key).getBytes(StandardCharsets.UTF_8)));
-			return new UUID(hash.getLong(), hash.getLong());
-		}
-		catch (NoSuchAlgorithmException ex) {
-			throw new IllegalStateException("SHA-256 is not available in this JVM", ex);
-		}
+		return Sha256.keyOf(textOf(key).getBytes(StandardCharsets.UTF_8));
 	}
 
 	/** Return {@code null} for a key without a text, which no shared cache can hold. */
@@ -57,7 +48,7 @@ final class KeyDigest {
 	}
 
 	private static String textOf(@Nullable Object key) {
-		if (key == null || key instanceof String) {
+		if (key == null || key instanceof String || key instanceof Long || key instanceof Integer) {
 			return String.valueOf(key);
 		}
 		Class<?> type = key.getClass();

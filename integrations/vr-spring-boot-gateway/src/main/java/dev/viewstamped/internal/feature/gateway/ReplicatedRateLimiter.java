@@ -1,9 +1,6 @@
 package dev.viewstamped.internal.feature.gateway;
 
-import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.UUID;
@@ -12,6 +9,7 @@ import java.util.concurrent.ConcurrentHashMap;
 
 import dev.viewstamped.internal.feature.gateway.BucketStore.Request;
 import dev.viewstamped.internal.feature.gateway.Limit.Decision;
+import dev.viewstamped.internal.spi.codec.Sha256;
 import dev.viewstamped.internal.spi.log.NonBlockingLog;
 import org.apache.commons.logging.Log;
 import reactor.core.publisher.Mono;
@@ -88,14 +86,7 @@ public final class ReplicatedRateLimiter
 
 	/** Hash a key, which can have any length and may be a secret. */
 	private static UUID hash(String routeId, String id) {
-		try {
-			ByteBuffer digest = ByteBuffer.wrap(MessageDigest.getInstance("SHA-256")
-				.digest((routeId.length() + ":" + routeId + id).getBytes(StandardCharsets.UTF_8)));
-			return new UUID(digest.getLong(), digest.getLong());
-		}
-		catch (NoSuchAlgorithmException ex) {
-			throw new IllegalStateException("SHA-256 is not available in this JVM", ex);
-		}
+		return Sha256.keyOf((routeId.length() + ":" + routeId + id).getBytes(StandardCharsets.UTF_8));
 	}
 
 	@Override
