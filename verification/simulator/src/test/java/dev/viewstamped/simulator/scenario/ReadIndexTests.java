@@ -52,6 +52,30 @@ class ReadIndexTests {
 			.isCaughtBy(getClass(), "backupServesQueryLocally", "should be answered by now");
 	}
 
+	/** One of B and C is the member that has confirmed the view first. */
+	@Test
+	void primaryAsksTheOtherMembersIfTheFastestFails() {
+		for (int lost : new int[] { B, C }) {
+			Story.bootstrapped(3)
+				.write()
+				.succeeds()
+				.readAt(A, Consistency.LINEARIZABLE)
+				.later(0.005)
+				.hasSucceeded()
+				.drop(A, lost, ConfirmView.class)
+				.readAt(A, Consistency.LINEARIZABLE)
+				.later(0.05)
+				.hasSucceeded();
+		}
+	}
+
+	@Test
+	@Tag("mutation")
+	void waitingForTheFastestMemberIsCaught() {
+		NaiveRule.replace("boolean skipped = this.sentNanos != this.broadcastNanos;", "boolean skipped = false;")
+			.isCaughtBy(getClass(), "primaryAsksTheOtherMembersIfTheFastestFails", "should be answered by now");
+	}
+
 	/**
 	 * B lacks an acknowledged command.
 	 */

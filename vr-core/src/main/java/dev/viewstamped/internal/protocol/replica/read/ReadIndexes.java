@@ -2,10 +2,10 @@ package dev.viewstamped.internal.protocol.replica.read;
 
 import java.util.ArrayDeque;
 import java.util.Deque;
-import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 
 import dev.viewstamped.internal.protocol.message.ConfirmView;
@@ -61,6 +61,12 @@ final class ReadIndexes {
 	private @Nullable Round latest;
 
 	private long sentNanos;
+
+	/** The members that were the first to confirm the latest round that went to all. */
+	private Set<Integer> fastest = Set.of();
+
+	/** When a round was last sent to all members. */
+	private long broadcastNanos;
 
 	/**
 	 * Create an instance.
@@ -181,6 +187,7 @@ final class ReadIndexes {
 	void leftView() {
 		this.lease.drop();
 		this.pacing.leftView();
+		this.fastest = Set.of();
 		this.inFlight.clear();
 		this.arrived.clear();
 		this.awaitingTime.clear();
@@ -195,7 +202,12 @@ final class ReadIndexes {
 		}
 		this.lease.tick();
 		if (!this.inFlight.isEmpty()) {
-			if (this.state.nowNanos() - this.sentNanos >= this.state.timing().heartbeatIntervalNanos()) {
+			// The members that were skipped are asked at once if the others are late
+			boolean skipped = this.sentNanos != this.broadcastNanos;
+			long sinceNanos = skipped ? this.inFlight.getFirst().startedNanos() : this.sentNanos;
+			if (this.state.nowNanos() - sinceNanos >= this.state.timing().heartbeatIntervalNanos()
+					/ (skipped ? 20 : 1)) {
+				this.fastest = Set.of();
 				send();
 			}
 		}
@@ -213,22 +225,36 @@ final class ReadIndexes {
 
 	private void startRound() {
 		this.latest = new Round(++this.round, current(), this.state.nowNanos(), new TreeMap<>(this.arrived),
-				new HashSet<>(), this.lease.request());
+				new TreeSet<>(), this.lease.request());
 		this.inFlight.add(this.latest);
 		this.arrived.clear();
 		send();
 		checkQuorum();
 	}
 
+	/**
+	 * Send the latest round. A quorum is enough, so most rounds go only to the fastest
+	 * members. One round per heartbeat interval goes to all, to find out which those are.
+	 * With leases, every round does, so that a lease does not depend on one member.
+	 */
 	private void send() {
 		this.sentNanos = this.state.nowNanos();
 		long leaseNanos = this.normalCase.isSilent() ? 0 : this.state.timing().leaseNanos();
-		this.state.participants().broadcast(new ConfirmView(this.state.header(), this.round, leaseNanos));
+		ConfirmView message = new ConfirmView(this.state.header(), this.round, leaseNanos);
+		if (this.fastest.isEmpty() || leaseNanos > 0
+				|| this.sentNanos - this.broadcastNanos >= this.state.timing().heartbeatIntervalNanos()) {
+			this.broadcastNanos = this.sentNanos;
+			this.state.participants().broadcast(message);
+		}
+		else {
+			this.fastest.forEach((memberId) -> this.state.send(memberId, message));
+		}
 	}
 
 	private void checkQuorum() {
 		while (!this.inFlight.isEmpty() && isQuorum(this.inFlight.getFirst().confirmedBy())) {
 			Round confirmed = this.inFlight.removeFirst();
+			this.fastest = confirmed.confirmedBy();
 			this.pacing.completed(this.state.nowNanos() - confirmed.startedNanos());
 			confirmed.requests().values().forEach((request) -> respond(request, confirmed.readIndex()));
 		}
