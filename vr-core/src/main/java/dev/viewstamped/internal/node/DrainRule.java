@@ -72,6 +72,7 @@ public final class DrainRule {
 				new Step(Kind.WAIT, "until it has given up its vote, or no starting instance is left to take it");
 			case TRANSITIONING -> new Step(Kind.WAIT, "until the new members have the state");
 			case RETIRED -> Step.done("the members do not need it");
+			case STRANDED -> Step.done("it has no state, and reaches no replica that has");
 			case ALL_STOPPING ->
 				Step.done("no instance remains that could take over, so a state that is not on disk ends here");
 		};

@@ -266,7 +266,9 @@ public final class Node {
 					this.time.monotonicNanos()));
 		}
 		if (this.replica != null) {
-			this.replica.onVanished(this.lifecycle.isStopping() ? Set.of() : decider.findings().vanished());
+			boolean current = !this.lifecycle.isStopping();
+			this.replica.onDiscovered(current ? decider.findings().vanished() : Set.of(),
+					current ? decider.findings().ahead() : List.of());
 		}
 	}
 

@@ -5,6 +5,7 @@ import java.nio.file.Files;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
@@ -15,15 +16,18 @@ import dev.viewstamped.internal.node.Node;
 import dev.viewstamped.internal.protocol.message.Header;
 import dev.viewstamped.internal.protocol.message.IncarnationRequest;
 import dev.viewstamped.internal.protocol.message.Join;
+import dev.viewstamped.internal.protocol.message.NewState;
 import dev.viewstamped.internal.protocol.message.PeerMessage;
 import dev.viewstamped.internal.protocol.message.Ping;
 import dev.viewstamped.internal.protocol.message.Pong;
+import dev.viewstamped.internal.protocol.message.Prepare;
 import dev.viewstamped.internal.protocol.message.PrepareOk;
 import dev.viewstamped.internal.protocol.message.ProposeSuccessor;
 import dev.viewstamped.internal.protocol.message.StartEpoch;
 import dev.viewstamped.internal.protocol.model.GroupAge;
 import dev.viewstamped.internal.protocol.model.Lifecycle;
 import dev.viewstamped.internal.protocol.replica.port.Status;
+import dev.viewstamped.simulator.network.Packet;
 import dev.viewstamped.simulator.network.PacketSimulator.Verdict;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -608,6 +612,89 @@ class AutopilotWaitTests extends DefaultSettingsStories {
 			fleet.member(1).vanish();
 			fleet.settle();
 			expect(!hasContinued(), "the group has kept its majority");
+		});
+	}
+
+	@Test
+	void outdatedReportDoesNotUndoAnAnnouncedStop() {
+		this.fleet.run(3, (fleet) -> {
+			fleet.settle();
+			Instance cutOff = fleet.member(2);
+			Instance[] others = { fleet.member(0), fleet.member(1) };
+			// The new instance only watches, and the third member hears no announcement
+			drop((packet) -> packet.to() == cutOff.host() || packet.from() == 3);
+			Stream.of(others).forEach(DefaultSettingsStories::announceStop);
+			announceStop(cutOff);
+			fleet.later(0.2);
+			fleet.start();
+			fleet.later(1);
+			Stream.of(others).forEach(Instance::kill);
+			fleet.later(6);
+			cutOff.kill();
+			fleet.packets().setFilter(null);
+			fleet.settle();
+		});
+	}
+
+	@Test
+	void memberDoesNotContinueWithoutAStandbyThatItOnlyHears() {
+		continueBesideAnUnknownStandby((standby) -> {
+			this.fleet.dns().hide(standby);
+			standby.prober().answerSlowly();
+		});
+	}
+
+	@Test
+	void memberDoesNotContinueWithoutAStandbyThatItOnlyDiscovers() {
+		continueBesideAnUnknownStandby((standby) -> drop((packet) -> packet.from() == standby.host() && packet.to() == 0
+				&& packet.message() instanceof PeerMessage));
+	}
+
+	private void continueBesideAnUnknownStandby(Consumer<Instance> conceal) {
+		this.fleet.run(3, (fleet) -> {
+			fleet.settle();
+			drop((packet) -> packet.to() == 0 && packet.message() instanceof PeerMessage);
+			fleet.later(3);
+			Instance standby = fleet.startReady();
+			fleet.awaitCalls();
+			List.of(fleet.member(1), fleet.member(2)).forEach(this::crashAndRestart);
+			drop((packet) -> packet.from() == standby.host() && packet.message() instanceof ProposeSuccessor);
+			conceal.accept(standby);
+			fleet.later(20);
+			expect(!hasContinued(), "the member waits for the standby, whose log is more recent");
+		});
+	}
+
+	@Test
+	void stoppingInstanceThatCannotRecoverExits() {
+		this.fleet.run(3, (fleet) -> {
+			fleet.settle();
+			Instance restarted = crashAndRestart(fleet.member(0));
+			await(() -> restarted.memberId() >= 0);
+			fleet.isolate(restarted);
+			expect(stop(restarted) < 5, "its drain does not time out");
+		});
+	}
+
+	@Test
+	void standbyThatHasMissedItsTermAsAMemberKeepsItsStateUntilTheEpochWorks() {
+		this.fleet.run(4, (fleet) -> {
+			fleet.settle();
+			Instance standby = fleet.member(3);
+			Predicate<Packet> secondEpoch = (packet) -> packet.message() instanceof PeerMessage it
+					&& it.header().epoch() == 2 && (it instanceof Prepare || it instanceof NewState);
+			drop(secondEpoch.or((packet) -> packet.to() == standby.host()
+					|| (packet.from() == standby.host() && fleet.checker().voters().contains(3))));
+			fleet.member(2).stop();
+			await(() -> fleet.checker().voters().contains(3));
+			fleet.dns().hide(standby);
+			fleet.startReady();
+			await(() -> !fleet.checker().voters().contains(3));
+			drop(secondEpoch);
+			fleet.later(0.5);
+			expect(standby.memberId() == 3, "it keeps its state");
+			fleet.packets().setFilter(null);
+			fleet.settle();
 		});
 	}
 

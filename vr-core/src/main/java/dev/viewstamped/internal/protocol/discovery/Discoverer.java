@@ -348,7 +348,7 @@ public final class Discoverer {
 		else if (this.knowsInstallation) {
 			summaries.forEach(this.known::onSummary);
 		}
-		this.known.onLifecycles(summaries, nowNanos);
+		this.known.onLifecycles(round, summaries, nowNanos);
 		this.known.onAnswers(round, summaries.stream().anyMatch(GroupSummary::hasQuorum));
 		List<Member> ahead = round.replicas()
 			.filter((it) -> own != null && it.group().id().equals(own.id()) && !it.group().stopped()

@@ -28,6 +28,12 @@ final class KnownReplicas {
 	/** The time that a process gets to exit after its drain. */
 	private static final long EXIT_NANOS = 10_000_000_000L;
 
+	/**
+	 * How long after a stop was announced a report may still predate it. A replica
+	 * repeats another's stage for 5 s, and a round of probes takes some seconds more.
+	 */
+	private static final long REPORT_AGE_NANOS = 10_000_000_000L;
+
 	private final long stopNanos;
 
 	private @Nullable GroupSummary group;
@@ -92,20 +98,28 @@ final class KnownReplicas {
 	 * Record which replicas are shutting down. A replica counts as stopping if any
 	 * summary says so, because the other summaries may be out of date.
 	 */
-	void onLifecycles(List<GroupSummary> summaries, long nowNanos) {
+	void onLifecycles(Round round, List<GroupSummary> summaries, long nowNanos) {
 		this.stopping.keySet().retainAll(this.replicas);
 		for (Member replica : this.replicas) {
-			List<Lifecycle> stages = summaries.stream()
-				.filter((summary) -> summary.id().equals(groupId()))
-				.flatMap((summary) -> Stream.ofNullable(summary.lifecycles().get(replica.memberId())))
+			List<GroupSummary> reports = summaries.stream()
+				.filter((it) -> it.id().equals(groupId()) && it.lifecycles().containsKey(replica.memberId()))
 				.toList();
-			if (stages.stream().anyMatch(Lifecycle::isStopping)) {
+			if (reports.stream().map((it) -> it.lifecycles().get(replica.memberId())).anyMatch(Lifecycle::isStopping)) {
 				this.stopping.putIfAbsent(replica, nowNanos);
 			}
-			else if (!stages.isEmpty()) {
+			else if (reports.stream().anyMatch((report) -> mayHaveRestarted(replica, report, round, nowNanos))) {
 				this.stopping.remove(replica);
 			}
 		}
+	}
+
+	/**
+	 * Return whether a report that a replica is not stopping may be about a later
+	 * process. A reporter without a quorum may instead have missed the announcement.
+	 */
+	private boolean mayHaveRestarted(Member replica, GroupSummary report, Round round, long nowNanos) {
+		return report.hasQuorum() || round.result(replica.address()) instanceof ProbeResult.InGroup
+				|| nowNanos - this.stopping.getOrDefault(replica, nowNanos) >= REPORT_AGE_NANOS;
 	}
 
 	/**

@@ -193,11 +193,13 @@ public final class Replica {
 	}
 
 	/**
-	 * Handle discovery's finding that some replicas have no state any more, and cannot
-	 * consent to a forced recovery. The finding holds until the next call.
+	 * Handle discovery's findings, which hold until the next call.
+	 * @param gone the replicas that have no state any more, and cannot consent to a
+	 * forced recovery
+	 * @param ahead the replicas with a more recent log that this replica does not know
 	 */
-	public void onVanished(Set<Integer> replicas) {
-		this.protocols.forcedRecovery.onVanished(replicas);
+	public void onDiscovered(Set<Integer> gone, List<Member> ahead) {
+		this.protocols.forcedRecovery.onDiscovered(gone, ahead);
 	}
 
 	/**

@@ -467,6 +467,20 @@ public final class FailureDetector {
 	}
 
 	/**
+	 * Return the replicas that have recently sent a ping, and whose admission to the
+	 * group is not in this replica's log.
+	 */
+	public List<Integer> admittedLater() {
+		int firstUnknown = this.state.participants().membership().nextMemberId();
+		return this.state.peerIds()
+			.stream()
+			.filter((id) -> id >= firstUnknown && !this.state.participants().isKnown(id)
+					&& isRecent(this.state.peer(id).pingNanos, SILENT_TIMEOUTS))
+			.sorted()
+			.toList();
+	}
+
+	/**
 	 * Return the other members that recently reported having no state.
 	 */
 	public List<Integer> blank() {

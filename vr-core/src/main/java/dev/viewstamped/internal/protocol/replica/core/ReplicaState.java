@@ -3,6 +3,7 @@ package dev.viewstamped.internal.protocol.replica.core;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
 import java.util.random.RandomGenerator;
 
@@ -215,6 +216,10 @@ public final class ReplicaState {
 
 	public Collection<Peer> peers() {
 		return this.peers.values();
+	}
+
+	Set<Integer> peerIds() {
+		return this.peers.keySet();
 	}
 
 	/**

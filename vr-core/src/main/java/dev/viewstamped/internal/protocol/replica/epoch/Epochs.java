@@ -386,8 +386,10 @@ public final class Epochs {
 	 */
 	private boolean isReplacedIn(Membership membership) {
 		boolean demoted = membership.incarnation(this.state.self()) == this.state.incarnation();
-		return !demoted && !membership.configuration().contains(this.state.self())
-				&& (this.state.isMember() || this.state.isOutsideEpoch());
+		// A standby may have missed the epoch in which it was a member
+		boolean hadVote = this.state.isMember() || this.state.isOutsideEpoch()
+				|| membership.replaced().contains(this.state.self());
+		return !demoted && !membership.configuration().contains(this.state.self()) && hadVote;
 	}
 
 }

@@ -56,6 +56,9 @@ public final class Leaving {
 		if (stoppingNanos() < 0) {
 			return Drain.UNANNOUNCED;
 		}
+		if (isStranded()) {
+			return Drain.STRANDED;
+		}
 		if (areAllOthersLeaving(options)) {
 			return Drain.ALL_STOPPING;
 		}
@@ -69,6 +72,18 @@ public final class Leaving {
 		// proves that the group works without this replica
 		return this.state.participants().appliedMembership().isLeaving(this.state.self()) ? Drain.RETIRED
 				: Drain.UNANNOUNCED;
+	}
+
+	/**
+	 * Return whether this replica has no state, and hears from no replica that could
+	 * provide it. Waiting would only make other stopping instances wait for this one.
+	 */
+	private boolean isStranded() {
+		return this.state.status() == Status.RECOVERING && this.state.participants()
+			.others()
+			.stream()
+			.map(Member::memberId)
+			.allMatch(this.failureDetector::isSilent);
 	}
 
 	/**

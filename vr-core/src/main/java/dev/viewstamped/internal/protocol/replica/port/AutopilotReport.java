@@ -47,6 +47,9 @@ public record AutopilotReport(AutopilotOptions options, SortedMap<Long, Membersh
 		/** The group does not depend on the replica, which may exit. */
 		RETIRED,
 
+		/** The replica has no state and cannot obtain any, so it may exit. */
+		STRANDED,
+
 		/** No replica remains that could take over, so the replica may exit. */
 		ALL_STOPPING
 

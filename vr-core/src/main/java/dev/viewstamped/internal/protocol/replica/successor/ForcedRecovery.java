@@ -102,6 +102,8 @@ public final class ForcedRecovery {
 	/** The IDs of the replicas that, according to discovery, no longer hold any state. */
 	private Set<Integer> vanished = Set.of();
 
+	private List<Member> ahead = List.of();
+
 	/** The state of an earlier incarnation, if the new group is to be built from it. */
 	private @Nullable RetainedState retained;
 
@@ -215,11 +217,15 @@ public final class ForcedRecovery {
 	}
 
 	/**
-	 * Set the replicas that discovery has found to be gone. An automatic recovery does
-	 * not need their consent.
+	 * Record what discovery has found.
+	 * @param gone the replicas that are gone, whose consent an automatic recovery does
+	 * not need
+	 * @param unknown the replicas with a more recent log that this replica's log does not
+	 * name
 	 */
-	public void onVanished(Set<Integer> replicas) {
-		this.vanished = replicas;
+	public void onDiscovered(Set<Integer> gone, List<Member> unknown) {
+		this.vanished = gone;
+		this.ahead = unknown;
 	}
 
 	/**
@@ -544,10 +550,24 @@ public final class ForcedRecovery {
 	private boolean refuses(SuccessorElection election) {
 		election.add(this.voter.ownVote(election.proposal().successor()));
 		Refused refusal = election.refusal();
+		if (refusal == null && election.proposal().automatic()) {
+			refusal = unknownLogs();
+		}
 		if (refusal != null) {
 			refuse(refusal);
 		}
 		return refusal != null;
+	}
+
+	/**
+	 * Return a refusal if a standby is running whose admission this replica has missed.
+	 * It has no part in the election, but its log is more recent, so it is the one to
+	 * continue.
+	 */
+	private @Nullable Refused unknownLogs() {
+		List<Member> replicas = this.ahead.isEmpty()
+				? this.failureDetector.admittedLater().stream().map((id) -> new Member(id, "")).toList() : this.ahead;
+		return replicas.isEmpty() ? null : new Refused(Reason.MORE_RECENT_LOG, replicas);
 	}
 
 	private void decide(Attempt current, SuccessorElection election) {
