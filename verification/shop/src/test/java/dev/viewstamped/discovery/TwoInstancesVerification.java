@@ -91,6 +91,9 @@ class TwoInstancesVerification extends ShopProcesses {
 		assertThat(this.logins.awaitTermination(2, TimeUnit.MINUTES)).isTrue();
 		this.load.verify();
 		checkSessions(0);
+		for (int host : this.serving) {
+			assertThat(log(host)).contains("The arbiter works").doesNotContain("Found another group", "are too slow");
+		}
 		System.out.println("The longest write pause of each fault in ms, with a target of 8000:");
 		this.outageMillis.forEach((name, millis) -> System.out.printf("  %-32s %s%n", name, millis));
 		System.out.printf("No write and none of %d sessions is lost%n", this.sessions.size());

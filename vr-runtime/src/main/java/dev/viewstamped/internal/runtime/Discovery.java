@@ -314,14 +314,31 @@ final class Discovery {
 		found.remove(replica.groupId());
 		for (UUID other : found) {
 			if (!this.otherGroups.contains(other)) {
-				String message = "Found another group of the same name: group %s at %s. This is group %s. One of them yields, and keeps its state for the operator"
-					.formatted(Header.format(other), String.join(", ", round.addressesOf(other)),
-							Header.format(replica.groupId()));
-				logger.error(NodeWatch.name(this.reports.get()) + ": " + message);
-				this.timeline.add(TimelineEvent.Type.OTHER_GROUP, replica, message + ".");
+				reportOtherGroup(round, replica, Objects.requireNonNull(round.groups().get(other)));
 			}
 		}
 		this.otherGroups = found;
+	}
+
+	/**
+	 * Report another group. It is no error if one group has replaced the other without a
+	 * loss, as after a takeover, because the replicas of the old group then rejoin.
+	 */
+	private void reportOtherGroup(Round round, ReplicaReport replica, GroupSummary other) {
+		String name = NodeWatch.name(this.reports.get()) + ": ";
+		String found = "group %s at %s".formatted(Header.format(other.id()),
+				String.join(", ", round.addressesOf(other.id())));
+		GroupSummary own = this.discoverer.continues() ? GroupSummary.of(replica) : null;
+		if (own != null && other.ancestry().hasInherited(own.id(), own.logPosition())) {
+			logger.info(name + "Found " + found
+					+ ", which has replaced this group with all its commands. This instance joins it");
+		}
+		else if (own == null || !own.ancestry().hasInherited(other.id(), other.logPosition())) {
+			String message = "Found another group of the same name: %s. This is group %s. One of them yields, and keeps its state for the operator"
+				.formatted(found, Header.format(replica.groupId()));
+			logger.error(name + message);
+			this.timeline.add(TimelineEvent.Type.OTHER_GROUP, replica, message + ".");
+		}
 	}
 
 	private boolean hasState() {

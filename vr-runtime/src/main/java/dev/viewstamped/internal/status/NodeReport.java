@@ -69,10 +69,18 @@ public record NodeReport(String group, @Nullable ReplicaReport replica, int prim
 	 */
 	public @Nullable GroupCondition condition() {
 		GroupCondition it = (this.diagnosis != null) ? this.diagnosis.describe(this.storage != null) : null;
-		return (it != null && it.code() == GroupCondition.Code.NO_QUORUM && VoterWarnings
-			.hasLostClaim(this.replica)) ? new GroupCondition(it.code(), it.unreachable(), VoterWarnings.TAKEN_OVER
-					+ ". Do not stop that voter, which may be the only replica with the latest commands. If it is gone for good, force a recovery here")
-					: it;
+		if (it == null || it.code() != GroupCondition.Code.NO_QUORUM) {
+			return it;
+		}
+		if (VoterWarnings.hasLostClaim(this.replica)) {
+			return new GroupCondition(it.code(), it.unreachable(), VoterWarnings.TAKEN_OVER
+					+ ". Do not stop that voter, which may be the only replica with the latest commands. If it is gone for good, force a recovery here");
+		}
+		if (this.replica != null && VoterWarnings.arbiterDelaysTakeover(this.replica)) {
+			return new GroupCondition(it.code(), it.unreachable(), "The other voter does not answer. "
+					+ VoterWarnings.arbiter(this.replica) + ". The group continues once either works again");
+		}
+		return it;
 	}
 
 	/**

@@ -55,6 +55,8 @@ public final class NodeWatch {
 
 	private boolean arbiterFails;
 
+	private boolean arbiterChecked;
+
 	public NodeWatch(Log log, long graceNanos) {
 		this.log = log;
 		this.conditions = new ConditionWatch(log, graceNanos);
@@ -107,7 +109,7 @@ public final class NodeWatch {
 		ReplicaReport replica = report.replica();
 		if (replica != null) {
 			return Arrays.asList(replica.condition(), diagnosis != null && diagnosis.missingMayBeAlive(),
-					VoterWarnings.hasLostClaim(replica));
+					VoterWarnings.hasLostClaim(replica), VoterWarnings.arbiterDelaysTakeover(replica));
 		}
 		return (diagnosis == null) ? List.of() : List.of(diagnosis.condition(),
 				diagnosis.unreachable().stream().map(ConnectionReport::failure).toList());
@@ -210,9 +212,11 @@ public final class NodeWatch {
 			this.arbiterFails = true;
 			this.log.warn(name(report) + ": " + VoterWarnings.arbiter(replica));
 		}
-		else if (arbiter != null && this.arbiterFails && arbiter.failure() == null && arbiter.checked()) {
+		else if (arbiter != null && (this.arbiterFails || !this.arbiterChecked) && arbiter.failure() == null
+				&& arbiter.checked()) {
+			this.log.info(name(report) + ": The arbiter works" + (this.arbiterFails ? " again" : ""));
 			this.arbiterFails = false;
-			this.log.info(name(report) + ": The arbiter works again");
+			this.arbiterChecked = true;
 		}
 	}
 
@@ -220,8 +224,12 @@ public final class NodeWatch {
 		RecoveryOutcome latest = replica.membership().recovery().latest();
 		RecoveryOutcome settled = (latest instanceof RecoveryOutcome.Refused) ? latest : replica.recovered();
 		if (settled != null && !settled.equals(this.recovery)) {
-			this.log.warn(name(report) + ": " + ((settled instanceof RecoveryOutcome.Refused)
-					? "The group does not continue by itself yet. " : "") + RecoveryText.of(settled));
+			String arbiter = VoterWarnings.arbiterDelaysTakeover(replica) ? VoterWarnings.arbiter(replica) + ". " : "";
+			this.log
+				.warn(name(report) + ": "
+						+ ((settled instanceof RecoveryOutcome.Refused)
+								? "The group does not continue by itself yet. " + arbiter : "")
+						+ RecoveryText.of(settled));
 		}
 		this.recovery = settled;
 	}

@@ -48,6 +48,13 @@ public final class VoterWarnings {
 		return arbiter != null && arbiter.lost();
 	}
 
+	/** Return whether the arbiter's failure keeps one of two voters from taking over. */
+	static boolean arbiterDelaysTakeover(@Nullable ReplicaReport replica) {
+		ArbiterReport arbiter = (replica != null && isArbitrated(replica)) ? replica.membership().recovery().arbiter()
+				: null;
+		return arbiter != null && arbiter.failure() != null;
+	}
+
 	public static @Nullable String arbiter(ReplicaReport replica) {
 		ArbiterReport arbiter = replica.membership().recovery().arbiter();
 		if (arbiter == null || arbiter.isReady()) {
@@ -60,7 +67,7 @@ public final class VoterWarnings {
 			return "No takeover is possible while the arbiter fails. " + arbiter.failure();
 		}
 		return !arbiter.checked() ? "No takeover is possible until the arbiter has been checked"
-				: "No takeover is possible from the voters %s, which are not known to use the same arbiter. Check their settings and their health"
+				: "No takeover is possible from the voters %s, which have not confirmed that they use the same arbiter. If this lasts, check their settings and their health"
 					.formatted(arbiter.unconfirmed().stream().map(Member::address).toList());
 	}
 

@@ -296,9 +296,10 @@ public final class ClientSession {
 		}
 		this.closed = true;
 		long now = this.time.monotonicNanos();
-		this.commands.failAll("The client was closed", now);
-		this.queries.failAll("The client was closed", now);
-		this.operations.failAll("The client was closed", now);
+		String reason = "This instance has stopped, or its replica is joining a group again";
+		this.commands.failAll(reason, now);
+		this.queries.failAll(reason, now);
+		this.operations.failAll(reason, now);
 	}
 
 	private void register(long now) {

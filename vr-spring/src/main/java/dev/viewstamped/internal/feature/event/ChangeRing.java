@@ -189,11 +189,11 @@ final class ChangeRing {
 	}
 
 	/**
-	 * Return whether a reader at this position is behind {@link #start()} only because of
-	 * the latest {@link #restart}, and not because it was too slow.
+	 * Return whether a reader at this position has missed changes because of a
+	 * {@link #restart}, whether or not it is slow.
 	 */
 	boolean isAtGap(long position) {
-		return position == this.gap;
+		return position <= this.gap;
 	}
 
 	/**

@@ -85,6 +85,15 @@ class ChangeRingTests {
 		assertThat(this.ring.get(this.ring.start())).isNotNull();
 	}
 
+	@Test
+	void readerIsNotSlowBecauseOfTwoRestarts() {
+		long position = this.ring.end();
+		this.ring.restart(7);
+		add(8, 1);
+		this.ring.restart(9);
+		assertThat(this.ring.isAtGap(position)).isTrue();
+	}
+
 	private void add(long opNumber, int bytes) {
 		this.ring.add(change(opNumber, bytes));
 	}

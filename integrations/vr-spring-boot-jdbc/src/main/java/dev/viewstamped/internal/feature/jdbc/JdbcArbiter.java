@@ -13,6 +13,7 @@ import java.util.function.Supplier;
 import dev.viewstamped.internal.spi.arbiter.Arbiter;
 
 import org.springframework.beans.factory.SmartInitializingSingleton;
+import org.springframework.core.NestedExceptionUtils;
 
 /**
  * An {@link Arbiter} in one row of the table {@code vr_arbiter}. Reading creates the
@@ -108,7 +109,11 @@ public final class JdbcArbiter implements Arbiter, SmartInitializingSingleton {
 	}
 
 	private static IllegalStateException failure(SQLException ex) {
-		return new IllegalStateException("The table vr_arbiter cannot be used: " + ex.getMessage(), ex);
+		// A pool reports only its own timeout, and has the driver's error as the cause
+		Throwable cause = NestedExceptionUtils.getMostSpecificCause(ex);
+		String message = String.valueOf(ex.getMessage());
+		return new IllegalStateException("The table vr_arbiter cannot be used: " + message
+				+ (message.contains(String.valueOf(cause.getMessage())) ? "" : " (" + cause + ")"), ex);
 	}
 
 }
