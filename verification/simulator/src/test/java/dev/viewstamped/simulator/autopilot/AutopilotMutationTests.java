@@ -216,9 +216,7 @@ class AutopilotMutationTests {
 					"replacementContinuesWithTheStateThatItHasJustFetched", "L13-"),
 			new Mutation("continues beside a silent instance", "return answered &&", "return",
 					"replacementWaitsForAListedInstanceThatMayHaveTakenOver", "STORY"),
-			new Mutation("continues beside a more recent log",
-					"|| other.group().logPosition().compareTo(own.logPosition()) > 0", "",
-					"outdatedSurvivorLeavesTheRecoveryToOneThatItDoesNotKnow", "STORY", "S30-"),
+
 			new Mutation("waits out those that are gone in each election",
 					"awaited().allMatch((voter) -> this.proposal.automatic() && isExcused(voter))",
 					"awaited().findAny().isEmpty()", "twoReplacementsWithTheSameLogAgreeOnOneSurvivor", "STORY",
@@ -345,6 +343,16 @@ class AutopilotMutationTests {
 			.findFirst()
 			.orElseThrow();
 		mutation.rule().isCaughtBy(stories, mutation.story(), mutation.checks());
+	}
+
+	/** Discovery, its findings and the pings each prevent it. */
+	@Test
+	@Tag("mutation")
+	void continuingBesideAMoreRecentLogIsCaught() {
+		NaiveRule.replace("|| other.group().logPosition().compareTo(own.logPosition()) > 0", "")
+			.and("refusal = unknownLogs();", "")
+			.isCaughtBy(AutopilotWaitTests.class, "outdatedSurvivorLeavesTheRecoveryToOneThatItDoesNotKnow", "STORY",
+					"S30-");
 	}
 
 	/**

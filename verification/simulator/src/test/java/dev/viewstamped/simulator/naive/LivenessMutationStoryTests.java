@@ -184,9 +184,7 @@ class LivenessMutationStoryTests {
 	@Test
 	@Tag("mutation")
 	void askingForConfirmationOnlyOnceIsCaught() {
-		NaiveRule
-			.replace(">= this.state.timing().heartbeatIntervalNanos()) { send(); } } else",
-					">= this.state.timing().heartbeatIntervalNanos()) { } } else")
+		NaiveRule.replace("this.fastest = Set.of(); send();", "")
 			.isCaughtBy(getClass(), "lostRequestForConfirmationIsSentAgainSoon", "STORY");
 	}
 

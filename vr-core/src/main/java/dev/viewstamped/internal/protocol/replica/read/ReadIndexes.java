@@ -178,6 +178,10 @@ final class ReadIndexes {
 				: this.inFlight.stream().filter((each) -> each.number() == number).findFirst().orElse(null);
 	}
 
+	boolean awaitsConfirmation() {
+		return !this.inFlight.isEmpty();
+	}
+
 	long stalledNanos() {
 		Round oldest = this.inFlight.peekFirst();
 		return (oldest != null)

@@ -275,7 +275,7 @@ public final class Reads {
 	}
 
 	long idleNanos() {
-		return this.waiting.isEmpty() ? this.parked.idleNanos() : 0;
+		return (this.waiting.isEmpty() && !this.indexes.awaitsConfirmation()) ? this.parked.idleNanos() : 0;
 	}
 
 	/**
