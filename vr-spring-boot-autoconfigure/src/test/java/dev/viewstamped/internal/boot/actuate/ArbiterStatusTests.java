@@ -73,6 +73,8 @@ class ArbiterStatusTests {
 
 	private GroupAncestry ancestry = GroupAncestry.NONE;
 
+	private boolean peerSilent;
+
 	@Test
 	void pairWithAReadyArbiterHasNoWarning() {
 		assertThat(health(null)).containsKey("membersWarning").doesNotContainKey("arbiterWarning");
@@ -86,7 +88,7 @@ class ArbiterStatusTests {
 	@Test
 	void eachProblemHasAWarning() {
 		Map.of(UNCHECKED, "until the arbiter has been checked", FAILING, "fails. It is down", LOST, "has taken over",
-				new ArbiterReport(true, null, PAIR.subList(1, 2), false), "[b:1], which are not known")
+				new ArbiterReport(true, null, PAIR.subList(1, 2), false), "[b:1], which have not confirmed")
 			.forEach((arbiter, text) -> {
 				assertThat(health(arbiter).get("arbiterWarning")).asString().contains(text);
 				assertThat(describe(arbiter).get("arbiter")).asString().contains(text);
@@ -132,6 +134,14 @@ class ArbiterStatusTests {
 	}
 
 	@Test
+	void survivorNamesTheFailingArbiterInsteadOfAForcedRecovery() {
+		this.peerSilent = true;
+		assertThat(health(FAILING).get("message")).asString()
+			.contains("the arbiter fails. It is down")
+			.doesNotContain("recovery");
+	}
+
+	@Test
 	void loserGetsNoTraffic() {
 		ApplicationAvailability availability = mock();
 		given(availability.getReadinessState()).willReturn(ReadinessState.ACCEPTING_TRAFFIC);
@@ -168,7 +178,8 @@ class ArbiterStatusTests {
 	}
 
 	private NodeReport report(@Nullable ArbiterReport arbiter) {
-		Condition condition = LOST.equals(arbiter) ? new Condition.NoQuorum(1, 2, true, List.of()) : null;
+		Condition condition = (LOST.equals(arbiter) || this.peerSilent) ? new Condition.NoQuorum(1, 2, true, List.of())
+				: null;
 		AutopilotReport autopilot = new AutopilotReport(new AutopilotOptions(3, 1, 1, "", false, null, null),
 				new TreeMap<>(), AutopilotReport.Drain.UNANNOUNCED, null, false, Viewstamp.ZERO, Map.of());
 		MembershipReport membership = new MembershipReport(false,
