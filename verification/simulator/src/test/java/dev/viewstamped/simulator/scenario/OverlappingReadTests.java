@@ -44,7 +44,7 @@ class OverlappingReadTests {
 	private static void secondReadOvertakes(int member, Class<?> answer) {
 		afterAReadAt(member).drop(-1, member, answer)
 			.readAt(member, Consistency.LINEARIZABLE)
-			.later(0.01)
+			.later(0.03)
 			.pass()
 			.readAt(member, Consistency.LINEARIZABLE)
 			.later(0.02)
