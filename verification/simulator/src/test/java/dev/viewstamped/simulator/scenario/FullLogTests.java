@@ -37,7 +37,8 @@ class FullLogTests {
 	 */
 	@Test
 	void commandsWaitOnlyWhileCheckpointIsInProgress() {
-		Story.bootstrappedWithSmallLogs(3, 1).writes(50).converges();
+		// Without a member that lacks entries, the log would be empty between commands
+		Story.bootstrappedWithSmallLogs(3, 1).crash(2).writes(50).restart(2).converges();
 	}
 
 	@Test

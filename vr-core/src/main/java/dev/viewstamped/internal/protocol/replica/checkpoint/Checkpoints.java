@@ -32,29 +32,14 @@ import org.jspecify.annotations.Nullable;
  * snapshot. The changes are packed and digested in the background, one checkpoint at a
  * time.
  * <p>
- * The log in memory is truncated after each interval of the {@link CheckpointSchedule},
- * with or without a checkpoint and without coordination, because the applied state can
- * become a checkpoint whenever another member or the disk needs one. A checkpoint is
- * dropped from memory once the log is truncated beyond it, because it keeps old versions
- * of changed data alive. A witness that keeps only the log takes no checkpoints, and
- * leaves its log to a {@link WitnessLog}.
+ * The log in memory is truncated as its {@link LogRetention} allows, with or without a
+ * checkpoint and without coordination, because the applied state can become a checkpoint
+ * whenever another member or the disk needs one. A checkpoint is dropped from memory once
+ * the log is truncated beyond it, because it keeps old versions of changed data alive. A
+ * witness that keeps only the log takes no checkpoints, and leaves its log to a
+ * {@link WitnessLog}.
  */
 public final class Checkpoints {
-
-	/**
-	 * The maximum factor by which the number of retained entries grows for members that
-	 * are fetching state.
-	 */
-	private static final int MAX_FETCHER_RETENTION_FACTOR = 10;
-
-	/**
-	 * Entries retained for fetching members may use the log's memory limit divided by
-	 * this number.
-	 */
-	private static final int FETCHER_MEMORY_DIVISOR = 3;
-
-	/** A log up to this size is never truncated further than usual to save memory. */
-	private static final long LARGE_LOG_BYTES = 8L << 20;
 
 	private static final long NONE = Long.MAX_VALUE;
 
@@ -71,6 +56,8 @@ public final class Checkpoints {
 	private final CheckpointSchedule schedule;
 
 	private final CheckpointPolicy policy;
+
+	private final LogRetention retention;
 
 	private final DivergenceDetector divergence;
 
@@ -107,6 +94,7 @@ public final class Checkpoints {
 		this.fetching = fetching;
 		this.schedule = new CheckpointSchedule(state.options().checkpoints());
 		this.policy = new CheckpointPolicy(state);
+		this.retention = new LogRetention(state, this.schedule, fetching);
 		this.divergence = new DivergenceDetector(state);
 		this.witnessLog = state.kind().keepsState() ? null : new WitnessLog(state, applier);
 	}
@@ -135,10 +123,15 @@ public final class Checkpoints {
 	}
 
 	/**
-	 * Take a checkpoint if the storage must rewrite its files, for example after losing
-	 * them, or if the replica is idle and due to compare its digest with other members.
+	 * Drop the entries that all replicas hold. Take a checkpoint if the storage must
+	 * rewrite its files, for example after losing them, or if the replica is idle and due
+	 * to compare its digest with other members.
 	 */
 	public void tick() {
+		if (this.witnessLog == null && this.state.isNormal()) {
+			onLogTruncated(this.retention.dropHeldEntries(Math.min(this.startedOpNumber, this.applier.appliedNumber()),
+					this.latest));
+		}
 		if (this.state.durability().awaitsCheckpoint()) {
 			take();
 		}
@@ -396,40 +389,15 @@ public final class Checkpoints {
 		this.state.participants().broadcastToFollowers(new CheckpointTaken(this.state.header(), id));
 	}
 
-	/**
-	 * Truncate the log, but retain the entries that lagging members are about to fetch.
-	 * That retention is limited, so that a member that makes no progress cannot prevent
-	 * truncation forever.
-	 * @param maxOpNumber the highest op-number that may be removed
-	 */
 	private void truncateLog(long maxOpNumber) {
-		long through = Math.min(maxOpNumber, dispensableOpNumber());
-		CheckpointOptions options = this.state.options().checkpoints();
-		long entries = options.retainedEntries();
-		long bytes = options.retainedBytes();
-		long needed = through + 1 - this.fetching.neededOpNumber();
-		if (needed > 0) {
-			entries = Math.max(entries, Math.min(needed, MAX_FETCHER_RETENTION_FACTOR * entries));
-			bytes = Math.max(bytes, options.maxLogBytes() / FETCHER_MEMORY_DIVISOR);
-		}
-		this.state.log().truncate(through, entries, bytes);
+		onLogTruncated(this.retention.enforceLimits(maxOpNumber, this.latest));
+	}
+
+	private void onLogTruncated(long through) {
 		this.state.durability().onLogTruncated(through);
 		if (this.latest != null && this.latest.opNumber() < through && !this.fetching.wantsCheckpoint()) {
 			this.latest = null;
 		}
-	}
-
-	/**
-	 * Return the highest op-number that truncation may remove from the log.
-	 */
-	private long dispensableOpNumber() {
-		if (logExceeds(0.5) && this.state.log().bytes() > LARGE_LOG_BYTES) {
-			// The log is over half of its memory limit, so keep only the current
-			// checkpoint interval and not the previous one
-			return this.schedule.lastOpNumber();
-		}
-		Checkpoint wanted = this.fetching.wantsCheckpoint() ? this.latest : null;
-		return Math.min(this.schedule.previousOpNumber(), (wanted != null) ? wanted.opNumber() : NONE);
 	}
 
 	private void failed(long opNumber, Throwable ex) {

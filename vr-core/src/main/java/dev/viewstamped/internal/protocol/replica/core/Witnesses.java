@@ -153,6 +153,21 @@ public final class Witnesses {
 		return superseded ? 0 : holdingsOf(memberId).heldOpNumber();
 	}
 
+	/**
+	 * Return the op-number up to which no other member or standby needs entries. A
+	 * replica that is down still counts, with its last report.
+	 */
+	public long heldByAll() {
+		long held = own().heldOpNumber();
+		for (Member other : this.state.participants().others()) {
+			Holdings reported = holdingsOf(other.memberId());
+			// A log-only witness does not report what it holds, but needs nothing that it
+			// has dropped
+			held = Math.min(held, reported.kind().keepsState() ? heldBy(other.memberId()) : reported.baseOpNumber());
+		}
+		return held;
+	}
+
 	private long heldByQuorum() {
 		long[] held = members((kind) -> kind == MemberKind.FULL).stream().mapToLong(this::heldBy).sorted().toArray();
 		int quorum = this.state.quorums().replication();

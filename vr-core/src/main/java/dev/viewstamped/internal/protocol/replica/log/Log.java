@@ -189,7 +189,7 @@ public final class Log {
 	 * @param throughOpNumber the last op-number to drop; ignored if it is already
 	 * truncated
 	 */
-	void truncate(long throughOpNumber) {
+	public void truncate(long throughOpNumber) {
 		if (throughOpNumber <= this.base.opNumber()) {
 			return;
 		}

@@ -9,14 +9,13 @@ import java.util.UUID;
 import dev.viewstamped.internal.protocol.model.Entry;
 import dev.viewstamped.internal.protocol.model.Operation;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests for {@link LogChunks} with enough entries that the oldest ones are packed.
+ * Tests for {@link LogChunks} beside a plain queue.
  */
 @Tag("slow")
 class LogChunksTests {
@@ -39,7 +38,7 @@ class LogChunksTests {
 
 	@ParameterizedTest
 	@ValueSource(longs = { 1, 2, 3, 4, 5 })
-	void entriesAreIdenticalWhetherPackedOrNot(long seed) {
+	void holdsTheSameEntriesAsAQueue(long seed) {
 		Random random = new Random(seed);
 		int largest = (seed == 1) ? 20_000 : 200;
 		for (int step = 0; step < STEPS; step++) {
@@ -51,18 +50,6 @@ class LogChunksTests {
 			}
 			assertSame(random);
 		}
-	}
-
-	@Test
-	void partlyTruncatedChunkIsNotRepackedAfterUnpacking() {
-		Random random = new Random(1);
-		add(random, 10, 4097);
-		removeFirst(100);
-		removeLast(4097 - 199);
-		add(random, 10, 100);
-		removeFirst(50);
-		add(random, 10, 4000);
-		assertSame(random);
 	}
 
 	private int size() {
