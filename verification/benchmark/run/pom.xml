@@ -20,7 +20,7 @@
 		<bench.seconds>2</bench.seconds>
 		<bench.warmup>1</bench.warmup>
 		<bench.burnin>40</bench.burnin>
-		<bench.max-burnin>48</bench.max-burnin>
+		<bench.max-burnin>160</bench.max-burnin>
 		<bench.port>21000</bench.port>
 		<bench.flags/>
 		<bench.redraw/>

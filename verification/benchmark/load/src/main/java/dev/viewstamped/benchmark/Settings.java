@@ -1,5 +1,6 @@
 package dev.viewstamped.benchmark;
 
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -21,7 +22,36 @@ public final class Settings {
 	 */
 	public static final int REPLICAS = 3;
 
+	/**
+	 * The property with the round-trip time between the processes of a system, in
+	 * microseconds.
+	 */
+	public static final String ROUND_TRIP = "bench.round-trip-us";
+
+	private static final int RELAY_OFFSET = 100;
+
 	private Settings() {
+	}
+
+	/**
+	 * Delay the connections to a port of this process, if the run has a round-trip time.
+	 * @param number the offset of the port from the base port
+	 * @throws IOException if the relay cannot listen
+	 */
+	public static void delay(int number) throws IOException {
+		if (remote(number) != number) {
+			Relay.start(port(remote(number)), port(number), Integer.getInteger(ROUND_TRIP) * 1000L / 2);
+		}
+	}
+
+	/**
+	 * Return where other processes of the system reach a port that is {@link #delay
+	 * delayed}.
+	 * @param number the offset of the port from the base port
+	 * @return the offset to connect to
+	 */
+	public static int remote(int number) {
+		return (Integer.getInteger(ROUND_TRIP, 0) > 0) ? number + RELAY_OFFSET : number;
 	}
 
 	/**

@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -135,11 +136,24 @@ public final class Benchmark {
 					(turn) -> add(new Series(lineup.name(), row.name(), turn.clients()), turn));
 		}
 		turns.take();
+		measureFootprint(lineup, clusters);
 		if (lineup.name().equals(Plan.JOBS)) {
 			for (Function<String, Row> system : List.<Function<String, Row>>of(ShopRows::ours, ShopRows::hazelcast)) {
 				ShopFaults.measure(clusters.start(system.apply("change"), this.options), system, this.results);
 			}
 			clusters.retain(List.of());
+		}
+	}
+
+	private void measureFootprint(Lineup lineup, Clusters clusters) throws IOException, InterruptedException {
+		Map<Cluster, Row> shops = new LinkedHashMap<>();
+		for (Row row : lineup.rows()) {
+			if (ShopRows.isShop(row) && !row.name().contains(ShopRows.ONE_MILLI)) {
+				shops.putIfAbsent(clusters.start(row, this.options), row);
+			}
+		}
+		if (!shops.isEmpty() && ThreadCounter.isAvailable()) {
+			ShopFootprint.measure(shops, this.results);
 		}
 	}
 

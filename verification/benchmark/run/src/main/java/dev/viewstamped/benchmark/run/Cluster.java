@@ -189,6 +189,9 @@ final class Cluster implements AutoCloseable {
 			}
 			compiling = compilers.increase() > COMPILING * TimeUnit.SECONDS.toNanos(seconds) * this.row.burnInFactor();
 		}
+		if (compiling) {
+			System.out.printf("The compilers of '%s' are still busy. Raise 'bench.max-burnin'%n", this.row.name());
+		}
 		awaitIdle();
 	}
 

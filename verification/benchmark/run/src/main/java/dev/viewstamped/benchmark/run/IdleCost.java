@@ -37,8 +37,7 @@ record IdleCost(double millicores, double wakeUps) {
 			TimeUnit.SECONDS.sleep(SETTLING_SECONDS);
 			List<Meter> meters = new ArrayList<>();
 			for (Cluster group : groups) {
-				meters.add(new Meter(ThreadCounter.cpuNanos(group.replicaPids()),
-						ThreadCounter.contextSwitches(group.replicaPids()), System.nanoTime()));
+				meters.add(Meter.start(group));
 			}
 			TimeUnit.SECONDS.sleep(SECONDS);
 			List<IdleCost> costs = new ArrayList<>();
@@ -50,7 +49,12 @@ record IdleCost(double millicores, double wakeUps) {
 		}
 	}
 
-	private record Meter(ThreadCounter cpuNanos, ThreadCounter switches, long startNanos) {
+	record Meter(ThreadCounter cpuNanos, ThreadCounter switches, long startNanos) {
+
+		static Meter start(Cluster group) throws IOException {
+			return new Meter(ThreadCounter.cpuNanos(group.replicaPids()),
+					ThreadCounter.contextSwitches(group.replicaPids()), System.nanoTime());
+		}
 
 		IdleCost read() throws IOException {
 			double replicaNanos = Settings.REPLICAS * (System.nanoTime() - this.startNanos);

@@ -31,6 +31,8 @@ final class LargeGroup {
 
 	private static final int POLL_MILLIS = 50;
 
+	private static final int IDLE_MILLIS = 3000;
+
 	private static final double NANOS_PER_SECOND = 1e9;
 
 	private final Cluster cluster;
@@ -159,6 +161,27 @@ final class LargeGroup {
 		await(() -> endpoint.get("/writes") == this.writes);
 		check("entries", present, endpoint.get("/entries"));
 		return taken;
+	}
+
+	/**
+	 * Let the group become idle, and freeze its primary until a backup has had a command
+	 * executed.
+	 * @return the seconds that the command took
+	 */
+	double failOverWhileIdle() throws Exception {
+
+		Child primary = this.cluster.replica(find("primary"));
+		Endpoint backup = this.endpoints.get(find("backup"));
+		backup.post("/writes");
+		// The fault comes at a random point between two heartbeats
+		Thread.sleep(IDLE_MILLIS + new Random().nextInt(1000));
+		primary.freeze();
+		long start = System.nanoTime();
+		await(() -> backup.post("/writes") >= 0);
+		double seconds = secondsSince(start);
+		primary.resume();
+		Thread.sleep(IDLE_MILLIS);
+		return seconds;
 	}
 
 	/**

@@ -41,6 +41,18 @@ enum Metric {
 	/** The context switches of one replica without load. */
 	WAKE_UPS("wake-ups/s per replica"),
 
+	/** The CPU that all processes of a system use without load. */
+	SYSTEM_MILLICORES("idle millicores"),
+
+	/** The context switches of all processes of a system without load. */
+	SYSTEM_WAKE_UPS("idle wake-ups/s"),
+
+	/** The resident memory of all processes of a system. */
+	RESIDENT("resident MB"),
+
+	/** The heap of one instance after a full collection. */
+	LIVE_HEAP("live heap MB per instance"),
+
 	/** The time from a fault to the end of the longest gap. */
 	RECOVERY("fault to end of the gap ms"),
 

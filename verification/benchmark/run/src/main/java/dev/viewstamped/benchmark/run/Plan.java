@@ -15,6 +15,8 @@ final class Plan {
 
 	static final String JOBS = "jobs";
 
+	static final String JOBS_APART = JOBS + ShopRows.ONE_MILLI;
+
 	static final String MEMORY = "memory";
 
 	static final String FEATURES = "features";
@@ -49,6 +51,7 @@ final class Plan {
 			else if (standard.containsKey(name)) {
 				this.lineups.add(standard.get(name));
 				if (name.equals(JOBS)) {
+					this.lineups.add(jobsApart());
 					this.costs.add(CpuCost.CACHE_HIT);
 				}
 			}
@@ -82,7 +85,8 @@ final class Plan {
 		List<Integer> both = Stream.concat(clients.stream(), listening.stream()).distinct().toList();
 		Map<String, Lineup> standard = new LinkedHashMap<>();
 		Stream
-			.of(jobs(), lineup(MEMORY, clients, "client", "jgroups-raft", "jgroups-raft-json", "sofajraft"),
+			.of(jobs(), jobsApart(),
+					lineup(MEMORY, clients, "client", "jgroups-raft", "jgroups-raft-json", "sofajraft"),
 					lineup(FEATURES, both, "client").with(this.rows.get("client-tls"), clients)
 						.with(this.rows.get("client-listeners"), listening),
 					lineup(VALUES, List.of(64), "client", "order-record", "order-class", "client-1m"),
@@ -96,6 +100,12 @@ final class Plan {
 		for (Row row : ShopRows.all()) {
 			lineup.with(row, ShopRows.systemOf(row.name()).equals(ShopRows.FLOOR) ? List.of(32) : List.of(1, 32));
 		}
+		return lineup;
+	}
+
+	private Lineup jobsApart() {
+		Lineup lineup = new Lineup(JOBS_APART);
+		ShopRows.apart().forEach((row) -> lineup.with(row, List.of(1, 32)));
 		return lineup;
 	}
 

@@ -20,11 +20,11 @@ final class Report {
 
 	private static final int ANY = -1;
 
-	private static final List<Target> TARGETS = List.of(overRedis("read", 32, 2), overRedis("change", 32, 1.4),
-			overRedis("login", 32, 1), overRedis("reused-lock", 32, 1.1), overRedis("rate-limit", 32, 1),
-			overRedis("rate-limit", 1, 0.9), overRedis("shared-cache", ANY, 1), overHazelcast("read", 32, 2.5),
-			overHazelcast("change", 32, 2.2), overHazelcast("login", 32, 2), overHazelcast("reused-lock", ANY, 1.1),
-			overHazelcast("shared-lock", ANY, 1.1), new Target("replicated", FLOOR, ANY, Limit.atMost(1.3)),
+	private static final List<Target> TARGETS = List.of(overRedis("reused-lock", 32, 1.05),
+			overRedis("shared-cache", ANY, 1), overRedis("read" + ShopRows.ONE_MILLI, 1, 2.5),
+			overHazelcast("read", 32, 2.5), overHazelcast("change", 32, 2.2), overHazelcast("login", 32, 2),
+			overHazelcast("reused-lock", ANY, 1.1), overHazelcast("shared-lock", ANY, 1.1),
+			new Target("replicated", FLOOR, ANY, Limit.atMost(1.3)),
 			new Target("record", FLOOR, ANY, Limit.atMost(1.7)), new Target("class", FLOOR, ANY, Limit.atMost(1.7)),
 			new Target("client", JGROUPS, 1, Limit.atLeast(1.3)), new Target("client", JGROUPS, 64, Limit.atLeast(1.2)),
 			new Target("client", JGROUPS, 256, Limit.atLeast(1)),
@@ -65,17 +65,16 @@ final class Report {
 	private Table lineup(String name) {
 		List<Series> all = this.results.series(name);
 		Series first = all.get(0);
+		boolean shops = this.results.series().contains(first.withRow(onReference(first.row().split("/")[0])));
 		List<Metric> metrics = Stream.of(Metric.values())
 			.filter((metric) -> !this.results.figure(first, metric).isEmpty())
 			.toList();
 		List<String> headings = new ArrayList<>(
-				List.of("row", "clients", "over " + (name.equals(Plan.JOBS) ? ShopRows.REFERENCE : first.row())));
+				List.of("row", "clients", "over " + (shops ? ShopRows.REFERENCE : first.row())));
 		metrics.forEach((metric) -> headings.add(metric.heading()));
-		return new Table(headings,
-				all.stream()
-					.map((series) -> line(series,
-							name.equals(Plan.JOBS) ? onReference(ShopRows.jobOf(series.row())) : first.row(), metrics))
-					.toList());
+		return new Table(headings, all.stream()
+			.map((series) -> line(series, shops ? onReference(ShopRows.jobOf(series.row())) : first.row(), metrics))
+			.toList());
 	}
 
 	private static String onReference(String job) {

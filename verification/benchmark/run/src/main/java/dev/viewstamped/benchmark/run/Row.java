@@ -6,6 +6,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 
+import dev.viewstamped.benchmark.Settings;
+
 /**
  * One workload for one system. A separate process generates the load on three replicas.
  */
@@ -164,12 +166,22 @@ final class Row {
 		return this.flags;
 	}
 
-	/**
-	 * Set the flags for all JVMs of the system.
-	 */
+	/** Add flags for all JVMs of the system. */
 	Row flags(String... values) {
-		this.flags = List.of(values);
+		this.flags = Stream.concat(this.flags.stream(), Stream.of(values)).toList();
 		return this;
+	}
+
+	/**
+	 * Return a row with the same workload and system, whose processes are a round trip
+	 * apart.
+	 */
+	Row withRoundTrip(String otherName, int micros) {
+		return new Row(otherName, this.module, this.replica.substring(ROOT.length()), this.kv,
+				this.settings + ", with a round trip of " + micros + " us")
+			.needs(this.program, this.debianPackage)
+			.flags(this.flags.toArray(String[]::new))
+			.flags("-D" + Settings.ROUND_TRIP + "=" + micros);
 	}
 
 	Row burnIn() {

@@ -16,6 +16,7 @@ final class Rows {
 		peers();
 		faults();
 		ShopRows.all().forEach((row) -> this.rows.put(row.name(), row));
+		ShopRows.apart().forEach((row) -> this.rows.put(row.name(), row));
 	}
 
 	List<String> names() {

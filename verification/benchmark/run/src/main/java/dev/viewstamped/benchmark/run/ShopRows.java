@@ -1,6 +1,7 @@
 package dev.viewstamped.benchmark.run;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -39,6 +40,11 @@ final class ShopRows {
 	/** A web stack has several times as much code to compile as a replica. */
 	private static final int BURN_IN_FACTOR = 3;
 
+	private static final String HEAP = "-Xmx512m";
+
+	/** The suffix of a job whose processes are a millisecond apart. */
+	static final String ONE_MILLI = "-1ms";
+
 	private ShopRows() {
 	}
 
@@ -61,6 +67,23 @@ final class ShopRows {
 		return rows;
 	}
 
+	/** Return the rows with a round trip of 1 ms between the processes of each system. */
+	static List<Row> apart() {
+		Map<Row, Row> burnIns = new HashMap<>();
+		return all().stream()
+			.filter((row) -> !systemOf(row.name()).equals(FLOOR))
+			.map((row) -> apart(row).burnIn(burnIns.computeIfAbsent(row.burnIn(), ShopRows::apart), BURN_IN_FACTOR))
+			.toList();
+	}
+
+	private static Row apart(Row row) {
+		return row.withRoundTrip(row.name().replace("/", ONE_MILLI + "/"), 1000);
+	}
+
+	static boolean isShop(Row row) {
+		return row.name().contains("/");
+	}
+
 	static String jobOf(String row) {
 		return row.substring(0, row.indexOf('/'));
 	}
@@ -71,24 +94,27 @@ final class ShopRows {
 
 	static Row ours(String job) {
 		return new Row(job + "/" + OURS, "shop-ours", "shop.ours.ReplicatedShop", "shop.Jobs:" + job,
-				"this library with its defaults, which keep all data on three replicas");
+				"this library with its defaults, which keep all data on three replicas")
+			.flags(HEAP);
 	}
 
 	private static Row redis(String job, String system, String variant) {
 		return new Row(job + "/" + system, "shop-redis", "shop.redis.RedisShop", "shop.Jobs:" + job + variant,
 				"the installed redis-server without a replica or a disk")
-			.needs("redis-server", "redis-server");
+			.needs("redis-server", "redis-server")
+			.flags(HEAP);
 	}
 
 	static Row hazelcast(String job) {
 		return new Row(job + "/" + HAZELCAST, "shop-hazelcast", "shop.hazelcast.HazelcastShop", "shop.Jobs:" + job,
-				"Hazelcast 5.7.0, embedded, with its default timeouts and one backup");
+				"Hazelcast 5.7.0, embedded, with its default timeouts and one backup")
+			.flags(HEAP);
 	}
 
 	private static Row local(String job) {
 		return new Row(job + "/" + FLOOR, "shop", "shop.LocalShop", "shop.Jobs:" + job,
 				"instances that share nothing, with sticky clients")
-			.flags("-Dbench.sticky=true");
+			.flags(HEAP, "-Dbench.sticky=true");
 	}
 
 }

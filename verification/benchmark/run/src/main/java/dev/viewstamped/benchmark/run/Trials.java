@@ -48,6 +48,7 @@ final class Trials {
 		if (ThreadCounter.isAvailable()) {
 			this.trials.put(IdleCost.NAME, Trials::idle);
 		}
+		this.trials.put("idle-failover", Trial.ofEach(Trials::idleFailover));
 		this.trials.put("start", Trials::start);
 		this.trials.put(ENDURANCE, this::endurance);
 	}
@@ -170,6 +171,18 @@ final class Trials {
 			IdleCost cost = costs.next();
 			figures.apply(build).add(Metric.MILLICORES.heading(), cost.millicores(), Limit.atMost(1));
 			figures.apply(build).add(Metric.WAKE_UPS.heading(), cost.wakeUps(), Limit.atMost(1));
+		}
+	}
+
+	/**
+	 * Freeze the primary of an idle group, and time one command at a backup, several
+	 * times.
+	 */
+	private static void idleFailover(Options options, Figures figures) throws Exception {
+		try (Cluster cluster = new Cluster(row("idle-failover", "", 1), options)) {
+			for (int turn = 0; turn < options.turns(); turn++) {
+				figures.add("s", new LargeGroup(cluster).failOverWhileIdle(), Limit.atMost(1.05));
+			}
 		}
 	}
 

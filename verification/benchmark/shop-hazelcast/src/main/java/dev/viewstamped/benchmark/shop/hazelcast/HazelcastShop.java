@@ -43,6 +43,7 @@ public class HazelcastShop {
 
 	public static void main(String[] args) throws IOException {
 		System.setProperty("shop.instance", args[0]);
+		Settings.delay(FIRST_MEMBER_PORT + Integer.parseInt(args[0]));
 		// Each member owns a third of the data
 		Shop.run(HazelcastShop.class, args, (context) -> true);
 	}
@@ -52,6 +53,8 @@ public class HazelcastShop {
 		Config config = new Config().setProperty("hazelcast.phone.home.enabled", "false");
 		config.getNetworkConfig()
 			.setPort(Settings.port(FIRST_MEMBER_PORT + Integer.getInteger("shop.instance")))
+			.setPublicAddress(
+					Settings.address(Settings.remote(FIRST_MEMBER_PORT + Integer.getInteger("shop.instance"))))
 			.setPortAutoIncrement(false);
 		config.getNetworkConfig().getInterfaces().setEnabled(true).addInterface("127.0.0.1");
 		JoinConfig join = config.getNetworkConfig().getJoin();
@@ -59,7 +62,7 @@ public class HazelcastShop {
 		join.getTcpIpConfig()
 			.setEnabled(true)
 			.setMembers(IntStream.range(0, Settings.REPLICAS)
-				.mapToObj((id) -> Settings.address(FIRST_MEMBER_PORT + id))
+				.mapToObj((id) -> Settings.address(Settings.remote(FIRST_MEMBER_PORT + id)))
 				.toList());
 		String principal = HazelcastIndexedSessionRepository.PRINCIPAL_NAME_ATTRIBUTE;
 		config.getMapConfig(HazelcastIndexedSessionRepository.DEFAULT_SESSION_MAP_NAME)

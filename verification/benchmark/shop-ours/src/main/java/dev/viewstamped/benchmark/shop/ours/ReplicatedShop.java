@@ -2,6 +2,8 @@ package dev.viewstamped.benchmark.shop.ours;
 
 import java.io.IOException;
 import java.time.Instant;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 import dev.viewstamped.CommandContext;
 import dev.viewstamped.GroupMonitor;
@@ -21,7 +23,12 @@ public class ReplicatedShop {
 
 	public static void main(String[] args) throws IOException {
 		System.setProperty("vr.group", "shop");
-		System.setProperty("vr.members", String.join(",", Settings.addresses()));
+		Settings.delay(Integer.parseInt(args[0]));
+		System.setProperty("vr.members",
+				IntStream.range(0, Settings.REPLICAS)
+					.map(Settings::remote)
+					.mapToObj(Settings::address)
+					.collect(Collectors.joining(",")));
 		System.setProperty("vr.member-id", args[0]);
 		System.setProperty("vr.storage.directory", Settings.data().resolve("member-" + args[0]).toString());
 		System.setProperty("vr.cache.enabled", "true");

@@ -37,9 +37,10 @@ public class RedisShop {
 		String port = Integer.toString(Settings.port(REDIS_PORT));
 		if (args[0].equals("0")) {
 			Program.start("redis-server", "--bind", "127.0.0.1", "--port", port, "--save", "", "--appendonly", "no");
+			Settings.delay(REDIS_PORT);
 		}
 		System.setProperty("spring.data.redis.host", "127.0.0.1");
-		System.setProperty("spring.data.redis.port", port);
+		System.setProperty("spring.data.redis.port", Integer.toString(Settings.port(Settings.remote(REDIS_PORT))));
 		System.setProperty("spring.cache.type", "redis");
 		System.setProperty("spring.cache.redis.time-to-live", "1d");
 		Shop.run(RedisShop.class, args, (context) -> false);
