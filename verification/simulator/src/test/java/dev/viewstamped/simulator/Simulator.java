@@ -55,6 +55,8 @@ public final class Simulator {
 
 	private static final int SEEDS_PER_LAST_CHANGE = 2;
 
+	private static final int SEEDS_PER_IDLE_START = 7;
+
 	private final SimulatorOptions options;
 
 	private final SimulatedTime time = new SimulatedTime();
@@ -126,6 +128,12 @@ public final class Simulator {
 				until("L1-LIVENESS", "the group is formed",
 						() -> this.cluster.count(SimulatedReplica::isNormal) == this.options.replicas(),
 						timeouts(CONVERGENCE_TIMEOUTS));
+				if (this.options.seed() % SEEDS_PER_IDLE_START == 3) {
+					// The first faults meet an idle group
+					runFor(timeouts(1));
+					this.workload.pauseFor(timeouts(6));
+					runFor(timeouts(3));
+				}
 				this.faults.start();
 			}
 			if (this.options.operatorNanos() > 0) {

@@ -37,7 +37,7 @@ final class EventLoop {
 	 * The loop sleeps for at most {@code longPauseNanos} divided by this value, so that
 	 * an idle sleep is not mistaken for a process pause.
 	 */
-	private static final int SLEEPS_PER_GAP = 8;
+	private static final int SLEEPS_PER_GAP = 3;
 
 	private final Mailbox mailbox;
 

@@ -90,6 +90,12 @@ public final class AutopilotRun {
 		this.fleet.run(0, (empty) -> {
 			form(faulty);
 			for (int steps = this.random.nextInt(6, 20); steps > 0 && !this.fleet.instances().isEmpty(); steps--) {
+				if (steps == 5 && this.fleet.options().seed() % 3 == 0) {
+					this.fleet.pauseLoad(2);
+					if (this.fleet.instances().isEmpty()) {
+						break;
+					}
+				}
 				if (faulty && this.random.nextInt(100) < 45) {
 					fault(this.random.nextInt(100));
 				}

@@ -337,6 +337,14 @@ final class Fleet {
 		this.callsPerSecond = perSecond;
 	}
 
+	/** Make no calls for a while, so that the group becomes idle. */
+	void pauseLoad(double seconds) {
+		double perSecond = this.callsPerSecond;
+		load(0);
+		later(seconds);
+		load(perSecond);
+	}
+
 	private void call() {
 		if (this.callsPerSecond > 0 && !this.instances.isEmpty()) {
 			Instance at = any();

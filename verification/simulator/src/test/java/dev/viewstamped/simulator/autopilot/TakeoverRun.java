@@ -77,6 +77,9 @@ final class TakeoverRun {
 		this.fleet.note("SINGLE_FAULTS");
 		for (int faults = this.random.nextInt(1, 4); faults > 0; faults--) {
 			this.fleet.later(this.random.nextDouble(1, 2));
+			if (this.fleet.options().seed() % 3 == 0) {
+				this.fleet.pauseLoad(2);
+			}
 			Mode mode = anyMode();
 			this.arbiter.setMode(mode);
 			fault();

@@ -52,8 +52,11 @@ public final class SimulatedLoop {
 
 	private boolean flushScheduled;
 
-	/** Until when the production loop would sleep. Any input ends that. */
-	private long idleUntilNanos;
+	/** When the process last ticked, by its own clock. */
+	private long tickedNanos;
+
+	/** How long the production loop would sleep after that tick. Any input ends that. */
+	private long idleNanos;
 
 	/**
 	 * Create a loop.
@@ -212,7 +215,7 @@ public final class SimulatedLoop {
 	}
 
 	private void step(Runnable action) {
-		this.idleUntilNanos = 0;
+		this.idleNanos = 0;
 		process(action);
 	}
 
@@ -220,11 +223,11 @@ public final class SimulatedLoop {
 	 * Tick, unless the replica has said that it needs no tick yet.
 	 */
 	private void tick() {
-		long nowNanos = this.events.nowNanos();
-		if (nowNanos >= this.idleUntilNanos) {
+		long nowNanos = this.clock.monotonicNanos();
+		if (this.idleNanos <= 0 || nowNanos - this.tickedNanos >= this.idleNanos) {
 			this.process.tick();
-			// The replica's clock may be faster than the simulator's
-			this.idleUntilNanos = nowNanos + Math.min(this.process.idleNanos() / 2, this.viewChangeTimeoutNanos / 8);
+			this.tickedNanos = nowNanos;
+			this.idleNanos = Math.min(this.process.idleNanos(), this.viewChangeTimeoutNanos / 3);
 		}
 	}
 

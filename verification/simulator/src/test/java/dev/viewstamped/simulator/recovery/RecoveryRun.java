@@ -79,6 +79,10 @@ public final class RecoveryRun {
 						this.random.nextDouble(0.2), 0.5, 200));
 			faults(this.random.nextInt(10, 80));
 			check(this.world.checker().recoveries().isEmpty(), "S30-NEEDLESS", "an intact group was replaced");
+			if (this.options.seed() % 7 == 3) {
+				// The group is idle when it loses its majority
+				this.world.later(2);
+			}
 			disaster();
 			faults(this.random.nextInt(40, 200));
 			settle();

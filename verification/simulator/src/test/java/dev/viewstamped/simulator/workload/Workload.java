@@ -47,6 +47,8 @@ public final class Workload implements ProcessListener {
 
 	private double requestProbability;
 
+	private long pausedUntilNanos;
+
 	private int lastNode = FIRST_NODE;
 
 	private long lastCommand;
@@ -108,6 +110,11 @@ public final class Workload implements ProcessListener {
 	 */
 	public void resume() {
 		this.requestProbability = BUSY_PROBABILITY;
+	}
+
+	/** Issue no calls for a while. */
+	public void pauseFor(long nanos) {
+		this.pausedUntilNanos = this.time.nowNanos() + nanos;
 	}
 
 	/**
@@ -255,7 +262,8 @@ public final class Workload implements ProcessListener {
 					client.connect();
 				}
 				client.tick();
-				if (client.pending() < MAX_PENDING && this.random.nextDouble() < this.requestProbability) {
+				if (client.pending() < MAX_PENDING && this.random.nextDouble() < this.requestProbability
+						&& this.time.nowNanos() >= this.pausedUntilNanos) {
 					call(client);
 				}
 			}

@@ -343,6 +343,9 @@ public final class FailureDetector {
 		if (mustRecover()) {
 			return;
 		}
+		if (ping.header().from() == this.state.primary()) {
+			this.state.heartbeats().onPingOfPrimary();
+		}
 		this.state.send(ping.header().from(),
 				new Pong(this.state.header(), ping.sentAtNanos(), this.state.time().wallClockNanos(),
 						this.state.time().monotonicNanos(), this.state.clocks().followedNanos()));
@@ -357,9 +360,10 @@ public final class FailureDetector {
 	}
 
 	public void tick() {
+		this.state.heartbeats().tick(isHealthy());
 		boolean hasState = this.state.status() != Status.RECOVERING;
-		if (hasState && !mustRecover() && (this.lastPingNanos == NEVER
-				|| this.state.nowNanos() - this.lastPingNanos >= this.state.timing().heartbeatIntervalNanos())) {
+		if (hasState && !mustRecover()
+				&& (this.lastPingNanos == NEVER || this.state.heartbeats().nanosUntilDue(this.lastPingNanos) <= 0)) {
 			this.lastPingNanos = this.state.nowNanos();
 			long quotaBytes = this.state.kind().keepsState() ? this.state.limits().stateQuotaBytes() : Long.MAX_VALUE;
 			send(new Ping(this.state.header(), this.state.isNormal(), this.ownLifecycle, location(this.state.self()),
@@ -367,6 +371,20 @@ public final class FailureDetector {
 					this.state.options().upgrades().build(), quotaBytes, this.state.nowNanos(),
 					this.state.witnesses().own(), this.ownArbiterToken));
 		}
+	}
+
+	private boolean isHealthy() {
+		if (!this.state.isNormal() || this.ownObstacle != Obstacle.NONE || this.ownLifecycle.isStopping()) {
+			return false;
+		}
+		for (Member member : this.state.configuration().members()) {
+			int id = member.memberId();
+			if (id != this.state.self()
+					&& (!isInContact(id) || peer(id).normalView != this.state.view() || isStopping(id))) {
+				return false;
+			}
+		}
+		return true;
 	}
 
 	/**
@@ -399,7 +417,7 @@ public final class FailureDetector {
 		if (this.lastPingNanos == NEVER || reachable() < this.state.quorums().majority()) {
 			return 0;
 		}
-		long dueNanos = this.lastPingNanos + this.state.timing().heartbeatIntervalNanos() - this.state.nowNanos();
+		long dueNanos = this.state.heartbeats().nanosUntilDue(this.lastPingNanos);
 		for (Member member : this.state.configuration().members()) {
 			if (member.memberId() != this.state.self() && isInContact(member.memberId())) {
 				dueNanos = Math.min(dueNanos, peer(member.memberId()).lastContactNanos

@@ -51,6 +51,8 @@ public final class ReplicaState {
 
 	private final StallWatch stalls = new StallWatch();
 
+	private final HeartbeatSchedule heartbeats = new HeartbeatSchedule(this);
+
 	private final Witnesses witnesses = new Witnesses(this);
 
 	private final int self;
@@ -176,6 +178,10 @@ public final class ReplicaState {
 
 	public StallWatch stalls() {
 		return this.stalls;
+	}
+
+	public HeartbeatSchedule heartbeats() {
+		return this.heartbeats;
 	}
 
 	public ClusterClock clocks() {

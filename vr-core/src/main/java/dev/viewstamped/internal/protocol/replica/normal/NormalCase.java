@@ -346,8 +346,7 @@ public final class NormalCase {
 	public void tick() {
 		this.acknowledgementDue |= this.acknowledgementDeferred;
 		if (this.state.isPrimary() && !this.silent) {
-			boolean due = this.state.nowNanos() - this.lastSentNanos >= this.state.timing().heartbeatIntervalNanos();
-			if (due || this.announcements.hasPending()) {
+			if (this.state.heartbeats().nanosUntilDue(this.lastSentNanos) <= 0 || this.announcements.hasPending()) {
 				sendCommit();
 			}
 		}
@@ -366,7 +365,7 @@ public final class NormalCase {
 			return this.lastPrimaryContactNanos + this.state.timing().viewChangeTimeoutNanos() - this.state.nowNanos();
 		}
 		return this.announcements.hasPending() ? 0 : Math.min(this.announcements.standbys().idleNanos(),
-				this.lastSentNanos + this.state.timing().heartbeatIntervalNanos() - this.state.nowNanos());
+				this.state.heartbeats().nanosUntilDue(this.lastSentNanos));
 	}
 
 	public void flush() {

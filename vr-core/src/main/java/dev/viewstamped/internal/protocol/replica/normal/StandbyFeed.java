@@ -118,8 +118,8 @@ final class StandbyFeed {
 			return 0;
 		}
 		boolean hasNews = !this.batch.isEmpty() || this.announcements.acknowledgedNumber() > this.sentCommitNumber;
-		return this.sentNanos + this.state.timing().heartbeatIntervalNanos() / (hasNews ? BATCHES_PER_HEARTBEAT : 1)
-				- this.state.nowNanos();
+		return hasNews ? this.sentNanos + this.state.timing().heartbeatIntervalNanos() / BATCHES_PER_HEARTBEAT
+				- this.state.nowNanos() : this.state.heartbeats().nanosUntilDue(this.sentNanos);
 	}
 
 	private boolean isUnused() {
