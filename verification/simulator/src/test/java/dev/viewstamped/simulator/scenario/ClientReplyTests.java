@@ -1,5 +1,8 @@
 package dev.viewstamped.simulator.scenario;
 
+import dev.viewstamped.internal.protocol.message.Commit;
+import dev.viewstamped.internal.protocol.message.NewState;
+import dev.viewstamped.internal.protocol.message.Prepare;
 import dev.viewstamped.internal.protocol.message.PrepareOk;
 import dev.viewstamped.internal.protocol.message.Reply;
 import dev.viewstamped.simulator.history.Invocation.Outcome;
@@ -105,7 +108,14 @@ class ClientReplyTests {
 			.completesWith(Outcome.UNKNOWN)
 			.write()
 			.later(0.2)
+			// The registration is answered when it is repeated, but the command cannot
+			// commit
+			.pass()
+			.drop(A, -1, Prepare.class, Commit.class, NewState.class)
+			.later(0.6)
+			.pending()
 			.release()
+			.later(0.05)
 			.converges();
 	}
 
