@@ -289,6 +289,11 @@ public final class FailureDetector {
 	 */
 	public void recordPing(Ping ping) {
 		Peer peer = peer(ping.header().from());
+		if (peer.pingNanos == NEVER && this.ownLifecycle.isStopping() && this.state.isNormal()) {
+			// A new replica can fetch the state before the next ping is due. It must know
+			// of the stop by then, or it cannot tell this process's exit from a partition
+			this.state.send(ping.header().from(), ping());
+		}
 		if (!ping.normal() || ping.obstacle() != Obstacle.NONE) {
 			peer.stableNanos = NEVER;
 		}
@@ -365,12 +370,16 @@ public final class FailureDetector {
 		if (hasState && !mustRecover()
 				&& (this.lastPingNanos == NEVER || this.state.heartbeats().nanosUntilDue(this.lastPingNanos) <= 0)) {
 			this.lastPingNanos = this.state.nowNanos();
-			long quotaBytes = this.state.kind().keepsState() ? this.state.limits().stateQuotaBytes() : Long.MAX_VALUE;
-			send(new Ping(this.state.header(), this.state.isNormal(), this.ownLifecycle, location(this.state.self()),
-					this.ownObstacle, this.state.stalls().isStalling(this.state.nowNanos()),
-					this.state.options().upgrades().build(), quotaBytes, this.state.nowNanos(),
-					this.state.witnesses().own(), this.ownArbiterToken));
+			send(ping());
 		}
+	}
+
+	private Ping ping() {
+		long quotaBytes = this.state.kind().keepsState() ? this.state.limits().stateQuotaBytes() : Long.MAX_VALUE;
+		return new Ping(this.state.header(), this.state.isNormal(), this.ownLifecycle, location(this.state.self()),
+				this.ownObstacle, this.state.stalls().isStalling(this.state.nowNanos()),
+				this.state.options().upgrades().build(), quotaBytes, this.state.nowNanos(),
+				this.state.witnesses().own(), this.ownArbiterToken);
 	}
 
 	private boolean isHealthy() {
