@@ -21,6 +21,14 @@ final class ShopFootprint {
 
 	private static final int SETTLING_SECONDS = 20;
 
+	private static final int MAX_SETTLING_PERIODS = 15;
+
+	/**
+	 * The CPU time of all compilers within one settling period, below which they are
+	 * quiet.
+	 */
+	private static final long QUIET_NANOS = 100_000_000;
+
 	private static final int SECONDS = 30;
 
 	private static final double BYTES_PER_MB = 1 << 20;
@@ -30,7 +38,7 @@ final class ShopFootprint {
 
 	/** Measure the clusters, each of which is named by one of its rows. */
 	static void measure(Map<Cluster, Row> clusters, Results results) throws IOException, InterruptedException {
-		TimeUnit.SECONDS.sleep(SETTLING_SECONDS);
+		awaitCompilers(clusters.keySet().stream().flatMap((cluster) -> cluster.replicaPids().stream()).toList());
 		Map<Cluster, IdleCost.Meter> meters = new LinkedHashMap<>();
 		for (Cluster cluster : clusters.keySet()) {
 			meters.put(cluster, IdleCost.Meter.start(cluster));
@@ -48,6 +56,18 @@ final class ShopFootprint {
 			results.add(series(clusters.get(cluster)), 1, Metric.LIVE_HEAP,
 					liveBytes(cluster) / BYTES_PER_MB / Settings.REPLICAS);
 		}
+	}
+
+	/** Wait until the compilers have worked off the tasks that the load has left them. */
+	private static void awaitCompilers(List<Long> pids) throws IOException, InterruptedException {
+		ThreadCounter compilers = ThreadCounter.compilerNanos(pids);
+		for (int i = 0; i < MAX_SETTLING_PERIODS; i++) {
+			TimeUnit.SECONDS.sleep(SETTLING_SECONDS);
+			if (compilers.increase() < QUIET_NANOS) {
+				return;
+			}
+		}
+		System.out.println("The compilers are still busy, so the idle CPU is too high");
 	}
 
 	private static Series series(Row row) {
