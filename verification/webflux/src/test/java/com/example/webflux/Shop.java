@@ -148,7 +148,8 @@ class Shop {
 
 		@GetMapping("/stream")
 		Flux<String> stream(WebSession session) {
-			return Flux.interval(Duration.ofMillis(20)).take(3).map((tick) -> {
+			// Flux.interval would fail if a tick came while the commit awaits the save
+			return Flux.range(0, 3).delayElements(Duration.ofMillis(20)).map((tick) -> {
 				session.getAttributes().put("tick", tick);
 				return "tick";
 			});
