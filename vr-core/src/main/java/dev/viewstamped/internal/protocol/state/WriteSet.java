@@ -137,14 +137,17 @@ public final class WriteSet {
 	private Change readChange(ByteReader in, String map, Function<String, Tree> maps) throws MalformedDataException {
 		byte[] key = in.readBytes();
 		return switch (in.readNumber(Integer.MAX_VALUE)) {
-			case WriteSetWriter.REMOVED -> new Change(map, key, null, null);
-			case WriteSetWriter.VALUE -> new Change(map, key, in.readBytes(), null);
+			case WriteSetWriter.REMOVED -> new Change(map, key, null, null, null);
+			case WriteSetWriter.VALUE -> new Change(map, key, in.readBytes(), null, null);
 			case WriteSetWriter.DELTA -> {
 				ValueDelta delta = readDelta(in);
+				if (delta.length() > Page.MAX_LENGTH) {
+					yield new Change(map, key, null, delta, null);
+				}
 				// Compute a small value from its delta right away, so that the primary
 				// can use one array for both its uncommitted and its applied state
-				yield (delta.length() > Page.MAX_LENGTH) ? new Change(map, key, null, delta)
-						: new Change(map, key, delta.applyTo(maps.apply(map).get(key)), null);
+				byte[] before = maps.apply(map).get(key);
+				yield new Change(map, key, delta.applyTo(before), null, before);
 			}
 			default -> throw new MalformedDataException("A change has an unknown type");
 		};
@@ -164,11 +167,14 @@ public final class WriteSet {
 	/**
 	 * A key and either its new value or a delta. Both are {@code null} if the key was
 	 * removed.
+	 *
+	 * @param knownBefore the previous value if it has already been read, or {@code null}
 	 */
-	private record Change(String map, byte[] key, byte @Nullable [] value, @Nullable ValueDelta delta) {
+	private record Change(String map, byte[] key, byte @Nullable [] value, @Nullable ValueDelta delta,
+			byte @Nullable [] knownBefore) {
 
 		private void report(Tree entries, ChangeObserver observer) {
-			byte[] before = entries.get(this.key);
+			byte[] before = (this.knownBefore != null) ? this.knownBefore : entries.get(this.key);
 			observer.onChange(this.map, this.key, before,
 					(this.delta != null) ? this.delta.applyTo(before) : this.value);
 		}

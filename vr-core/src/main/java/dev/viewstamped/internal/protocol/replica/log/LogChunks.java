@@ -74,13 +74,14 @@ final class LogChunks {
 	}
 
 	void removeFirst(long fromOpNumber, long throughOpNumber) {
-		for (long op = fromOpNumber; op <= throughOpNumber; op++) {
-			this.bytes -= bytesOf(op);
+		this.bytes -= bytes(fromOpNumber, throughOpNumber);
+		int emptied = index(throughOpNumber + 1);
+		long firstOfPartialChunk = this.originOpNumber + (long) emptied * SIZE;
+		for (long op = Math.max(fromOpNumber, firstOfPartialChunk); op <= throughOpNumber; op++) {
 			chunk(op).remove(slot(op));
 		}
-		int emptied = index(throughOpNumber + 1);
 		this.chunks.subList(0, emptied).clear();
-		this.originOpNumber += (long) emptied * SIZE;
+		this.originOpNumber = firstOfPartialChunk;
 	}
 
 	/**
