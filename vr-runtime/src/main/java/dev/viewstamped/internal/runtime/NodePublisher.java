@@ -39,6 +39,9 @@ final class NodePublisher {
 	 */
 	private static final long HEALTHY_PUBLISH_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
+	/** The interval between status reports while the group is healthy and idle. */
+	private static final long IDLE_PUBLISH_NANOS = TimeUnit.SECONDS.toNanos(1);
+
 	private final String group;
 
 	private final ReplicaTransport transport;
@@ -93,9 +96,9 @@ final class NodePublisher {
 		return this.last;
 	}
 
-	boolean isDue() {
-		return this.time.monotonicNanos()
-				- this.publishedNanos >= (this.healthy ? HEALTHY_PUBLISH_NANOS : PUBLISH_NANOS);
+	boolean isDue(boolean idle) {
+		long healthyNanos = idle ? IDLE_PUBLISH_NANOS : HEALTHY_PUBLISH_NANOS;
+		return this.time.monotonicNanos() - this.publishedNanos >= (this.healthy ? healthyNanos : PUBLISH_NANOS);
 	}
 
 	boolean isHealthy() {

@@ -158,7 +158,8 @@ final class ReplicaLoop implements EventLoop.Handler, NodeHost {
 		}
 		proceed();
 		Replica replica = this.node.replica();
-		if (this.publisher.isDue() || (replica != null && replica.differsFrom(this.publisher.last()))) {
+		boolean idle = replica != null && replica.isGroupIdle();
+		if (this.publisher.isDue(idle) || (replica != null && replica.differsFrom(this.publisher.last()))) {
 			publish();
 		}
 		this.completions.tick();

@@ -285,6 +285,14 @@ public final class Replica {
 	}
 
 	/**
+	 * Return whether the group has been healthy and without new log entries for a
+	 * view-change timeout.
+	 */
+	public boolean isGroupIdle() {
+		return this.state.heartbeats().isIdle();
+	}
+
+	/**
 	 * Finish a batch of inputs: send the batched messages (§6.2), flush the log, apply
 	 * committed entries, answer reads, and check the invariants.
 	 * @return whether work remains, so that the loop must call this method again without

@@ -46,6 +46,10 @@ public final class HeartbeatSchedule {
 		}
 	}
 
+	public boolean isIdle() {
+		return this.idle;
+	}
+
 	/**
 	 * Join the exchange that the primary has started, unless this replica has just had
 	 * one.
