@@ -7,6 +7,7 @@ import java.io.ObjectInputFilter;
 import java.io.ObjectInputFilter.FilterInfo;
 import java.io.ObjectInputFilter.Status;
 import java.io.ObjectStreamClass;
+import java.nio.ByteBuffer;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.Map;
@@ -18,6 +19,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.util.ByteBufferBackedInputStream;
 
 import org.springframework.core.ConfigurableObjectInputStream;
 import org.springframework.core.convert.support.GenericConversionService;
@@ -109,7 +111,8 @@ public final class JavaSerialization extends GenericConversionService {
 		private boolean repeatable = true;
 
 		Input(byte[] bytes) throws IOException {
-			super(new ByteArrayInputStream(bytes), JavaSerialization.this.classLoader);
+			// Most reads are of one byte, for which ByteArrayInputStream takes a lock
+			super(new ByteBufferBackedInputStream(ByteBuffer.wrap(bytes)), JavaSerialization.this.classLoader);
 			this.elementsLeft = MIN_ARRAY_ELEMENTS + (long) MAX_ARRAY_ELEMENTS_PER_BYTE * bytes.length;
 		}
 

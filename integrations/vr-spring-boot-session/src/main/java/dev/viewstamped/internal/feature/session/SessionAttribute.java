@@ -43,6 +43,9 @@ public final class SessionAttribute {
 
 	private boolean loaded;
 
+	/** Whether the stored value is known to serialize identically each time. */
+	private boolean repeatable;
+
 	/**
 	 * Whether the application holds a reference to the value, and may therefore modify it
 	 * at any time.
@@ -76,6 +79,7 @@ public final class SessionAttribute {
 			// Serialize the value now as the baseline for dirty checking, unless the same
 			// baseline can be computed later from the stored bytes
 			this.unmodified = decoded.repeatable() ? null : write(decoded.value());
+			this.repeatable = decoded.repeatable();
 			this.value = decoded.value();
 		}
 		this.loaded = true;
@@ -148,7 +152,7 @@ public final class SessionAttribute {
 		}
 		// The bytes differ, but that proves a change only if serialization is
 		// deterministic. If it is not (as with encryption), compare the objects instead
-		return this.assigned || Arrays.equals(bytes, write(current))
+		return this.assigned || this.repeatable || Arrays.equals(bytes, write(current))
 				|| !Objects.deepEquals(current, this.serializer.read(this.name, before).value());
 	}
 
@@ -172,6 +176,7 @@ public final class SessionAttribute {
 		this.stored = packed;
 		this.plain = this.sent;
 		this.unmodified = this.sent;
+		this.repeatable = false;
 	}
 
 }
