@@ -54,7 +54,7 @@ final class LocalLockRequest {
 	 */
 	private volatile boolean recallable;
 
-	/** Whether this process was also the previous holder. */
+	/** Whether this process has held the lock often enough in a row to cache it. */
 	private volatile boolean repeated;
 
 	/** The sequence number of the latest renewal of the explicit lease. */

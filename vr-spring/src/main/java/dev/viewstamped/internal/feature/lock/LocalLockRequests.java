@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Client-side manager that tracks, renews, caches and releases all of this process's
  * locks and lock requests. It renews the session lease for as long as there are any. A
- * lock that the process has acquired twice in a row stays cached until another process
+ * lock that the process has acquired repeatedly stays cached until another process
  * requests it, so the next local thread can acquire it without contacting the group.
  */
 final class LocalLockRequests {
@@ -61,6 +61,8 @@ final class LocalLockRequests {
 	private final Map<LockRequestId, LocalLockRequest> requests = new ConcurrentHashMap<>();
 
 	private final LockCache cache = new LockCache();
+
+	private final ReleaseQueue releases = new ReleaseQueue(this::sendReleases);
 
 	private final LockWatcher watcher;
 
@@ -236,12 +238,16 @@ final class LocalLockRequests {
 		for (int first = 0; first < unused.size(); first += LockCache.BATCH_SIZE) {
 			List<LocalLockRequest> batch = unused.subList(first, Math.min(unused.size(), first + LockCache.BATCH_SIZE));
 			batch.forEach(LocalLockRequest::abandon);
-			// Submit within a future, so that an exception thrown by submit() also leads
-			// to a retry of the release
-			CompletableFuture.completedFuture(new ReleaseLocks(batch.stream().map(LocalLockRequest::id).toList()))
-				.thenCompose(this.operations::submit)
-				.whenComplete((released, failure) -> batch.forEach((request) -> onReleaseCompleted(request, failure)));
+			sendReleases(batch);
 		}
+	}
+
+	private CompletableFuture<?> sendReleases(List<LocalLockRequest> batch) {
+		// Submit within a future, so that an exception thrown by submit() also leads to a
+		// retry of the release
+		return CompletableFuture.completedFuture(new ReleaseLocks(batch.stream().map(LocalLockRequest::id).toList()))
+			.thenCompose(this.operations::submit)
+			.whenComplete((released, failure) -> batch.forEach((request) -> onReleaseCompleted(request, failure)));
 	}
 
 	private void onReleaseCompleted(LocalLockRequest request, @Nullable Throwable failure) {
@@ -272,10 +278,13 @@ final class LocalLockRequests {
 			request.markUnused();
 			return false;
 		}
+		if (request.isReleasedWithoutWaiting()) {
+			request.abandon();
+			this.releases.add(request);
+			return held;
+		}
 		CompletableFuture<Boolean> released = sendRelease(request, held);
-		// Do not wait for the confirmation if the group queues competing requests for
-		// this lock instead of refusing them, or if this thread must not block
-		if (request.isReleasedWithoutWaiting() || NonBlockingThreads.isCurrent()) {
+		if (NonBlockingThreads.isCurrent()) {
 			return held;
 		}
 		// Put the timeout on a copy of the future. Completing the original would skip the

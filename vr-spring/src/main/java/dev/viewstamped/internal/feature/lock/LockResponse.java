@@ -9,7 +9,8 @@ import org.jspecify.annotations.Nullable;
  * @param outcome the outcome of the request
  * @param fencingToken the fencing token of the grant, or 0 if there is none
  * @param grantedAt the op-number of the grant, or 0 if there is none
- * @param repeated whether this process was also the previous holder
+ * @param repeated whether this process has held the lock so often in a row that it should
+ * cache it
  */
 record LockResponse(Outcome outcome, long fencingToken, long grantedAt, boolean repeated) {
 

@@ -5,23 +5,35 @@ import java.util.Map;
 import java.util.UUID;
 
 /**
- * Remembers which process last held each recently used lock. Only a process that gets a
- * lock twice in a row should cache it, because a cached lock costs the next process two
- * more round trips. This is only a hint, so it lives in the primary's memory.
+ * Decides which locks a process should cache, from who held them recently. A cached lock
+ * costs the next process two more round trips, so a lock that has moved between processes
+ * needs a longer series of grants than a load balancer often produces by chance. This is
+ * only a hint, so it lives in the primary's memory.
  */
 final class RecentHolders {
 
-	/** The lock session that last held each lock, keyed by the hash of the lock name. */
-	private final Map<Integer, UUID> sessions = new LinkedHashMap<>();
+	/** The grants in a row after which a process caches a lock that only it has used. */
+	private static final int GRANTS_IF_UNSHARED = 2;
 
-	/** Record a grant, and return whether the same session held the lock last. */
+	/** The same for a lock that another process has held recently. */
+	private static final int GRANTS_IF_SHARED = 5;
+
+	/** The latest holder of each lock, keyed by the hash of the lock name. */
+	private final Map<Integer, Holder> holders = new LinkedHashMap<>();
+
+	/** Record a grant, and return whether the session's process should cache the lock. */
 	boolean granted(String lock, UUID session) {
-		UUID before = this.sessions.remove(lock.hashCode());
-		this.sessions.put(lock.hashCode(), session);
-		if (this.sessions.size() > LockCache.CAPACITY) {
-			this.sessions.remove(this.sessions.keySet().iterator().next());
+		Holder before = this.holders.remove(lock.hashCode());
+		int needed = (before == null) ? GRANTS_IF_UNSHARED
+				: before.session().equals(session) ? before.grantsLeft() : GRANTS_IF_SHARED;
+		this.holders.put(lock.hashCode(), new Holder(session, Math.max(0, needed - 1)));
+		if (this.holders.size() > LockCache.CAPACITY) {
+			this.holders.remove(this.holders.keySet().iterator().next());
 		}
-		return session.equals(before);
+		return needed <= 1;
+	}
+
+	private record Holder(UUID session, int grantsLeft) {
 	}
 
 }

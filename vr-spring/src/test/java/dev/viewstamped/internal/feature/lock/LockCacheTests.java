@@ -1,6 +1,7 @@
 package dev.viewstamped.internal.feature.lock;
 
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -54,6 +55,47 @@ class LockCacheTests {
 	}
 
 	@Test
+	void lockThatHasMovedIsCachedOnlyAfterFiveGrantsInARow() throws Exception {
+		this.world.new Process(1).locks.lock("order").close();
+		for (int grant = 1; grant < 5; grant++) {
+			this.process.locks.lock("order").close();
+			assertThat(firstLocks()).isEmpty();
+		}
+		this.process.locks.lock("order").close();
+		assertThat(firstLocks()).containsExactly("order");
+	}
+
+	@Test
+	void releasesDuringARoundTripShareACommand() throws Exception {
+		List<HeldLock> held = acquire(10);
+		long before = this.world.opNumber;
+		this.process.delayedResponses = new ArrayList<>();
+		held.forEach(HeldLock::close);
+		assertThat(this.world.opNumber - before).isEqualTo(1);
+		this.process.deliverResponses();
+		assertThat(this.world.opNumber - before).isEqualTo(2);
+		assertThat(firstLocks()).isEmpty();
+	}
+
+	@Test
+	void fullBatchOfReleasesDoesNotWaitForAnEarlierOne() throws Exception {
+		List<HeldLock> held = acquire(1 + LockCache.BATCH_SIZE);
+		this.process.delayedResponses = new ArrayList<>();
+		held.forEach(HeldLock::close);
+		assertThat(firstLocks()).isEmpty();
+	}
+
+	@Test
+	void releasesBehindOneThatFailsAreSent() throws Exception {
+		List<HeldLock> held = acquire(3);
+		this.process.unresponsive = true;
+		held.forEach(HeldLock::close);
+		this.process.endOutage();
+		this.world.pass(Duration.ofMillis(500));
+		assertThat(firstLocks()).isEmpty();
+	}
+
+	@Test
 	void releaseWaitsOnlyIfAnotherRequestCouldFindTheLockInUse() throws Exception {
 		HeldLock recallable = this.process.locks.lock("order");
 		HeldLock leased = Objects.requireNonNull(this.process.locks.tryLock("job", Duration.ZERO, Duration.ofHours(1)));
@@ -87,6 +129,14 @@ class LockCacheTests {
 		this.process.cutOff = false;
 		this.world.pass(Duration.ofSeconds(1));
 		assertThat(firstLocks()).containsExactly("used");
+	}
+
+	private List<HeldLock> acquire(int names) throws InterruptedException {
+		List<HeldLock> held = new ArrayList<>();
+		for (int i = 0; i < names; i++) {
+			held.add(this.process.locks.lock("order" + i));
+		}
+		return held;
 	}
 
 	private void acquireAndRelease(String prefix, int names) throws InterruptedException {

@@ -1,0 +1,63 @@
+package dev.viewstamped.internal.feature.lock;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+
+/**
+ * Combines the releases for which no thread waits. A release is sent at once, unless an
+ * earlier one is in flight. It then shares a command with the others that arrive until
+ * the group responds.
+ */
+final class ReleaseQueue {
+
+	private final Function<List<LocalLockRequest>, CompletableFuture<?>> sender;
+
+	private final List<LocalLockRequest> queued = new ArrayList<>();
+
+	/** The number of commands that have no response yet. */
+	private int inFlight;
+
+	/**
+	 * Create an empty queue.
+	 * @param sender sends one command that releases the given requests, and handles its
+	 * failure
+	 */
+	ReleaseQueue(Function<List<LocalLockRequest>, CompletableFuture<?>> sender) {
+		this.sender = sender;
+	}
+
+	void add(LocalLockRequest request) {
+		synchronized (this) {
+			this.queued.add(request);
+		}
+		sendIfDue();
+	}
+
+	private void sendIfDue() {
+		List<LocalLockRequest> batch = takeIfDue();
+		if (!batch.isEmpty()) {
+			this.sender.apply(batch).whenComplete((released, failure) -> onCompleted());
+		}
+	}
+
+	/** A full batch does not wait, so that releases keep up with acquisitions. */
+	private synchronized List<LocalLockRequest> takeIfDue() {
+		if (this.queued.isEmpty() || (this.inFlight > 0 && this.queued.size() < LockCache.BATCH_SIZE)) {
+			return List.of();
+		}
+		List<LocalLockRequest> batch = List.copyOf(this.queued);
+		this.queued.clear();
+		this.inFlight++;
+		return batch;
+	}
+
+	private void onCompleted() {
+		synchronized (this) {
+			this.inFlight--;
+		}
+		sendIfDue();
+	}
+
+}
