@@ -21,6 +21,8 @@ public final class GroupsRun {
 
 	private static final int RUNS_PER_RESTORE = 2;
 
+	private static final int SEEDS_PER_IDLE_START = 7;
+
 	private final Deployment deployment;
 
 	private final SplittableRandom random;
@@ -85,10 +87,27 @@ public final class GroupsRun {
 		List<SimulatedGroup> groups = this.deployment.groups();
 		groups.subList(0, 1 + this.random.nextInt(groups.size())).forEach(SimulatedGroup::start);
 		this.workload.start();
+		if (this.deployment.options().seed() % SEEDS_PER_IDLE_START == 3) {
+			becomeIdle();
+		}
 		this.operator.start();
 		this.deployment.faults().start();
 		this.deployment.runFor(this.deployment.options().faultNanos());
 		this.operator.stop();
+	}
+
+	/** Pause the calls, so that the first faults and transactions meet idle groups. */
+	private void becomeIdle() {
+		long timeoutNanos = this.deployment.options().viewChangeTimeoutNanos();
+		this.deployment.runFor(4 * timeoutNanos);
+		this.workload.setPaused(true);
+		this.deployment.runFor(6 * timeoutNanos);
+		this.deployment.groups()
+			.stream()
+			.map(SimulatedGroup::primary)
+			.filter((primary) -> primary != null && primary.replica().isGroupIdle())
+			.forEach((primary) -> this.deployment.count(Situation.IDLE_GROUP));
+		this.deployment.events().after(this.random.nextLong(2 * timeoutNanos), () -> this.workload.setPaused(false));
 	}
 
 	private void settle() {

@@ -44,6 +44,8 @@ final class GroupsWorkload {
 
 	private boolean active;
 
+	private boolean paused;
+
 	GroupsWorkload(Deployment deployment) {
 		this.deployment = deployment;
 		this.calls = deployment.calls();
@@ -53,6 +55,10 @@ final class GroupsWorkload {
 	void start() {
 		this.active = true;
 		scheduleCall();
+	}
+
+	void setPaused(boolean paused) {
+		this.paused = paused;
 	}
 
 	void stop() {
@@ -76,7 +82,10 @@ final class GroupsWorkload {
 		long meanNanos = this.deployment.options().callIntervalNanos();
 		this.deployment.events()
 			.after(this.random.nextLong(this.random.nextInt(4) == 0 ? 7 * meanNanos : meanNanos / 3), () -> {
-				if (this.active) {
+				if (this.active && this.paused) {
+					scheduleCall();
+				}
+				else if (this.active) {
 					Application caller = pick(this.deployment.callers());
 					List<Future<?>> open = this.pending.computeIfAbsent(caller, (key) -> new ArrayList<>());
 					open.removeIf(Future::isDone);
