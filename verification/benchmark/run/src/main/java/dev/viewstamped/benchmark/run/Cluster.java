@@ -52,6 +52,14 @@ final class Cluster implements AutoCloseable {
 	/** The CPU share above which the JIT compilers count as busy. */
 	private static final double COMPILING = 0.05;
 
+	/**
+	 * The CPU share above which the JIT compilers have a backlog. They get only a third
+	 * as much time beside many clients as beside a light load.
+	 */
+	private static final double BACKLOG = 0.4;
+
+	private static final int LIGHT_LOAD_CLIENTS = 2;
+
 	private Row row;
 
 	private final Options options;
@@ -180,14 +188,18 @@ final class Cluster implements AutoCloseable {
 			.sorted(Comparator.reverseOrder())
 			.toList();
 		ThreadCounter compilers = ThreadCounter.compilerNanos(processes().map(Child::pid).toList());
+		double share = 0;
 		boolean compiling = true;
-		for (int i = 0; i < least || compiling && i < most; i++) {
-			long wrong = load(numbers.get(i % numbers.size()), 0, seconds * this.row.burnInFactor()).violations();
+		for (int i = 0, full = 0; i < least || compiling && i < most; i++) {
+			boolean light = share > BACKLOG && full >= numbers.size() && i < most - 1;
+			int lanes = light ? LIGHT_LOAD_CLIENTS : numbers.get(full++ % numbers.size());
+			long wrong = load(lanes, 0, seconds * this.row.burnInFactor()).violations();
 			if (wrong > 0) {
 				throw new IllegalStateException(
 						"%d wrong results in the burn-in of '%s'".formatted(wrong, this.row.name()));
 			}
-			compiling = compilers.increase() > COMPILING * TimeUnit.SECONDS.toNanos(seconds) * this.row.burnInFactor();
+			share = (double) compilers.increase() / TimeUnit.SECONDS.toNanos(seconds) / this.row.burnInFactor();
+			compiling = light || share > COMPILING;
 		}
 		if (compiling) {
 			System.out.printf("The compilers of '%s' are still busy. Raise 'bench.max-burnin'%n", this.row.name());

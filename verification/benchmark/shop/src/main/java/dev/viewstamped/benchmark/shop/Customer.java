@@ -2,6 +2,7 @@ package dev.viewstamped.benchmark.shop;
 
 import java.io.IOException;
 import java.util.UUID;
+import java.util.concurrent.ThreadLocalRandom;
 
 /**
  * One closed-loop client of the shop. Each job returns whether its answers were right.
@@ -70,8 +71,9 @@ final class Customer implements AutoCloseable {
 		return lock(bean, this.name + this.locks++, this.number + 1);
 	}
 
+	/** The key is random, so that any instance may have held it last. */
 	boolean lockReusedKey(String bean) throws IOException {
-		return lock(bean, this.name + this.locks++ % REUSED_KEYS, this.number + 1);
+		return lock(bean, this.name + ThreadLocalRandom.current().nextInt(REUSED_KEYS), this.number + 1);
 	}
 
 	boolean lockSharedKey(String bean) throws IOException {
