@@ -44,7 +44,8 @@ public final class ConditionText {
 
 	private String waiting(Condition condition) {
 		if (condition instanceof Condition.NoQuorum it) {
-			return "Waiting for %s more of %s members".formatted(it.missing(), it.size());
+			return (it.size() == 1) ? "Waiting for the only member"
+					: "Waiting for %s more of %s members".formatted(it.missing(), it.size());
 		}
 		if (condition instanceof Condition.NoPrimary it) {
 			return (it.primary() < 0) ? "Waiting for a primary" : "Waiting for the primary, member " + it.primary()

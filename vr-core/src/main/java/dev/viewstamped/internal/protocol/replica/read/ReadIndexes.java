@@ -27,6 +27,12 @@ import org.jspecify.annotations.Nullable;
  */
 final class ReadIndexes {
 
+	/**
+	 * A round that went only to the fastest members goes to all if it is not confirmed
+	 * within the heartbeat interval divided by this number.
+	 */
+	private static final int SHORT_WAITS_PER_HEARTBEAT = 20;
+
 	private final ReplicaState state;
 
 	private final NormalCase normalCase;
@@ -62,7 +68,7 @@ final class ReadIndexes {
 
 	private long sentNanos;
 
-	/** The members that were the first to confirm the latest round that went to all. */
+	/** The members whose replies completed the latest quorum. */
 	private Set<Integer> fastest = Set.of();
 
 	/** When a round was last sent to all members. */
@@ -210,7 +216,7 @@ final class ReadIndexes {
 			boolean skipped = this.sentNanos != this.broadcastNanos;
 			long sinceNanos = skipped ? this.inFlight.getFirst().startedNanos() : this.sentNanos;
 			if (this.state.nowNanos() - sinceNanos >= this.state.timing().heartbeatIntervalNanos()
-					/ (skipped ? 20 : 1)) {
+					/ (skipped ? SHORT_WAITS_PER_HEARTBEAT : 1)) {
 				this.fastest = Set.of();
 				send();
 			}
