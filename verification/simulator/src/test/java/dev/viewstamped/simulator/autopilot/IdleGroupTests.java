@@ -6,6 +6,7 @@ import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
 import dev.viewstamped.internal.protocol.message.Commit;
+import dev.viewstamped.internal.protocol.message.Ping;
 import dev.viewstamped.internal.protocol.message.StartViewChange;
 import dev.viewstamped.simulator.naive.NaiveRule;
 import dev.viewstamped.simulator.network.Packet;
@@ -74,6 +75,29 @@ class IdleGroupTests extends DefaultSettingsStories {
 				.orElseThrow() - heard) / MILLI;
 			expect(millis <= 1040, "the view change starts after a second, not after " + millis + " ms");
 		});
+	}
+
+	/** An idle replica rarely reports its status, on which a graceful shutdown relies. */
+	@Test
+	void closedConnectionEndsTheIdlePeriod() {
+		runIdle(3, (fleet) -> {
+			Instance primary = fleet.member(fleet.any().report().primary());
+			fleet.member((primary.report().memberId() + 1) % 3).crash();
+			fleet.later(0.45);
+			long pings = this.sent.stream()
+				.filter((it) -> it.packet().from() == primary.host() && it.packet().message() instanceof Ping)
+				.mapToLong(Sent::nanos)
+				.distinct()
+				.count();
+			expect(pings >= 4, "the primary pings at the normal interval, not " + pings + " times");
+		});
+	}
+
+	@Test
+	@Tag("mutation")
+	void idlePeriodThatOutlastsAConnectionIsCaught() {
+		NaiveRule.replace("state.view() || hasProbablyExited(id)", "state.view() || isStopping(id)")
+			.isCaughtBy(getClass(), "closedConnectionEndsTheIdlePeriod", "STORY");
 	}
 
 	@Test

@@ -389,7 +389,7 @@ public final class FailureDetector {
 		for (Member member : this.state.configuration().members()) {
 			int id = member.memberId();
 			if (id != this.state.self()
-					&& (!isInContact(id) || peer(id).normalView != this.state.view() || isStopping(id))) {
+					&& (!isInContact(id) || peer(id).normalView != this.state.view() || hasProbablyExited(id))) {
 				return false;
 			}
 		}
