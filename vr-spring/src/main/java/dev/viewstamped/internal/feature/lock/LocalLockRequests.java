@@ -137,6 +137,7 @@ final class LocalLockRequests {
 	 */
 	LocalLockRequest open(String lock, @Nullable Duration explicitLease, Deadline deadline)
 			throws InterruptedException {
+		this.releases.expedite(lock);
 		while (true) {
 			LockSession open = this.session.open(deadline);
 			synchronized (this) {

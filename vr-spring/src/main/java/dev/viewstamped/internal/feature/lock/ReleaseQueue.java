@@ -5,6 +5,8 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
+import org.jspecify.annotations.Nullable;
+
 /**
  * Combines the releases for which no thread waits. A release is sent at once, unless an
  * earlier one is in flight. It then shares a command with the others that arrive until
@@ -32,19 +34,28 @@ final class ReleaseQueue {
 		synchronized (this) {
 			this.queued.add(request);
 		}
-		sendIfDue();
+		sendIfDue(null);
 	}
 
-	private void sendIfDue() {
-		List<LocalLockRequest> batch = takeIfDue();
+	/**
+	 * Send a queued release of a lock now, so that a new request does not overtake it.
+	 */
+	void expedite(String lock) {
+		sendIfDue(lock);
+	}
+
+	private void sendIfDue(@Nullable String wantedLock) {
+		List<LocalLockRequest> batch = takeIfDue(wantedLock);
 		if (!batch.isEmpty()) {
 			this.sender.apply(batch).whenComplete((released, failure) -> onCompleted());
 		}
 	}
 
 	/** A full batch does not wait, so that releases keep up with acquisitions. */
-	private synchronized List<LocalLockRequest> takeIfDue() {
-		if (this.queued.isEmpty() || (this.inFlight > 0 && this.queued.size() < LockCache.BATCH_SIZE)) {
+	private synchronized List<LocalLockRequest> takeIfDue(@Nullable String wantedLock) {
+		boolean due = this.inFlight == 0 || this.queued.size() >= LockCache.BATCH_SIZE
+				|| this.queued.stream().anyMatch((request) -> request.lock().equals(wantedLock));
+		if (this.queued.isEmpty() || !due) {
 			return List.of();
 		}
 		List<LocalLockRequest> batch = List.copyOf(this.queued);
@@ -57,7 +68,7 @@ final class ReleaseQueue {
 		synchronized (this) {
 			this.inFlight--;
 		}
-		sendIfDue();
+		sendIfDue(null);
 	}
 
 }

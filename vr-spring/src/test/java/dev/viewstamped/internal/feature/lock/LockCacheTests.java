@@ -86,6 +86,15 @@ class LockCacheTests {
 	}
 
 	@Test
+	void requestDoesNotOvertakeTheQueuedReleaseOfItsLock() throws Exception {
+		List<HeldLock> held = acquire(2);
+		this.process.delayedResponses = new ArrayList<>();
+		held.forEach(HeldLock::close);
+		this.process.delayedResponses = null;
+		assertThat(this.process.locks.tryLock("order1", Duration.ZERO)).isNotNull();
+	}
+
+	@Test
 	void releasesBehindOneThatFailsAreSent() throws Exception {
 		List<HeldLock> held = acquire(3);
 		this.process.unresponsive = true;
