@@ -16,7 +16,7 @@ import dev.viewstamped.benchmark.scaling.Store.PutGlobal;
  */
 public final class ScalingCosts {
 
-	private static final int WARM_UP_ROUNDS = Integer.getInteger("bench.warm-up", 5);
+	private static final int WARM_UP_ROUNDS = Integer.getInteger("bench.warm-up", 30);
 
 	private static final int ROUNDS = 5;
 
