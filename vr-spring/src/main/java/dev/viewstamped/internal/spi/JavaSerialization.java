@@ -1,6 +1,5 @@
 package dev.viewstamped.internal.spi;
 
-import java.io.ByteArrayInputStream;
 import java.io.Externalizable;
 import java.io.IOException;
 import java.io.ObjectInputFilter;
