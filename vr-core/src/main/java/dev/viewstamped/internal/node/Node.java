@@ -532,6 +532,9 @@ public final class Node {
 			return;
 		}
 		this.host.onLeaving(transition);
+		if (this.discoverer != null) {
+			this.discoverer.onEnding(this.replica.report(), this.time.monotonicNanos());
+		}
 		Replica.Retained copy = (transition.retainsState() && this.discoverer != null && this.discoverer.continues())
 				? this.replica.retain() : null;
 		if (copy != null) {

@@ -267,6 +267,8 @@ class AutopilotMutationTests {
 					"false", "groupThatARecoveryHasReplacedNeverResumes", "STORY"),
 			new Mutation("discards its copy before it has another", "transition.retainsState() &&", "false &&",
 					"groupReturnsFromTheCopyOfAStandbyIfTheSurvivorCrashes", "S35-STATE-KEPT", "STORY"),
+			new Mutation("forgets the stops that its last replica has heard of", "this.known.onStops(own, nowNanos);",
+					"", "removedMemberRemembersAStopThatOnlyItsReplicaHasHeardOf", "L13-"),
 			new Mutation("continues from a copy beside a silent replica", "beforeContinuing(round, heir, silent)",
 					"null", "copyWaitsForASilentSurvivorUntilAnOperatorContinuesIt", "STORY"),
 			new Mutation("leaves the only vote with an application that is never ready",

@@ -28,6 +28,7 @@ import dev.viewstamped.internal.protocol.model.GroupAge;
 import dev.viewstamped.internal.protocol.model.Lifecycle;
 import dev.viewstamped.internal.protocol.replica.port.Status;
 import dev.viewstamped.simulator.network.Packet;
+import dev.viewstamped.simulator.network.PacketSimulator;
 import dev.viewstamped.simulator.network.PacketSimulator.Verdict;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -632,6 +633,26 @@ class AutopilotWaitTests extends DefaultSettingsStories {
 			fleet.later(6);
 			cutOff.kill();
 			fleet.packets().setFilter(null);
+			fleet.settle();
+		});
+	}
+
+	@Test
+	void removedMemberRemembersAStopThatOnlyItsReplicaHasHeardOf() {
+		this.fleet.run(3, (fleet) -> {
+			fleet.settle();
+			Instance stopping = fleet.member(0);
+			Instance removed = fleet.member(1);
+			Instance survivor = fleet.member(2);
+			fleet.later(3);
+			fleet.isolate(PacketSimulator.Direction.FROM_SOME, removed);
+			fleet.later(12);
+			removed.prober().pause(5 * SECOND);
+			stopping.stop();
+			fleet.until("the stopping member has exited", () -> !stopping.isUp());
+			expect(!removed.hasState(), "the silent member has been removed");
+			crashAndRestart(survivor);
+			fleet.heal();
 			fleet.settle();
 		});
 	}

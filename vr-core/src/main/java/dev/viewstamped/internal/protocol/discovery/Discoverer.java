@@ -143,6 +143,17 @@ public final class Discoverer {
 	}
 
 	/**
+	 * Record the last report of a replica that is ending. It may have heard of stops
+	 * since the latest round, and no other instance may be left to report them.
+	 */
+	public synchronized void onEnding(ReplicaReport report, long nowNanos) {
+		GroupSummary own = summary(report);
+		if (own != null) {
+			this.known.onStops(own, nowNanos);
+		}
+	}
+
+	/**
 	 * Record that the process is starting a group from the state that it has retained.
 	 */
 	public synchronized void onContinuing() {

@@ -113,6 +113,16 @@ final class KnownReplicas {
 		}
 	}
 
+	/** Record the replicas that a summary of the tracked group reports as stopping. */
+	void onStops(GroupSummary summary, long nowNanos) {
+		for (Member replica : this.replicas) {
+			Lifecycle lifecycle = summary.lifecycles().get(replica.memberId());
+			if (summary.id().equals(groupId()) && lifecycle != null && lifecycle.isStopping()) {
+				this.stopping.putIfAbsent(replica, nowNanos);
+			}
+		}
+	}
+
 	/**
 	 * Return whether a report that a replica is not stopping may be about a later
 	 * process. A reporter without a quorum may instead have missed the announcement.
