@@ -100,14 +100,13 @@ final class KnownReplicas {
 	 */
 	void onLifecycles(Round round, List<GroupSummary> summaries, long nowNanos) {
 		this.stopping.keySet().retainAll(this.replicas);
+		summaries.forEach((summary) -> onStops(summary, nowNanos));
 		for (Member replica : this.replicas) {
 			List<GroupSummary> reports = summaries.stream()
 				.filter((it) -> it.id().equals(groupId()) && it.lifecycles().containsKey(replica.memberId()))
 				.toList();
-			if (reports.stream().map((it) -> it.lifecycles().get(replica.memberId())).anyMatch(Lifecycle::isStopping)) {
-				this.stopping.putIfAbsent(replica, nowNanos);
-			}
-			else if (reports.stream().anyMatch((report) -> mayHaveRestarted(replica, report, round, nowNanos))) {
+			if (reports.stream().noneMatch((report) -> reportsStop(report, replica))
+					&& reports.stream().anyMatch((report) -> mayHaveRestarted(replica, report, round, nowNanos))) {
 				this.stopping.remove(replica);
 			}
 		}
@@ -116,11 +115,15 @@ final class KnownReplicas {
 	/** Record the replicas that a summary of the tracked group reports as stopping. */
 	void onStops(GroupSummary summary, long nowNanos) {
 		for (Member replica : this.replicas) {
-			Lifecycle lifecycle = summary.lifecycles().get(replica.memberId());
-			if (summary.id().equals(groupId()) && lifecycle != null && lifecycle.isStopping()) {
+			if (summary.id().equals(groupId()) && reportsStop(summary, replica)) {
 				this.stopping.putIfAbsent(replica, nowNanos);
 			}
 		}
+	}
+
+	private static boolean reportsStop(GroupSummary summary, Member replica) {
+		Lifecycle lifecycle = summary.lifecycles().get(replica.memberId());
+		return lifecycle != null && lifecycle.isStopping();
 	}
 
 	/**
