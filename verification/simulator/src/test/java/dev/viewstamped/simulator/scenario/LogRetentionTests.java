@@ -19,10 +19,23 @@ class LogRetentionTests {
 
 	@Test
 	void entriesThatAllHoldAreDropped() {
-		Story story = group(3).writes(5).later(1);
-		for (int member : new int[] { A, B, C }) {
-			story.inspect(member, (report) -> assertThat(report.statistics().firstOpNumber()).isGreaterThan(5));
-		}
+		assertDropsNewEntries(group(3), A, B, C);
+	}
+
+	@Test
+	void noEntryIsKeptForAReplacedMember() {
+		Story story = group(3).join(STANDBY).later(2).reconfigure(A, B, STANDBY).eventuallyRetired(C).switchOff(C);
+		assertDropsNewEntries(story, A, B, STANDBY);
+	}
+
+	@Test
+	void standbysDropEntriesToo() {
+		assertDropsNewEntries(group(3).join(STANDBY).later(2).join(STANDBY + 1).later(2), A, B, STANDBY, STANDBY + 1);
+	}
+
+	@Test
+	void noEntryIsKeptForAMemberThatHasRecovered() {
+		assertDropsNewEntries(group(3).writes(2).crash(C).restart(C).later(3), A, B, C);
 	}
 
 	@Test
@@ -62,10 +75,15 @@ class LogRetentionTests {
 	@Test
 	@Tag("mutation")
 	void forgettingTheStandbysIsCaught() {
-		NaiveRule
-			.replace("for (Member other : this.state.participants().others()) { Holdings",
-					"for (Member other : this.state.configuration().members()) { Holdings")
+		NaiveRule.replace("participants().followsLog(other.memberId())", "isMember(other.memberId())")
 			.isCaughtBy(getClass(), "isolatedStandbyCatchesUpFromTheLog", "fetched pages");
+	}
+
+	@Test
+	@Tag("mutation")
+	void keepingEntriesForAReplacedMemberIsCaught() {
+		NaiveRule.replace("followsLog(other.memberId())", "isKnown(other.memberId())")
+			.isCaughtBy(getClass(), "noEntryIsKeptForAReplacedMember", "first entry");
 	}
 
 	/**
@@ -74,6 +92,15 @@ class LogRetentionTests {
 	 */
 	private static Story group(int replicas) {
 		return Story.bootstrappedWithCheckpoints(replicas, 1, 1000);
+	}
+
+	private static void assertDropsNewEntries(Story story, int... replicas) {
+		// Entries stay for four timeouts after a replica has fetched some
+		story.writes(5).later(5);
+		for (int replica : replicas) {
+			story.inspect(replica, (report) -> assertThat(report.statistics().firstOpNumber()).as("first entry")
+				.isGreaterThan(report.opNumber()));
+		}
 	}
 
 	/**

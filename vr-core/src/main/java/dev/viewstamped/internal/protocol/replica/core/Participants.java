@@ -200,8 +200,14 @@ public final class Participants {
 	 */
 	public boolean isReplaced(int memberId) {
 		Configuration old = membership().oldConfiguration();
-		return old != null && old.contains(memberId) && !this.state.isMember(memberId)
-				&& membership().standby(memberId) == null;
+		return old != null && old.contains(memberId) && !followsLog(memberId);
+	}
+
+	/**
+	 * Return whether a replica is a member or a standby, and so receives new entries.
+	 */
+	boolean followsLog(int memberId) {
+		return this.state.isMember(memberId) || membership().standby(memberId) != null;
 	}
 
 	/**

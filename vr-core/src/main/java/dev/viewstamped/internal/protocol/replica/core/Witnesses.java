@@ -155,11 +155,14 @@ public final class Witnesses {
 
 	/**
 	 * Return the op-number up to which no other member or standby needs entries. A
-	 * replica that is down still counts, with its last report.
+	 * replica that is down still counts, with its last report, until it is removed.
 	 */
 	public long heldByAll() {
 		long held = own().heldOpNumber();
 		for (Member other : this.state.participants().others()) {
+			if (!this.state.participants().followsLog(other.memberId())) {
+				continue;
+			}
 			Holdings reported = holdingsOf(other.memberId());
 			// A log-only witness does not report what it holds, but needs nothing that it
 			// has dropped
