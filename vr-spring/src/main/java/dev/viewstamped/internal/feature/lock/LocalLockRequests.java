@@ -355,6 +355,7 @@ final class LocalLockRequests {
 
 	private void maintainAll() {
 		try {
+			this.releases.flush();
 			this.requests.values().forEach(this::maintain);
 			abandon(this.cache.expire(this.lease.toNanos()));
 			maintainSession();

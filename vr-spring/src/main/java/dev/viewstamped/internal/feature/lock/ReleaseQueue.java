@@ -4,8 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
-
-import org.jspecify.annotations.Nullable;
+import java.util.function.Predicate;
 
 /**
  * Combines the releases for which no thread waits. A release is sent at once, unless an
@@ -13,6 +12,8 @@ import org.jspecify.annotations.Nullable;
  * the group responds.
  */
 final class ReleaseQueue {
+
+	private static final Predicate<LocalLockRequest> NONE = (request) -> false;
 
 	private final Function<List<LocalLockRequest>, CompletableFuture<?>> sender;
 
@@ -34,27 +35,34 @@ final class ReleaseQueue {
 		synchronized (this) {
 			this.queued.add(request);
 		}
-		sendIfDue(null);
+		sendIfDue(NONE);
 	}
 
 	/**
 	 * Send a queued release of a lock now, so that a new request does not overtake it.
 	 */
 	void expedite(String lock) {
-		sendIfDue(lock);
+		sendIfDue((request) -> request.lock().equals(lock));
 	}
 
-	private void sendIfDue(@Nullable String wantedLock) {
-		List<LocalLockRequest> batch = takeIfDue(wantedLock);
+	/**
+	 * Send all queued releases now, so that one late response does not hold them up.
+	 */
+	void flush() {
+		sendIfDue((request) -> true);
+	}
+
+	private void sendIfDue(Predicate<LocalLockRequest> urgent) {
+		List<LocalLockRequest> batch = takeIfDue(urgent);
 		if (!batch.isEmpty()) {
 			this.sender.apply(batch).whenComplete((released, failure) -> onCompleted());
 		}
 	}
 
 	/** A full batch does not wait, so that releases keep up with acquisitions. */
-	private synchronized List<LocalLockRequest> takeIfDue(@Nullable String wantedLock) {
+	private synchronized List<LocalLockRequest> takeIfDue(Predicate<LocalLockRequest> urgent) {
 		boolean due = this.inFlight == 0 || this.queued.size() >= LockCache.BATCH_SIZE
-				|| this.queued.stream().anyMatch((request) -> request.lock().equals(wantedLock));
+				|| this.queued.stream().anyMatch(urgent);
 		if (this.queued.isEmpty() || !due) {
 			return List.of();
 		}
@@ -68,7 +76,7 @@ final class ReleaseQueue {
 		synchronized (this) {
 			this.inFlight--;
 		}
-		sendIfDue(null);
+		sendIfDue(NONE);
 	}
 
 }

@@ -95,6 +95,16 @@ class LockCacheTests {
 	}
 
 	@Test
+	void releaseDoesNotWaitLongBehindOneWithoutAResponse() throws Exception {
+		List<HeldLock> held = acquire(2);
+		this.process.delayedResponses = new ArrayList<>();
+		held.forEach(HeldLock::close);
+		this.process.delayedResponses = null;
+		this.world.pass(Duration.ofMillis(300));
+		assertThat(firstLocks()).isEmpty();
+	}
+
+	@Test
 	void releasesBehindOneThatFailsAreSent() throws Exception {
 		List<HeldLock> held = acquire(3);
 		this.process.unresponsive = true;
