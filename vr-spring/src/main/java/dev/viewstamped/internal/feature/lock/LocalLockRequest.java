@@ -55,7 +55,7 @@ final class LocalLockRequest {
 	private volatile boolean recallable;
 
 	/** Whether this process has held the lock often enough in a row to cache it. */
-	private volatile boolean repeated;
+	private volatile boolean worthCaching;
 
 	/** The sequence number of the latest renewal of the explicit lease. */
 	private long renewals;
@@ -177,7 +177,7 @@ final class LocalLockRequest {
 	 */
 	void granted(LockResponse grant, boolean asRecallable) {
 		this.recallable = asRecallable;
-		this.repeated = grant.repeated();
+		this.worthCaching = grant.worthCaching();
 		this.grantOpNumber = grant.grantedAt();
 		this.fencingToken = grant.fencingToken();
 	}
@@ -272,11 +272,11 @@ final class LocalLockRequest {
 	 * overtakes the release is queued rather than refused.
 	 */
 	boolean isReleasedWithoutWaiting() {
-		return this.recallable && !this.repeated && !this.contended;
+		return this.recallable && !this.worthCaching && !this.contended;
 	}
 
 	boolean isCacheable() {
-		return this.recallable && this.repeated && !this.contended && isHeld();
+		return this.recallable && this.worthCaching && !this.contended && isHeld();
 	}
 
 	boolean isContended() {

@@ -9,10 +9,10 @@ import org.jspecify.annotations.Nullable;
  * @param outcome the outcome of the request
  * @param fencingToken the fencing token of the grant, or 0 if there is none
  * @param grantedAt the op-number of the grant, or 0 if there is none
- * @param repeated whether this process has held the lock so often in a row that it should
- * cache it
+ * @param worthCaching whether this process has held the lock so often in a row that it
+ * should cache it
  */
-record LockResponse(Outcome outcome, long fencingToken, long grantedAt, boolean repeated) {
+record LockResponse(Outcome outcome, long fencingToken, long grantedAt, boolean worthCaching) {
 
 	static LockResponse of(Outcome outcome) {
 		return new LockResponse(outcome, 0, 0, false);
@@ -33,8 +33,8 @@ record LockResponse(Outcome outcome, long fencingToken, long grantedAt, boolean 
 		};
 	}
 
-	LockResponse withRepeated(boolean same) {
-		return new LockResponse(this.outcome, this.fencingToken, this.grantedAt, same);
+	LockResponse withWorthCaching(boolean worth) {
+		return new LockResponse(this.outcome, this.fencingToken, this.grantedAt, worth);
 	}
 
 	boolean isGranted() {

@@ -178,7 +178,7 @@ public final class LockTable {
 		if (holder == null) {
 			return LockResponse
 				.of(grant(id, request, command.recallable() ? RequestState.CACHED : RequestState.HELD, context))
-				.withRepeated(this.recent.granted(command.lock(), id.session()));
+				.withWorthCaching(this.recent.granted(command.lock(), id.session()));
 		}
 		this.requests.put(id, request);
 		if (request(holder).state() == RequestState.CACHED) {
