@@ -21,6 +21,7 @@ import dev.viewstamped.internal.feature.session.SessionCommands.DeleteSession;
 import dev.viewstamped.internal.feature.session.SessionCommands.FindSession;
 import dev.viewstamped.internal.feature.session.SessionCommands.SaveSession;
 import dev.viewstamped.internal.feature.session.SessionStore;
+import dev.viewstamped.internal.handler.PayloadMapper;
 import dev.viewstamped.internal.handler.execution.ServiceReplica;
 import dev.viewstamped.internal.handler.execution.ServiceStateMachine;
 import dev.viewstamped.internal.node.Node;
@@ -52,6 +53,9 @@ final class Features implements HostedService, VrClient {
 
 	private static final Duration LEASE = Duration.ofSeconds(1);
 
+	/** All instances share a mapper, because a new one has to build every codec again. */
+	private static final PayloadMapper MAPPER = new PayloadMapper();
+
 	private final Fleet fleet;
 
 	private final Instance instance;
@@ -70,7 +74,7 @@ final class Features implements HostedService, VrClient {
 	Features(Fleet fleet, Instance instance) {
 		this.fleet = fleet;
 		this.instance = instance;
-		this.service = ServiceReplica.of((state) -> {
+		this.service = ServiceReplica.of(MAPPER, (state) -> {
 			LockTable table = new LockTable(state, LEASE);
 			this.locks = table;
 			return List.of(table, new SessionStore(state, FleetOptions.MAX_COMMAND_BYTES));

@@ -190,9 +190,10 @@ final class HostedReplica implements Network, ClientNetwork {
 	 * that without a recovery.
 	 */
 	boolean hasState() {
-		return this.inside.status() != Status.RECOVERING
-				&& !(this.replica.report().condition() instanceof Condition.Recovering it
-						&& it.phase() == Condition.Recovering.Phase.AWAITING_EPOCH);
+		// The checks ask after every step, so a report is built only when it can matter
+		return this.inside.status() != Status.RECOVERING && !(this.inside.isAtEndOfEpoch()
+				&& this.replica.report().condition() instanceof Condition.Recovering it
+				&& it.phase() == Condition.Recovering.Phase.AWAITING_EPOCH);
 	}
 
 	/**

@@ -239,6 +239,14 @@ public interface ReplicaInternals {
 			return this.state.status();
 		}
 
+		/**
+		 * Return whether the replica is between epochs, or its log ends the current one.
+		 */
+		public boolean isAtEndOfEpoch() {
+			return status() == Status.TRANSITIONING || status() == Status.RETIRED
+					|| this.state.participants().endsEpoch();
+		}
+
 		public long commitNumber() {
 			return this.state.commitNumber();
 		}

@@ -47,11 +47,11 @@ public final class ServiceReplica {
 
 	private static final UUID CLIENT = new UUID(0xC11E47, 1);
 
-	private final PayloadMapper mapper = new PayloadMapper();
+	private final PayloadMapper mapper;
 
 	private final HandlerRegistry registry;
 
-	private final ReplicatedMaps maps = new ReplicatedMaps(new PayloadMapper());
+	private final ReplicatedMaps maps;
 
 	private final ServiceStateMachine service;
 
@@ -94,12 +94,15 @@ public final class ServiceReplica {
 	 * @param nanoTime the clock that measures handler duration
 	 */
 	public ServiceReplica(Function<ReplicatedState, Object> release, LongSupplier nanoTime) {
-		this(true, nanoTime, IdempotencySettings.DEFAULT, (replica) -> List.of(release.apply(replica.maps)));
+		this(new PayloadMapper(), true, nanoTime, IdempotencySettings.DEFAULT,
+				(replica) -> List.of(release.apply(replica.maps)));
 	}
 
-	private ServiceReplica(boolean inlineHandlers, LongSupplier nanoTime, IdempotencySettings idempotency,
-			Function<ServiceReplica, List<Object>> release) {
+	private ServiceReplica(PayloadMapper mapper, boolean inlineHandlers, LongSupplier nanoTime,
+			IdempotencySettings idempotency, Function<ServiceReplica, List<Object>> release) {
 
+		this.mapper = mapper;
+		this.maps = new ReplicatedMaps(mapper);
 		this.registry = new HandlerRegistry(this.mapper, false);
 		this.service = new ServiceStateMachine(this.registry, this.mapper, this.maps, 0, 1 << 20,
 				StandardLayout.DEFAULT, inlineHandlers, nanoTime);
@@ -120,7 +123,16 @@ public final class ServiceReplica {
 	 * @param release a factory for the handler beans
 	 */
 	public static ServiceReplica of(Function<ReplicatedState, List<Object>> release) {
-		return withBeans((replica) -> release.apply(replica.maps));
+		return of(new PayloadMapper(), release);
+	}
+
+	/**
+	 * Create a replica with a mapper that other replicas may share.
+	 * @param release a factory for the handler beans
+	 */
+	public static ServiceReplica of(PayloadMapper mapper, Function<ReplicatedState, List<Object>> release) {
+		return new ServiceReplica(mapper, true, new AtomicLong()::incrementAndGet, IdempotencySettings.DEFAULT,
+				(replica) -> release.apply(replica.maps));
 	}
 
 	/**
@@ -136,7 +148,7 @@ public final class ServiceReplica {
 	 * @param release a factory for the handler beans
 	 */
 	public static ServiceReplica withRetention(Duration retention, Function<ServiceReplica, List<Object>> release) {
-		return new ServiceReplica(true, new AtomicLong()::incrementAndGet,
+		return new ServiceReplica(new PayloadMapper(), true, new AtomicLong()::incrementAndGet,
 				new IdempotencySettings(retention, null, List.of()), release);
 	}
 
@@ -145,7 +157,7 @@ public final class ServiceReplica {
 	 * @param release creates the bean with the handlers
 	 */
 	public static ServiceReplica withPooledHandlers(Function<ReplicatedState, Object> release) {
-		return new ServiceReplica(false, () -> 0, IdempotencySettings.DEFAULT,
+		return new ServiceReplica(new PayloadMapper(), false, () -> 0, IdempotencySettings.DEFAULT,
 				(replica) -> List.of(release.apply(replica.maps)));
 	}
 
