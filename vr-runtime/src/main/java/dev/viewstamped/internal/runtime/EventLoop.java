@@ -51,7 +51,11 @@ final class EventLoop {
 
 	private volatile boolean running = true;
 
+	/** The time of the latest regular tick. */
 	private long lastTickNanos;
+
+	/** Whether the loop skipped ticks before the latest regular one. */
+	private boolean skippedTicks;
 
 	/** How long the loop has been allowed to sleep since it last read the clock. */
 	private long plannedSleepNanos;
@@ -134,8 +138,7 @@ final class EventLoop {
 			boolean more = this.handler.flush();
 			this.lastTickNanos = this.time.readClock();
 			while (this.running) {
-				this.plannedSleepNanos = more ? 0 : sleepNanos();
-				this.mailbox.await(this.plannedSleepNanos);
+				this.mailbox.await(more ? 0 : planSleep());
 				if (this.running) {
 					more = round();
 				}
@@ -154,12 +157,14 @@ final class EventLoop {
 	}
 
 	/**
-	 * Return how long the loop may sleep while it waits for events. This is one tick
+	 * Decide how long the loop may sleep while it waits for events. This is one tick
 	 * interval, or longer if the last round ended with a tick and the handler is idle.
+	 * @return the time in nanoseconds
 	 */
-	long sleepNanos() {
+	long planSleep() {
 		long idleNanos = this.ticked ? this.handler.idleNanos() : 0;
-		return Math.max(TICK_NANOS, Math.min(idleNanos, this.longPauseNanos / SLEEPS_PER_GAP));
+		this.plannedSleepNanos = Math.max(TICK_NANOS, Math.min(idleNanos, this.longPauseNanos / SLEEPS_PER_GAP));
+		return this.plannedSleepNanos;
 	}
 
 	/**
@@ -167,6 +172,7 @@ final class EventLoop {
 	 * @return whether more work is ready
 	 */
 	boolean round() {
+		boolean wasIdle = this.plannedSleepNanos > TICK_NANOS;
 		boolean behind = this.unfinished || this.mailbox.size() > MAX_BATCH_SIZE;
 		int limit = behind ? MAX_BATCH_SIZE : BATCH_SIZE;
 		int events = 0;
@@ -177,14 +183,26 @@ final class EventLoop {
 			}
 		}
 		readClock();
-		this.ticked = this.time.inputNanos() - this.lastTickNanos >= TICK_NANOS;
-		if (this.ticked) {
-			this.lastTickNanos = this.time.inputNanos();
-
-			this.handler.tick();
-		}
+		tickIfDue(wasIdle);
 		this.unfinished = this.handler.flush();
 		return this.unfinished || !this.mailbox.isEmpty();
+	}
+
+	/**
+	 * Tick once per interval. The few events that follow a long sleep, such as the
+	 * replies to a heartbeat, each get an early tick while the handler stays idle. That
+	 * costs less than waking up once more for the next regular tick.
+	 */
+	private void tickIfDue(boolean wasIdle) {
+		long intervals = (this.time.inputNanos() - this.lastTickNanos) / TICK_NANOS;
+		if (intervals > 0) {
+			this.lastTickNanos = this.time.inputNanos();
+			this.skippedTicks = intervals > 1;
+		}
+		this.ticked = intervals > 0 || (wasIdle && this.skippedTicks);
+		if (this.ticked) {
+			this.handler.tick();
+		}
 	}
 
 	/**

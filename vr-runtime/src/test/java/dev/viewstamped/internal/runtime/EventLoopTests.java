@@ -70,12 +70,33 @@ class EventLoopTests {
 		this.handler.idleNanos = 10 * MILLI;
 		this.time.nanos += EventLoop.TICK_NANOS;
 		this.loop.round();
-		assertThat(this.loop.sleepNanos()).isEqualTo(10 * MILLI);
+		assertThat(this.loop.planSleep()).isEqualTo(10 * MILLI);
 		this.handler.idleNanos = Long.MAX_VALUE;
-		assertThat(this.loop.sleepNanos()).isLessThan(GAP / 2);
+		assertThat(this.loop.planSleep()).isLessThan(GAP / 2);
 		put("a");
 		this.loop.round();
-		assertThat(this.loop.sleepNanos()).isEqualTo(EventLoop.TICK_NANOS);
+		assertThat(this.loop.planSleep()).isEqualTo(EventLoop.TICK_NANOS);
+	}
+
+	@Test
+	void replyJustAfterALongSleepCausesNoFurtherWakeUp() {
+		this.handler.idleNanos = 20 * MILLI;
+		this.time.nanos += 20 * MILLI;
+		this.loop.round();
+		this.loop.planSleep();
+		put("reply");
+		this.loop.round();
+		assertThat(this.loop.planSleep()).isEqualTo(20 * MILLI);
+	}
+
+	@Test
+	void busyHandlerGetsNoEarlyTickAfterALongSleep() {
+		this.time.nanos += 20 * MILLI;
+		this.loop.round();
+		this.loop.planSleep();
+		put("reply");
+		this.loop.round();
+		assertThat(this.handler.calls).containsOnlyOnce("tick");
 	}
 
 	@Test
