@@ -115,7 +115,8 @@ public final class ClientMessageCodec {
 				new WireFormat<>(78, QueryInProgress.class, (out, query) -> {
 					out.writeUuid(query.client());
 					out.writeNumber(query.queryNumber());
-				}, (in) -> new QueryInProgress(in.readUuid(), in.readNumber())),
+					out.writeNumber(query.silenceMillis());
+				}, (in) -> new QueryInProgress(in.readUuid(), in.readNumber(), in.readNumber())),
 				new WireFormat<>(71, LocatePrimary.class, (out, locate) -> out.writeUuid(locate.client()),
 						(in) -> new LocatePrimary(in.readUuid())),
 				new WireFormat<>(72, PrimaryLocation.class, (out, location) -> {

@@ -1,5 +1,7 @@
 package dev.viewstamped.internal.protocol.client;
 
+import java.util.concurrent.TimeUnit;
+
 import dev.viewstamped.CommandRejectedException;
 import dev.viewstamped.ReadOptions.Consistency;
 import dev.viewstamped.internal.protocol.message.QueryInProgress;
@@ -61,7 +63,8 @@ final class QueryTable extends PendingTable<PendingQuery> {
 	void onInProgress(QueryInProgress inProgress, long now) {
 		PendingQuery query = get(inProgress.queryNumber());
 		if (query != null) {
-			query.onInProgress(now + this.backoff.afterTimeout(0));
+			long silenceMillis = Math.min(inProgress.silenceMillis(), query.remainingMillis(now));
+			query.onInProgress(now + TimeUnit.MILLISECONDS.toNanos(silenceMillis) + this.backoff.afterTimeout(0));
 		}
 	}
 

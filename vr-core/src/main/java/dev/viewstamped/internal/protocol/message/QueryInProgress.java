@@ -8,7 +8,9 @@ import java.util.UUID;
  *
  * @param client the client ID
  * @param queryNumber the number of the query
+ * @param silenceMillis how much longer than usual the next message about the query may
+ * take
  */
-public record QueryInProgress(UUID client, long queryNumber) implements ClientMessage {
+public record QueryInProgress(UUID client, long queryNumber, long silenceMillis) implements ClientMessage {
 
 }

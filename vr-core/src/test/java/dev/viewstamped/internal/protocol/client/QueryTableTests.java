@@ -81,13 +81,25 @@ class QueryTableTests {
 		assertThat(sent.query().timeoutMillis()).isEqualTo(5000);
 		for (int i = 0; i < 20; i++) {
 			client.advance(90);
-			client.receive(sent.target(), new QueryInProgress(sent.query().client(), sent.query().queryNumber()));
+			client.receive(sent.target(), new QueryInProgress(sent.query().client(), sent.query().queryNumber(), 0));
 		}
 		assertThat(client.network.isQuiet()).isTrue();
 		Sent again = client.awaitSent();
 		assertThat(again.target()).as("after a silence").isNotEqualTo(sent.target());
 		assertThat(again.query().timeoutMillis()).isLessThan(3200);
 		client.replyToQuery(again, ClientFixture.GROUP);
+		outcome.reply();
+	}
+
+	@Test
+	void queryIsResentOnlyAfterAnAnnouncedSilence() {
+		ClientFixture client = new ClientFixture(1);
+		Outcome<QueryReply> outcome = client.query(Consistency.STALE);
+		Sent sent = client.network.next();
+		client.receive(sent.target(), new QueryInProgress(sent.query().client(), sent.query().queryNumber(), 2000));
+		client.advance(2000);
+		assertThat(client.network.isQuiet()).isTrue();
+		client.replyToQuery(client.awaitSent(), ClientFixture.GROUP);
 		outcome.reply();
 	}
 

@@ -89,6 +89,28 @@ class ParkedQueriesTests implements Network, Time, EchoService, ChangeSignal {
 	}
 
 	@Test
+	void localQueryLetsAnIdleReplicaSleep() {
+		advance(2000);
+		query(LOCAL_ORIGIN, 1);
+		long longestNanos = 0;
+		for (int millis = 5; millis < 500; millis += 5) {
+			advance(5);
+			longestNanos = Math.max(longestNanos, this.replica.idleNanos());
+		}
+		assertThat(longestNanos).as("longest sleep").isGreaterThan(200 * MILLI);
+		assertThat(this.replies).containsExactly(new QueryInProgress(CLIENT, 1, 500));
+		advance(5);
+		assertThat(replies(QueryReply.class)).hasSize(1);
+	}
+
+	@Test
+	@Tag("mutation")
+	void wakingUpForALocalQueryIsCaught() {
+		NaiveRule.replace("if (!read.isFrom(Network.LOCAL_ORIGIN))", "if (true)")
+			.isCaughtBy(getClass(), "localQueryLetsAnIdleReplicaSleep", "longest sleep");
+	}
+
+	@Test
 	void parkedQueryIsDiscardedWhenClientDisconnects() {
 		query(5, 1);
 		query(6, 2);

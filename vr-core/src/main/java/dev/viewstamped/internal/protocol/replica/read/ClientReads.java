@@ -207,9 +207,9 @@ public final class ClientReads {
 		}
 
 		@Override
-		public void sendKeepAlive() {
-			ClientReads.this.routes.reply(this.origin,
-					new QueryInProgress(this.request.client(), this.request.queryNumber()));
+		public void sendKeepAlive(long silenceNanos) {
+			ClientReads.this.routes.reply(this.origin, new QueryInProgress(this.request.client(),
+					this.request.queryNumber(), silenceNanos / NANOS_PER_MILLI));
 		}
 
 		/**

@@ -6,12 +6,17 @@ import java.util.function.Predicate;
 import dev.viewstamped.internal.protocol.message.Refused.Reason;
 import dev.viewstamped.internal.protocol.replica.core.ReplicaState;
 import dev.viewstamped.internal.protocol.replica.core.WaitingRoom;
+import dev.viewstamped.internal.protocol.replica.port.Network;
 import dev.viewstamped.internal.protocol.state.ChangeSignal;
 
 /**
  * Long-polling queries that a replica has parked until the data that they wait for
  * changes. A query is answered when the service signals a change or when its wait times
  * out.
+ * <p>
+ * Periodic keep-alives let a remote client detect that this replica has failed. The
+ * client in the replica's own process gets one for the whole wait, so that the loop can
+ * sleep.
  */
 final class ParkedQueries {
 
@@ -33,6 +38,9 @@ final class ParkedQueries {
 			return;
 		}
 		this.parked.add(read, untilNanos, signal);
+		if (read.isFrom(Network.LOCAL_ORIGIN)) {
+			read.sendKeepAlive(untilNanos - this.state.nowNanos());
+		}
 	}
 
 	List<PendingRead> take(Predicate<PendingRead> filter) {
@@ -45,8 +53,8 @@ final class ParkedQueries {
 	}
 
 	/**
-	 * Mark timed-out queries as due, and periodically tell the clients of the remaining
-	 * queries that they need not retry.
+	 * Mark timed-out queries as due, and periodically tell the remote clients of the
+	 * remaining queries that they need not retry.
 	 */
 	void tick() {
 		long now = this.state.nowNanos();
@@ -56,8 +64,8 @@ final class ParkedQueries {
 			if (this.parked.get(read) - now <= 0) {
 				this.parked.markDue(read);
 			}
-			else if (keepAliveDue) {
-				read.sendKeepAlive();
+			else if (keepAliveDue && !read.isFrom(Network.LOCAL_ORIGIN)) {
+				read.sendKeepAlive(0);
 			}
 		}
 	}
@@ -70,7 +78,10 @@ final class ParkedQueries {
 		long keepAliveNanos = this.lastKeepAliveNanos + this.state.timing().heartbeatIntervalNanos() - now;
 		long idleNanos = Long.MAX_VALUE;
 		for (PendingRead read : this.parked.all()) {
-			idleNanos = Math.min(idleNanos, Math.min(keepAliveNanos, this.parked.get(read) - now));
+			idleNanos = Math.min(idleNanos, this.parked.get(read) - now);
+			if (!read.isFrom(Network.LOCAL_ORIGIN)) {
+				idleNanos = Math.min(idleNanos, keepAliveNanos);
+			}
 		}
 		return idleNanos;
 	}

@@ -27,8 +27,9 @@ interface PendingRead {
 
 	/**
 	 * Notify the client that the read is in progress, so that it does not retry.
+	 * @param silenceNanos how much longer than usual the next message may take
 	 */
-	void sendKeepAlive();
+	void sendKeepAlive(long silenceNanos);
 
 	void answer();
 

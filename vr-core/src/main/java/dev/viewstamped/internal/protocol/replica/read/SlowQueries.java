@@ -140,7 +140,7 @@ final class SlowQueries {
 
 	private void sendKeepAlive(Key key, SlowQuery query) {
 		if (!query.abandoned) {
-			this.routes.reply(query.origin, new QueryInProgress(key.client, key.queryNumber));
+			this.routes.reply(query.origin, new QueryInProgress(key.client, key.queryNumber, 0));
 		}
 	}
 
