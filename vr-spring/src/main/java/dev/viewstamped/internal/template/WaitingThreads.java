@@ -5,7 +5,6 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -18,7 +17,10 @@ import java.util.concurrent.atomic.AtomicBoolean;
  */
 final class WaitingThreads {
 
-	private static final Executor TIMER = CompletableFuture.delayedExecutor(250, TimeUnit.MILLISECONDS, Runnable::run);
+	private static final long SHORT_PERIOD_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
+
+	/** The period while no deadline is nearer, as during a long poll. */
+	private static final long LONG_PERIOD_NANOS = TimeUnit.SECONDS.toNanos(1);
 
 	/** The deadline of each awaited future. */
 	private final Map<CompletableFuture<?>, Long> deadlines = new ConcurrentHashMap<>();
@@ -28,15 +30,14 @@ final class WaitingThreads {
 	WaitingThreads() {
 		// Start the timer thread now, because the process may be unable to create threads
 		// later
-		scheduleCheck();
+		scheduleCheck(SHORT_PERIOD_NANOS);
 	}
 
 	/**
 	 * Wait for a future that nothing else depends on, because a timeout completes it
 	 * exceptionally.
 	 * @param timeout the minimum time to wait for completion
-	 * @throws TimeoutException if the timeout elapsed, which is detected within a
-	 * fraction of a second
+	 * @throws TimeoutException if the timeout elapsed, which is detected within a second
 	 */
 	@SuppressWarnings("CollectionUndefinedEquality") // Futures are compared by identity
 	<T> T await(CompletableFuture<T> future, Duration timeout)
@@ -45,7 +46,7 @@ final class WaitingThreads {
 			return future.get();
 		}
 		this.deadlines.put(future, System.nanoTime() + timeout.toNanos());
-		scheduleCheck();
+		scheduleCheck(SHORT_PERIOD_NANOS);
 		try {
 			return future.get();
 		}
@@ -60,9 +61,10 @@ final class WaitingThreads {
 		}
 	}
 
-	private void scheduleCheck() {
+	private void scheduleCheck(long delayNanos) {
 		if (!this.checkScheduled.get() && this.checkScheduled.compareAndSet(false, true)) {
-			TIMER.execute(this::checkDeadlines);
+			CompletableFuture.delayedExecutor(delayNanos, TimeUnit.NANOSECONDS, Runnable::run)
+				.execute(this::checkDeadlines);
 		}
 	}
 
@@ -77,7 +79,8 @@ final class WaitingThreads {
 			}
 		});
 		if (!this.deadlines.isEmpty()) {
-			scheduleCheck();
+			boolean near = this.deadlines.values().stream().anyMatch((deadline) -> deadline - now < LONG_PERIOD_NANOS);
+			scheduleCheck(near ? SHORT_PERIOD_NANOS : LONG_PERIOD_NANOS);
 		}
 	}
 
