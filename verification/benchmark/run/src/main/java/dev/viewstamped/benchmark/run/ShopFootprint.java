@@ -29,7 +29,9 @@ final class ShopFootprint {
 	 */
 	private static final long QUIET_NANOS = 100_000_000;
 
-	private static final int SECONDS = 30;
+	private static final int TURNS = 5;
+
+	private static final int SECONDS = 20;
 
 	private static final double BYTES_PER_MB = 1 << 20;
 
@@ -39,6 +41,18 @@ final class ShopFootprint {
 	/** Measure the clusters, each of which is named by one of its rows. */
 	static void measure(Map<Cluster, Row> clusters, Results results) throws IOException, InterruptedException {
 		awaitCompilers(clusters.keySet().stream().flatMap((cluster) -> cluster.replicaPids().stream()).toList());
+		for (int turn = 1; turn <= TURNS; turn++) {
+			measureIdle(clusters, turn, results);
+		}
+		// A full collection changes the other figures, so it comes last
+		for (Cluster cluster : clusters.keySet()) {
+			results.add(series(clusters.get(cluster)), 1, Metric.LIVE_HEAP,
+					liveBytes(cluster) / BYTES_PER_MB / Settings.REPLICAS);
+		}
+	}
+
+	private static void measureIdle(Map<Cluster, Row> clusters, int turn, Results results)
+			throws IOException, InterruptedException {
 		Map<Cluster, IdleCost.Meter> meters = new LinkedHashMap<>();
 		for (Cluster cluster : clusters.keySet()) {
 			meters.put(cluster, IdleCost.Meter.start(cluster));
@@ -47,14 +61,9 @@ final class ShopFootprint {
 		for (Cluster cluster : clusters.keySet()) {
 			IdleCost cost = meters.get(cluster).read();
 			Series series = series(clusters.get(cluster));
-			results.add(series, 1, Metric.SYSTEM_MILLICORES, cost.millicores() * Settings.REPLICAS);
-			results.add(series, 1, Metric.SYSTEM_WAKE_UPS, cost.wakeUps() * Settings.REPLICAS);
-			results.add(series, 1, Metric.RESIDENT, residentBytes(cluster.replicaPids()) / BYTES_PER_MB);
-		}
-		// A full collection changes the other figures, so it comes last
-		for (Cluster cluster : clusters.keySet()) {
-			results.add(series(clusters.get(cluster)), 1, Metric.LIVE_HEAP,
-					liveBytes(cluster) / BYTES_PER_MB / Settings.REPLICAS);
+			results.add(series, turn, Metric.SYSTEM_MILLICORES, cost.millicores() * Settings.REPLICAS);
+			results.add(series, turn, Metric.SYSTEM_WAKE_UPS, cost.wakeUps() * Settings.REPLICAS);
+			results.add(series, turn, Metric.RESIDENT, residentBytes(cluster.replicaPids()) / BYTES_PER_MB);
 		}
 	}
 
