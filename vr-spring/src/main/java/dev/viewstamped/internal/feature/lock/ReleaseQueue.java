@@ -13,8 +13,6 @@ import java.util.function.Predicate;
  */
 final class ReleaseQueue {
 
-	private static final Predicate<LocalLockRequest> NONE = (request) -> false;
-
 	private final Function<List<LocalLockRequest>, CompletableFuture<?>> sender;
 
 	private final List<LocalLockRequest> queued = new ArrayList<>();
@@ -35,7 +33,7 @@ final class ReleaseQueue {
 		synchronized (this) {
 			this.queued.add(request);
 		}
-		sendIfDue(NONE);
+		sendIfDue((other) -> false);
 	}
 
 	/**
@@ -76,7 +74,7 @@ final class ReleaseQueue {
 		synchronized (this) {
 			this.inFlight--;
 		}
-		sendIfDue(NONE);
+		sendIfDue((other) -> false);
 	}
 
 }

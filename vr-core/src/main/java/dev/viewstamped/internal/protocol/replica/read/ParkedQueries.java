@@ -71,7 +71,7 @@ final class ParkedQueries {
 	}
 
 	/**
-	 * Return the time until the next query times out, or the clients must be notified.
+	 * Return the time until the next query times out, or remote clients must be notified.
 	 */
 	long idleNanos() {
 		long now = this.state.nowNanos();
