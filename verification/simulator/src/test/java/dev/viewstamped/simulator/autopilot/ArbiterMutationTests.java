@@ -96,7 +96,10 @@ class ArbiterMutationTests {
 					"loserWithALongerLogRejoinsAfterTwoTakeovers", "L13-"),
 			new Mutation("consents to a standby's recovery",
 					NaiveRule.replace("this.takeover.precedesRecoveryOf(automatic.header().from())", "false"),
-					"standbyDoesNotObstructATakeover", "STORY"));
+					"standbyDoesNotObstructATakeover", "STORY"),
+			new Mutation("consents to a standby's recovery before its first check",
+					NaiveRule.replace("mayBeSharedWith(other())", "isSharedWith(other())"),
+					"standbyDoesNotObstructAVoterThatHasYetToCheckItsArbiter", "STORY"));
 
 	@ParameterizedTest
 	@FieldSource("MUTATIONS")

@@ -210,6 +210,28 @@ class ArbiterStoryTests {
 
 	@Test
 	@Tag("thorough")
+	void standbyDoesNotObstructAVoterThatHasYetToCheckItsArbiter() {
+		this.fleet.template().usesFeatures = false;
+		run(2, () -> {
+			this.fleet.load(0);
+			this.arbiter.setMode(Mode.DOWN);
+			this.backup.stop();
+			this.fleet.until("it has exited", () -> !this.backup.isUp());
+			this.fleet.startReady();
+			this.fleet.later(5);
+			Instance standby = this.fleet.start();
+			stepUntil(standby::hasState);
+			this.fleet.later(0.5);
+			this.primary.kill();
+			this.fleet.later(12);
+			this.arbiter.setMode(Mode.RELIABLE);
+			this.fleet.later(5);
+			expect(hasTakenOver(), "the new voter has taken over");
+		});
+	}
+
+	@Test
+	@Tag("thorough")
 	void votersOfThePreviousEpochDoNotReviveTheOldGroup() {
 		run(3, () -> {
 			Instance leaving = this.fleet.instances()

@@ -77,6 +77,14 @@ final class Arbitration {
 	}
 
 	/**
+	 * Return whether another replica has read the same line as this one, or a line that
+	 * this one's first check may still find.
+	 */
+	boolean mayBeSharedWith(int memberId) {
+		return isSharedWith(memberId) || (!hasAnnouncedToken() && this.failureDetector.arbiterToken(memberId) != null);
+	}
+
+	/**
 	 * Return whether another replica may rely on this one to use the arbiter.
 	 */
 	boolean hasAnnouncedToken() {

@@ -97,7 +97,7 @@ final class Takeover {
 	boolean precedesRecoveryOf(int memberId) {
 		Verdict verdict = this.arbitration.verdict(this.state.epoch());
 		return !this.state.configuration().contains(memberId) && (verdict == null || verdict == Verdict.WON)
-				&& isPossible();
+				&& isPossibleWithSharedArbiter() && this.arbitration.mayBeSharedWith(other());
 	}
 
 	/**
@@ -128,12 +128,16 @@ final class Takeover {
 	}
 
 	private boolean isPossible() {
+		return isPossibleWithSharedArbiter() && this.arbitration.isSharedWith(other());
+	}
+
+	private boolean isPossibleWithSharedArbiter() {
 		if (!isOneOfTwoVoters() || isEpochEnding()) {
 			return false;
 		}
 
 		// A recovery to which this replica has consented may succeed without a claim
-		return this.arbitration.isSharedWith(other()) && Set.of(other()).containsAll(this.contact.supported());
+		return Set.of(other()).containsAll(this.contact.supported());
 	}
 
 	private boolean isOneOfTwoVoters() {
