@@ -507,7 +507,7 @@ final class Fleet {
 					.allMatch((it) -> !it.isStopping() && it.group() == checker()
 							&& membership.incarnation(it.memberId()) >= 0
 							&& it.replica().inside().epoch() == membership.epoch() && it.isReady()
-							&& !it.replica().inside().hasOpenClaim());
+							&& !it.replica().inside().hasOpenClaim() && !it.replica().inside().isAtEndOfEpoch());
 	}
 
 	/**
