@@ -361,6 +361,20 @@ class ConsoleTests {
 		browser.awaitText("Start config-1:8080 without state");
 	}
 
+	@Test
+	void recoveryWithDiscoveryNeedsASilentStandbyConfirmed(Browser browser) {
+		open(browser, 0, "members", "Members");
+		answer(browser, "/vr/recovery", "window.sent = request");
+		showGroup(browser, 2, 1, "body.autopilot = { members: 3, replaceAfterMillis: 10000 };"
+				+ "body.standbys = [{ memberId: 7, address: 'config-7:8080' }]");
+		browser.press("Force a recovery");
+		browser.field("Member 1 at config-1:8080 is gone for good").click();
+		browser.field("Standby 7 at config-7:8080 is gone for good").click();
+		browser.checkAccessibility("members-recovery-standby");
+		browser.field("Type config to confirm").sendKeys("config", Keys.ENTER);
+		browser.await().until(() -> browser.script("return window.sent"), "{\"gone\":[1,7]}"::equals);
+	}
+
 	private static void chooseQuorum(Browser browser, String limit, String expectedText) {
 		browser.press("Change quorums");
 		browser.find("option[value='" + limit + "']").click();

@@ -1,7 +1,7 @@
 // Forced recovery: continuing with this replica's state when the majority is lost.
 
 import { write } from '../endpoint.js';
-import { membersOf, toleranceOf, witnessKeeps } from '../group.js';
+import { membersOf, standbysOf, toleranceOf, witnessKeeps } from '../group.js';
 import { actionButton, confirmAndPerform } from '../parts.js';
 import { banner, el } from '../ui.js';
 
@@ -26,7 +26,8 @@ export function recoveryBanners(node) {
 }
 
 function recover(node) {
-	const silent = membersOf(node).filter((member) => !member.reachable);
+	// A group that manages its own members may have promoted a standby
+	const silent = [...membersOf(node), ...node.autopilot ? standbysOf(node) : []].filter((member) => !member.reachable);
 	confirmAndPerform({
 		title: `Continue with member ${node.memberId} alone?`, confirm: 'Force the recovery', danger: true, typeToConfirm: node.group,
 		action: (form) => write('POST', 'recovery', { json: { gone: form.getAll('gone').map(Number) } }),
@@ -34,7 +35,7 @@ function recover(node) {
 			el('p', 'A new group starts with the state and the whole log of this replica. Commands that only the missing members had are lost, ',
 				'and those members stop if they come back with their state. If they still serve out of reach, there will be two groups.'),
 			silent.map((member) => el('label.check', el('input', { type: 'checkbox', name: 'gone', value: member.memberId, required: true }),
-				`Member ${member.memberId} at ${member.address} is gone for good`)),
+				`${member.standby ? 'Standby' : 'Member'} ${member.memberId} at ${member.address} is gone for good`)),
 		],
 	});
 }

@@ -35,6 +35,8 @@ class AutopilotMutationTests {
 					"memberDoesNotContinueWithoutAStandbyThatItOnlyHears", "S30-", "STORY"),
 			new Mutation("ignores a discovered standby", "this.ahead = unknown;", "",
 					"memberDoesNotContinueWithoutAStandbyThatItOnlyDiscovers", "S30-", "STORY"),
+			new Mutation("takes a silent standby for one without a vote", "|| this.promotable.contains(memberId)", "",
+					"operatorMustConfirmTheLossOfAStandbyThatMayHaveBeenPromoted", "S30-", "STORY"),
 			new Mutation("waits for a state that no replica offers", "if (isStranded())", "if (false)",
 					"stoppingInstanceThatCannotRecoverExits", "STORY"),
 			new Mutation("forgets a vote that it has missed", "|| membership.replaced().contains(this.state.self())",

@@ -26,6 +26,7 @@ import dev.viewstamped.internal.protocol.message.ProposeSuccessor;
 import dev.viewstamped.internal.protocol.message.StartEpoch;
 import dev.viewstamped.internal.protocol.model.GroupAge;
 import dev.viewstamped.internal.protocol.model.Lifecycle;
+import dev.viewstamped.internal.protocol.replica.port.Condition;
 import dev.viewstamped.internal.protocol.replica.port.Status;
 import dev.viewstamped.simulator.network.Packet;
 import dev.viewstamped.simulator.network.PacketSimulator;
@@ -419,6 +420,26 @@ class AutopilotWaitTests extends DefaultSettingsStories {
 			expect(!outdated.isReady(), "the outdated instance refuses");
 			latest.recover(Set.of(0, 1, 2));
 			fleet.until("the other one serves", latest::isReady);
+		});
+	}
+
+	@Test
+	void operatorMustConfirmTheLossOfAStandbyThatMayHaveBeenPromoted() {
+		this.fleet.run(4, (fleet) -> {
+			Instance outdated = fleet.member(2);
+			Instance promoted = fleet.member(3);
+			fleet.load(5);
+			fleet.isolate(outdated);
+			fleet.until("it is replaced", () -> membership().configuration().contains(3));
+			List.of(fleet.member(0), fleet.member(1)).forEach(Instance::kill);
+			outdated.recover(Set.of(0, 1));
+			fleet.later(5);
+			expect(!outdated.isReady(), "the outdated instance refuses");
+			expect(outdated.condition() instanceof Condition.NoQuorum it && it.gone().equals(List.of(0, 1, 3)),
+					"the command in its condition names the standby");
+			promoted.kill();
+			outdated.recover(Set.of(0, 1, 3));
+			fleet.until("it serves", outdated::isReady);
 		});
 	}
 

@@ -114,17 +114,25 @@ final class Conditions {
 		Configuration own = this.state.configuration();
 		Configuration latest = Objects.requireNonNullElse(this.protocols.epochs.nextConfiguration(), own);
 		int missing = latest.majority() - (latest.size() - longSilent(latest).size());
-		List<Integer> gone = Stream.concat(longSilent(own).stream(), longSilent(latest).stream()).distinct().toList();
+		List<Integer> gone = withSilentStandbys(Stream.concat(longSilent(own).stream(), longSilent(latest).stream()));
 		return (missing > 0) ? new Condition.NoQuorum(missing, latest.size(), true, gone) : null;
 	}
 
+	/**
+	 * An operator must confirm the loss of standbys too, which may have been promoted.
+	 */
+	private List<Integer> withSilentStandbys(Stream<Integer> members) {
+		List<Integer> standbys = this.state.participants().membership().stayingStandbys();
+		return Stream.concat(members, standbys.stream().filter(this::isLongSilent)).distinct().toList();
+	}
+
 	private List<Integer> longSilent(Configuration configuration) {
+		return configuration.members().stream().map(Member::memberId).filter(this::isLongSilent).toList();
+	}
+
+	private boolean isLongSilent(int memberId) {
 		long lastingNanos = LASTING_TIMEOUTS * this.state.timing().viewChangeTimeoutNanos();
-		return configuration.members()
-			.stream()
-			.map(Member::memberId)
-			.filter((id) -> id != this.state.self() && this.protocols.failureDetector.silentNanos(id) > lastingNanos)
-			.toList();
+		return memberId != this.state.self() && this.protocols.failureDetector.silentNanos(memberId) > lastingNanos;
 	}
 
 	private Condition betweenEpochs() {
@@ -162,8 +170,8 @@ final class Conditions {
 		}
 		List<Integer> silent = longSilent(this.state.configuration());
 		return new Condition.NoQuorum(missing, this.state.configuration().size(),
-				silent.size() >= missing && this.state.kind().keepsState(),
-				this.state.hasAutopilot() ? silent.stream().filter((id) -> !blank.contains(id)).toList() : List.of());
+				silent.size() >= missing && this.state.kind().keepsState(), this.state.hasAutopilot()
+						? withSilentStandbys(silent.stream().filter((id) -> !blank.contains(id))) : List.of());
 	}
 
 	private Condition recovering() {

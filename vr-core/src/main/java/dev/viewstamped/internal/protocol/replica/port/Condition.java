@@ -32,8 +32,9 @@ public sealed interface Condition {
 	 * @param size the number of members
 	 * @param lasting whether the members have been silent for too long to be restarting,
 	 * and this replica could continue without them
-	 * @param gone the silent members that the suggested forced recovery would declare
-	 * gone. Empty if the members have fixed addresses, to which they may return
+	 * @param gone the silent members and standbys that the suggested forced recovery
+	 * would declare gone. Empty if the members have fixed addresses, to which they may
+	 * return
 	 */
 	record NoQuorum(int missing, int size, boolean lasting, List<Integer> gone) implements Condition {
 

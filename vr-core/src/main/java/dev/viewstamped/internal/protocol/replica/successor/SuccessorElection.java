@@ -59,6 +59,9 @@ final class SuccessorElection {
 
 	private final Set<Integer> gone;
 
+	/** The standbys that the group may have promoted without the survivor's knowledge. */
+	private final List<Integer> promotable;
+
 	/** The addresses at which a replica may run, or {@code null} without an inventory. */
 	private final @Nullable List<String> occupied;
 
@@ -70,16 +73,19 @@ final class SuccessorElection {
 	 * @param groupId the ID of the old group
 	 * @param configurations the configurations in which that group may be
 	 * @param last the membership with which the survivor's log ends
+	 * @param autopilot whether the group promotes its standbys by itself
 	 * @param gone the replicas that need not answer, because an operator or discovery has
 	 * confirmed that they are gone, or because they were leaving
 	 * @param instances the result of an inventory that preceded the round, if any
 	 */
 	SuccessorElection(SuccessorVote own, boolean automatic, UUID groupId, List<Configuration> configurations,
-			Membership last, Set<Integer> gone, @Nullable Set<InstanceInventory.Instance> instances) {
+			Membership last, boolean autopilot, Set<Integer> gone,
+			@Nullable Set<InstanceInventory.Instance> instances) {
 		this.proposal = new ProposeSuccessor(own.header(), own.successor(), own.position(), automatic);
 		this.groupId = groupId;
 		this.configurations = configurations;
 		this.gone = gone;
+		this.promotable = autopilot ? last.stayingStandbys() : List.of();
 		this.occupied = (instances != null) ? instances.stream()
 			.filter((instance) -> instance.waitingProcess() == null)
 			.map(InstanceInventory.Instance::address)
@@ -190,15 +196,15 @@ final class SuccessorElection {
 	}
 
 	/**
-	 * Return whether a voter need not answer: it is known to be gone, or it is a standby
-	 * and an operator has requested the recovery.
+	 * Return whether a voter need not answer: it is known to be gone, or it cannot be a
+	 * member and an operator has requested the recovery.
 	 */
 	private boolean isExcused(Member voter) {
 		return this.gone.contains(voter.memberId()) || (!this.proposal.automatic() && !mayBeMember(voter.memberId()));
 	}
 
 	private boolean mayBeMember(int memberId) {
-		return this.ancestry.isAbsent(memberId)
+		return this.ancestry.isAbsent(memberId) || this.promotable.contains(memberId)
 				|| this.configurations.stream().anyMatch((each) -> each.contains(memberId));
 	}
 
