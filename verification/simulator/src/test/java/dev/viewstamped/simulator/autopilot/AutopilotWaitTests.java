@@ -9,6 +9,7 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 import dev.viewstamped.SourceTree;
@@ -26,6 +27,7 @@ import dev.viewstamped.internal.protocol.message.ProposeSuccessor;
 import dev.viewstamped.internal.protocol.message.StartEpoch;
 import dev.viewstamped.internal.protocol.model.GroupAge;
 import dev.viewstamped.internal.protocol.model.Lifecycle;
+import dev.viewstamped.internal.protocol.model.Operation;
 import dev.viewstamped.internal.protocol.replica.port.Condition;
 import dev.viewstamped.internal.protocol.replica.port.Status;
 import dev.viewstamped.simulator.network.Packet;
@@ -440,6 +442,24 @@ class AutopilotWaitTests extends DefaultSettingsStories {
 			promoted.kill();
 			outdated.recover(Set.of(0, 1, 3));
 			fleet.until("it serves", outdated::isReady);
+		});
+	}
+
+	@Test
+	void operatorNeedNotConfirmAStandbyWhoseAdmissionIsNotCommitted() {
+		this.fleet.run(3, (fleet) -> {
+			fleet.settle();
+			Instance primary = fleet.member(0);
+			long before = primary.report().opNumber();
+			drop((packet) -> packet.message() instanceof PrepareOk);
+			fleet.start();
+			await(() -> LongStream.rangeClosed(before + 1, primary.replica().inside().opNumber())
+				.anyMatch((op) -> primary.replica().inside().entry(op).operation() == Operation.ADMIT));
+			List.of(fleet.member(1), fleet.member(2)).forEach(Instance::kill);
+			fleet.packets().setFilter(null);
+			fleet.later(3);
+			primary.recover(Set.of(1, 2));
+			fleet.until("it serves", primary::isReady);
 		});
 	}
 

@@ -30,6 +30,10 @@ final class FleetOperator {
 			return;
 		}
 		Set<Integer> gone = new TreeSet<>(this.fleet.usedIds());
+		if (survivor.hasState()) {
+			// The survivor's condition also names a standby that never learned its ID
+			survivor.report().membership().standbys().forEach((standby) -> gone.add(standby.memberId()));
+		}
 		this.fleet.instances()
 			.stream()
 			.filter((it) -> it.group() != null && it.replica().hasState())

@@ -121,13 +121,6 @@ public record Membership(Configuration configuration, List<Long> incarnations, @
 		return standby != null && standby.leaving();
 	}
 
-	/**
-	 * Return the IDs of the standbys that are not leaving, and so can become members.
-	 */
-	public List<Integer> stayingStandbys() {
-		return this.standbys.stream().filter((standby) -> !standby.leaving()).map(Standby::memberId).toList();
-	}
-
 	public @Nullable Standby standby(int memberId) {
 		for (Standby standby : this.standbys) {
 			if (standby.memberId() == memberId) {

@@ -122,7 +122,7 @@ final class Conditions {
 	 * An operator must confirm the loss of standbys too, which may have been promoted.
 	 */
 	private List<Integer> withSilentStandbys(Stream<Integer> members) {
-		List<Integer> standbys = this.state.participants().membership().stayingStandbys();
+		List<Integer> standbys = this.state.participants().promotableStandbys();
 		return Stream.concat(members, standbys.stream().filter(this::isLongSilent)).distinct().toList();
 	}
 

@@ -228,6 +228,13 @@ public final class Participants {
 	}
 
 	/**
+	 * Return the IDs of the standbys that the group can make members by itself.
+	 */
+	public List<Integer> promotableStandbys() {
+		return servingStandbys().stream().filter((standby) -> !standby.leaving()).map(Standby::memberId).toList();
+	}
+
+	/**
 	 * Record a member's report that CHECKEPOCH was applied in the current epoch.
 	 */
 	public void reportedChecked() {

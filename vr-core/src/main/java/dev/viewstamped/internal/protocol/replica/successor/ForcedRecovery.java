@@ -386,7 +386,7 @@ public final class ForcedRecovery {
 		}
 		SuccessorElection election = new SuccessorElection(this.voter.ownVote(successorId(surviving)),
 				current.automatic, surviving.groupId(), configurations(current, surviving), surviving.lastMembership(),
-				this.state.hasAutopilot(), current.gone, current.instances);
+				this.state.participants().promotableStandbys(), current.gone, current.instances);
 		current.election = election;
 		this.voters = List.copyOf(election.voters());
 		current.deadlineNanos = this.state.nowNanos()

@@ -73,19 +73,19 @@ final class SuccessorElection {
 	 * @param groupId the ID of the old group
 	 * @param configurations the configurations in which that group may be
 	 * @param last the membership with which the survivor's log ends
-	 * @param autopilot whether the group promotes its standbys by itself
+	 * @param promotable the standbys that the group may have made members by itself
 	 * @param gone the replicas that need not answer, because an operator or discovery has
 	 * confirmed that they are gone, or because they were leaving
 	 * @param instances the result of an inventory that preceded the round, if any
 	 */
 	SuccessorElection(SuccessorVote own, boolean automatic, UUID groupId, List<Configuration> configurations,
-			Membership last, boolean autopilot, Set<Integer> gone,
+			Membership last, List<Integer> promotable, Set<Integer> gone,
 			@Nullable Set<InstanceInventory.Instance> instances) {
 		this.proposal = new ProposeSuccessor(own.header(), own.successor(), own.position(), automatic);
 		this.groupId = groupId;
 		this.configurations = configurations;
 		this.gone = gone;
-		this.promotable = autopilot ? last.stayingStandbys() : List.of();
+		this.promotable = promotable;
 		this.occupied = (instances != null) ? instances.stream()
 			.filter((instance) -> instance.waitingProcess() == null)
 			.map(InstanceInventory.Instance::address)
