@@ -99,6 +99,10 @@ final class Dns {
 		this.frozenNanos = frozen ? Math.min(this.frozenNanos, this.fleet.nowNanos() - 1) : Long.MAX_VALUE;
 	}
 
+	boolean isDown() {
+		return this.down;
+	}
+
 	void setDown(boolean isDown) {
 		this.down = isDown;
 	}

@@ -466,10 +466,10 @@ final class Fleet {
 	}
 
 	/**
-	 * Return whether the network is partitioned, or a member is missing.
+	 * Return whether the network is partitioned, DNS is down, or a member is missing.
 	 */
 	boolean hasFaults() {
-		return this.partitioned || this.instances.stream().anyMatch(Instance::isPaused)
+		return this.partitioned || this.dns.isDown() || this.instances.stream().anyMatch(Instance::isPaused)
 				|| this.groups.values()
 					.stream()
 					.anyMatch((group) -> this.instances.stream().anyMatch((it) -> it.group() == group)

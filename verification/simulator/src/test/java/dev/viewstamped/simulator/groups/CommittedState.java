@@ -146,9 +146,9 @@ final class CommittedState {
 				long lockedAtNanos = (move != null) ? move.timeNanos() : 0;
 				Map<String, ByteBuffer> expected = source.entriesOf(slot, lockedAtNanos);
 				Map<String, ByteBuffer> moved = now.entriesOf(slot, lockedAtNanos);
-				// The receiver may already be clearing an index that it has to drop or
-				// rebuild
-				for (String index : source.indexesIncompleteIn(now)) {
+				// The receiver may be clearing or rebuilding an index that it does not
+				// serve, even one that the source does not have
+				for (String index : Stream.of(source, now).flatMap((it) -> it.indexesIncompleteIn(now).stream()).toList()) {
 					Stream.of(expected, moved)
 						.forEach((entries) -> entries.keySet().removeIf((entry) -> entry.startsWith(index + " ")));
 				}

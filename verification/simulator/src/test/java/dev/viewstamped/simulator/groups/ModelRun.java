@@ -260,6 +260,9 @@ public final class ModelRun {
 		this.model.deliveries()
 			.add(new Delivery(id, this.model.tickOf(command.place()) + command.ticks(), command.place(),
 					command.parcel(), oldestRelease()));
+		// A transaction across groups returns before the timer's group has committed it.
+		// A read of the partition waits for that commit
+		compare(List.of(command.place().area()));
 	}
 
 	/**
