@@ -90,7 +90,7 @@ spec:
       labels:
         severity: warning
       annotations:
-        summary: Fewer instances vote than vr.discovery.members, so the group tolerates fewer crashes or none.
+        summary: Fewer instances vote than vr.discovery.voters, so the group tolerates fewer crashes or none.
         runbook: docs/operations/platforms.md#what-a-group-survives
     - alert: VrArbiterNotReady
       expr: min by (namespace, job) (vr_arbiter_ready) == 0

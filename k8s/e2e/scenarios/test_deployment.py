@@ -107,7 +107,7 @@ def await_new_group(shop):
 
 
 def test_deployment_continues_by_itself(boot):
-    shop = open_shop(boot, api=True, VR_ONSTATELOSS="continue")
+    shop = open_shop(boot, api=True, VR_ONSTATELOSS="continue-with-proof")
     start = time.monotonic()
     kill_majority(shop)
     await_new_group(shop)

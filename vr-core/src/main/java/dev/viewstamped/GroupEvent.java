@@ -99,8 +99,8 @@ public sealed interface GroupEvent {
 	 * instance, or zero if no command is lost
 	 * @param sessionsEnded whether all HTTP sessions and login tokens were removed,
 	 * because a logout in that time would have been undone
-	 * @param automatic whether {@code vr.on-state-loss=continue} caused the recovery, and
-	 * not an operator
+	 * @param automatic whether {@code vr.on-state-loss} caused the recovery, and not an
+	 * operator
 	 */
 	record Recovered(GroupStatus previous, GroupStatus current, UUID predecessor, long lastOpNumber,
 			boolean mayHaveLostCommands, Duration outOfContact, boolean sessionsEnded,

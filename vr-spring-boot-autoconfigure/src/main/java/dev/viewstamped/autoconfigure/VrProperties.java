@@ -34,9 +34,10 @@ import org.springframework.util.unit.DataSize;
  * all of them start without state.
  * @param onStateLoss Whether a replica waits for the operator when the majority has lost
  * its state, or continues with its own state and log as a new group once all other
- * replicas have consented. Continuing can lose acknowledged commands. If unset, it
- * continues with discovery in memory mode, unless vr.bootstrap is 'never', and otherwise
- * waits.
+ * replicas have consented. With 'continue-with-proof', pods that the Kubernetes API no
+ * longer lists need not consent. Continuing can lose acknowledged commands. If unset, it
+ * is 'continue' with discovery in memory mode, unless vr.bootstrap is 'never', and
+ * otherwise 'wait'.
  * @param discovery Settings for a group that finds its instances and manages its own
  * members.
  * @param groups Settings for an application that spreads its state over several groups.
@@ -82,7 +83,13 @@ public record VrProperties(@DefaultValue("true") boolean enabled, @DefaultValue(
 		WAIT,
 
 		/** Continue as a new group, once all other replicas have consented. */
-		CONTINUE
+		CONTINUE,
+
+		/**
+		 * Like 'continue', but a replica need not consent if the Kubernetes API proves
+		 * that its pod is gone. Requires discovery and 'vr.kubernetes.bootstrap-marker'.
+		 */
+		CONTINUE_WITH_PROOF
 
 	}
 
@@ -110,10 +117,10 @@ public record VrProperties(@DefaultValue("true") boolean enabled, @DefaultValue(
 	 *
 	 * @param dns DNS name, as name or name:port, that resolves to all instances, ready or
 	 * not. The port defaults to this application's own. Use instead of the member list.
-	 * @param members Number of instances that vote: 3, 5 or 7. The others are standbys.
+	 * @param voters Number of instances that vote: 3, 5 or 7. The others are standbys.
 	 * @param minInstances Number of instances that must take part in forming the first
-	 * group. If unset, it is the number of instances that vote, but in memory mode fewer
-	 * form a group once they have found no others for 15 seconds.
+	 * group. Has no default. If unset, a group forms with as many instances as vote, or
+	 * in memory mode with fewer once they have found no others for 15 seconds.
 	 * @param replaceAfter Time for which a member must be silent before a standby
 	 * replaces it.
 	 * @param location Failure domains of this instance, from the widest to the narrowest,
@@ -121,7 +128,7 @@ public record VrProperties(@DefaultValue("true") boolean enabled, @DefaultValue(
 	 * @param arbiter Third place that lets one of two voters continue when the other is
 	 * lost. Experimental, and only for memory mode.
 	 */
-	public record Discovery(@Nullable String dns, @DefaultValue("3") int members, @Nullable Integer minInstances,
+	public record Discovery(@Nullable String dns, @DefaultValue("3") int voters, @Nullable Integer minInstances,
 			@DefaultValue("10s") Duration replaceAfter, @Nullable String location,
 			@DefaultValue("none") ArbiterType arbiter) {
 	}

@@ -27,7 +27,7 @@ class DiscoveryPropertiesTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "vr.members=a:1", "vr.join=a:1", "vr.member-id=0", "vr.mode=witness", "vr.groups.number=1",
-			"vr.embedded.groups=2", "vr.discovery.members=4", "vr.discovery.min-instances=0",
+			"vr.embedded.groups=2", "vr.discovery.voters=4", "vr.discovery.min-instances=0",
 			"vr.discovery.replace-after=10ms", "vr.discovery.location=a/b/c/d/e", "vr.discovery.location=$(ZONE)",
 			"vr.discovery.dns=a,b", "vr.discovery.dns=http://a", "vr.discovery.dns=a:70000" })
 	void startFailsWithPropertyAndValue(String setting) {
@@ -49,14 +49,31 @@ class DiscoveryPropertiesTests {
 			vr.discovery.arbiter=lease                      | kubernetes-client
 			""")
 	void arbiterThatCannotWorkIsRefused(String settings, String reason) {
+		assertRefused("vr.discovery.arbiter=jdbc " + settings, "Property 'vr.discovery.arbiter'", reason);
+	}
+
+	@ParameterizedTest
+	@CsvSource(delimiter = '|', textBlock = """
+			continue            | vr.bootstrap=never                              | which 'vr.bootstrap=never' forbids
+			continue-with-proof | vr.bootstrap=never                              | which 'vr.bootstrap=never' forbids
+			continue            | vr.storage.mode=durable                         | directory is lost
+			continue-with-proof | vr.bootstrap=auto                               | vr.kubernetes.bootstrap-marker
+			continue-with-proof | vr.discovery.dns= vr.members=localhost:7000     | needs discovery
+			""")
+	void continuingThatCannotWorkIsRefused(String value, String settings, String reason) {
+		assertRefused("vr.on-state-loss=" + value + " " + settings,
+				"Property 'vr.on-state-loss' has the value '" + value + "'", reason);
+	}
+
+	private static void assertRefused(String settings, String... phrases) {
 		new ApplicationContextRunner().withConfiguration(AutoConfigurations.of(VrAutoConfiguration.class))
-			.withPropertyValues("vr.discovery.dns=shop.invalid", "vr.discovery.arbiter=jdbc", "vr.transport.port=7000",
+			.withPropertyValues("vr.discovery.dns=shop.invalid", "vr.transport.port=7000",
 					"vr.transport.secret=0123456789abcdef0123456789abcdef", "vr.storage.directory=target/unused")
 			.withPropertyValues(settings.split(" "))
 			.run((context) -> assertThat(context).getFailure()
 				.rootCause()
 				.isInstanceOf(StartupException.class)
-				.hasMessageContainingAll("Property 'vr.discovery.arbiter'", reason));
+				.hasMessageContainingAll(phrases));
 	}
 
 	@Test
@@ -67,7 +84,7 @@ class DiscoveryPropertiesTests {
 
 	@Test
 	void mockWebEnvironmentRunsGroupOfOne() {
-		this.runner.withPropertyValues("vr.discovery.arbiter=jdbc")
+		this.runner.withPropertyValues("vr.discovery.arbiter=jdbc", "vr.on-state-loss=continue-with-proof")
 			.run((context) -> Awaitility.await()
 				.atMost(Duration.ofMinutes(1))
 				.until(() -> context.getBean(GroupMonitor.class).status().available()));

@@ -44,7 +44,7 @@ class ConfigurationMetadataTests {
 			"vr.console.home-url", "vr.console.notice", "vr.idempotency.retention", "vr.idempotency.max-size",
 			"vr.idempotency.scope-headers", "vr.gateway.store-buckets", "vr.gateway.timeout", "vr.kubernetes.enabled",
 			"vr.kubernetes.namespace", "vr.kubernetes.bootstrap-marker", "vr.kubernetes.lease", "vr.groups.number",
-			"vr.groups.first", "vr.embedded.groups", "vr.discovery.dns", "vr.discovery.members",
+			"vr.groups.first", "vr.embedded.groups", "vr.discovery.dns", "vr.discovery.voters",
 			"vr.discovery.min-instances", "vr.discovery.replace-after", "vr.discovery.location", "vr.cache.enabled",
 			"vr.cache.time-to-live", "vr.cache.max-entries", "vr.cache.max-staleness", "vr.cache.shared",
 			"vr.limits.state-shares.caches", "vr.transport.port");

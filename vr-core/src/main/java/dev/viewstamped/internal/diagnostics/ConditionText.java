@@ -108,7 +108,7 @@ public final class ConditionText {
 			case RETAINED -> "This instance has kept a copy of the state. The group's replicas at " + subjects
 					+ " do not answer, and may still serve or have a later one. " + ifMajorityIsGone(List.of());
 			case UNSETTLED -> "The first group forms once all instances have seen the same addresses for some seconds, "
-					+ "and have the same vr.discovery.members. Waiting for " + subjects;
+					+ "and have the same vr.discovery.voters. Waiting for " + subjects;
 			case OTHERS_FORM -> "Waiting for " + subjects + " to form the group";
 			case MOVED -> "vr.storage.directory holds the state of the member at " + subjects
 					+ ", which is no longer the address of this instance. It joins as a new replica once that group "

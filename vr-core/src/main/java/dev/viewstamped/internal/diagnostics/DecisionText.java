@@ -22,9 +22,9 @@ public final class DecisionText {
 		return switch (decision.reason()) {
 			case REQUESTED -> "Changed the members on request";
 			case JOINED -> "Admitted standby " + subject + ", because it asked to join";
-			case TOO_FEW -> "Promoted " + promoted + ", because the group had fewer members than vr.discovery.members";
+			case TOO_FEW -> "Promoted " + promoted + ", because the group had fewer members than vr.discovery.voters";
 			case TOO_MANY ->
-				"Made member " + subject + " a standby, because the group had more members than vr.discovery.members";
+				"Made member " + subject + " a standby, because the group had more members than vr.discovery.voters";
 			case STOPPING -> promoted.isEmpty()
 					? "Shrank the group, because member " + subject + " is stopping and no standby can take its vote"
 					: "Gave the vote of member " + subject + " to " + promoted + ", because the member is stopping";

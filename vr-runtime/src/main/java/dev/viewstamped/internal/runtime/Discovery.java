@@ -23,10 +23,10 @@ import dev.viewstamped.internal.protocol.discovery.ProbeResult;
 import dev.viewstamped.internal.protocol.discovery.Round;
 import dev.viewstamped.internal.protocol.message.Header;
 import dev.viewstamped.internal.protocol.replica.port.InstanceInventory;
+import dev.viewstamped.internal.protocol.replica.port.PolicySettings;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaOptions;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
 import dev.viewstamped.internal.spi.log.NonBlockingLog;
-import dev.viewstamped.internal.spi.platform.BootstrapGuard;
 import dev.viewstamped.internal.spi.platform.Platform;
 import dev.viewstamped.internal.spi.thread.Worker;
 import dev.viewstamped.internal.status.NodeReport;
@@ -55,7 +55,7 @@ final class Discovery {
 
 	private final DiscoverySettings settings;
 
-	private final boolean mayBootstrap;
+	private final PolicySettings policy;
 
 	private final Discoverer discoverer;
 
@@ -91,8 +91,8 @@ final class Discovery {
 	Discovery(DiscoverySettings settings, ReplicaOptions options, ReplicaTransport transport,
 			Supplier<NodeReport> reports, Mailbox mailbox, Timeline timeline, GroupThreads threads) {
 		this.settings = settings;
-		this.mayBootstrap = options.start().mayBootstrap();
-		this.discoverer = new Discoverer(settings.options(), Objects.requireNonNull(options.autopilot()),
+		this.policy = options.policy();
+		this.discoverer = new Discoverer(this.policy, Objects.requireNonNull(options.autopilot()),
 				options.start().processId());
 		this.lookup = new AddressLookup(settings.lookup());
 		this.transport = transport;
@@ -171,8 +171,7 @@ final class Discovery {
 			round = withAllInstances(round, platform);
 		}
 		boolean groupExists = hasState || !round.groups().values().stream().allMatch(GroupSummary::stopped);
-		boolean allowed = this.mayBootstrap && !groupExists
-				&& this.settings.guards().stream().allMatch(BootstrapGuard::mayBootstrap);
+		boolean allowed = this.policy.mayBootstrap() && !groupExists;
 		Round finished = round;
 		return new LoopEvent.Discovered((node) -> decide(node, finished, allowed));
 	}
@@ -209,8 +208,7 @@ final class Discovery {
 			return new ProbeResult.Unknown(
 					it.problem() + ", but may hold the group that the marker records on another port");
 		}
-		return (result instanceof ProbeResult.Unmarked && this.settings.options().firstRollout()) ? OUT_OF_REACH
-				: result;
+		return (result instanceof ProbeResult.Unmarked && this.policy.isFirstRollout()) ? OUT_OF_REACH : result;
 	}
 
 	/**
@@ -219,7 +217,7 @@ final class Discovery {
 	 */
 	ReplicaOptions withInventory(ReplicaOptions options) {
 		Platform platform = this.settings.platform();
-		return (platform != null && this.settings.acceptsProof()) ? options.withAutopilot(
+		return (platform != null && this.policy.acceptsProof()) ? options.withAutopilot(
 				Objects.requireNonNull(options.autopilot()).withInventory(() -> inventory(platform))) : options;
 	}
 
@@ -291,7 +289,7 @@ final class Discovery {
 	 * no instance that answers without this library.
 	 */
 	private void checkFirstRollout(Round round) {
-		if (!this.settings.options().firstRollout() || this.rolloutChecked) {
+		if (!this.policy.isFirstRollout() || this.rolloutChecked) {
 			return;
 		}
 		boolean unmarked = round.results().values().stream().anyMatch(ProbeResult.Unmarked.class::isInstance);

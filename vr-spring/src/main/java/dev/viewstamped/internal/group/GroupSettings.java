@@ -1,7 +1,6 @@
 package dev.viewstamped.internal.group;
 
 import java.time.Duration;
-import java.util.List;
 
 import dev.viewstamped.internal.protocol.client.ClientOptions;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaOptions;
@@ -10,7 +9,6 @@ import dev.viewstamped.internal.runtime.DiscoverySettings;
 import dev.viewstamped.internal.runtime.HeapBudget;
 import dev.viewstamped.internal.runtime.JoinSettings;
 import dev.viewstamped.internal.runtime.StorageSettings;
-import dev.viewstamped.internal.spi.platform.BootstrapGuard;
 import dev.viewstamped.internal.transport.MemberAddresses;
 import dev.viewstamped.internal.transport.TransportSettings;
 import org.jspecify.annotations.Nullable;
@@ -35,13 +33,6 @@ import org.jspecify.annotations.Nullable;
 public record GroupSettings(ClientOptions client, TransportSettings transport, MemberAddresses addresses,
 		LinkSettings links, Duration requestTimeout, Duration viewChangeTimeout, StateLayout layout, int maxParked,
 		HeapBudget heap, @Nullable LocalReplica replica, @Nullable DiscoverySettings discovery) {
-
-	GroupSettings withGuards(List<BootstrapGuard> guards) {
-		return (this.discovery == null) ? this
-				: new GroupSettings(this.client, this.transport, this.addresses, this.links, this.requestTimeout,
-						this.viewChangeTimeout, this.layout, this.maxParked, this.heap, this.replica,
-						this.discovery.withGuards(guards));
-	}
 
 	/**
 	 * Return whether this process is a witness, which runs none of the application.

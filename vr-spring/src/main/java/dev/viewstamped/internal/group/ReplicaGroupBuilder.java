@@ -147,7 +147,7 @@ public final class ReplicaGroupBuilder {
 	public ReplicaGroup build() {
 		PayloadMapper mapper = new PayloadMapper(this.jsonCustomizers);
 		mapper.warmUp();
-		ReplicaGroup group = new ReplicaGroup(this.settings.withGuards(this.guards), mapper,
+		ReplicaGroup group = new ReplicaGroup(this.settings, mapper,
 				(options) -> guarded(options.withAdvice(options.advice().withCommands(this.commands))), this.validator,
 				this.observer, this.departure, this.timeShift, this.onFatalError);
 		try {

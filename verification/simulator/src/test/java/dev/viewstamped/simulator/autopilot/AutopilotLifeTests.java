@@ -16,6 +16,7 @@ import dev.viewstamped.internal.protocol.message.PrepareOk;
 import dev.viewstamped.internal.protocol.message.Propose;
 import dev.viewstamped.internal.protocol.model.Lifecycle;
 import dev.viewstamped.internal.protocol.replica.port.Condition;
+import dev.viewstamped.internal.protocol.replica.port.PolicySettings.OnStateLoss;
 import dev.viewstamped.simulator.network.PacketSimulator.Verdict;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -32,7 +33,7 @@ class AutopilotLifeTests extends FleetStories {
 
 	@Test
 	void twoInstancesFormAGroupAfterFifteenSeconds() {
-		this.fleet.template().formsSmallGroups = true;
+		this.fleet.template().minInstances = null;
 		this.fleet.run(0, (fleet) -> {
 			fleet.start();
 			fleet.later(10);
@@ -61,7 +62,7 @@ class AutopilotLifeTests extends FleetStories {
 
 	@Test
 	void smallGroupYieldsToAnOlderOneWithoutAQuorum() {
-		this.fleet.template().formsSmallGroups = true;
+		this.fleet.template().minInstances = null;
 		this.fleet.run(3, (fleet) -> {
 			Instance survivor = fleet.member(0);
 			fleet.member(1).kill();
@@ -79,7 +80,7 @@ class AutopilotLifeTests extends FleetStories {
 
 	@Test
 	void groupContinuesOnceTwoRestartedBackupsConsent() {
-		this.fleet.template().continuesOnStateLoss = true;
+		this.fleet.template().onStateLoss = OnStateLoss.CONTINUE;
 		this.fleet.run(4, (fleet) -> {
 			fleet.load(50);
 			fleet.later(2);
@@ -109,7 +110,7 @@ class AutopilotLifeTests extends FleetStories {
 
 	@Test
 	void installationsStayApartWhenAnAddressIsReused() {
-		this.fleet.template().formsSmallGroups = true;
+		this.fleet.template().minInstances = null;
 		this.fleet.run(3, (fleet) -> {
 
 			Instance crashed = fleet.member(2);
@@ -203,7 +204,7 @@ class AutopilotLifeTests extends FleetStories {
 
 	@Test
 	void stoppingSurvivorWaitsForThoseThatHaveConsented() {
-		this.fleet.template().continuesOnStateLoss = true;
+		this.fleet.template().onStateLoss = OnStateLoss.CONTINUE;
 		this.fleet.run(3, (fleet) -> {
 			fleet.later(3);
 			List<Instance> backups = List.of(fleet.member(1), fleet.member(2));
@@ -219,7 +220,7 @@ class AutopilotLifeTests extends FleetStories {
 
 	@Test
 	void failedLookupDoesNotEndTheWaitForAStartingInstance() {
-		this.fleet.template().formsSmallGroups = true;
+		this.fleet.template().minInstances = null;
 		this.fleet.run(1, (fleet) -> {
 			fleet.dns().setDown(true);
 			fleet.start();

@@ -8,6 +8,7 @@ import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 
+import dev.viewstamped.internal.protocol.replica.port.PolicySettings.OnStateLoss;
 import dev.viewstamped.simulator.SimulationFailure;
 import dev.viewstamped.simulator.autopilot.SimulatedArbiter.Mode;
 import dev.viewstamped.simulator.network.PacketOptions;
@@ -80,8 +81,8 @@ public final class AutopilotRun {
 	Set<String> run() {
 		boolean faulty = this.random.nextInt(5) > 0;
 		boolean inMemory = !this.fleet.options().durable();
-		this.template.formsSmallGroups = inMemory && this.random.nextBoolean();
-		this.template.continuesOnStateLoss = inMemory && this.random.nextBoolean();
+		this.template.minInstances = (inMemory && this.random.nextBoolean()) ? null : this.template.members;
+		this.template.onStateLoss = (inMemory && this.random.nextBoolean()) ? OnStateLoss.CONTINUE : OnStateLoss.WAIT;
 		SimulatedArbiter arbiter = this.template.arbiter;
 		if (arbiter != null || (inMemory && this.random.nextInt(4) > 0)) {
 			this.template.useDefaults();
@@ -117,7 +118,7 @@ public final class AutopilotRun {
 	}
 
 	private void form(boolean faulty) {
-		boolean small = this.template.formsSmallGroups && this.random.nextInt(10) == 0;
+		boolean small = this.template.policy().formsSmallGroups() && this.random.nextInt(10) == 0;
 		if (this.random.nextInt(4) == 0) {
 			this.fleet.note("SLOW_PROBES");
 			this.fleet.slowProbes(0, this.random.nextLong(SECOND, 8 * SECOND));

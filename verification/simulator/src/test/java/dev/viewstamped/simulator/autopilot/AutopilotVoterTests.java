@@ -5,6 +5,7 @@ import java.util.Objects;
 import java.util.UUID;
 import java.util.stream.Stream;
 
+import dev.viewstamped.internal.protocol.replica.port.PolicySettings.OnStateLoss;
 import dev.viewstamped.internal.protocol.replica.port.Role;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
@@ -36,7 +37,7 @@ class AutopilotVoterTests extends FleetStories {
 
 	@Test
 	void onlyInstanceOutlivesABrokenRollout() {
-		this.fleet.template().formsSmallGroups = true;
+		this.fleet.template().minInstances = null;
 		this.fleet.run(1, (fleet) -> {
 			fleet.load(50);
 			Instance broken = startBroken();
@@ -61,7 +62,7 @@ class AutopilotVoterTests extends FleetStories {
 
 	@Test
 	void lastEligibleInstanceHandsOverToAStartingOne() {
-		this.fleet.template().formsSmallGroups = true;
+		this.fleet.template().minInstances = null;
 		this.fleet.run(1, (fleet) -> {
 			startBroken();
 			fleet.later(5);
@@ -72,7 +73,7 @@ class AutopilotVoterTests extends FleetStories {
 
 	@Test
 	void lastEligibleInstanceWaitsForItsReplacementBesideABrokenOne() {
-		this.fleet.template().formsSmallGroups = true;
+		this.fleet.template().minInstances = null;
 		this.fleet.run(1, (fleet) -> {
 			startBroken();
 			fleet.later(5);
@@ -110,7 +111,7 @@ class AutopilotVoterTests extends FleetStories {
 	}
 
 	private static void continueBesideBrokenInstance(Fleet fleet, double restartSeconds) {
-		fleet.template().continuesOnStateLoss = true;
+		fleet.template().onStateLoss = OnStateLoss.CONTINUE;
 		fleet.run(3, (running) -> {
 			fleet.template().readyAfterNanos = Template.NEVER;
 			Instance broken = fleet.start();

@@ -29,6 +29,7 @@ import dev.viewstamped.internal.protocol.model.GroupAge;
 import dev.viewstamped.internal.protocol.model.Lifecycle;
 import dev.viewstamped.internal.protocol.model.Operation;
 import dev.viewstamped.internal.protocol.replica.port.Condition;
+import dev.viewstamped.internal.protocol.replica.port.PolicySettings.OnStateLoss;
 import dev.viewstamped.internal.protocol.replica.port.Status;
 import dev.viewstamped.simulator.network.Packet;
 import dev.viewstamped.simulator.network.PacketSimulator;
@@ -278,7 +279,7 @@ class AutopilotWaitTests extends DefaultSettingsStories {
 
 	@Test
 	void settingToWaitKeepsAFewInstancesFromReplacingAGroupThatTheyHaveSeen() {
-		this.fleet.template().continuesOnStateLoss = false;
+		this.fleet.template().onStateLoss = OnStateLoss.WAIT;
 		this.fleet.run(2, (fleet) -> {
 			Instance second = fleet.member(1);
 			Instance restarted = crashAndRestart(fleet.member(0));

@@ -19,7 +19,6 @@ import java.util.stream.Stream;
 import dev.viewstamped.GroupCondition.Code;
 import dev.viewstamped.ReadOptions.Consistency;
 import dev.viewstamped.internal.protocol.discovery.Discoverer;
-import dev.viewstamped.internal.protocol.discovery.DiscoveryOptions;
 import dev.viewstamped.internal.protocol.discovery.Probe;
 import dev.viewstamped.internal.protocol.message.Message;
 import dev.viewstamped.internal.protocol.model.Member;
@@ -116,7 +115,7 @@ final class Fleet {
 
 	Fleet(FleetOptions options, boolean printing) {
 		this.options = options;
-		this.template = new Template(options.members());
+		this.template = new Template(options);
 		this.random = new SplittableRandom(options.seed() ^ 0xF1EE7);
 		spreadOver(Zones.UNKNOWN);
 		this.log = new EventLog(this.time, printing);
@@ -192,9 +191,7 @@ final class Fleet {
 		ReplicaOptions settings = this.options.replicaOptions(this.template, this.zones.location(host));
 		Instance instance = new Instance(this, host,
 				this.time.clock(this.random.nextLong(1L << 40), this.random.nextLong(STEP_NANOS), 0),
-				new Discoverer(new DiscoveryOptions(this.template.members, this.template.firstRollout,
-						this.template.formsSmallGroups, this.template.continuesOnStateLoss && !this.options.durable()),
-						Objects.requireNonNull(settings.autopilot()), randomId()));
+				new Discoverer(settings.policy(), Objects.requireNonNull(settings.autopilot()), randomId()));
 		this.refusing.remove(host);
 		this.everyone = Stream.concat(this.everyone.stream(), Stream.of(instance)).toList();
 		updateRecords();

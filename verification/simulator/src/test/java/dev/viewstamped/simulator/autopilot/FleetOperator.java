@@ -67,7 +67,7 @@ final class FleetOperator {
 			this.fleet.note("STARTED_AGAIN");
 			instances.forEach(Instance::kill);
 			instances.forEach((it) -> this.fleet.startAt(it.host()));
-			while (!this.fleet.template().formsSmallGroups
+			while (!this.fleet.template().policy().formsSmallGroups()
 					&& this.fleet.instances().size() < this.fleet.template().members) {
 				this.fleet.start();
 			}

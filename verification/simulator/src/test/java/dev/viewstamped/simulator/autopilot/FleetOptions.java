@@ -69,7 +69,7 @@ record FleetOptions(long seed, int members, long replaceAfterNanos, boolean dura
 					2 * SECOND, true))
 			.withAutopilot(new AutopilotOptions(template.members, this.replaceAfterNanos, DRAIN_TIMEOUT_NANOS, location,
 					false, null, template.arbiter))
-			.withContinuationOnStateLoss(template.continuesOnStateLoss);
+			.withPolicy(template.policy());
 	}
 
 }

@@ -1,5 +1,9 @@
 package dev.viewstamped.simulator.autopilot;
 
+import dev.viewstamped.internal.protocol.replica.port.PolicySettings;
+import dev.viewstamped.internal.protocol.replica.port.PolicySettings.Bootstrap;
+import dev.viewstamped.internal.protocol.replica.port.PolicySettings.OnStateLoss;
+import dev.viewstamped.internal.protocol.replica.port.PolicySettings.Peers;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,12 +27,18 @@ final class Template {
 
 	String installation = INSTALLATION;
 
-	/** Whether {@code vr.discovery.min-instances} is left unset. */
-	boolean formsSmallGroups;
+	/**
+	 * The value of {@code vr.discovery.min-instances}, or {@code null} if it is unset.
+	 */
+	@Nullable Integer minInstances;
 
-	boolean continuesOnStateLoss;
+	OnStateLoss onStateLoss = OnStateLoss.WAIT;
 
-	boolean firstRollout;
+	Bootstrap bootstrap = Bootstrap.AUTO;
+
+	Peers peers = Peers.DISCOVERED;
+
+	private final boolean durable;
 
 	/** The arbiter of the instances, if they have one. */
 	@Nullable SimulatedArbiter arbiter;
@@ -39,20 +49,34 @@ final class Template {
 	/** Whether a proxy answers 403 between this instance and those without one. */
 	boolean behindProxy;
 
-	Template(int members) {
-		this.members = members;
+	Template(FleetOptions options) {
+		this.members = options.members();
+		this.minInstances = options.members();
+		this.durable = options.durable();
 	}
 
 	/**
 	 * Use the defaults of discovery in memory mode.
 	 */
 	void useDefaults() {
-		this.formsSmallGroups = true;
-		this.continuesOnStateLoss = true;
+		this.minInstances = null;
+		this.onStateLoss = OnStateLoss.CONTINUE;
 	}
 
 	boolean hasDefaults() {
-		return this.formsSmallGroups && this.continuesOnStateLoss;
+		return policy().formsSmallGroups() && policy().continues();
+	}
+
+	/**
+	 * Return the settings, which must be a combination that an application accepts.
+	 */
+	PolicySettings policy() {
+		PolicySettings policy = PolicySettings.resolve(this.peers, this.durable, this.bootstrap, this.onStateLoss,
+				this.minInstances, this.arbiter != null, false);
+		policy.conflict().ifPresent((conflict) -> {
+			throw new IllegalStateException(conflict.reason());
+		});
+		return policy;
 	}
 
 }

@@ -11,6 +11,7 @@ import java.util.SplittableRandom;
 import dev.viewstamped.internal.protocol.model.MemberKind;
 import dev.viewstamped.internal.protocol.replica.port.CheckpointOptions;
 import dev.viewstamped.internal.protocol.replica.port.Condition;
+import dev.viewstamped.internal.protocol.replica.port.PolicySettings;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaOptions;
 import dev.viewstamped.simulator.check.Progress;
 import dev.viewstamped.simulator.fault.FaultInjector;
@@ -123,7 +124,7 @@ public final class SimulatedWitnesses {
 				usual.intervalNanos(), usual.retainedEntries(), usual.retainedBytes(), this.options.maxLogBytes(),
 				usual.maxPageBytes(), usual.smallStateBytes(), usual.comparisonNanos());
 		return new ReplicaOptions(full.start(), full.timing(), full.limits(), bounded, full.upgrades(), full.advice(),
-				full.backup(), full.kind(), false, null)
+				full.backup(), full.kind(), PolicySettings.LISTED, null)
 			.withKind(kind);
 	}
 

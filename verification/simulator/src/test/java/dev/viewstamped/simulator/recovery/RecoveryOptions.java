@@ -9,6 +9,10 @@ import dev.viewstamped.internal.protocol.model.Configuration;
 import dev.viewstamped.internal.protocol.model.Member;
 import dev.viewstamped.internal.protocol.model.MemberKind;
 import dev.viewstamped.internal.protocol.replica.port.CheckpointOptions;
+import dev.viewstamped.internal.protocol.replica.port.PolicySettings;
+import dev.viewstamped.internal.protocol.replica.port.PolicySettings.Bootstrap;
+import dev.viewstamped.internal.protocol.replica.port.PolicySettings.OnStateLoss;
+import dev.viewstamped.internal.protocol.replica.port.PolicySettings.Peers;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaOptions;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaTiming;
 import dev.viewstamped.simulator.SimulatorOptions;
@@ -75,7 +79,8 @@ record RecoveryOptions(long seed, int size, boolean durable, boolean automatic, 
 				new CheckpointOptions(this.checkpointInterval, Long.MAX_VALUE, 0, 5, 1 << 20, 1 << 20, 2000,
 						(this.seed % 2 == 0) ? 0 : Long.MAX_VALUE, Long.MAX_VALUE))
 			.withKind((memberId == this.size - 1) ? this.lastKind : MemberKind.FULL)
-			.withContinuationOnStateLoss(this.automatic);
+			.withPolicy(PolicySettings.resolve(Peers.LISTED, this.durable, Bootstrap.AUTO,
+					this.automatic ? OnStateLoss.CONTINUE : null, null, false, false));
 	}
 
 }

@@ -16,6 +16,7 @@ import dev.viewstamped.internal.protocol.replica.port.AutopilotOptions;
 import dev.viewstamped.internal.protocol.replica.port.Condition;
 import dev.viewstamped.internal.protocol.replica.port.Condition.Discovering;
 import dev.viewstamped.internal.protocol.replica.port.Condition.Discovering.Reason;
+import dev.viewstamped.internal.protocol.replica.port.PolicySettings;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
 import org.jspecify.annotations.Nullable;
 
@@ -46,7 +47,7 @@ public final class Discoverer {
 
 	private static final int MAX_CALLERS = 32;
 
-	private final DiscoveryOptions options;
+	private final PolicySettings options;
 
 	private final AutopilotOptions autopilot;
 
@@ -118,12 +119,12 @@ public final class Discoverer {
 	/** How many rounds had a probe time out while no group was found. */
 	private int slowRounds;
 
-	public Discoverer(DiscoveryOptions options, AutopilotOptions autopilot, UUID processId) {
+	public Discoverer(PolicySettings options, AutopilotOptions autopilot, UUID processId) {
 		this.options = options;
 		this.processId = processId;
 		this.autopilot = autopilot;
 		this.known = new KnownReplicas(autopilot.drainTimeoutNanos());
-		this.firstGroup = new FirstGroup(options, autopilot.members());
+		this.firstGroup = new FirstGroup(options, autopilot.voters());
 	}
 
 	/**

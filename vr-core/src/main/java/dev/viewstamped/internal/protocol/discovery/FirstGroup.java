@@ -7,6 +7,7 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.UUID;
@@ -20,6 +21,7 @@ import dev.viewstamped.internal.protocol.model.Placement;
 import dev.viewstamped.internal.protocol.model.Spread;
 import dev.viewstamped.internal.protocol.replica.port.Condition.Discovering;
 import dev.viewstamped.internal.protocol.replica.port.Condition.Discovering.Reason;
+import dev.viewstamped.internal.protocol.replica.port.PolicySettings;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -45,7 +47,7 @@ final class FirstGroup {
 	 */
 	static final long REFUSAL_NANOS = 30_000_000_000L;
 
-	private final DiscoveryOptions options;
+	private final PolicySettings options;
 
 	private final int members;
 
@@ -59,9 +61,13 @@ final class FirstGroup {
 
 	private @Nullable UUID plan;
 
-	FirstGroup(DiscoveryOptions options, int members) {
+	FirstGroup(PolicySettings options, int members) {
 		this.members = members;
 		this.options = options;
+	}
+
+	private int minInstances() {
+		return Objects.requireNonNullElse(this.options.minInstances(), this.members);
 	}
 
 	@Nullable UUID plan() {
@@ -129,7 +135,7 @@ final class FirstGroup {
 		}
 		List<String> founders = (heir != null) ? List.of(heir.address()) : founders(participants.values());
 		UUID seen = UUID.nameUUIDFromBytes((round.answer() + " " + founders).getBytes(StandardCharsets.UTF_8));
-		boolean awaitsOthers = heir == null && participants.size() < this.options.minInstances() && !hasWaitedForOthers;
+		boolean awaitsOthers = heir == null && participants.size() < minInstances() && !hasWaitedForOthers;
 		this.plan = (this.stability.hasLasted(seen, nowNanos) && !awaitsOthers) ? seen : null;
 		if (awaitsOthers) {
 			return soon(Reason.AWAITING_OTHERS, founders);
@@ -179,7 +185,7 @@ final class FirstGroup {
 	 * readiness meanwhile only with {@code vr.bootstrap=first-rollout}.
 	 */
 	private Decision soon(Reason reason, List<String> subjects) {
-		return new Decision.Wait(new Discovering(this.options.firstRollout(), reason, subjects));
+		return new Decision.Wait(new Discovering(this.options.isFirstRollout(), reason, subjects));
 	}
 
 	/**
@@ -197,7 +203,7 @@ final class FirstGroup {
 		List<String> blocking = new ArrayList<>();
 		for (String address : round.answer()) {
 			ProbeResult result = round.result(address);
-			if (result instanceof ProbeResult.Unmarked it && !this.options.firstRollout()) {
+			if (result instanceof ProbeResult.Unmarked it && !this.options.isFirstRollout()) {
 				unmarked.add(address + " (HTTP status " + it.status() + ")");
 			}
 			else if (result instanceof ProbeResult.Unknown it && !vacant.contains(address)) {
@@ -245,13 +251,12 @@ final class FirstGroup {
 	 */
 	private @Nullable Discovering beforeForming(Round round, Map<String, ProbeResult.NoGroup> participants,
 			boolean hasSeenGroup, List<String> silent) {
-		if (participants.size() >= this.options.minInstances()) {
+		if (participants.size() >= minInstances()) {
 			return null;
 		}
 		if (!this.options.formsSmallGroups() || (hasSeenGroup && !this.options.continues())
 				|| round.answer().stream().anyMatch((it) -> round.result(it) instanceof ProbeResult.Unmarked)) {
-			return new Discovering(true, Reason.TOO_FEW, List.copyOf(participants.keySet()),
-					this.options.minInstances());
+			return new Discovering(true, Reason.TOO_FEW, List.copyOf(participants.keySet()), minInstances());
 		}
 		return silent.isEmpty() ? null : new Discovering(true, Reason.SILENT_REPLICAS, silent);
 	}

@@ -16,6 +16,7 @@ import dev.viewstamped.internal.protocol.replica.port.AutopilotOptions;
 import dev.viewstamped.internal.protocol.replica.port.Condition;
 import dev.viewstamped.internal.protocol.replica.port.Condition.Discovering;
 import dev.viewstamped.internal.protocol.replica.port.Condition.Discovering.Reason;
+import dev.viewstamped.internal.protocol.replica.port.PolicySettings;
 import dev.viewstamped.internal.protocol.replica.port.QuorumReport;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaStatistics;
@@ -218,8 +219,10 @@ class DiscovererTests {
 	}
 
 	private Discoverer discoverer() {
-		return new Discoverer(new DiscoveryOptions(3, this.firstRollout, false, this.continues),
-				new AutopilotOptions(3, 0, 0, "", false, null, null), new UUID(0, 1));
+		return new Discoverer(new PolicySettings(PolicySettings.Peers.DISCOVERED, false,
+				this.firstRollout ? PolicySettings.Bootstrap.FIRST_ROLLOUT : PolicySettings.Bootstrap.AUTO,
+				this.continues ? PolicySettings.OnStateLoss.CONTINUE : PolicySettings.OnStateLoss.WAIT, 3, false,
+				false), new AutopilotOptions(3, 0, 0, "", false, null, null), new UUID(0, 1));
 	}
 
 	private void start(String... addresses) {

@@ -10,9 +10,8 @@ public interface BootstrapGuard {
 
 	/**
 	 * Return whether this guard allows the replica to take part in bootstrapping a new,
-	 * empty group. May block for a few seconds. Without discovery, this is called once,
-	 * when the replica is created. With discovery, it is called whenever probing the
-	 * other instances has found no group.
+	 * empty group. May block for a few seconds. This is called once, when the replica is
+	 * created, and never with discovery.
 	 * @return {@code false} if a group already existed
 	 */
 	boolean mayBootstrap();

@@ -188,7 +188,7 @@ public final class NodeDescription {
 	}
 
 	private static JsonObject autopilot(AutopilotReport autopilot) {
-		return new JsonObject().with("members", autopilot.options().members())
+		return new JsonObject().with("members", autopilot.options().voters())
 			.with("replaceAfterMillis", TimeUnit.NANOSECONDS.toMillis(autopilot.options().replaceAfterNanos()))
 			.with("location", autopilot.options().location().isEmpty() ? null : autopilot.options().location())
 			.with("domainOfMajority", autopilot.domainOfMajority());

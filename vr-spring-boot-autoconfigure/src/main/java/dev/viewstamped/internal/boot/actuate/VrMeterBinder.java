@@ -86,7 +86,7 @@ public class VrMeterBinder implements MeterBinder {
 				(replica) -> replica.membership().standbys().size());
 		gauge(meters, "vr.members.absent", "Members that have not returned since a forced recovery",
 				(replica) -> replica.membership().recovery().ancestry().absent().size());
-		gauge(meters, "vr.members.missing", "Members that a group with discovery lacks for vr.discovery.members",
+		gauge(meters, "vr.members.missing", "Members that a group with discovery lacks for vr.discovery.voters",
 				(replica) -> inGroup(replica, missingMembers(replica)));
 		gauge(meters, "vr.recoveries",
 				"Recoveries that may have lost commands, among the 15 that have led to this group", (replica) -> {
@@ -113,7 +113,7 @@ public class VrMeterBinder implements MeterBinder {
 
 	private static int missingMembers(ReplicaReport replica) {
 		AutopilotReport autopilot = replica.membership().autopilot();
-		return (autopilot != null) ? Math.max(0, autopilot.options().members() - replica.configuration().size()) : 0;
+		return (autopilot != null) ? Math.max(0, autopilot.options().voters() - replica.configuration().size()) : 0;
 	}
 
 	private void bindWitnesses(Meters meters, MemberKind kind) {

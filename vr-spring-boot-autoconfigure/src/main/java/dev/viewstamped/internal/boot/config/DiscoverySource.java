@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.URI;
 import java.net.UnknownHostException;
-import java.util.List;
 import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -12,9 +11,9 @@ import java.util.regex.Pattern;
 import dev.viewstamped.autoconfigure.VrDiscovery;
 import dev.viewstamped.autoconfigure.VrProperties;
 import dev.viewstamped.internal.boot.address.MemberEntry;
-import dev.viewstamped.internal.protocol.discovery.DiscoveryOptions;
 import dev.viewstamped.internal.runtime.DiscoverySettings;
 import dev.viewstamped.internal.spi.StartupException;
+import dev.viewstamped.internal.spi.platform.Platform;
 import dev.viewstamped.internal.transport.DnsLookup;
 import org.jspecify.annotations.Nullable;
 
@@ -106,7 +105,7 @@ final class DiscoverySource {
 				? StringUtils.trimTrailingCharacter(this.dns.host(), '.') : null;
 	}
 
-	DiscoverySettings settings() {
+	DiscoverySettings settings(@Nullable Platform platform) {
 		if (this.dns != null && this.dns.port() <= 0) {
 			throw StartupException.ofProperty(DNS, this.dns.text(),
 					"the name has no port, and '" + port().property()
@@ -114,18 +113,10 @@ final class DiscoverySource {
 					"Set '" + port().property() + "', or use name:port. In a test with a random port, set '" + DNS
 							+ "=' to run a group of one.");
 		}
-		VrProperties.Discovery discovery = this.properties.discovery();
-		boolean inMemory = this.properties.storage().mode() == VrProperties.StorageMode.MEMORY;
-		DiscoveryOptions options = new DiscoveryOptions(
-				Objects.requireNonNullElse(discovery.minInstances(), discovery.members()),
-				this.properties.bootstrap() == VrProperties.Bootstrap.FIRST_ROLLOUT,
-				inMemory && discovery.minInstances() == null,
-				inMemory && this.properties.bootstrap() != VrProperties.Bootstrap.NEVER
-						&& this.properties.onStateLoss() != VrProperties.OnStateLoss.WAIT);
 		String address = this.properties.address();
 		return new DiscoverySettings(this::lookUp,
 				(address != null) ? MemberEntry.parse("vr.address", address, false).hostAndPort() : null, this::isOwn,
-				options, this.properties.onStateLoss() == VrProperties.OnStateLoss.CONTINUE, List.of());
+				platform);
 	}
 
 	private DnsLookup.Answer lookUp() throws IOException {

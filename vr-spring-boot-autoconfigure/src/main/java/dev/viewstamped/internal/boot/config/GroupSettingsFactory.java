@@ -22,6 +22,7 @@ import dev.viewstamped.internal.spi.StartupException;
 import dev.viewstamped.internal.spi.arbiter.Arbiter;
 import dev.viewstamped.internal.spi.boot.OnDeploymentCondition;
 import dev.viewstamped.internal.spi.boot.StatefulSetPod;
+import dev.viewstamped.internal.spi.platform.Platform;
 import dev.viewstamped.internal.transport.MemberAddresses;
 import dev.viewstamped.internal.transport.TransportSettings;
 import org.apache.commons.logging.Log;
@@ -74,14 +75,12 @@ public final class GroupSettingsFactory {
 		WebStack stack = WebStack.of(context);
 		DiscoverySource source = this.settings.fromProperties() ? DiscoverySource.find(this.properties,
 				this.environment, context.getBeanProvider(VrDiscovery.class).getIfAvailable()) : null;
-		ArbiterSource arbiter = new ArbiterSource(this.properties, context.getBeanProvider(Arbiter.class));
 		if (source == null) {
-			arbiter.checkWithoutDiscovery();
 			return create();
 		}
 		MemberAddresses addresses = this.settings.discoveredAddresses(source, stack);
 		if (this.properties.mode() == Mode.CLIENT) {
-			return settings(TransportSettings.NO_MEMBER, 0, addresses, null, source.settings());
+			return settings(TransportSettings.NO_MEMBER, 0, addresses, null, source.settings(null));
 		}
 		if (stack == WebStack.MOCK) {
 			logger.info("Discovery is off, because a test with a mock web environment has no port");
@@ -94,8 +93,10 @@ public final class GroupSettingsFactory {
 					"with discovery, any process that can reach an instance's port could join the group, and read and change all data",
 					SecretCheck.REMEDY);
 		}
-		return settings(TransportSettings.NO_MEMBER, 0, addresses,
-				replica(arbiter.addTo(this.settings.discoveringReplica(this.processId)), null), source.settings());
+		Platform platform = context.getBeanProvider(Platform.class).getIfAvailable();
+		ReplicaOptions options = this.settings.discoveringReplica(this.processId, platform != null,
+				context.getBeanProvider(Arbiter.class));
+		return settings(TransportSettings.NO_MEMBER, 0, addresses, replica(options, null), source.settings(platform));
 	}
 
 	/**

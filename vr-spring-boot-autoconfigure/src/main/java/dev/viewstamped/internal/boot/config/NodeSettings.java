@@ -14,7 +14,7 @@ import javax.net.ssl.SSLContext;
 
 import dev.viewstamped.autoconfigure.VrConnectionDetails;
 import dev.viewstamped.autoconfigure.VrProperties;
-import dev.viewstamped.autoconfigure.VrProperties.Bootstrap;
+import dev.viewstamped.autoconfigure.VrProperties.ArbiterType;
 import dev.viewstamped.autoconfigure.VrProperties.Mode;
 import dev.viewstamped.autoconfigure.VrProperties.StorageMode;
 import dev.viewstamped.autoconfigure.VrProperties.Witness.Keep;
@@ -32,6 +32,8 @@ import dev.viewstamped.internal.protocol.replica.port.AutopilotOptions;
 import dev.viewstamped.internal.protocol.replica.port.BackupSource;
 import dev.viewstamped.internal.protocol.replica.port.CheckpointOptions;
 import dev.viewstamped.internal.protocol.replica.port.OperatorCommands;
+import dev.viewstamped.internal.protocol.replica.port.PolicySettings;
+import dev.viewstamped.internal.protocol.replica.port.PolicySettings.Peers;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaLimits;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaOptions;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaTiming;
@@ -40,6 +42,7 @@ import dev.viewstamped.internal.runtime.HeapBudget;
 import dev.viewstamped.internal.runtime.JoinSettings;
 import dev.viewstamped.internal.runtime.StorageSettings;
 import dev.viewstamped.internal.spi.StartupException;
+import dev.viewstamped.internal.spi.arbiter.Arbiter;
 import dev.viewstamped.internal.storage.DurableOptions;
 import dev.viewstamped.internal.storage.FileDirectory;
 import dev.viewstamped.internal.transport.MemberAddresses;
@@ -49,6 +52,8 @@ import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.convert.DurationStyle;
 import org.springframework.boot.info.BuildProperties;
 import org.springframework.boot.ssl.SslBundles;
@@ -216,18 +221,49 @@ class NodeSettings {
 	/**
 	 * Return the options for a replica that has yet to discover its group and its
 	 * address.
+	 * @param arbiters the lazy bean of an integration, which only such a replica creates
 	 */
-	ReplicaOptions discoveringReplica(UUID processId) {
+	ReplicaOptions discoveringReplica(UUID processId, boolean hasPlatform, ObjectProvider<Arbiter> arbiters) {
 		VrProperties.Discovery discovery = this.properties.discovery();
-		boolean inMemory = this.properties.storage().mode() == VrProperties.StorageMode.MEMORY;
-		return replica(List.of(new Member(0, "")), 0, processId, this.properties.bootstrap() != Bootstrap.NEVER)
+		PolicySettings policy = policy(hasPlatform ? Peers.PLATFORM : Peers.DISCOVERED);
+		return replica(List.of(new Member(0, "")), 0, processId, false).withPolicy(policy)
 			.withBackup(backup())
-			.withAutopilot(new AutopilotOptions(discovery.members(), discovery.replaceAfter().toNanos(),
+			.withAutopilot(new AutopilotOptions(discovery.voters(), discovery.replaceAfter().toNanos(),
 					this.properties.drain().timeout().toNanos(),
-					Objects.requireNonNullElse(discovery.location(), "").strip(), false, null, null))
-			.withContinuationOnStateLoss((this.properties.onStateLoss() != null)
-					? this.properties.onStateLoss() == VrProperties.OnStateLoss.CONTINUE
-					: inMemory && this.properties.bootstrap() != Bootstrap.NEVER);
+					Objects.requireNonNullElse(discovery.location(), "").strip(), false, null,
+					policy.hasArbiter() ? arbiter(arbiters) : null));
+	}
+
+	private Arbiter arbiter(ObjectProvider<Arbiter> beans) {
+		Arbiter arbiter = beans.getIfAvailable();
+		if (arbiter == null) {
+			throw refusal("vr.discovery.arbiter", "the application lacks what this arbiter needs",
+					(this.properties.discovery().arbiter() == ArbiterType.JDBC)
+							? "Add 'spring-boot-starter-jdbc' and a DataSource."
+							: "Add 'io.fabric8:kubernetes-client', and run in a pod.");
+		}
+		return arbiter;
+	}
+
+	/**
+	 * Resolve the settings of the policy, and refuse a forbidden combination.
+	 */
+	private PolicySettings policy(Peers peers) {
+		VrProperties vr = this.properties;
+		PolicySettings policy = PolicySettings.resolve(peers, vr.storage().mode() == StorageMode.DURABLE,
+				PolicySettings.Bootstrap.valueOf(vr.bootstrap().name()),
+				(vr.onStateLoss() != null) ? PolicySettings.OnStateLoss.valueOf(vr.onStateLoss().name()) : null,
+				vr.discovery().minInstances(), vr.discovery().arbiter() != ArbiterType.NONE,
+				vr.groups().number() > 0 || vr.embedded().groups() > 1);
+		policy.conflict().ifPresent((conflict) -> {
+			throw refusal(conflict.property(), conflict.reason(), conflict.action());
+		});
+		return policy;
+	}
+
+	private StartupException refusal(String property, String reason, String action) {
+		String value = Binder.get(this.environment).bind(property, String.class).orElse(null);
+		return StartupException.ofProperty(property, value, reason, action);
 	}
 
 	JoinSettings join() {
@@ -246,7 +282,7 @@ class NodeSettings {
 	 * @return options whose configuration contains only this process
 	 */
 	ReplicaOptions newReplica(String address, UUID processId) {
-		return replica(List.of(new Member(0, address)), 0, processId, false);
+		return replica(List.of(new Member(0, address)), 0, processId, false).withPolicy(policy(Peers.LISTED));
 	}
 
 	ReplicaOptions replica(List<MemberEntry> entries, int memberId, UUID processId) {
@@ -254,8 +290,8 @@ class NodeSettings {
 		for (MemberEntry entry : entries) {
 			members.add(new Member(members.size(), entry.hostAndPort()));
 		}
-		return replica(members, memberId, processId, this.properties.bootstrap() != Bootstrap.NEVER)
-			.withBackup(backup());
+		PolicySettings policy = policy(this.properties.members().isEmpty() ? Peers.NONE : Peers.LISTED);
+		return replica(members, memberId, processId, policy.mayBootstrap()).withPolicy(policy).withBackup(backup());
 	}
 
 	MemberKind kind() {
@@ -285,8 +321,7 @@ class NodeSettings {
 			.withUpgrades(upgrades())
 			.withAdvice(new Advice("Start a replica there with vr.join=%s", "POST /actuator/vr/upgrade",
 					OperatorCommands.GENERIC))
-			.withKind(kind())
-			.withContinuationOnStateLoss(this.properties.onStateLoss() == VrProperties.OnStateLoss.CONTINUE);
+			.withKind(kind());
 	}
 
 	private long stateQuotaBytes() {

@@ -126,8 +126,8 @@ public final class VrPropertiesCheck {
 	}
 
 	private static void checkDiscovery(VrProperties.Discovery discovery) {
-		if (!List.of(3, 5, 7).contains(discovery.members())) {
-			throw StartupException.ofProperty("vr.discovery.members", discovery.members(),
+		if (!List.of(3, 5, 7).contains(discovery.voters())) {
+			throw StartupException.ofProperty("vr.discovery.voters", discovery.voters(),
 					"the number of instances that vote must be 3, 5 or 7",
 					"Use one of these. To start with fewer instances, set 'vr.discovery.min-instances'.");
 		}
@@ -164,12 +164,6 @@ public final class VrPropertiesCheck {
 			throw StartupException.ofProperty("vr.groups.first", first,
 					"'vr.groups.number' is 0, so this replica would belong to group 0 itself",
 					"Set 'vr.groups.number' to the number of this group, or remove 'vr.groups.first' in group 0.");
-		}
-		if (this.properties.onStateLoss() == VrProperties.OnStateLoss.CONTINUE
-				&& (groups.number() > 0 || this.properties.embedded().groups() > 1)) {
-			throw StartupException.ofProperty("vr.on-state-loss", "continue",
-					"the application has several groups, and one of them cannot continue by itself, because it may hold half of a transaction",
-					"Remove the property in all groups, and schedule backups with 'vr.backup.directory'.");
 		}
 		DataSize commandSize = this.properties.limits().commandSize();
 		if (groups.number() > 0 && commandSize.compareTo(MIN_COMMAND_SIZE_OF_GROUPS) < 0) {

@@ -107,7 +107,7 @@ record MembershipPolicy(AutopilotOptions options, ReplicaTiming timing, List<Obs
 			return Optional.empty();
 		}
 		List<Observed> promoted = new ArrayList<>();
-		for (int size = this.members.size(); size < this.options.members(); size++) {
+		for (int size = this.members.size(); size < this.options.voters(); size++) {
 			best(after(null, promoted), this::mayVote).ifPresent(promoted::add);
 		}
 		return promoted.isEmpty() ? Optional.empty() : change(Reason.TOO_FEW, null, promoted);
@@ -156,7 +156,7 @@ record MembershipPolicy(AutopilotOptions options, ReplicaTiming timing, List<Obs
 		if (this.members.stream().anyMatch(Observed::isStopping)) {
 			return Optional.empty();
 		}
-		if (this.members.size() > this.options.members()) {
+		if (this.members.size() > this.options.voters()) {
 			// Demote the member whose removal leaves the best set of voters. On a tie,
 			// pick the oldest, which a rollout replaces anyway
 			return first(this.members.stream(), (member) -> after(member, List.of()))

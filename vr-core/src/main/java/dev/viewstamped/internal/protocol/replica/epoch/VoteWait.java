@@ -37,7 +37,7 @@ final class VoteWait {
 		if (this.sinceNanos == Peer.NEVER && this.failureDetector.lifecycle(this.state.self()) != Lifecycle.STARTING) {
 			this.sinceNanos = this.state.nowNanos();
 		}
-		boolean due = this.state.isStandby() && this.failureDetector.reachable() < options.members();
+		boolean due = this.state.isStandby() && this.failureDetector.reachable() < options.voters();
 		this.over = !due || (this.sinceNanos != Peer.NEVER && this.state.nowNanos() - this.sinceNanos >= MAX_NANOS);
 	}
 

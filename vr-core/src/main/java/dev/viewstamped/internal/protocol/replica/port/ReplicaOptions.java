@@ -18,14 +18,13 @@ import org.jspecify.annotations.Nullable;
  * @param backup the backup that a new group starts from, or {@code null} if it starts
  * empty
  * @param kind whether the replica is a full member or a witness
- * @param continuesOnStateLoss whether the replica forces a recovery by itself once it has
- * proof that the majority is lost
+ * @param policy whether a group may form, and continue after a lost majority
  * @param autopilot how the group manages its own members, or {@code null} if an operator
  * does
  */
 public record ReplicaOptions(StartOptions start, ReplicaTiming timing, ReplicaLimits limits,
 		CheckpointOptions checkpoints, UpgradeOptions upgrades, Advice advice, @Nullable BackupSource backup,
-		MemberKind kind, boolean continuesOnStateLoss, @Nullable AutopilotOptions autopilot) {
+		MemberKind kind, PolicySettings policy, @Nullable AutopilotOptions autopilot) {
 
 	/**
 	 * Uncommitted entries get a quarter of the log's memory, which leaves the rest for
@@ -55,42 +54,42 @@ public record ReplicaOptions(StartOptions start, ReplicaTiming timing, ReplicaLi
 	public ReplicaOptions(int memberId, UUID processId, Configuration configuration, boolean mayBootstrap,
 			ReplicaTiming timing, ReplicaLimits limits, CheckpointOptions checkpoints) {
 		this(new StartOptions(memberId, processId, configuration, mayBootstrap), timing, limits, checkpoints,
-				UpgradeOptions.OLDEST, Advice.GENERIC, null, MemberKind.FULL, false, null);
+				UpgradeOptions.OLDEST, Advice.GENERIC, null, MemberKind.FULL, PolicySettings.LISTED, null);
 	}
 
 	public ReplicaOptions withStart(StartOptions newStart) {
 		return new ReplicaOptions(newStart, this.timing, this.limits, this.checkpoints, this.upgrades, this.advice,
-				this.backup, this.kind, this.continuesOnStateLoss, this.autopilot);
+				this.backup, this.kind, this.policy, this.autopilot);
 	}
 
 	public ReplicaOptions withUpgrades(UpgradeOptions newUpgrades) {
 		return new ReplicaOptions(this.start, this.timing, this.limits, this.checkpoints, newUpgrades, this.advice,
-				this.backup, this.kind, this.continuesOnStateLoss, this.autopilot);
+				this.backup, this.kind, this.policy, this.autopilot);
 	}
 
 	public ReplicaOptions withAdvice(Advice newAdvice) {
 		return new ReplicaOptions(this.start, this.timing, this.limits, this.checkpoints, this.upgrades, newAdvice,
-				this.backup, this.kind, this.continuesOnStateLoss, this.autopilot);
+				this.backup, this.kind, this.policy, this.autopilot);
 	}
 
 	public ReplicaOptions withBackup(@Nullable BackupSource source) {
 		return new ReplicaOptions(this.start, this.timing, this.limits, this.checkpoints, this.upgrades, this.advice,
-				source, this.kind, this.continuesOnStateLoss, this.autopilot);
+				source, this.kind, this.policy, this.autopilot);
 	}
 
 	public ReplicaOptions withKind(MemberKind newKind) {
 		return new ReplicaOptions(this.start, this.timing, this.limits, this.checkpoints, this.upgrades, this.advice,
-				this.backup, newKind, this.continuesOnStateLoss, this.autopilot);
+				this.backup, newKind, this.policy, this.autopilot);
 	}
 
-	public ReplicaOptions withContinuationOnStateLoss(boolean continues) {
+	public ReplicaOptions withPolicy(PolicySettings newPolicy) {
 		return new ReplicaOptions(this.start, this.timing, this.limits, this.checkpoints, this.upgrades, this.advice,
-				this.backup, this.kind, continues, this.autopilot);
+				this.backup, this.kind, newPolicy, this.autopilot);
 	}
 
 	public ReplicaOptions withAutopilot(@Nullable AutopilotOptions newAutopilot) {
 		return new ReplicaOptions(this.start, this.timing, this.limits, this.checkpoints, this.upgrades, this.advice,
-				this.backup, this.kind, this.continuesOnStateLoss, newAutopilot);
+				this.backup, this.kind, this.policy, newAutopilot);
 	}
 
 	/**

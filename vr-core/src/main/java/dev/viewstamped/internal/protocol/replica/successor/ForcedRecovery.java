@@ -299,7 +299,7 @@ public final class ForcedRecovery {
 	}
 
 	private void tickAutomatic() {
-		if (!this.state.options().continuesOnStateLoss()) {
+		if (!this.state.options().policy().continues()) {
 			return;
 		}
 		if (this.retained == null && !triesAutomatically()) {
@@ -461,8 +461,7 @@ public final class ForcedRecovery {
 		// is no quorum. The latter can be checked only in normal or view-change status
 		boolean stalled = !this.vanished.isEmpty()
 				|| (this.state.status().hasLog() && !this.failureDetector.quorum().hasQuorum());
-		return this.state.options().continuesOnStateLoss() && stalled && this.voter.hasState()
-				&& !this.voter.isLeaving();
+		return this.state.options().policy().continues() && stalled && this.voter.hasState() && !this.voter.isLeaving();
 	}
 
 	public void on(SuccessorVote vote) {

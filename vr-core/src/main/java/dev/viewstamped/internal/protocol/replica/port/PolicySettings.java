@@ -1,0 +1,150 @@
+package dev.viewstamped.internal.protocol.replica.port;
+
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The settings that decide whether a group may form, and whether it may continue after it
+ * has lost its majority. Defaults are resolved here, for Spring and the simulator alike,
+ * so no rule can tell a default from the same value written out.
+ *
+ * @param peers how the process finds the other replicas
+ * @param durable whether the replica keeps its state on disk
+ * @param bootstrap the value of {@code vr.bootstrap}
+ * @param onStateLoss the value of {@code vr.on-state-loss}
+ * @param minInstances the value of {@code vr.discovery.min-instances}, which has no
+ * default
+ * @param hasArbiter whether {@code vr.discovery.arbiter} names an arbiter
+ * @param severalGroups whether the state is known to be divided among several groups
+ */
+public record PolicySettings(Peers peers, boolean durable, Bootstrap bootstrap, OnStateLoss onStateLoss,
+		@Nullable Integer minInstances, boolean hasArbiter, boolean severalGroups) {
+
+	/** The defaults of a group whose members are configured. */
+	public static final PolicySettings LISTED = resolve(Peers.LISTED, false, Bootstrap.AUTO, null, null, false, false);
+
+	private static final String ARBITER = "vr.discovery.arbiter";
+
+	private static final String ON_STATE_LOSS = "vr.on-state-loss";
+
+	/** The forbidden combinations. */
+	private static final List<Conflict> CONFLICTS = List.of(
+			new Conflict(ARBITER, (it) -> it.hasArbiter && it.peers == Peers.LISTED, "an arbiter needs discovery",
+					"Set 'vr.discovery.dns' instead of a list of addresses."),
+			new Conflict(ARBITER, (it) -> it.hasArbiter && it.peers.areDiscovered() && it.durable,
+					"an arbiter works only in memory mode",
+					"Run three instances without an arbiter, or set 'vr.storage.mode=memory'."),
+			new Conflict(ARBITER, (it) -> it.hasArbiter && it.peers.areDiscovered() && !it.continues(),
+					"the settings forbid a group to continue without an operator",
+					"Remove 'vr.on-state-loss=wait' and 'vr.bootstrap=never'."),
+			new Conflict(ON_STATE_LOSS, (it) -> it.continues() && it.severalGroups,
+					"the application has several groups, and one of them cannot continue by itself, because it may hold half of a transaction",
+					"Remove the property in all groups, and schedule backups with 'vr.backup.directory'."),
+			new Conflict(ON_STATE_LOSS, (it) -> it.continues() && it.peers.areDiscovered() && !it.mayBootstrap(),
+					"with discovery, continuing includes forming a new group, which 'vr.bootstrap=never' forbids",
+					"Remove 'vr.on-state-loss' to wait for an operator, or remove 'vr.bootstrap=never'."),
+			new Conflict(ON_STATE_LOSS, (it) -> it.continues() && it.peers.areDiscovered() && it.durable,
+					"with discovery and 'vr.storage.mode=durable', neither an empty instance nor a deleted pod proves that a member's directory is lost",
+					"Remove 'vr.on-state-loss'. If most directories are lost, force a recovery at a survivor."),
+			new Conflict(ON_STATE_LOSS,
+					(it) -> it.acceptsProof() && (it.peers == Peers.LISTED || it.peers == Peers.DISCOVERED),
+					"the proof that an instance is gone needs discovery with the Kubernetes API",
+					"Set 'vr.discovery.dns' and 'vr.kubernetes.bootstrap-marker', and leave 'vr.kubernetes.enabled' on. Otherwise, use 'continue'."));
+
+	/**
+	 * Create settings from the configured values, without checking for a
+	 * {@link #conflict()}.
+	 * @param onStateLoss the configured value, or {@code null} for the default
+	 */
+	public static PolicySettings resolve(Peers peers, boolean durable, Bootstrap bootstrap,
+			@Nullable OnStateLoss onStateLoss, @Nullable Integer minInstances, boolean hasArbiter,
+			boolean severalGroups) {
+		OnStateLoss byDefault = (peers.areDiscovered() && !durable && bootstrap != Bootstrap.NEVER)
+				? OnStateLoss.CONTINUE : OnStateLoss.WAIT;
+		return new PolicySettings(peers, durable, bootstrap, Objects.requireNonNullElse(onStateLoss, byDefault),
+				minInstances, hasArbiter, severalGroups);
+	}
+
+	public Optional<Conflict> conflict() {
+		return CONFLICTS.stream().filter((conflict) -> conflict.applies().test(this)).findFirst();
+	}
+
+	public boolean mayBootstrap() {
+		return this.bootstrap != Bootstrap.NEVER;
+	}
+
+	/**
+	 * Return whether the operator has confirmed that unrecognized answers to probes come
+	 * from a release without this library.
+	 */
+	public boolean isFirstRollout() {
+		return this.bootstrap == Bootstrap.FIRST_ROLLOUT;
+	}
+
+	/**
+	 * Return whether a group that has lost its majority continues without an operator:
+	 * with a survivor's state or, with discovery, even empty.
+	 */
+	public boolean continues() {
+		return this.onStateLoss != OnStateLoss.WAIT;
+	}
+
+	/**
+	 * Return whether an {@link InstanceInventory} can replace a replica's consent.
+	 */
+	public boolean acceptsProof() {
+		return this.onStateLoss == OnStateLoss.CONTINUE_WITH_PROOF;
+	}
+
+	/**
+	 * Return whether fewer instances than the voters form a group if there seem to be no
+	 * others. That group is provisional: it yields to any older one.
+	 */
+	public boolean formsSmallGroups() {
+		return !this.durable && this.minInstances == null;
+	}
+
+	/** How a process finds the other replicas. */
+	public enum Peers {
+
+		/** It has none, as in a test, and ignores the settings of discovery. */
+		NONE,
+
+		/** From {@code vr.members} or {@code vr.join}. */
+		LISTED,
+
+		/** From DNS or a {@code VrDiscovery} bean. */
+		DISCOVERED,
+
+		/** From DNS, and from a platform that lists all instances and keeps a marker. */
+		PLATFORM;
+
+		boolean areDiscovered() {
+			return this == DISCOVERED || this == PLATFORM;
+		}
+
+	}
+
+	/** The values of {@code vr.bootstrap}. */
+	public enum Bootstrap {
+
+		AUTO, FIRST_ROLLOUT, NEVER
+
+	}
+
+	/** The values of {@code vr.on-state-loss}. */
+	public enum OnStateLoss {
+
+		WAIT, CONTINUE, CONTINUE_WITH_PROOF
+
+	}
+
+	/** A forbidden combination, with the property to blame and the text for the user. */
+	public record Conflict(String property, Predicate<PolicySettings> applies, String reason, String action) {
+	}
+
+}
