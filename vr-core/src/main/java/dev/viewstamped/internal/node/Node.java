@@ -1,17 +1,29 @@
 package dev.viewstamped.internal.node;
 
-import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
-import java.util.stream.Stream;
 
+import dev.viewstamped.internal.node.NodeState.Active;
+import dev.viewstamped.internal.node.NodeState.AwaitingRepair;
+import dev.viewstamped.internal.node.NodeState.Created;
+import dev.viewstamped.internal.node.NodeState.Discovering;
+import dev.viewstamped.internal.node.NodeState.Joining;
+import dev.viewstamped.internal.node.NodeState.Removed;
+import dev.viewstamped.internal.node.NodeState.Repairable;
+import dev.viewstamped.internal.node.NodeState.Running;
+import dev.viewstamped.internal.node.NodeState.Stopped;
+import dev.viewstamped.internal.node.NodeState.Suspended;
+import dev.viewstamped.internal.node.NodeState.WithReplica;
 import dev.viewstamped.internal.protocol.client.Joiner;
+import dev.viewstamped.internal.protocol.discovery.Action;
 import dev.viewstamped.internal.protocol.discovery.Decision;
-import dev.viewstamped.internal.protocol.discovery.Discoverer;
+import dev.viewstamped.internal.protocol.discovery.Findings;
+import dev.viewstamped.internal.protocol.discovery.LocalState;
 import dev.viewstamped.internal.protocol.discovery.Round;
 import dev.viewstamped.internal.protocol.message.ClientMessage;
 import dev.viewstamped.internal.protocol.model.Configuration;
@@ -20,94 +32,44 @@ import dev.viewstamped.internal.protocol.model.Lifecycle;
 import dev.viewstamped.internal.protocol.model.Member;
 import dev.viewstamped.internal.protocol.replica.Replica;
 import dev.viewstamped.internal.protocol.replica.port.Condition;
-import dev.viewstamped.internal.protocol.replica.port.Condition.Recovering.Phase;
 import dev.viewstamped.internal.protocol.replica.port.Ending;
-import dev.viewstamped.internal.protocol.replica.port.PersistentState;
+import dev.viewstamped.internal.protocol.replica.port.PolicyTiming;
 import dev.viewstamped.internal.protocol.replica.port.RecoveryOutcome;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaOptions;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
-import dev.viewstamped.internal.protocol.replica.port.StartOptions;
 import dev.viewstamped.internal.protocol.replica.port.Status;
-import dev.viewstamped.internal.protocol.replica.port.StoredState;
 import dev.viewstamped.internal.protocol.replica.port.Time;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The state machine of a process that runs a replica. It finds and joins a group, and
- * runs one incarnation after the other. The first resumes from the state that an earlier
- * process has left, and each {@link Transition} starts another. Not in the paper, which
- * leaves this to an operator.
+ * runs one incarnation after the other. {@link NodeState} lists its states and
+ * transitions. Not in the paper, which leaves this to an operator.
  * <p>
  * It is deterministic and not thread-safe. Its host passes input to the
  * {@link #replica()}, and calls {@link #proceed()} after each.
  */
 public final class Node {
 
-	/**
-	 * How long a suspended replica, which has yielded to another group, delays its
-	 * shutdown. It sends no pings, so the other instances need this time to learn of the
-	 * shutdown from their discovery probes.
-	 */
-	private static final long SUSPENDED_DRAIN_NANOS = 8_000_000_000L;
-
 	/** The member ID of a process that has none. */
 	public static final int NO_MEMBER = -1;
 
 	private final NodeHost host;
 
-	private final NodeStorage storage;
+	private final Incarnations incarnations;
 
 	private final boolean mayJoin;
 
-	private final @Nullable Discoverer discoverer;
+	private final @Nullable NodeDiscovery discovery;
 
 	private final Time time;
 
 	private final RandomGenerator random;
 
-	private State state = State.DISCOVERING;
-
-	private ReplicaOptions options;
-
-	private int memberId;
-
-	private Lifecycle lifecycle = Lifecycle.STARTING;
-
-	/**
-	 * Whether this process completed a forced recovery while it was shutting down. It
-	 * then waits for other instances to join the new group and fetch the state.
-	 */
-	private boolean expectsOthers;
-
-	private Condition.Discovering discovering = Condition.Discovering.STARTED;
-
-	private @Nullable Joiner joiner;
-
-	private @Nullable Replica replica;
+	private NodeState state = new Created();
 
 	/** Whether the current incarnation has ever served as a member. */
 	private boolean hasServed;
-
-	/**
-	 * The state of an earlier incarnation, kept in memory in case no other replica has
-	 * state. It is dropped once a later incarnation reaches normal status.
-	 */
-	private Replica.@Nullable Retained retained;
-
-	/** When the application announced its stop. */
-	private long stoppingNanos;
-
-	/**
-	 * A second failure that occurred while the stopped replica was waiting for an
-	 * operator's repair. If it is set, a repair is no longer possible.
-	 */
-	private @Nullable Condition failure;
-
-	/**
-	 * The configuration that no longer lists this replica. Set only if the settings do
-	 * not allow the process to join again.
-	 */
-	private @Nullable Configuration removedFrom;
 
 	/**
 	 * Create a node that has not been started.
@@ -116,17 +78,14 @@ public final class Node {
 	 * @param memberId the configured member ID, or {@link #NO_MEMBER} if the process may
 	 * join, and the disk or the group supplies it
 	 * @param mayJoin whether the process asks a group that does not list it for admission
-	 * @param discoverer finds the group, or {@code null} if its addresses are configured
+	 * @param discovery finds the group, or {@code null} if its addresses are configured
 	 * @param random the source of process IDs
 	 */
-	public Node(ReplicaOptions options, int memberId, boolean mayJoin, @Nullable Discoverer discoverer,
+	public Node(ReplicaOptions options, int memberId, boolean mayJoin, @Nullable NodeDiscovery discovery,
 			NodeStorage storage, NodeHost host, Time time, RandomGenerator random) {
-
-		this.options = options;
-		this.memberId = memberId;
+		this.incarnations = new Incarnations(options, memberId, storage, host, random);
 		this.mayJoin = mayJoin;
-		this.discoverer = discoverer;
-		this.storage = storage;
+		this.discovery = discovery;
 		this.host = host;
 		this.time = time;
 		this.random = random;
@@ -137,63 +96,11 @@ public final class Node {
 	 * none, look for the group.
 	 */
 	public void start() {
-		if (this.memberId != NO_MEMBER) {
-			run(this.options.start(), Replica::start);
-		}
-		else if (!resume()) {
-			this.storage.close();
-			locate(this.options.start().processId());
-		}
+		Replica first = this.incarnations.startFirst(this.discovery);
+		enter((first != null) ? new Running(first) : locating(this.incarnations.options().start().processId()));
 	}
 
-	private boolean resume() {
-		int former = this.storage.formerMember();
-		if (former == NO_MEMBER) {
-			return false;
-		}
-		if (this.discoverer != null) {
-			this.discoverer.onState();
-		}
-		StoredState stored = this.storage.current().readAhead();
-		if (stored == null) {
-			// The state on disk is unreadable. With discovery, try to salvage it. Without
-			// discovery, return false so that the process joins through the configured
-			// addresses
-			return this.discoverer != null && resumeDamaged(former, this.discoverer);
-		}
-		if (!canResumeAs(former, stored.persistentState())) {
-			return false;
-		}
-		runAmong(stored.persistentState().configuration(), former, this.options.start().processId(), false);
-		return true;
-	}
-
-	/**
-	 * Start a replica without state under the member ID of a damaged disk, so that a
-	 * forced recovery can salvage that disk. It starts in the first epoch, like a
-	 * configured member, and learns of any later epoch from the others.
-	 */
-	private boolean resumeDamaged(int former, Discoverer decider) {
-		StoredState remains = this.options.kind().isWitness() ? null : this.storage.current().salvage();
-		if (remains == null || !canResumeAs(former, remains.persistentState())) {
-			return false;
-		}
-		decider.onDamagedDisk();
-		runAmong(new Configuration(0, remains.persistentState().configuration().members()), former,
-				this.options.start().processId(), false);
-		return true;
-	}
-
-	private boolean canResumeAs(int id, PersistentState stored) {
-		Member member = stored.configuration().member(id);
-		if (member != null && this.discoverer != null && !this.host.adoptAddress(member.address())) {
-			this.discoverer.onMoved(stored.groupId(), member.address());
-			return false;
-		}
-		return member != null;
-	}
-
-	public State state() {
+	public NodeState state() {
 		return this.state;
 	}
 
@@ -202,106 +109,89 @@ public final class Node {
 	 * node discovers or joins.
 	 */
 	public @Nullable Replica replica() {
-		return this.replica;
+		return this.incarnations.current();
 	}
 
 	public ReplicaReport report() {
-		if (this.replica == null) {
-			return ReplicaReports.notJoined(this.host.address(),
-					(this.joiner != null) ? this.joiner.waitingFor() : this.discovering, this.options);
-		}
-		ReplicaReport report = this.replica.report();
-		if (this.failure != null) {
-			return report.outOfGroup(Status.STOPPED, 1, this.failure);
-		}
-		return (this.removedFrom != null && report.status() != Status.STOPPED) ? report.outOfGroup(Status.RETIRED,
-				report.quorum().reachable(), new Condition.NotAMember(this.host.address(), this.removedFrom)) : report;
-	}
-
-	/**
-	 * Return whether the group has moved on without this process, which cannot join again
-	 * by itself.
-	 */
-	public boolean isRemoved() {
-		return this.removedFrom != null;
+		return this.state.report(this.host.address(), this.incarnations.options());
 	}
 
 	/**
 	 * Run the timers. Call this every few milliseconds, unless the replica is idle.
 	 */
 	public void tick() {
-		if (this.replica != null) {
-			this.replica.tick();
+		if (this.state instanceof WithReplica it) {
+			it.replica().tick();
 		}
-		else if (this.joiner != null) {
-			this.joiner.tick();
+		else if (this.state instanceof Joining it) {
+			it.joiner().tick();
 		}
 	}
 
 	public void onReply(int target, ClientMessage message) {
-		if (this.joiner != null) {
-			this.joiner.onMessage(target, message);
+		if (this.state instanceof Joining it) {
+			it.joiner().onMessage(target, message);
 		}
 	}
 
 	/**
-	 * Handle a finished round of discovery.
-	 * @param mayBootstrap whether the settings and the platform (such as a Kubernetes
-	 * ConfigMap) allow forming a new group
+	 * Start a round of discovery with the result of its lookup.
+	 * @param name the fully qualified name that was resolved, or an empty string
+	 * @return the addresses to probe
 	 */
-	public void onRound(Round round, boolean mayBootstrap) {
-		Discoverer decider = Objects.requireNonNull(this.discoverer);
-		if (this.lifecycle.isStopping()) {
-			// A stopping instance neither forms nor joins a group
-			if (!this.expectsOthers && !decider.mayHaveStartingInstance(round)) {
-				announce(Lifecycle.STOPPING_LAST);
-			}
-			if (isSuspended() && this.time.monotonicNanos() - this.stoppingNanos > SUSPENDED_DRAIN_NANOS) {
-				stop(Objects.requireNonNull(report().condition()));
-			}
-		}
-		else if (this.state != State.STOPPED) {
-			decider.onVoters((this.replica != null) ? this.replica.recoveryVoters() : List.of());
-			follow(decider.decide(round, (this.replica != null) ? report() : null, mayBootstrap,
-					this.time.monotonicNanos()));
-		}
-		if (this.replica != null) {
-			boolean current = !this.lifecycle.isStopping();
-			this.replica.onDiscovered(current ? decider.findings().vanished() : Set.of(),
-					current ? decider.findings().ahead() : List.of());
-		}
+	public Set<String> onLookup(String name, List<String> answer) {
+		return discovery().startRound(name, answer, this.state);
 	}
 
-	public void follow(@Nullable Decision decision) {
-		if (decision instanceof Decision.Yield it) {
+	/**
+	 * Finish a round of discovery, and carry out its decision.
+	 */
+	public Decision onRound(Round round) {
+		if (this.state instanceof Stopped) {
+			return new Decision(Decision.Rule.STAY_STOPPED, new Action.CarryOn());
+		}
+		long nowNanos = this.time.monotonicNanos();
+		Decision decision = discovery().finishRound(round, this.state, nowNanos);
+		follow(decision.action());
+		LocalState.Shutdown shutdown = discovery().shutdown();
+		if (this.state instanceof Suspended && shutdown != null
+				&& nowNanos - shutdown.sinceNanos() > PolicyTiming.SUSPENDED_DRAIN_NANOS) {
+			stop(Objects.requireNonNull(report().condition()));
+		}
+		if (this.state instanceof WithReplica it) {
+			Findings findings = (shutdown == null) ? findings() : Findings.NONE;
+			it.replica().onDiscovered(findings.vanished(), findings.ahead());
+		}
+		return decision;
+	}
+
+	public void follow(Action action) {
+		if (action instanceof Action.StopLast) {
+			this.incarnations.announce(Lifecycle.STOPPING_LAST);
+		}
+		else if (action instanceof Action.Yield it) {
 			yieldTo(it.condition());
 		}
-		else if (decision instanceof Decision.Resume && isSuspended()) {
-			Objects.requireNonNull(this.replica).resume();
+		else if (action instanceof Action.Resume && this.state instanceof Suspended it) {
+			it.replica().resume();
 			this.host.resetConnections();
-			enter(State.RUNNING);
+			enter(new Running(it.replica()));
 		}
-		else if (decision instanceof Decision.Continue) {
-			continueGroup(true, (outcome) -> {
+		else if (action instanceof Action.Wait it) {
+			leave(Transition.REDIRECTED);
+			enterOrUpdate(new Discovering(it.condition()));
+		}
+		else if (action instanceof Action.Join it) {
+			leave(Transition.REDIRECTED);
+			enter(joining(it.seeds(), this.incarnations.newProcessId()));
+		}
+		else if (action instanceof Action.Form it) {
+			leave(Transition.REDIRECTED);
+			enter(new Running(this.incarnations.startFounder(it)));
+		}
+		else if (action instanceof Action.Continue) {
+			continueFromCopy(true, (outcome) -> {
 			});
-		}
-		else if (decision instanceof Decision.Wait it) {
-			this.discovering = it.condition();
-			if (this.state != State.DISCOVERING) {
-				leave(Transition.REDIRECTED);
-				enter(State.DISCOVERING);
-			}
-		}
-		else if (decision instanceof Decision.Join it) {
-			leave(Transition.REDIRECTED);
-			join(it.seeds(), newProcessId());
-		}
-		else if (decision instanceof Decision.Form it) {
-			leave(Transition.REDIRECTED);
-			this.storage.openEmpty(it.memberId());
-			this.options = this.options
-				.withAutopilot(Objects.requireNonNull(this.options.autopilot()).withProvisional(it.provisional()));
-			runAmong(it.founders(), it.memberId(), newProcessId(), true);
 		}
 	}
 
@@ -309,16 +199,12 @@ public final class Node {
 	 * Stop the replica in favor of another group, or only suspend it if it may resume.
 	 */
 	private void yieldTo(Condition.Yielded condition) {
-		if (Objects.requireNonNull(this.discoverer).continues()) {
-			Objects.requireNonNull(this.replica).suspend(condition);
+		if (this.incarnations.options().policy().continues() && this.state instanceof WithReplica it) {
+			it.replica().suspend(condition);
 		}
 		else {
 			stop(condition);
 		}
-	}
-
-	private boolean isSuspended() {
-		return this.replica != null && this.replica.isSuspended();
 	}
 
 	/**
@@ -327,46 +213,36 @@ public final class Node {
 	 * @see Replica#forceRecovery
 	 */
 	public void forceRecovery(Set<Integer> gone, Consumer<RecoveryOutcome> requester) {
-		List<Member> ahead = (this.discoverer != null) ? this.discoverer.findings().ahead() : List.of();
-		if (!ahead.isEmpty()) {
-			requester.accept(new RecoveryOutcome.Refused(RecoveryOutcome.Reason.MORE_RECENT_LOG, ahead));
+		Findings findings = findings();
+		if (!findings.ahead().isEmpty()) {
+			requester.accept(new RecoveryOutcome.Refused(RecoveryOutcome.Reason.MORE_RECENT_LOG, findings.ahead()));
 		}
-		else if (this.replica != null) {
-			this.replica.forceRecovery(gone, requester);
+		else if (this.state instanceof WithReplica it) {
+			it.replica().forceRecovery(gone, requester);
 		}
-		else if (this.discoverer == null || this.state != State.DISCOVERING
-				|| this.discovering.reason() != Condition.Discovering.Reason.RETAINED) {
+		else if (!(this.state instanceof Discovering it
+				&& it.condition().reason() == Condition.Discovering.Reason.RETAINED)) {
 			requester.accept(new RecoveryOutcome.Refused(RecoveryOutcome.Reason.NOT_RUNNING));
 		}
-		else if (this.discoverer.findings().awaited().stream().allMatch((it) -> gone.contains(it.memberId()))) {
-			continueGroup(false, requester);
+		else if (findings.awaited().stream().allMatch((replica) -> gone.contains(replica.memberId()))) {
+			continueFromCopy(false, requester);
 		}
 		else {
-			requester.accept(
-					new RecoveryOutcome.Refused(RecoveryOutcome.Reason.SILENT, this.discoverer.findings().awaited()));
+			requester.accept(new RecoveryOutcome.Refused(RecoveryOutcome.Reason.SILENT, findings.awaited()));
 		}
 	}
 
-	private void continueGroup(boolean automatic, Consumer<RecoveryOutcome> requester) {
+	private void continueFromCopy(boolean automatic, Consumer<RecoveryOutcome> requester) {
 		leave(Transition.REDIRECTED);
-		Objects.requireNonNull(this.discoverer).onContinuing();
-		Replica.Retained copy = Objects.requireNonNull(this.retained);
-		UUID processId = newProcessId();
-		assumeIdentity(0, processId);
-		run(new StartOptions(0, processId, new Configuration(0, List.of(new Member(0, this.host.address()))), false),
-				(founder) -> founder.start(copy, automatic, requester));
-	}
-
-	private void retain(Replica.@Nullable Retained copy) {
-		this.retained = copy;
-		Objects.requireNonNull(this.discoverer).onRetained((copy != null) ? copy.position() : null);
+		Replica.Retained copy = discovery().continueFromCopy(this.time.monotonicNanos());
+		enter(new Running(this.incarnations.startFromCopy(copy, automatic, requester)));
 	}
 
 	/**
 	 * Record that the application has been ready.
 	 */
 	public void onReady() {
-		announce(Lifecycle.ELIGIBLE);
+		this.incarnations.announce(Lifecycle.ELIGIBLE);
 	}
 
 	/**
@@ -374,23 +250,10 @@ public final class Node {
 	 * follow at once.
 	 */
 	public void onStopping() {
-		this.stoppingNanos = this.time.monotonicNanos();
-		if (this.discoverer != null) {
-			this.discoverer.onStopping();
+		if (this.discovery != null) {
+			this.discovery.beginShutdown(this.time.monotonicNanos());
 		}
-		announce((this.discoverer != null) ? Lifecycle.STOPPING : Lifecycle.STOPPING_LAST);
-	}
-
-	/**
-	 * Advance the application's lifecycle stage, for this and all later incarnations.
-	 */
-	private void announce(Lifecycle next) {
-		if (next.compareTo(this.lifecycle) > 0) {
-			this.lifecycle = next;
-			if (this.replica != null) {
-				this.replica.announce(next);
-			}
-		}
+		this.incarnations.announce((this.discovery != null) ? Lifecycle.STOPPING : Lifecycle.STOPPING_LAST);
 	}
 
 	/**
@@ -398,15 +261,15 @@ public final class Node {
 	 * still {@link #repair()} it.
 	 */
 	public void stop(Condition condition) {
-		if (this.state == State.RUNNING || isSuspended()) {
-			Objects.requireNonNull(this.replica).stop(condition);
-			if (this.state == State.AWAITING_REPAIR) {
-				onStopped();
-			}
+		if (this.state instanceof Active it) {
+			it.replica().stop(condition);
 		}
-		else if (this.state == State.AWAITING_REPAIR) {
-			this.failure = condition;
-			enter(State.STOPPED);
+		else if (this.state instanceof Suspended it) {
+			it.replica().stop(condition);
+			onStopped(it.replica());
+		}
+		else if (this.state instanceof AwaitingRepair it) {
+			enter(new Stopped(it.replica(), condition));
 		}
 	}
 
@@ -414,19 +277,17 @@ public final class Node {
 	 * Give up the state of a replica that awaits repair, and obtain it from the group.
 	 */
 	public void repair() {
-		if (this.state != State.AWAITING_REPAIR) {
+		if (!(this.state instanceof Repairable)) {
 			return;
 		}
 		leave(Transition.REPAIRED);
-		if (this.discoverer != null) {
+		if (this.discovery != null) {
 			// Discover the group again, because the old one may have yielded to another
-			this.discoverer.onRepaired();
-			dropIdentity();
-			locate(newProcessId());
+			this.incarnations.dropIdentity();
+			enter(locating(this.incarnations.newProcessId()));
 		}
 		else {
-			this.storage.open(this.memberId);
-			run(this.options.start().next(newProcessId()), Replica::start);
+			enter(new Running(this.incarnations.startRepaired()));
 		}
 	}
 
@@ -435,231 +296,138 @@ public final class Node {
 	 * next input, which may be addressed to the incarnation that has ended.
 	 */
 	public void proceed() {
-		if (this.state == State.RUNNING) {
-			proceed(Objects.requireNonNull(this.replica));
+		if (this.state instanceof Active it) {
+			proceed(it.replica());
 		}
-		else if (this.joiner != null && this.joiner.joined() != null) {
-			Joiner.Joined joined = this.joiner.joined();
-			UUID processId = this.joiner.processId();
-			stopJoining();
-			runIn(joined.location(), joined.memberId(), processId);
+		else if (this.state instanceof Joining it && it.joiner().joined() != null) {
+			Joiner.Joined joined = it.joiner().joined();
+			this.host.disconnect();
+			enter(new Running(
+					this.incarnations.startIn(joined.location(), joined.memberId(), it.joiner().processId())));
 		}
 	}
 
 	private void proceed(Replica current) {
-
 		this.hasServed |= current.status() == Status.NORMAL && current.isMember();
-		if (this.retained != null && current.status() == Status.NORMAL) {
-			retain(null);
+		if (this.discovery != null && current.status() == Status.NORMAL) {
+			this.discovery.dropCopy();
 		}
 		Ending ending = current.ending();
 		if (ending instanceof Ending.Recovered it) {
 			leave(Transition.RECOVERED);
-			// If the application is shutting down, delay its exit so that the other
-			// replicas can join the new group and fetch the state
-			if (this.lifecycle.isStopping()) {
-				this.expectsOthers = true;
-				this.lifecycle = Lifecycle.STOPPING;
-			}
-			run(this.options.start().inGroup(it.successor().location(), this.memberId, newProcessId()),
-					(founder) -> founder.start(it.successor()));
+			enter(new Running(this.incarnations.startSuccessor(it.successor())));
 		}
 		else if (ending instanceof Ending.Readmitted it) {
-			leave(Transition.READMITTED);
-			runIn(it.location(), this.memberId, newProcessId());
+			restartIn(it.location(), this.incarnations.memberId(), Transition.READMITTED);
 		}
 		else if (ending instanceof Ending.Relocated it) {
-			relocate(it.location());
+			relocate(current, it.location());
 		}
 		else if (current.status() == Status.RETIRED && this.mayJoin && !this.hasServed) {
 			// The replica learned that it had been removed before it ever served. Such a
 			// process was started in order to be a member, so ask for admission again
 			rejoin();
 		}
-		if (this.replica == current && current.status() == Status.STOPPED) {
-			onStopped();
+		if (replica() == current && current.status() == Status.STOPPED) {
+			onStopped(current);
 		}
 	}
 
-	private void relocate(GroupLocation location) {
+	private void relocate(Replica current, GroupLocation location) {
 		Configuration members = location.membership().configuration();
-		int id = members.contains(this.memberId) ? this.memberId : idAtOwnAddress(members);
-		if (id != NO_MEMBER) {
-			leave(Transition.RELOCATED);
-			runIn(location, id, newProcessId());
+		Optional<Member> listed = Optional.ofNullable(members.member(this.incarnations.memberId()))
+			.or(() -> members.members().stream().filter((it) -> it.address().equals(this.host.address())).findFirst());
+		if (listed.isPresent()) {
+			restartIn(location, listed.get().memberId(), Transition.RELOCATED);
 		}
 		else if (this.mayJoin) {
 			rejoin();
 		}
 		else {
-			this.removedFrom = members;
+			enterOrUpdate(new Removed(current, members));
 		}
 	}
 
-	private int idAtOwnAddress(Configuration members) {
-		return members.members()
-			.stream()
-			.filter((member) -> member.address().equals(this.host.address()))
-			.mapToInt(Member::memberId)
-			.findFirst()
-			.orElse(NO_MEMBER);
+	private void restartIn(GroupLocation location, int memberId, Transition transition) {
+		leave(transition);
+		enter(new Running(this.incarnations.startIn(location, memberId, this.incarnations.newProcessId())));
 	}
 
 	private void rejoin() {
 		leave(Transition.REMOVED);
-		locate(newProcessId());
+		enter(locating(this.incarnations.newProcessId()));
 	}
 
-	private void onStopped() {
-		if (ReplicaReports.isRepairable(report())) {
-			if (!isSuspended()) {
-				this.host.closeReplica();
-			}
+	private void onStopped(Replica replica) {
+		if (replica.isSuspended()) {
 			this.host.resetConnections();
-			enter(State.AWAITING_REPAIR);
+			enter(new Suspended(replica));
+		}
+		else if (ReplicaReports.isRepairable(replica.report())) {
+			this.host.closeReplica();
+			this.host.resetConnections();
+			enter(new AwaitingRepair(replica));
 		}
 		else {
-			enter(State.STOPPED);
+			enter(new Stopped(replica, null));
 		}
 	}
 
 	/**
-	 * End the current incarnation or the attempt to join.
+	 * End the attempt to join or the incarnation. The caller then enters the next state.
 	 */
 	private void leave(Transition transition) {
-		stopJoining();
-		if (this.replica == null) {
-			return;
-		}
-		this.host.onLeaving(transition);
-		if (this.discoverer != null) {
-			this.discoverer.onEnding(this.replica.report(), this.time.monotonicNanos());
-		}
-		Replica.Retained copy = (transition.retainsState() && this.discoverer != null && this.discoverer.continues())
-				? this.replica.retain() : null;
-		if (copy != null) {
-			retain(copy);
-		}
-		if (this.state == State.RUNNING || isSuspended()) {
-			this.replica.stop(new Condition.Recovering(Phase.NEW_INCARNATION));
-			this.host.closeReplica();
-		}
-		this.replica = null;
-		this.removedFrom = null;
-		if (transition.discardsState()) {
-			if (this.options.autopilot() != null) {
-				this.storage.setAside();
-			}
-			this.storage.discard();
-			this.host.resetConnections();
-		}
-		if (transition.dropsIdentity()) {
-			dropIdentity();
-		}
-	}
-
-	private void locate(UUID processId) {
-		if (this.discoverer != null) {
-			this.discoverer.onLeft();
-			this.discovering = Condition.Discovering.STARTED;
-			enter(State.DISCOVERING);
-		}
-		else {
-			join(List.of(), processId);
-		}
-	}
-
-	private void join(List<String> discovered, UUID processId) {
-		this.joiner = new Joiner(this.host.connect(discovered), this.time, this.random, this.host.address(), processId);
-		enter(State.JOINING);
-	}
-
-	private void stopJoining() {
-		if (this.joiner != null) {
-			this.joiner = null;
+		if (this.state instanceof Joining) {
 			this.host.disconnect();
 		}
-	}
-
-	private void runIn(GroupLocation location, int id, UUID processId) {
-		assumeIdentity(id, processId);
-		if (this.options.autopilot() != null && this.storage.storedMember() != id) {
-			this.storage.setAside();
+		else if (this.state instanceof WithReplica it) {
+			this.host.onLeaving(transition);
+			if (this.discovery != null) {
+				this.discovery.outlive(it.replica(), transition, this.time.monotonicNanos());
+			}
+			if (!(it instanceof AwaitingRepair)) {
+				it.replica().stop(new Condition.Recovering(Condition.Recovering.Phase.NEW_INCARNATION));
+				this.host.closeReplica();
+			}
+			this.hasServed = false;
+			this.incarnations.end(transition);
 		}
-		this.storage.openIn(location, id);
-		setPeers(Stream.concat(location.membership().configuration().members().stream(),
-				location.membership()
-					.standbys()
-					.stream()
-					.map((standby) -> new Member(standby.memberId(), standby.address()))));
-		run(this.options.start().inGroup(location, id, processId), Replica::start);
 	}
 
-	private void runAmong(Configuration members, int id, UUID processId, boolean founder) {
-		assumeIdentity(id, processId);
-		setPeers(members.members().stream());
-		run(new StartOptions(id, processId, members, founder), Replica::start);
+	private NodeState locating(UUID processId) {
+		return (this.discovery != null) ? new Discovering(Condition.Discovering.STARTED)
+				: joining(List.of(), processId);
 	}
 
-	private void run(StartOptions incarnation, Consumer<Replica> start) {
-		this.options = this.options.withStart(incarnation);
-		this.hasServed = false;
-		Replica started = this.host.openReplica(this.options, this.storage.current());
-		this.replica = started;
-		started.announce(this.lifecycle);
-		start.accept(started);
-		enter(State.RUNNING);
+	private NodeState joining(List<String> discovered, UUID processId) {
+		return new Joining(
+				new Joiner(this.host.connect(discovered), this.time, this.random, this.host.address(), processId));
 	}
 
-	private void enter(State next) {
+	private void enter(NodeState next) {
+		NodeState.Edge edge = this.state.edgeTo(next);
 		this.state = next;
-		this.host.onEntered(next);
-	}
-
-	private void dropIdentity() {
-		assumeIdentity(NO_MEMBER, newProcessId());
-		this.host.setPeers(List.of());
-	}
-
-	private void assumeIdentity(int id, UUID processId) {
-		if (this.memberId != id) {
-			this.memberId = id;
-			this.host.assumeIdentity(id, processId);
-		}
-	}
-
-	private void setPeers(Stream<Member> replicas) {
-		this.host.setPeers(replicas.filter((other) -> other.memberId() != this.memberId)
-			.sorted(Comparator.comparingInt(Member::memberId))
-			.toList());
-	}
-
-	private UUID newProcessId() {
-		return new UUID(this.random.nextLong(), this.random.nextLong());
+		this.host.onEntered(edge);
 	}
 
 	/**
-	 * The states of a node.
+	 * Enter a state, or only replace its details if the node is already in it.
 	 */
-	public enum State {
+	private void enterOrUpdate(NodeState next) {
+		if (next.getClass() == this.state.getClass()) {
+			this.state = next;
+		}
+		else {
+			enter(next);
+		}
+	}
 
-		/** The node runs no replica, and waits for discovery to find or form a group. */
-		DISCOVERING,
+	private Findings findings() {
+		return (this.discovery != null) ? this.discovery.memory().findings() : Findings.NONE;
+	}
 
-		/** The node is asking a group for a member ID. */
-		JOINING,
-
-		/** The node runs a member or a standby. */
-		RUNNING,
-
-		/**
-		 * The replica has stopped, and keeps its state until it is repaired or resumes.
-		 */
-		AWAITING_REPAIR,
-
-		/** The replica has stopped, and only a new process can replace it. */
-		STOPPED
-
+	private NodeDiscovery discovery() {
+		return Objects.requireNonNull(this.discovery, "The node does not use discovery");
 	}
 
 }

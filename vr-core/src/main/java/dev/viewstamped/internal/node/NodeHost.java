@@ -73,6 +73,6 @@ public interface NodeHost {
 	/**
 	 * Called when the node has entered a state, or has started another incarnation.
 	 */
-	void onEntered(Node.State state);
+	void onEntered(NodeState.Edge edge);
 
 }

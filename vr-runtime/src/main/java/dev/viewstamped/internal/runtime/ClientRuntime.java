@@ -14,13 +14,13 @@ import dev.viewstamped.internal.protocol.client.ClientOptions;
 import dev.viewstamped.internal.protocol.client.ClientSession;
 import dev.viewstamped.internal.protocol.client.ClientSessions;
 import dev.viewstamped.internal.protocol.client.VrClient;
-import dev.viewstamped.internal.protocol.discovery.Discoverer;
 import dev.viewstamped.internal.protocol.message.OperatorCommand;
 import dev.viewstamped.internal.protocol.message.OperatorReply;
 import dev.viewstamped.internal.protocol.message.OperatorReply.Outcome;
 import dev.viewstamped.internal.protocol.model.GroupChange;
 import dev.viewstamped.internal.protocol.model.GroupChange.Phase;
 import dev.viewstamped.internal.protocol.model.Member;
+import dev.viewstamped.internal.protocol.replica.port.PolicyTiming;
 import dev.viewstamped.internal.protocol.replica.port.Time;
 import dev.viewstamped.internal.spi.thread.Worker;
 import dev.viewstamped.internal.status.NodeReport;
@@ -139,7 +139,7 @@ public final class ClientRuntime implements NodeRuntime {
 								.map(ConnectionReport::address))
 					.toList());
 			}
-			return Discoverer.SEARCH_INTERVAL;
+			return Duration.ofNanos(PolicyTiming.SEARCH_INTERVAL_NANOS);
 		});
 	}
 

@@ -8,16 +8,23 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.locks.LockSupport;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 import dev.viewstamped.internal.node.Node;
+import dev.viewstamped.internal.node.NodeDiscovery;
+import dev.viewstamped.internal.protocol.discovery.Action;
+import dev.viewstamped.internal.protocol.discovery.Decision;
 import dev.viewstamped.internal.protocol.discovery.Discoverer;
 import dev.viewstamped.internal.protocol.discovery.GroupSummary;
+import dev.viewstamped.internal.protocol.discovery.PlatformRules;
 import dev.viewstamped.internal.protocol.discovery.Probe;
 import dev.viewstamped.internal.protocol.discovery.ProbeResult;
 import dev.viewstamped.internal.protocol.discovery.Round;
@@ -26,6 +33,7 @@ import dev.viewstamped.internal.protocol.replica.port.InstanceInventory;
 import dev.viewstamped.internal.protocol.replica.port.PolicySettings;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaOptions;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
+import dev.viewstamped.internal.protocol.replica.port.Time;
 import dev.viewstamped.internal.spi.log.NonBlockingLog;
 import dev.viewstamped.internal.spi.platform.Platform;
 import dev.viewstamped.internal.spi.thread.Worker;
@@ -48,16 +56,18 @@ final class Discovery {
 
 	private static final int MAX_PARALLEL_PROBES = 32;
 
-	private static final ProbeResult OUT_OF_REACH = new ProbeResult.Unknown(
-			"may hold the group that the marker records, with another context path, vr.transport.path or TLS setting. If it runs a release without this library, set the marker's state to NEW");
-
 	private static final Log logger = NonBlockingLog.of(Discovery.class);
 
 	private final DiscoverySettings settings;
 
 	private final PolicySettings policy;
 
-	private final Discoverer discoverer;
+	private final NodeDiscovery state;
+
+	private final Time time;
+
+	/** Has a permit if the next round is to start without a pause. */
+	private final Semaphore hurry = new Semaphore(0);
 
 	private final AddressLookup lookup;
 
@@ -89,11 +99,11 @@ final class Discovery {
 	private boolean rolloutChecked;
 
 	Discovery(DiscoverySettings settings, ReplicaOptions options, ReplicaTransport transport,
-			Supplier<NodeReport> reports, Mailbox mailbox, Timeline timeline, GroupThreads threads) {
+			Supplier<NodeReport> reports, Mailbox mailbox, Timeline timeline, Time time, GroupThreads threads) {
 		this.settings = settings;
 		this.policy = options.policy();
-		this.discoverer = new Discoverer(this.policy, Objects.requireNonNull(options.autopilot()),
-				options.start().processId());
+		this.state = new NodeDiscovery(options, options.start().processId());
+		this.time = time;
 		this.lookup = new AddressLookup(settings.lookup());
 		this.transport = transport;
 		this.probes = transport.probes();
@@ -113,8 +123,8 @@ final class Discovery {
 		return this.ownAddress;
 	}
 
-	Discoverer discoverer() {
-		return this.discoverer;
+	NodeDiscovery state() {
+		return this.state;
 	}
 
 	/**
@@ -134,8 +144,11 @@ final class Discovery {
 	void start() {
 		this.started = true;
 		this.worker.startRepeating(() -> {
-			this.mailbox.put(round());
-			LockSupport.parkNanos(this.discoverer.interval(replica()).toNanos());
+			Round round = round();
+			this.mailbox.put(new LoopEvent.Discovered((node) -> decide(node, round)));
+			if (this.hurry.tryAcquire(this.state.intervalNanos(replica()), TimeUnit.NANOSECONDS)) {
+				this.hurry.drainPermits();
+			}
 			return Duration.ZERO;
 		});
 	}
@@ -146,34 +159,36 @@ final class Discovery {
 	}
 
 	void startRoundSoon() {
-		this.worker.unpark();
+		this.hurry.release();
 	}
 
 	Probes.Response answer(String request) {
 		return this.started
-				? this.probes.answer(request, (probe) -> this.discoverer.answer(probe, this.ownAddress, replica()))
+				? this.probes.answer(request, (probe) -> this.state.answer(probe, this.ownAddress, replica()))
 				: new Probes.Response(Probes.Response.STARTING);
 	}
 
-	private LoopEvent.Discovered round() throws InterruptedException {
+	private Round round() throws InterruptedException {
 		List<String> answer = this.lookup.addresses();
-		this.discoverer.onResolved(this.lookup.name());
-		this.transport.setInstallation(this.discoverer.installation());
+		long startedNanos = this.time.monotonicNanos();
 		if (this.ownAddress.isEmpty()) {
 			this.ownAddress = answer.stream().sorted().filter(this.settings.isOwn()).findFirst().orElse("");
 		}
-		boolean hasState = hasState();
-		Round round = new Round(answer, this.lookup.problem(), this.ownAddress,
-				probe(this.discoverer.targets(answer, replica())));
+		Set<String> targets = targets(this.lookup.name(), answer);
+		this.transport.setInstallation(this.state.installation());
+		Round round = new Round(startedNanos, answer, this.lookup.problem(), this.ownAddress, probe(targets));
 		Platform platform = this.settings.platform();
-		if (platform != null && !hasState && !this.ownAddress.isEmpty()
-				&& round.groups().values().stream().allMatch(GroupSummary::stopped)) {
-			round = withAllInstances(round, platform);
-		}
-		boolean groupExists = hasState || !round.groups().values().stream().allMatch(GroupSummary::stopped);
-		boolean allowed = this.policy.mayBootstrap() && !groupExists;
-		Round finished = round;
-		return new LoopEvent.Discovered((node) -> decide(node, finished, allowed));
+		return (platform != null && !hasState() && PlatformRules.needsInstances(round))
+				? withAllInstances(round, platform) : round;
+	}
+
+	/**
+	 * Ask the event loop which addresses to probe. A loop that stops interrupts the wait.
+	 */
+	private Set<String> targets(String name, List<String> answer) throws InterruptedException {
+		BlockingQueue<Set<String>> reply = new ArrayBlockingQueue<>(1);
+		this.mailbox.put((LoopEvent.ForNode) (node) -> reply.add(node.onLookup(name, answer)));
+		return reply.take();
 	}
 
 	/**
@@ -186,29 +201,11 @@ final class Discovery {
 			instances = platform.prepareBootstrap(this.ownAddress);
 		}
 		catch (RuntimeException ex) {
-			return new Round(List.of(), String.valueOf(ex.getMessage()), this.ownAddress, round.results());
+			return PlatformRules.withProblem(round, String.valueOf(ex.getMessage()));
 		}
 		Set<String> unasked = new HashSet<>(instances);
 		unasked.removeAll(round.results().keySet());
-		Map<String, ProbeResult> results = probe(unasked);
-		results.putAll(round.results());
-		if (platform.hasRecordedGroup()) {
-			results.replaceAll((address, result) -> blockIfMayHoldRecordedGroup(result));
-		}
-		return new Round(instances, null, this.ownAddress, results);
-	}
-
-	/**
-	 * Adjust a probe result when the platform, such as Kubernetes, has a record of an
-	 * earlier group. An instance that seems not to run this library may still host that
-	 * group on another port or path, so its result must prevent a bootstrap.
-	 */
-	private ProbeResult blockIfMayHoldRecordedGroup(ProbeResult result) {
-		if (result instanceof ProbeResult.Unknown it && it.cause() == ProbeResult.Unknown.Cause.REFUSED) {
-			return new ProbeResult.Unknown(
-					it.problem() + ", but may hold the group that the marker records on another port");
-		}
-		return (result instanceof ProbeResult.Unmarked && this.policy.isFirstRollout()) ? OUT_OF_REACH : result;
+		return PlatformRules.withInstances(round, instances, probe(unasked), platform.hasRecordedGroup(), this.policy);
 	}
 
 	/**
@@ -222,13 +219,8 @@ final class Discovery {
 	}
 
 	private Set<InstanceInventory.Instance> inventory(Platform platform) {
-		Set<InstanceInventory.Instance> instances = new HashSet<>();
 		try {
-			probe(Set.copyOf(platform.instances(this.ownAddress))).forEach((address,
-					result) -> instances.add(new InstanceInventory.Instance(address,
-							(result instanceof ProbeResult.NoGroup it && !it.hasMemberId() && !it.moved())
-									? it.processId() : null)));
-			return instances;
+			return PlatformRules.inventory(probe(Set.copyOf(platform.instances(this.ownAddress))));
 		}
 		catch (InterruptedException ex) {
 			Thread.currentThread().interrupt();
@@ -237,8 +229,8 @@ final class Discovery {
 	}
 
 	private Map<String, ProbeResult> probe(Set<String> targets) throws InterruptedException {
-		Probe request = this.discoverer.probe(this.ownAddress, replica());
-		Duration timeout = this.discoverer.probeTimeout();
+		Probe request = this.state.probe(this.ownAddress, replica());
+		Duration timeout = this.state.memory().probeTimeout();
 		Map<String, Future<ProbeResult>> pending = new HashMap<>();
 		try {
 			targets.forEach((target) -> pending.put(target,
@@ -262,18 +254,23 @@ final class Discovery {
 	/**
 	 * Pass the results of a discovery round to the node. Called on the event loop.
 	 */
-	private void decide(Node node, Round round, boolean allowed) {
+	private void decide(Node node, Round round) {
 		ReplicaReport replica = replica();
 		if (replica != null && hasState()) {
 			reportOtherGroups(round, replica);
 		}
 		checkFirstRollout(round);
-		node.onRound(round, allowed);
-		reportLoss(node);
+		Decision decision = node.onRound(round);
+		if (logger.isTraceEnabled()) {
+			logger.trace(decision + " after " + round);
+		}
+		if (decision.action() instanceof Action.Form) {
+			reportLoss(node);
+		}
 	}
 
 	private void reportLoss(Node node) {
-		UUID lost = this.discoverer.lostGroup();
+		UUID lost = this.state.memory().groupId();
 		if (lost != null && !lost.equals(this.lostGroup)) {
 			this.lostGroup = lost;
 			String message = "The state of group %s is lost, because no instance has it any more. A new group is forming"
@@ -326,7 +323,7 @@ final class Discovery {
 		String name = NodeWatch.name(this.reports.get()) + ": ";
 		String found = "group %s at %s".formatted(Header.format(other.id()),
 				String.join(", ", round.addressesOf(other.id())));
-		GroupSummary own = this.discoverer.continues() ? GroupSummary.of(replica) : null;
+		GroupSummary own = this.policy.continues() ? GroupSummary.of(replica) : null;
 		if (own != null && other.ancestry().hasInherited(own.id(), own.logPosition())) {
 			logger.info(name + "Found " + found
 					+ ", which has replaced this group with all its commands. This instance joins it");
@@ -340,8 +337,7 @@ final class Discovery {
 	}
 
 	private boolean hasState() {
-		ReplicaReport replica = replica();
-		return replica != null && GroupSummary.of(replica) != null;
+		return GroupSummary.of(replica()) != null;
 	}
 
 	private @Nullable ReplicaReport replica() {

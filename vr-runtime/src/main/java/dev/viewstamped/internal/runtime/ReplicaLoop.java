@@ -9,6 +9,7 @@ import java.util.function.Supplier;
 
 import dev.viewstamped.internal.node.Node;
 import dev.viewstamped.internal.node.NodeHost;
+import dev.viewstamped.internal.node.NodeState;
 import dev.viewstamped.internal.node.ReplicaReports;
 import dev.viewstamped.internal.node.Transition;
 import dev.viewstamped.internal.protocol.client.ClientNetwork;
@@ -129,13 +130,13 @@ final class ReplicaLoop implements EventLoop.Handler, NodeHost {
 	}
 
 	private String whyUnavailable() {
-		return switch (this.node.state()) {
-			case DISCOVERING -> "This instance has not found group '" + this.publisher.group()
-					+ "' yet (during startup, send commands from a GroupInitializer)";
-			case JOINING -> "This replica has not joined group '" + this.publisher.group() + "' yet. "
-					+ new Diagnosis(Objects.requireNonNull(this.node.report().condition())).describe(false).message();
-			default -> "This instance has stopped";
-		};
+		if (this.node.state() instanceof NodeState.Joining it) {
+			return "This replica has not joined group '" + this.publisher.group() + "' yet. "
+					+ new Diagnosis(it.condition()).describe(false).message();
+		}
+		return (this.node.state() instanceof NodeState.Discovering) ? "This instance has not found group '"
+				+ this.publisher.group() + "' yet (during startup, send commands from a GroupInitializer)"
+				: "This instance has stopped";
 	}
 
 	private void proceed() {
@@ -152,7 +153,7 @@ final class ReplicaLoop implements EventLoop.Handler, NodeHost {
 			running().sessions().tick();
 			this.needsTicks = this.context.tickListener().getAsBoolean();
 		}
-		else if (this.node.state() == Node.State.AWAITING_REPAIR) {
+		else if (this.node.state() instanceof NodeState.Repairable) {
 			// Keep ticking the client sessions, so that pending calls time out
 			running().sessions().tick();
 		}
@@ -170,7 +171,7 @@ final class ReplicaLoop implements EventLoop.Handler, NodeHost {
 		if (!this.completions.isIdle()) {
 			return 0;
 		}
-		if (this.node.state() == Node.State.DISCOVERING) {
+		if (this.node.state() instanceof NodeState.Discovering) {
 			return Long.MAX_VALUE;
 		}
 		return (isRunning() && !this.needsTicks && this.publisher.isHealthy()) ? running().idleNanos() : 0;
@@ -200,7 +201,7 @@ final class ReplicaLoop implements EventLoop.Handler, NodeHost {
 	@Override
 	public void onLongPause(Mailbox mailbox, long nanos) {
 		boolean reconnects = nanos > TransportSettings.LONGEST_PAUSE.toNanos();
-		if (this.node.state() != Node.State.DISCOVERING) {
+		if (!(this.node.state() instanceof NodeState.Discovering)) {
 			logger.warn(this.publisher.name() + " was paused for at least " + TimeUnit.NANOSECONDS.toMillis(nanos)
 					+ " ms" + (reconnects ? " and is reopening its connections" : "")
 					+ ". If this happens repeatedly, check for long garbage collections, a CPU limit or a stalling machine");
@@ -257,7 +258,7 @@ final class ReplicaLoop implements EventLoop.Handler, NodeHost {
 	}
 
 	private boolean isRunning() {
-		return this.node.state() == Node.State.RUNNING;
+		return this.node.state() instanceof NodeState.Active;
 	}
 
 	private RunningReplica running() {
@@ -304,7 +305,7 @@ final class ReplicaLoop implements EventLoop.Handler, NodeHost {
 		ClientTransport transport = this.joinTransport.apply(discovered);
 		this.joining = transport;
 		if (this.discovery != null) {
-			transport.setInstallation(this.discovery.discoverer().installation());
+			transport.setInstallation(this.discovery.state().installation());
 		}
 		transport.start();
 		return transport;
@@ -348,15 +349,16 @@ final class ReplicaLoop implements EventLoop.Handler, NodeHost {
 	}
 
 	@Override
-	public void onEntered(Node.State state) {
+	public void onEntered(NodeState.Edge edge) {
+		NodeState state = this.node.state();
 		publish();
-		if (state == Node.State.STOPPED) {
+		if (state instanceof NodeState.Stopped) {
 			this.context.stopRequest().run();
 		}
-		else if (state == Node.State.AWAITING_REPAIR) {
+		else if (state instanceof NodeState.Repairable) {
 			this.stateMachine.stopped();
 		}
-		else if (state == Node.State.DISCOVERING && this.discovery != null) {
+		else if (state instanceof NodeState.Discovering && this.discovery != null) {
 			this.discovery.startRoundSoon();
 		}
 	}

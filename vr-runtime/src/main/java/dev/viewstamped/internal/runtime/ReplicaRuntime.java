@@ -146,12 +146,12 @@ public final class ReplicaRuntime implements NodeRuntime, AutoCloseable {
 		LoopContext context = new LoopContext(this.transport, events, this.disk, this.publisher, loopTime, random,
 				this::requestStop, () -> this.tickListener.getAsBoolean(), () -> this.awaitsReadiness, threads);
 		this.discovery = (discoverySettings != null) ? new Discovery(discoverySettings, options, this.transport,
-				this.status::report, events, this.timeline, threads) : null;
+				this.status::report, events, this.timeline, time, threads) : null;
 		MemberAddresses seeds = (join != null) ? join.seeds() : addresses;
 		Discovery found = this.discovery;
 		ReplicaLoop handler = new ReplicaLoop(context,
 				(host) -> new Node((found != null) ? found.withInventory(options) : options, memberId,
-						settings.mayJoin(), (found != null) ? found.discoverer() : null, this.storage, host, loopTime,
+						settings.mayJoin(), (found != null) ? found.state() : null, this.storage, host, loopTime,
 						random),
 				settings.client(), stateMachine, completions, (found != null) ? found::ownAddress : address,
 				(discovered) -> joinTransport(transportSettings, seeds.plus(discovered), events, random, time, threads),

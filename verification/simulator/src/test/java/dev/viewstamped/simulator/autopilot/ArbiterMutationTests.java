@@ -38,12 +38,12 @@ class ArbiterMutationTests {
 					NaiveRule.replace("private void tickTakeover(Takeover policy) {", """
 							private SurvivingState early;
 							private void tickTakeover(Takeover policy) {
-								if (!this.failureDetector.quorum().hasQuorum() && this.voter.hasState()) {
-									this.early = this.checkpoints.captureWithLog();
+								if (this.survivor.triesAutomatically()) {
+									this.early = this.survivor.capture();
 								}
 							""")
-						.and("found(this.attempt, surviving, successorId(surviving), this.state.configuration()",
-								"found(this.attempt, this.early, successorId(surviving), this.state.configuration()"),
+						.and("SurvivingState surviving = this.survivor.capture();",
+								"SurvivingState surviving = this.early;"),
 					"winnerKeepsWhatWasCommittedDuringItsClaimAndOutwaitsItsLease", "S30-HONEST-ANSWER"),
 			new Mutation("continues while it has granted a lease",
 					NaiveRule.replace("takeover() && this.grant.isBinding()", "takeover() && false"),

@@ -6,6 +6,7 @@ import java.util.UUID;
 import java.util.stream.IntStream;
 
 import dev.viewstamped.internal.node.Node;
+import dev.viewstamped.internal.node.NodeState;
 import dev.viewstamped.internal.protocol.message.Header;
 import dev.viewstamped.internal.protocol.message.HelloResponse;
 import dev.viewstamped.internal.protocol.message.Join;
@@ -53,7 +54,7 @@ class AutopilotLifeTests extends FleetStories {
 			List<Instance> members = fleet.instances();
 			fleet.packets().setFilter((packet) -> (packet.message() instanceof Join) ? Verdict.DROP : Verdict.PASS);
 			Instance late = fleet.start();
-			fleet.until("it has found the group", () -> late.state() == Node.State.JOINING);
+			fleet.until("it has found the group", () -> late.state() instanceof NodeState.Joining);
 			members.forEach(Instance::crash);
 			fleet.later(40);
 			expectCondition(late, "do not answer, and may still serve");
@@ -73,7 +74,7 @@ class AutopilotLifeTests extends FleetStories {
 			fleet.until("it forms a group", alone::isReady);
 			fleet.heal();
 			fleet.later(15);
-			expect(survivor.state() == Node.State.RUNNING, "the older state stays");
+			expect(survivor.state() instanceof NodeState.Active, "the older state stays");
 			expectCondition(alone, "yields to group", "it is younger");
 		});
 	}
@@ -337,7 +338,7 @@ class AutopilotLifeTests extends FleetStories {
 			fleet.until("the others have stopped",
 					() -> fleet.instances()
 						.stream()
-						.allMatch((it) -> it == survivor || it.state() == Node.State.AWAITING_REPAIR));
+						.allMatch((it) -> it == survivor || it.state() instanceof NodeState.Repairable));
 			fleet.instances().forEach((it) -> it.process().command(Node::repair));
 			fleet.settle();
 		});

@@ -5,7 +5,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 
 import dev.viewstamped.ReadOptions.Consistency;
-import dev.viewstamped.internal.protocol.discovery.Decision;
+import dev.viewstamped.internal.protocol.discovery.Action;
 import dev.viewstamped.internal.protocol.message.Commit;
 import dev.viewstamped.internal.protocol.message.PeerMessage;
 import dev.viewstamped.internal.protocol.message.Ping;
@@ -47,7 +47,7 @@ class AutopilotStoryTests extends FleetStories {
 						new Member(1, fleet.address((id == 1) ? 3 : 1)), new Member(2, fleet.address(2)));
 				Instance instance = fleet.start();
 				instance.prober().pause(4 * SECOND);
-				Decision form = new Decision.Form(new Configuration(0, founders), id, false);
+				Action form = new Action.Form(new Configuration(0, founders), id, false);
 				instance.process().command((node) -> node.follow(form));
 			}
 			fleet.later(4);

@@ -13,7 +13,7 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 import dev.viewstamped.SourceTree;
-import dev.viewstamped.internal.node.Node;
+import dev.viewstamped.internal.node.NodeState;
 import dev.viewstamped.internal.protocol.message.Header;
 import dev.viewstamped.internal.protocol.message.IncarnationRequest;
 import dev.viewstamped.internal.protocol.message.Join;
@@ -323,7 +323,7 @@ class AutopilotWaitTests extends DefaultSettingsStories {
 	void replacementThatHasOnlySeenTheStoppingGroupFormsAnEmptyOne() {
 		this.fleet.run(3, (fleet) -> {
 			fleet.settle();
-			stopAllUntil((replacement) -> replacement.state() == Node.State.JOINING);
+			stopAllUntil((replacement) -> replacement.state() instanceof NodeState.Joining);
 			fleet.settle();
 		});
 	}
@@ -536,7 +536,7 @@ class AutopilotWaitTests extends DefaultSettingsStories {
 			fleet.until("they have stopped", () -> others.stream().noneMatch(Instance::isReady));
 			survivor.kill();
 			fleet.later(90);
-			expect(others.stream().allMatch((it) -> it.state() == Node.State.AWAITING_REPAIR), "they stay stopped");
+			expect(others.stream().allMatch((it) -> it.state() instanceof NodeState.Repairable), "they stay stopped");
 			new ServiceRule(fleet).awaitService();
 			expect(fleet.seen().contains("REPLACED_GROUP"), "that is a listed exception");
 		});

@@ -24,7 +24,7 @@ import dev.viewstamped.internal.feature.session.SessionStore;
 import dev.viewstamped.internal.handler.PayloadMapper;
 import dev.viewstamped.internal.handler.execution.ServiceReplica;
 import dev.viewstamped.internal.handler.execution.ServiceStateMachine;
-import dev.viewstamped.internal.node.Node;
+import dev.viewstamped.internal.node.NodeState;
 import dev.viewstamped.internal.protocol.client.ClientSession;
 import dev.viewstamped.internal.protocol.client.Completion;
 import dev.viewstamped.internal.protocol.client.VrClient;
@@ -160,7 +160,7 @@ final class Features implements HostedService, VrClient {
 	}
 
 	private <T> CompletableFuture<T> call(BiConsumer<ClientSession, Completion<T>> send, Function<T, UUID> group) {
-		if (this.instance.state() != Node.State.RUNNING || this.instance.memberId() < 0) {
+		if (!(this.instance.state() instanceof NodeState.Active) || this.instance.memberId() < 0) {
 			return CompletableFuture.failedFuture(new ReplicaUnavailableException("The process runs no replica"));
 		}
 		ProcessClient.Outcome<T> outcome = new ProcessClient.Outcome<>();

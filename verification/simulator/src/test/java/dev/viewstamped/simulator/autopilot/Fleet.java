@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 
 import dev.viewstamped.GroupCondition.Code;
 import dev.viewstamped.ReadOptions.Consistency;
-import dev.viewstamped.internal.protocol.discovery.Discoverer;
+import dev.viewstamped.internal.node.NodeDiscovery;
 import dev.viewstamped.internal.protocol.discovery.Probe;
 import dev.viewstamped.internal.protocol.message.Message;
 import dev.viewstamped.internal.protocol.model.Member;
@@ -191,7 +191,7 @@ final class Fleet {
 		ReplicaOptions settings = this.options.replicaOptions(this.template, this.zones.location(host));
 		Instance instance = new Instance(this, host,
 				this.time.clock(this.random.nextLong(1L << 40), this.random.nextLong(STEP_NANOS), 0),
-				new Discoverer(settings.policy(), Objects.requireNonNull(settings.autopilot()), randomId()));
+				new NodeDiscovery(settings, randomId()));
 		this.refusing.remove(host);
 		this.everyone = Stream.concat(this.everyone.stream(), Stream.of(instance)).toList();
 		updateRecords();
@@ -411,7 +411,7 @@ final class Fleet {
 
 	private static boolean accepts(Instance one, Instance other) {
 		return one.isBehindProxy() == other.isBehindProxy()
-				&& !Probe.differ(one.prober().discoverer().installation(), other.prober().discoverer().installation());
+				&& !Probe.differ(one.prober().discovery().installation(), other.prober().discovery().installation());
 	}
 
 	void send(Instance from, Instance to, Message message, Runnable delivery) {

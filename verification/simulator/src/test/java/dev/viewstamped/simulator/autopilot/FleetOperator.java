@@ -5,6 +5,7 @@ import java.util.Set;
 import java.util.TreeSet;
 
 import dev.viewstamped.internal.node.Node;
+import dev.viewstamped.internal.node.NodeState;
 import dev.viewstamped.internal.protocol.model.Configuration;
 
 import static dev.viewstamped.simulator.check.InvariantViolation.check;
@@ -48,7 +49,7 @@ final class FleetOperator {
 	 */
 	void intervene(int attempt) {
 		List<Instance> instances = this.fleet.instances();
-		if (instances.stream().anyMatch((it) -> it.state() == Node.State.AWAITING_REPAIR)) {
+		if (instances.stream().anyMatch((it) -> it.state() instanceof NodeState.Repairable)) {
 			this.fleet.note("REPAIRED");
 			instances.forEach((it) -> it.process().command(Node::repair));
 		}

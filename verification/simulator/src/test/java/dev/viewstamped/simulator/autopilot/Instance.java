@@ -7,9 +7,10 @@ import java.util.Set;
 
 import dev.viewstamped.internal.node.DrainRule;
 import dev.viewstamped.internal.node.Node;
+import dev.viewstamped.internal.node.NodeDiscovery;
+import dev.viewstamped.internal.node.NodeState;
 import dev.viewstamped.internal.node.Transition;
 import dev.viewstamped.internal.protocol.client.ClientNetwork;
-import dev.viewstamped.internal.protocol.discovery.Discoverer;
 import dev.viewstamped.internal.protocol.message.ClientMessage;
 import dev.viewstamped.internal.protocol.model.Member;
 import dev.viewstamped.internal.protocol.replica.Replica;
@@ -70,7 +71,7 @@ final class Instance implements SimulatedNode.Environment {
 	/** Whether a fault has been active since the drain began. */
 	private boolean drainDisturbed;
 
-	Instance(Fleet fleet, int host, SimulatedTime.Clock clock, Discoverer discoverer) {
+	Instance(Fleet fleet, int host, SimulatedTime.Clock clock, NodeDiscovery discovery) {
 		this.fleet = fleet;
 		this.host = host;
 		this.installation = fleet.template().installation;
@@ -78,7 +79,7 @@ final class Instance implements SimulatedNode.Environment {
 		this.readyAfterNanos = fleet.template().readyAfterNanos;
 		this.process = new SimulatedNode(this, fleet.events(), fleet.log(), SECOND, clock, fleet.random().split(),
 				fleet.random().split());
-		this.prober = new Prober(fleet, this, discoverer);
+		this.prober = new Prober(fleet, this, discovery);
 	}
 
 	void start(ReplicaOptions settings) {
@@ -86,7 +87,7 @@ final class Instance implements SimulatedNode.Environment {
 			this.features = new Features(this.fleet, this);
 		}
 		this.process.loop().tickEvery(TICK_NANOS);
-		this.process.startWithoutId(settings, this.prober.discoverer());
+		this.process.startWithoutId(settings, this.prober.discovery());
 		if (!hangs()) {
 			this.fleet.events().after(this.readyAfterNanos, () -> {
 				this.eligible = true;
@@ -140,11 +141,11 @@ final class Instance implements SimulatedNode.Environment {
 	}
 
 	@Override
-	public void onEntered(Node.State state) {
+	public void onEntered(NodeState state) {
 		if (group() != null) {
 			group().onEntered(report());
 		}
-		if (state == Node.State.DISCOVERING) {
+		if (state instanceof NodeState.Discovering) {
 			this.prober.hurry();
 		}
 	}
@@ -267,7 +268,7 @@ final class Instance implements SimulatedNode.Environment {
 		return this.installation;
 	}
 
-	Node.State state() {
+	NodeState state() {
 		return this.process.node().state();
 	}
 

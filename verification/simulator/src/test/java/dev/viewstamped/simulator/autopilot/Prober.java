@@ -3,8 +3,9 @@ package dev.viewstamped.simulator.autopilot;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
-import dev.viewstamped.internal.protocol.discovery.Discoverer;
+import dev.viewstamped.internal.node.NodeDiscovery;
 import dev.viewstamped.internal.protocol.discovery.Probe;
 import dev.viewstamped.internal.protocol.discovery.ProbeResult;
 import dev.viewstamped.internal.protocol.discovery.ProbeResult.Unknown.Cause;
@@ -26,7 +27,7 @@ final class Prober {
 
 	private final Instance instance;
 
-	private final Discoverer discoverer;
+	private final NodeDiscovery discovery;
 
 	private long nextRoundNanos;
 
@@ -39,14 +40,14 @@ final class Prober {
 
 	private long answerNanos;
 
-	Prober(Fleet fleet, Instance instance, Discoverer discoverer) {
+	Prober(Fleet fleet, Instance instance, NodeDiscovery discovery) {
 		this.fleet = fleet;
 		this.instance = instance;
-		this.discoverer = discoverer;
+		this.discovery = discovery;
 	}
 
-	Discoverer discoverer() {
-		return this.discoverer;
+	NodeDiscovery discovery() {
+		return this.discovery;
 	}
 
 	/**
@@ -82,22 +83,25 @@ final class Prober {
 	private void startRound() {
 		long startNanos = this.fleet.nowNanos();
 		List<String> addresses = this.fleet.dns().lookUp(this.instance.installation());
-		this.discoverer.onResolved(addresses.isEmpty() ? "" : this.instance.installation());
-		Probe probe = this.discoverer.probe(this.instance.address(), report());
+		long lookupNanos = this.instance.process().clock().monotonicNanos();
+		Set<String> targets = this.instance.process()
+			.node()
+			.onLookup(addresses.isEmpty() ? "" : this.instance.installation(), addresses);
+		Probe probe = this.discovery.probe(this.instance.address(), report());
 		Map<String, ProbeResult> results = new HashMap<>();
 		long roundNanos = 0;
-		for (String target : this.discoverer.targets(addresses, report())) {
+		for (String target : targets) {
 			roundNanos = Math.max(roundNanos, ask(target, probe, results));
 		}
 		this.fleet.events().after(roundNanos + 1, () -> {
 			this.inProgress = false;
 			this.answer = addresses;
 			this.answerNanos = startNanos;
-			this.nextRoundNanos = this.fleet.nowNanos() + this.discoverer.interval(report()).toNanos();
-			Round round = new Round(addresses, addresses.isEmpty() ? "the name does not resolve" : null,
+			this.nextRoundNanos = this.fleet.nowNanos() + this.discovery.intervalNanos(report());
+			Round round = new Round(lookupNanos, addresses, addresses.isEmpty() ? "the name does not resolve" : null,
 					this.instance.address(), results);
 			this.instance.hearsay().onRound(round);
-			this.instance.process().command((node) -> node.onRound(round, true));
+			this.instance.process().command((node) -> node.onRound(round));
 		});
 	}
 
@@ -112,7 +116,7 @@ final class Prober {
 			results.put(target, new ProbeResult.Unknown("no connection", refused ? Cause.REFUSED : Cause.OTHER));
 			return refused ? 0 : CONNECT_TIMEOUT_NANOS;
 		}
-		long timeoutNanos = this.discoverer.probeTimeout().toNanos();
+		long timeoutNanos = this.discovery.memory().probeTimeout().toNanos();
 		long nanos = reached.prober().slow ? timeoutNanos : this.fleet.probeNanos();
 		results.put(target, new ProbeResult.Unknown("no answer", (nanos >= timeoutNanos) ? Cause.SLOW : Cause.OTHER));
 		if (nanos < timeoutNanos) {
@@ -122,7 +126,7 @@ final class Prober {
 					this.instance.hearsay().onAnswer(target, other.isStopping() && other.hasState());
 					results.put(target,
 							(other.isBehindProxy() != this.instance.isBehindProxy()) ? new ProbeResult.Unmarked(403)
-									: other.prober().discoverer.answer(probe, target, other.prober().report()));
+									: other.prober().discovery.answer(probe, target, other.prober().report()));
 				}
 			});
 		}

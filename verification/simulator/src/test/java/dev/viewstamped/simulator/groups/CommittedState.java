@@ -148,7 +148,9 @@ final class CommittedState {
 				Map<String, ByteBuffer> moved = now.entriesOf(slot, lockedAtNanos);
 				// The receiver may be clearing or rebuilding an index that it does not
 				// serve, even one that the source does not have
-				for (String index : Stream.of(source, now).flatMap((it) -> it.indexesIncompleteIn(now).stream()).toList()) {
+				for (String index : Stream.of(source, now)
+					.flatMap((it) -> it.indexesIncompleteIn(now).stream())
+					.toList()) {
 					Stream.of(expected, moved)
 						.forEach((entries) -> entries.keySet().removeIf((entry) -> entry.startsWith(index + " ")));
 				}

@@ -9,6 +9,7 @@ import java.util.UUID;
 import java.util.random.RandomGenerator;
 
 import dev.viewstamped.internal.node.Node;
+import dev.viewstamped.internal.node.NodeState;
 import dev.viewstamped.internal.node.Transition;
 import dev.viewstamped.internal.protocol.client.ClientNetwork;
 import dev.viewstamped.internal.protocol.message.ClientMessage;
@@ -150,7 +151,7 @@ public final class ClusterProcess
 	@Override
 	public void observe() {
 		member().observe();
-		if (this.node.node().isRemoved()) {
+		if (this.node.node().state() instanceof NodeState.Removed) {
 			// An operator stops it
 			SimulatedReplica removed = member();
 			this.cluster.events().after(0, () -> {
@@ -171,8 +172,8 @@ public final class ClusterProcess
 	}
 
 	@Override
-	public void onEntered(Node.State state) {
-		if (state == Node.State.RUNNING && this.unannounced) {
+	public void onEntered(NodeState state) {
+		if (state instanceof NodeState.Running && this.unannounced) {
 			this.unannounced = false;
 			this.cluster.processes().started(member());
 		}

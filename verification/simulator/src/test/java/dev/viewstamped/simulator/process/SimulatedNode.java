@@ -11,12 +11,13 @@ import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 
 import dev.viewstamped.internal.node.Node;
+import dev.viewstamped.internal.node.NodeDiscovery;
 import dev.viewstamped.internal.node.NodeDisk;
 import dev.viewstamped.internal.node.NodeHost;
+import dev.viewstamped.internal.node.NodeState;
 import dev.viewstamped.internal.node.NodeStorage;
 import dev.viewstamped.internal.node.Transition;
 import dev.viewstamped.internal.protocol.client.ClientNetwork;
-import dev.viewstamped.internal.protocol.discovery.Discoverer;
 import dev.viewstamped.internal.protocol.model.Member;
 import dev.viewstamped.internal.protocol.replica.Replica;
 import dev.viewstamped.internal.protocol.replica.port.BackgroundExecutor;
@@ -100,16 +101,16 @@ public final class SimulatedNode implements NodeHost, NodeDisk, SimulatedLoop.Ho
 	/**
 	 * Start a process that finds its ID on its disk or in its group. With discovery, the
 	 * caller says when its application is ready.
-	 * @param discoverer finds the group, or {@code null} if its addresses are configured
+	 * @param discovery finds the group, or {@code null} if its addresses are configured
 	 */
-	public void startWithoutId(ReplicaOptions options, @Nullable Discoverer discoverer) {
-		start(options, Node.NO_MEMBER, discoverer);
+	public void startWithoutId(ReplicaOptions options, @Nullable NodeDiscovery discovery) {
+		start(options, Node.NO_MEMBER, discovery);
 	}
 
-	private void start(ReplicaOptions options, int memberId, @Nullable Discoverer discoverer) {
-		this.node = new Node(options, memberId, memberId == Node.NO_MEMBER, discoverer,
+	private void start(ReplicaOptions options, int memberId, @Nullable NodeDiscovery discovery) {
+		this.node = new Node(options, memberId, memberId == Node.NO_MEMBER, discovery,
 				new NodeStorage("group", memberId, this), this, this.clock, this.random);
-		if (discoverer == null) {
+		if (discovery == null) {
 			this.node.onReady();
 		}
 		this.loop.run(this.node::start);
@@ -261,8 +262,9 @@ public final class SimulatedNode implements NodeHost, NodeDisk, SimulatedLoop.Ho
 	}
 
 	@Override
-	public void onEntered(Node.State state) {
-		if (state == Node.State.RUNNING) {
+	public void onEntered(NodeState.Edge edge) {
+		NodeState state = node().state();
+		if (state instanceof NodeState.Running) {
 			this.environment.observe();
 		}
 		this.environment.onEntered(state);
@@ -381,7 +383,7 @@ public final class SimulatedNode implements NodeHost, NodeDisk, SimulatedLoop.Ho
 		default void onIdentity(int memberId) {
 		}
 
-		default void onEntered(Node.State state) {
+		default void onEntered(NodeState state) {
 		}
 
 		default void disconnect() {

@@ -7,6 +7,7 @@ import java.util.SplittableRandom;
 import java.util.function.Consumer;
 
 import dev.viewstamped.internal.node.Node;
+import dev.viewstamped.internal.node.NodeState;
 import dev.viewstamped.internal.node.Transition;
 import dev.viewstamped.internal.protocol.client.ClientNetwork;
 import dev.viewstamped.internal.protocol.client.ClientOptions;
@@ -140,7 +141,7 @@ final class Machine implements SimulatedNode.Environment {
 		this.world.log().step();
 		this.world.checker().observe(this);
 		SimulatedNode current = process();
-		if (current.node().isRemoved()) {
+		if (current.node().state() instanceof NodeState.Removed) {
 			// An operator stops it
 			this.world.events().after(0, () -> {
 				if (current.isUp()) {
@@ -203,7 +204,7 @@ final class Machine implements SimulatedNode.Environment {
 	 * @return whether the replica was awaiting one
 	 */
 	boolean repair() {
-		boolean awaited = process().node().state() == Node.State.AWAITING_REPAIR;
+		boolean awaited = process().node().state() instanceof NodeState.Repairable;
 		process().command(Node::repair);
 		return awaited;
 	}

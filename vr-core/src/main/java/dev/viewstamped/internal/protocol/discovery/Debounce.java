@@ -3,32 +3,18 @@ package dev.viewstamped.internal.protocol.discovery;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells whether consecutive observations have been the same for a minimum time.
- *
- * @param <T> the type of an observation
+ * The latest observation of some kind, and since when consecutive ones have equaled it.
  */
-final class Debounce<T> {
+record Debounce(@Nullable Object observed, long sinceNanos) {
 
-	private final long durationNanos;
+	static final Debounce NONE = new Debounce(null, 0);
 
-	private @Nullable T observed;
-
-	private long sinceNanos;
-
-	Debounce(long durationNanos) {
-		this.durationNanos = durationNanos;
+	Debounce observe(Object observation, long nowNanos) {
+		return observation.equals(this.observed) ? this : new Debounce(observation, nowNanos);
 	}
 
-	boolean hasLasted(T observation, long nowNanos) {
-		if (!observation.equals(this.observed)) {
-			this.observed = observation;
-			this.sinceNanos = nowNanos;
-		}
-		return nowNanos - this.sinceNanos >= this.durationNanos;
-	}
-
-	void reset() {
-		this.observed = null;
+	boolean hasLasted(long durationNanos, long nowNanos) {
+		return this.observed != null && nowNanos - this.sinceNanos >= durationNanos;
 	}
 
 }

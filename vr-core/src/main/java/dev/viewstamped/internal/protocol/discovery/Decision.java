@@ -1,52 +1,38 @@
 package dev.viewstamped.internal.protocol.discovery;
 
-import java.util.List;
-import java.util.UUID;
-
-import dev.viewstamped.internal.protocol.model.Configuration;
 import dev.viewstamped.internal.protocol.replica.port.Condition;
 
 /**
- * The action that an instance takes after a {@link Round} of discovery. All but
- * {@link Yield} and {@link Resume} end its current incarnation, if it has one.
+ * The result of a {@link Round} of discovery: the rule that applies, and what it demands.
  */
-public sealed interface Decision {
+public record Decision(Rule rule, Action action) {
 
-	/**
-	 * Run no replica, and report why.
-	 */
-	record Wait(Condition.Discovering condition) implements Decision {
+	static Decision carryOn(Rule rule) {
+		return new Decision(rule, new Action.CarryOn());
+	}
+
+	static Decision waiting(Rule rule, Condition.Discovering condition) {
+		return new Decision(rule, new Action.Wait(condition));
 	}
 
 	/**
-	 * Ask the replicas at the given addresses for admission.
+	 * The rules of discovery. Within each section, the first one that applies decides.
 	 */
-	record Join(UUID groupId, List<String> seeds) implements Decision {
-	}
+	public enum Rule {
 
-	/**
-	 * Run the bootstrap protocol as one of the founders, with a new process ID.
-	 */
-	record Form(Configuration founders, int memberId, boolean provisional) implements Decision {
-	}
+		// While the application is stopping, in Discoverer
+		AWAIT_REPLACEMENT, STOP_LAST,
 
-	/**
-	 * Start a new group from the state that an earlier incarnation left in memory.
-	 */
-	record Continue() implements Decision {
-	}
+		// With state, in RulesWithState
+		JOIN_SUCCESSOR, STAY_STOPPED, YIELD_FOR_GOOD, STAY_SUSPENDED, RESUME, YIELD, REJOIN, STAY_IN_GROUP,
 
-	/**
-	 * Stop the replica but keep its state, because the application has formed two groups
-	 * and the other one takes precedence.
-	 */
-	record Yield(Condition.Yielded condition) implements Decision {
-	}
+		// Without state, in RulesWithoutState
+		KEEP_DAMAGED_DISK, KEEP_FOUNDING, ABANDON_FOUNDING, KEEP_CONTINUING, KEEP_JOINING, KEEP_MOVED_DISK, JOIN,
 
-	/**
-	 * Resume a replica that had stopped in favor of another group.
-	 */
-	record Resume() implements Decision {
+		// Without state and without a group to join, in FirstGroup
+		AWAIT_ANSWERS, REFUSE_TO_FORM, AWAIT_MIN_INSTANCES, AWAIT_SILENT_REPLICAS, AWAIT_OTHERS, AWAIT_AGREEMENT,
+		AWAIT_FOUNDERS, CONTINUE_FROM_COPY, FORM
+
 	}
 
 }

@@ -2,11 +2,9 @@ package dev.viewstamped.internal.protocol.discovery;
 
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -15,6 +13,7 @@ import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
+import dev.viewstamped.internal.protocol.discovery.Decision.Rule;
 import dev.viewstamped.internal.protocol.model.Configuration;
 import dev.viewstamped.internal.protocol.model.Member;
 import dev.viewstamped.internal.protocol.model.Placement;
@@ -22,6 +21,7 @@ import dev.viewstamped.internal.protocol.model.Spread;
 import dev.viewstamped.internal.protocol.replica.port.Condition.Discovering;
 import dev.viewstamped.internal.protocol.replica.port.Condition.Discovering.Reason;
 import dev.viewstamped.internal.protocol.replica.port.PolicySettings;
+import dev.viewstamped.internal.protocol.replica.port.PolicyTiming;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,127 +36,82 @@ import org.jspecify.annotations.Nullable;
  */
 final class FirstGroup {
 
-	static final long STABLE_NANOS = 3_000_000_000L;
+	private final Memory memory;
 
-	/** How long instances wait for more to appear before forming a smaller group. */
-	static final long SMALL_GROUP_NANOS = 15_000_000_000L;
+	private final Observations seen;
 
-	/**
-	 * How long the discovered addresses must stay the same before those that refuse
-	 * connections are assumed to have no process, so that a group can form without them.
-	 */
-	static final long REFUSAL_NANOS = 30_000_000_000L;
+	private final PolicySettings settings;
 
-	private final PolicySettings options;
+	private final Round round;
 
-	private final int members;
+	/** The discovered instances that have reported having no group, by address. */
+	private final SortedMap<String, ProbeResult.NoGroup> participants = new TreeMap<>();
 
-	private final Debounce<UUID> stability = new Debounce<>(STABLE_NANOS);
+	/** The participant that has retained the most recent log, if any has. */
+	private final ProbeResult.@Nullable NoGroup heir;
 
-	private final Debounce<List<String>> sameAnswer = new Debounce<>(SMALL_GROUP_NANOS);
-
-	private final Debounce<List<String>> lastingAnswer = new Debounce<>(REFUSAL_NANOS);
-
-	private List<String> answer = List.of();
-
-	private @Nullable UUID plan;
-
-	FirstGroup(PolicySettings options, int members) {
-		this.members = members;
-		this.options = options;
-	}
-
-	private int minInstances() {
-		return Objects.requireNonNullElse(this.options.minInstances(), this.members);
-	}
-
-	@Nullable UUID plan() {
-		return this.plan;
-	}
-
-	/**
-	 * Record that a group exists, and reset the timers for forming a new one.
-	 */
-	void onGroup() {
-		this.lastingAnswer.reset();
-		reset();
-	}
-
-	void reset() {
-		this.plan = null;
-		this.stability.reset();
-	}
-
-	/**
-	 * Decide after a round that has found no running group.
-	 * @param hasSeenGroup whether this process knows of an earlier group
-	 * @param awaited the replicas of that group that may still serve or hold state
-	 * @param installation the DNS name of this deployment, for messages to operators
-	 */
-	Decision decide(Round round, boolean refuses, boolean hasSeenGroup, List<Member> awaited, String installation,
-			long nowNanos) {
-		boolean hasWaitedForOthers = this.sameAnswer.hasLasted(round.answer(), nowNanos);
-		if (!round.answer().equals(this.answer)) {
-			this.answer = round.answer();
-			reset();
-		}
-		List<String> vacant = vacant(round, nowNanos);
-		Discovering blocked = blocked(round, vacant, installation);
-		if (blocked != null) {
-			// Wait without resetting the founders chosen so far. If each slow probe reset
-			// them, the instances might never agree on the founders
-			return new Decision.Wait(blocked);
-		}
-		SortedMap<String, ProbeResult.NoGroup> participants = new TreeMap<>();
-		for (String address : round.answer()) {
-			if (round.results().get(address) instanceof ProbeResult.NoGroup it) {
-				participants.put(it.address(), it);
+	FirstGroup(Memory memory, Observations seen) {
+		this.memory = memory;
+		this.seen = seen;
+		this.settings = seen.settings();
+		this.round = seen.round();
+		for (String address : this.round.answer()) {
+			if (this.round.result(address) instanceof ProbeResult.NoGroup it) {
+				this.participants.put(it.address(), it);
 			}
 		}
-		ProbeResult.NoGroup heir = participants.values()
+		this.heir = this.participants.values()
 			.stream()
 			.filter((it) -> it.retained() != null)
 			.max(Comparator.comparing(ProbeResult.NoGroup::retained))
 			.orElse(null);
-		// Find the old group's replicas that may still be running. Ignore addresses that
-		// refuse connections only if the new group will be empty: it then yields if the
-		// old group reappears, whereas a group with retained state would replace the old
-		// one
-		List<String> silent = awaited.stream()
-			.map(Member::address)
-			.filter((address) -> heir != null || !vacant.contains(address))
-			.toList();
-		Discovering refusal = refusal(round, participants, refuses);
-		refusal = (refusal != null) ? refusal : (heir != null) ? beforeContinuing(round, heir, silent)
-				: beforeForming(round, participants, hasSeenGroup, silent);
-		if (refusal != null) {
-			reset();
-			return new Decision.Wait(refusal);
+	}
+
+	/**
+	 * Advance the formation after a round that has found no group to join.
+	 */
+	static Memory remember(Memory before, Observations seen) {
+		Formation formation = before.formation().afterAnswer(seen.round().answer(), seen.nowNanos());
+		FirstGroup group = new FirstGroup(before.with(formation), seen);
+		if (group.blocked() != null) {
+			// Keep the founders chosen so far. If each slow probe reset them, the
+			// instances might never agree
+			return before.with(formation);
 		}
-		List<String> founders = (heir != null) ? List.of(heir.address()) : founders(participants.values());
-		UUID seen = UUID.nameUUIDFromBytes((round.answer() + " " + founders).getBytes(StandardCharsets.UTF_8));
-		boolean awaitsOthers = heir == null && participants.size() < minInstances() && !hasWaitedForOthers;
-		this.plan = (this.stability.hasLasted(seen, nowNanos) && !awaitsOthers) ? seen : null;
-		if (awaitsOthers) {
-			return soon(Reason.AWAITING_OTHERS, founders);
+		return before.with((group.obstacle() != null) ? formation.withoutFounders()
+				: formation.afterChoice(group.digest(group.founders()), group.awaitsOthers(), seen.nowNanos()));
+	}
+
+	Decision decide() {
+		Discovering blocked = blocked();
+		Decision obstacle = (blocked != null) ? Decision.waiting(Rule.AWAIT_ANSWERS, blocked) : obstacle();
+		if (obstacle != null) {
+			return obstacle;
+		}
+		List<String> founders = founders();
+		if (awaitsOthers()) {
+			return soon(Rule.AWAIT_OTHERS, Reason.AWAITING_OTHERS, founders);
 		}
 		// Wait until every instance has chosen the same founders, and no other instance
 		// still runs a replica from an earlier attempt, which could form a second group
-		List<String> unsettled = addresses(participants, (it) -> (it.hasMemberId() && !founders.contains(it.address()))
-				|| !seen.equals(it.address().equals(round.ownAddress()) ? this.plan : it.plan()));
+		UUID digest = digest(founders);
+		List<String> unsettled = addresses((it) -> (it.hasMemberId() && !founders.contains(it.address()))
+				|| !digest.equals(isSelf(it) ? this.memory.plan() : it.plan()));
 		if (!unsettled.isEmpty()) {
-			return soon(Reason.UNSETTLED, unsettled);
+			return soon(Rule.AWAIT_AGREEMENT, Reason.UNSETTLED, unsettled);
 		}
-		if (!founders.contains(round.ownAddress())) {
-			return soon(Reason.OTHERS_FORM, founders);
+		if (!founders.contains(this.round.ownAddress())) {
+			return soon(Rule.AWAIT_FOUNDERS, Reason.OTHERS_FORM, founders);
 		}
-		if (heir != null) {
-			return new Decision.Continue();
+		if (this.heir != null) {
+			return new Decision(Rule.CONTINUE_FROM_COPY, new Action.Continue());
 		}
-		return new Decision.Form(new Configuration(0,
-				IntStream.range(0, founders.size()).mapToObj((id) -> new Member(id, founders.get(id))).toList()),
-				founders.indexOf(round.ownAddress()),
-				this.options.formsSmallGroups() && (founders.size() < this.members || !vacant.isEmpty()));
+		Configuration members = new Configuration(0,
+				IntStream.range(0, founders.size()).mapToObj((id) -> new Member(id, founders.get(id))).toList());
+		boolean provisional = this.settings.formsSmallGroups()
+				&& (founders.size() < this.seen.autopilot().voters() || !vacant().isEmpty());
+		return new Decision(Rule.FORM,
+				new Action.Form(members, founders.indexOf(this.round.ownAddress()), provisional));
 	}
 
 	/**
@@ -166,16 +121,18 @@ final class FirstGroup {
 	 * thirds of all addresses have answered, which is more than the extra pods that a
 	 * rolling update starts.
 	 */
-	private List<String> vacant(Round round, long nowNanos) {
-		boolean lasting = this.lastingAnswer.hasLasted(round.answer(), nowNanos);
-		long answering = round.answer()
+	private List<String> vacant() {
+		boolean lasting = this.memory.formation()
+			.sameAnswerWithoutGroup()
+			.hasLasted(PolicyTiming.REFUSAL_NANOS, this.seen.nowNanos());
+		long answering = this.round.answer()
 			.stream()
-			.filter((it) -> round.result(it) instanceof ProbeResult.NoGroup)
+			.filter((it) -> this.round.result(it) instanceof ProbeResult.NoGroup)
 			.count();
-		return (this.options.formsSmallGroups() && lasting && 3 * answering >= 2L * round.answer().size())
-				? round.answer()
+		return (this.settings.formsSmallGroups() && lasting && 3 * answering >= 2L * this.round.answer().size())
+				? this.round.answer()
 					.stream()
-					.filter((it) -> round.hasFailed(it, ProbeResult.Unknown.Cause.REFUSED))
+					.filter((it) -> this.round.hasFailed(it, ProbeResult.Unknown.Cause.REFUSED))
 					.toList()
 				: List.of();
 	}
@@ -184,26 +141,27 @@ final class FirstGroup {
 	 * Return the decision to wait for a group that is about to form. The instance reports
 	 * readiness meanwhile only with {@code vr.bootstrap=first-rollout}.
 	 */
-	private Decision soon(Reason reason, List<String> subjects) {
-		return new Decision.Wait(new Discovering(this.options.isFirstRollout(), reason, subjects));
+	private Decision soon(Rule rule, Reason reason, List<String> subjects) {
+		return Decision.waiting(rule, new Discovering(this.settings.isFirstRollout(), reason, subjects));
 	}
 
 	/**
 	 * Return why no group may form yet if the lookup is unusable or an address may belong
 	 * to an existing group, or else {@code null}.
 	 */
-	private @Nullable Discovering blocked(Round round, List<String> vacant, String installation) {
-		if (round.lookupProblem() != null) {
-			return new Discovering(false, Reason.LOOKUP_FAILED, List.of(round.lookupProblem()));
+	private @Nullable Discovering blocked() {
+		if (this.round.lookupProblem() != null) {
+			return new Discovering(false, Reason.LOOKUP_FAILED, List.of(this.round.lookupProblem()));
 		}
-		if (round.ownAddress().isEmpty()) {
-			return new Discovering(false, Reason.NOT_LISTED, round.answer());
+		if (this.round.ownAddress().isEmpty()) {
+			return new Discovering(false, Reason.NOT_LISTED, this.round.answer());
 		}
+		List<String> vacant = vacant();
 		List<String> unmarked = new ArrayList<>();
 		List<String> blocking = new ArrayList<>();
-		for (String address : round.answer()) {
-			ProbeResult result = round.result(address);
-			if (result instanceof ProbeResult.Unmarked it && !this.options.isFirstRollout()) {
+		for (String address : this.round.answer()) {
+			ProbeResult result = this.round.result(address);
+			if (result instanceof ProbeResult.Unmarked it && !this.settings.isFirstRollout()) {
 				unmarked.add(address + " (HTTP status " + it.status() + ")");
 			}
 			else if (result instanceof ProbeResult.Unknown it && !vacant.contains(address)) {
@@ -211,7 +169,7 @@ final class FirstGroup {
 			}
 			else if (result instanceof ProbeResult.OtherInstallation it) {
 				blocking.add("%s (belongs to the installation '%s', but this instance to '%s')".formatted(address,
-						it.name(), installation));
+						it.name(), this.memory.history().installation()));
 			}
 			else if (result instanceof ProbeResult.InGroup) {
 				blocking.add(address + " (has stopped with the state of a group)");
@@ -227,49 +185,73 @@ final class FirstGroup {
 	}
 
 	/**
-	 * Return why no group may form if this instance is not among the discovered ones or
-	 * any instance refuses to bootstrap, or else {@code null}.
+	 * Return why the participants must not start a group, or {@code null} if they may.
+	 * Too few are a risk, because the missing ones may be unreachable and have a group.
 	 */
-	private @Nullable Discovering refusal(Round round, Map<String, ProbeResult.NoGroup> participants, boolean refuses) {
-		if (!participants.containsKey(round.ownAddress())) {
-			return new Discovering(false, Reason.NOT_LISTED, round.answer());
+	private @Nullable Decision obstacle() {
+		if (!this.participants.containsKey(this.round.ownAddress())) {
+			return Decision.waiting(Rule.AWAIT_ANSWERS, new Discovering(false, Reason.NOT_LISTED, this.round.answer()));
 		}
-		List<String> refusing = addresses(participants,
-				(it) -> it.address().equals(round.ownAddress()) ? refuses : it.refuses());
-		return refusing.isEmpty() ? null : new Discovering(true, Reason.REFUSED, refusing);
-	}
-
-	private static @Nullable Discovering beforeContinuing(Round round, ProbeResult.NoGroup heir, List<String> silent) {
-		return silent.isEmpty() ? null : new Discovering(true,
-				heir.address().equals(round.ownAddress()) ? Reason.RETAINED : Reason.SILENT_REPLICAS, silent);
-	}
-
-	/**
-	 * Check whether enough instances take part to form an empty group. Too few are a
-	 * risk, because the missing instances may be unreachable and already have a group.
-	 * @return the reason to wait, or {@code null} if the group may form
-	 */
-	private @Nullable Discovering beforeForming(Round round, Map<String, ProbeResult.NoGroup> participants,
-			boolean hasSeenGroup, List<String> silent) {
-		if (participants.size() >= minInstances()) {
+		List<String> refusing = addresses((it) -> isSelf(it) ? this.memory.history().refuses() : it.refuses());
+		if (!refusing.isEmpty()) {
+			return Decision.waiting(Rule.REFUSE_TO_FORM, new Discovering(true, Reason.REFUSED, refusing));
+		}
+		if (this.heir != null) {
+			return awaitSilentReplicas(isSelf(this.heir) ? Reason.RETAINED : Reason.SILENT_REPLICAS, List.of());
+		}
+		if (this.participants.size() >= minInstances()) {
 			return null;
 		}
-		if (!this.options.formsSmallGroups() || (hasSeenGroup && !this.options.continues())
-				|| round.answer().stream().anyMatch((it) -> round.result(it) instanceof ProbeResult.Unmarked)) {
-			return new Discovering(true, Reason.TOO_FEW, List.copyOf(participants.keySet()), minInstances());
+		if (!mayBeSmall()) {
+			return Decision.waiting(Rule.AWAIT_MIN_INSTANCES,
+					new Discovering(true, Reason.TOO_FEW, List.copyOf(this.participants.keySet()), minInstances()));
 		}
-		return silent.isEmpty() ? null : new Discovering(true, Reason.SILENT_REPLICAS, silent);
+		// An empty group yields if the old group reappears at the vacant addresses,
+		// whereas an heir's group would replace it
+		return awaitSilentReplicas(Reason.SILENT_REPLICAS, vacant());
+	}
+
+	private @Nullable Decision awaitSilentReplicas(Reason reason, List<String> ignored) {
+		List<String> silent = this.memory.findings()
+			.awaited()
+			.stream()
+			.map(Member::address)
+			.filter((address) -> !ignored.contains(address))
+			.toList();
+		return silent.isEmpty() ? null
+				: Decision.waiting(Rule.AWAIT_SILENT_REPLICAS, new Discovering(true, reason, silent));
+	}
+
+	private boolean mayBeSmall() {
+		return this.settings.formsSmallGroups() && (this.memory.groupId() == null || this.settings.continues())
+				&& this.round.answer()
+					.stream()
+					.noneMatch((it) -> this.round.result(it) instanceof ProbeResult.Unmarked);
+	}
+
+	private boolean awaitsOthers() {
+		boolean hasWaitedForOthers = this.memory.formation()
+			.sameAnswer()
+			.hasLasted(PolicyTiming.SMALL_GROUP_NANOS, this.seen.nowNanos());
+		return this.heir == null && this.participants.size() < minInstances() && !hasWaitedForOthers;
+	}
+
+	private int minInstances() {
+		return Objects.requireNonNullElse(this.settings.minInstances(), this.seen.autopilot().voters());
 	}
 
 	/**
-	 * Choose the founders greedily, to spread them over as many failure domains as
-	 * possible.
+	 * Return the heir, or else choose the founders greedily, to spread them over as many
+	 * failure domains as possible.
 	 */
-	private List<String> founders(Collection<ProbeResult.NoGroup> participants) {
+	private List<String> founders() {
+		if (this.heir != null) {
+			return List.of(this.heir.address());
+		}
 		List<Placement> remaining = new ArrayList<>(
-				participants.stream().map((it) -> new Placement(it.location(), it.address())).toList());
+				this.participants.values().stream().map((it) -> new Placement(it.location(), it.address())).toList());
 		List<Placement> chosen = new ArrayList<>();
-		while (chosen.size() < this.members && !remaining.isEmpty()) {
+		while (chosen.size() < this.seen.autopilot().voters() && !remaining.isEmpty()) {
 			Placement next = Collections.max(remaining,
 					Comparator.comparing((it) -> Spread.of(Stream.concat(chosen.stream(), Stream.of(it)).toList())));
 			remaining.remove(next);
@@ -278,9 +260,16 @@ final class FirstGroup {
 		return chosen.stream().map(Placement::address).sorted().toList();
 	}
 
-	private static List<String> addresses(Map<String, ProbeResult.NoGroup> participants,
-			Predicate<ProbeResult.NoGroup> filter) {
-		return participants.values().stream().filter(filter).map(ProbeResult.NoGroup::address).toList();
+	private UUID digest(List<String> founders) {
+		return UUID.nameUUIDFromBytes((this.round.answer() + " " + founders).getBytes(StandardCharsets.UTF_8));
+	}
+
+	private boolean isSelf(ProbeResult.NoGroup participant) {
+		return participant.address().equals(this.round.ownAddress());
+	}
+
+	private List<String> addresses(Predicate<ProbeResult.NoGroup> filter) {
+		return this.participants.values().stream().filter(filter).map(ProbeResult.NoGroup::address).toList();
 	}
 
 }

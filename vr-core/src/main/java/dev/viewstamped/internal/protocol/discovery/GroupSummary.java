@@ -15,7 +15,6 @@ import dev.viewstamped.internal.protocol.model.Lifecycle;
 import dev.viewstamped.internal.protocol.model.Member;
 import dev.viewstamped.internal.protocol.replica.port.AutopilotReport;
 import dev.viewstamped.internal.protocol.replica.port.Condition;
-import dev.viewstamped.internal.protocol.replica.port.Condition.Discovering.Reason;
 import dev.viewstamped.internal.protocol.replica.port.MembershipReport;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
 import dev.viewstamped.internal.protocol.replica.port.Status;
@@ -40,9 +39,12 @@ public record GroupSummary(UUID id, GroupAncestry ancestry, long epoch, boolean 
 
 	/**
 	 * Summarize a report.
-	 * @return the summary, or {@code null} if the replica has no state
+	 * @return the summary, or {@code null} if there is no replica or it has no state
 	 */
-	public static @Nullable GroupSummary of(ReplicaReport report) {
+	public static @Nullable GroupSummary of(@Nullable ReplicaReport report) {
+		if (report == null) {
+			return null;
+		}
 		// A standby reports RECOVERING even if it has part of the log, so check its
 		// op-number instead of its status
 		boolean hasLog = report.configuration().contains(report.memberId()) ? report.status() != Status.RECOVERING

@@ -1,124 +1,117 @@
 package dev.viewstamped.internal.protocol.discovery;
 
-import java.util.Collection;
 import java.util.HashMap;
-import java.util.HashSet;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Stream;
 
 import dev.viewstamped.internal.protocol.model.Lifecycle;
 import dev.viewstamped.internal.protocol.model.Member;
+import dev.viewstamped.internal.protocol.replica.port.PolicyTiming;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tracks the replicas of the latest group that this process has been in or has seen, and
- * decides which of them may still serve or hold state.
+ * The replicas of the latest group that this process has been in or has seen, with the
+ * evidence that decides which of them may still serve or hold state.
  * <p>
- * A replica is gone once another process answers at its address. A silent replica is gone
- * only if both of the following hold. First, it has reported having no state, or it
- * announced a shutdown that must be over by now. Second, its address refuses connections
- * or has left DNS.
+ * A replica has vanished once another process answers at its address. A silent replica
+ * has vanished only if both of the following hold. First, it has reported having no
+ * state, or it announced a shutdown that must be over by now. Second, its address refuses
+ * connections or has left DNS.
+ *
+ * @param stopping for each stopping replica, when this process first learned of the stop
+ * @param stateless the replicas that have reported having no state since the group last
+ * had a quorum, with which they could obtain a newer one
  */
-final class KnownReplicas {
+record KnownReplicas(@Nullable GroupSummary group, List<Member> replicas, Map<Member, Long> stopping,
+		List<Member> stateless) {
 
-	/** The time that a process gets to exit after its drain. */
-	private static final long EXIT_NANOS = 10_000_000_000L;
-
-	/**
-	 * How long after a stop was announced a report may still predate it. A replica
-	 * repeats another's stage for 5 s, and a round of probes takes some seconds more.
-	 */
-	private static final long REPORT_AGE_NANOS = 10_000_000_000L;
-
-	private final long stopNanos;
-
-	private @Nullable GroupSummary group;
-
-	private final Set<Member> replicas = new LinkedHashSet<>();
-
-	/** For each stopping replica, when this process first learned that it is stopping. */
-	private final Map<Member, Long> stopping = new HashMap<>();
-
-	/** The replicas that reported having no state since the group last had a quorum. */
-	private final Set<Member> stateless = new HashSet<>();
-
-	KnownReplicas(long drainTimeoutNanos) {
-		this.stopNanos = drainTimeoutNanos + EXIT_NANOS;
-	}
+	static final KnownReplicas NONE = new KnownReplicas(null, List.of(), Map.of(), List.of());
 
 	@Nullable UUID groupId() {
 		return (this.group != null) ? this.group.id() : null;
 	}
 
-	List<String> addresses() {
-		return this.replicas.stream().map(Member::address).toList();
-	}
-
 	/**
-	 * Track the replicas that another instance has reported for its group, unless more
-	 * recent information is already known.
+	 * Track the local replica's group, or else the most recent one that was found.
+	 * @param mayJoin whether groups that were found count
 	 */
-	void onSummary(GroupSummary summary) {
-		GroupSummary known = this.group;
-		if (known == null || summary.hasQuorum() || (known.id().equals(summary.id())
-				? summary.logPosition().compareTo(known.logPosition()) > 0 : !known.succeeds(summary.id()))) {
-			adopt(summary);
+	KnownReplicas after(Observations seen, boolean mayJoin) {
+		KnownReplicas known = this;
+		GroupSummary own = seen.local().group();
+		if (own != null) {
+			known = adopt(own, seen.local().voters());
 		}
+		else if (mayJoin) {
+			for (GroupSummary summary : seen.summaries()) {
+				known = known.isOutdatedBy(summary) ? known.adopt(summary, List.of()) : known;
+			}
+		}
+		return known.withStops(seen.summaries(), seen.nowNanos()).withAnswers(seen);
+	}
+
+	private boolean isOutdatedBy(GroupSummary summary) {
+		return this.group == null || summary.hasQuorum() || (this.group.id().equals(summary.id())
+				? summary.logPosition().compareTo(this.group.logPosition()) > 0 : !this.group.succeeds(summary.id()));
 	}
 
 	/**
-	 * Track the replicas that the local replica reports for its group.
+	 * Track the replicas of a summary.
 	 * @param voters further replicas to track: those whose consent a forced recovery
 	 * needs, which may be named only in log entries that are not applied yet
 	 */
-	void onOwn(GroupSummary own, Collection<Member> voters) {
-		adopt(own);
-		this.replicas.addAll(voters);
-	}
-
-	private void adopt(GroupSummary summary) {
-		UUID known = groupId();
-		if (!summary.id().equals(known)) {
-			// A replica that founds a successor during its drain is still stopping
-			if (known == null || !summary.succeeds(known)) {
-				this.stopping.clear();
-			}
-			this.stateless.clear();
-		}
-		this.group = summary;
-		this.replicas.clear();
-		this.replicas.addAll(summary.replicas());
+	KnownReplicas adopt(GroupSummary summary, List<Member> voters) {
+		boolean same = summary.id().equals(groupId());
+		// A replica that founds a successor during its drain is still stopping
+		boolean related = same || (this.group != null && summary.succeeds(this.group.id()));
+		return new KnownReplicas(summary,
+				Stream.concat(summary.replicas().stream(), voters.stream()).distinct().toList(),
+				related ? this.stopping : Map.of(), same ? this.stateless : List.of());
 	}
 
 	/**
-	 * Record which replicas are shutting down. A replica counts as stopping if any
-	 * summary says so, because the other summaries may be out of date.
+	 * Count a replica as stopping if any summary says so, as the others may be outdated.
 	 */
-	void onLifecycles(Round round, List<GroupSummary> summaries, long nowNanos) {
-		this.stopping.keySet().retainAll(this.replicas);
-		summaries.forEach((summary) -> onStops(summary, nowNanos));
+	KnownReplicas withStops(List<GroupSummary> summaries, long nowNanos) {
+		Map<Member, Long> stops = new HashMap<>(this.stopping);
 		for (Member replica : this.replicas) {
-			List<GroupSummary> reports = summaries.stream()
-				.filter((it) -> it.id().equals(groupId()) && it.lifecycles().containsKey(replica.memberId()))
-				.toList();
-			if (reports.stream().noneMatch((report) -> reportsStop(report, replica))
-					&& reports.stream().anyMatch((report) -> mayHaveRestarted(replica, report, round, nowNanos))) {
-				this.stopping.remove(replica);
+			if (reportsOn(replica, summaries).anyMatch((report) -> reportsStop(report, replica))) {
+				stops.putIfAbsent(replica, nowNanos);
 			}
 		}
+		return new KnownReplicas(this.group, this.replicas, stops, this.stateless);
 	}
 
-	/** Record the replicas that a summary of the tracked group reports as stopping. */
-	void onStops(GroupSummary summary, long nowNanos) {
-		for (Member replica : this.replicas) {
-			if (summary.id().equals(groupId()) && reportsStop(summary, replica)) {
-				this.stopping.putIfAbsent(replica, nowNanos);
-			}
-		}
+	private KnownReplicas withAnswers(Observations seen) {
+		Map<Member, Long> stops = new HashMap<>(this.stopping);
+		stops.keySet().removeIf((replica) -> !this.replicas.contains(replica) || mayHaveRestarted(replica, seen));
+		boolean hasQuorum = seen.summaries().stream().anyMatch(GroupSummary::hasQuorum);
+		return new KnownReplicas(this.group, this.replicas, stops,
+				others(seen).filter((replica) -> !hasQuorum && lacksState(replica, seen.round())).toList());
+	}
+
+	private boolean lacksState(Member replica, Round round) {
+		ProbeResult result = round.result(replica.address());
+		return result instanceof ProbeResult.NoGroup
+				|| (this.stateless.contains(replica) && !(result instanceof ProbeResult.InGroup));
+	}
+
+	/**
+	 * Return whether the reports that a replica is not stopping may be about a later
+	 * process. A reporter without a quorum may instead have missed the announcement.
+	 */
+	private boolean mayHaveRestarted(Member replica, Observations seen) {
+		boolean current = seen.round().result(replica.address()) instanceof ProbeResult.InGroup
+				|| hasBeenStopping(replica, PolicyTiming.REPORT_AGE_NANOS, seen);
+		List<GroupSummary> reports = reportsOn(replica, seen.summaries()).toList();
+		return reports.stream().noneMatch((report) -> reportsStop(report, replica))
+				&& reports.stream().anyMatch((report) -> report.hasQuorum() || current);
+	}
+
+	private Stream<GroupSummary> reportsOn(Member replica, List<GroupSummary> summaries) {
+		return summaries.stream()
+			.filter((it) -> it.id().equals(groupId()) && it.lifecycles().containsKey(replica.memberId()));
 	}
 
 	private static boolean reportsStop(GroupSummary summary, Member replica) {
@@ -126,50 +119,31 @@ final class KnownReplicas {
 		return lifecycle != null && lifecycle.isStopping();
 	}
 
-	/**
-	 * Return whether a report that a replica is not stopping may be about a later
-	 * process. A reporter without a quorum may instead have missed the announcement.
-	 */
-	private boolean mayHaveRestarted(Member replica, GroupSummary report, Round round, long nowNanos) {
-		return report.hasQuorum() || round.result(replica.address()) instanceof ProbeResult.InGroup
-				|| nowNanos - this.stopping.getOrDefault(replica, nowNanos) >= REPORT_AGE_NANOS;
-	}
-
-	/**
-	 * Record which replicas have reported having no state. The record is cleared whenever
-	 * the group has a quorum, because they could then obtain newer state.
-	 */
-	void onAnswers(Round round, boolean hasQuorum) {
-		this.stateless
-			.addAll(others(round).filter((it) -> round.result(it.address()) instanceof ProbeResult.NoGroup).toList());
-		this.stateless.removeIf((it) -> hasQuorum || !this.replicas.contains(it)
-				|| round.result(it.address()) instanceof ProbeResult.InGroup);
-	}
-
-	void forget() {
-		this.group = null;
-		this.replicas.clear();
+	private boolean hasBeenStopping(Member replica, long durationNanos, Observations seen) {
+		Long sinceNanos = this.stopping.get(replica);
+		return sinceNanos != null && seen.nowNanos() - sinceNanos >= durationNanos;
 	}
 
 	/**
 	 * Return the other replicas that hold no state any more.
 	 */
-	List<Member> vanished(Round round, long nowNanos) {
-		return others(round).filter((replica) -> hasVanished(replica, round, nowNanos)).toList();
+	List<Member> vanished(Observations seen) {
+		return others(seen).filter((replica) -> hasVanished(replica, seen)).toList();
 	}
 
 	/**
 	 * Return the other replicas that may still serve or hold state.
 	 */
-	List<Member> remaining(Round round, long nowNanos) {
-		return others(round).filter((replica) -> !hasVanished(replica, round, nowNanos)).toList();
+	List<Member> remaining(Observations seen) {
+		return others(seen).filter((replica) -> !hasVanished(replica, seen)).toList();
 	}
 
-	private Stream<Member> others(Round round) {
-		return this.replicas.stream().filter((replica) -> !replica.address().equals(round.ownAddress()));
+	private Stream<Member> others(Observations seen) {
+		return this.replicas.stream().filter((replica) -> !replica.address().equals(seen.round().ownAddress()));
 	}
 
-	private boolean hasVanished(Member replica, Round round, long nowNanos) {
+	private boolean hasVanished(Member replica, Observations seen) {
+		Round round = seen.round();
 		ProbeResult result = round.result(replica.address());
 		if (result instanceof ProbeResult.InGroup it) {
 			return !it.group().id().equals(groupId()) || it.memberId() != replica.memberId();
@@ -177,8 +151,8 @@ final class KnownReplicas {
 		if (result instanceof ProbeResult.NoGroup || result instanceof ProbeResult.OtherInstallation) {
 			return true;
 		}
-		Long sinceNanos = this.stopping.get(replica);
-		boolean stopped = sinceNanos != null && nowNanos - sinceNanos >= this.stopNanos;
+		boolean stopped = hasBeenStopping(replica, seen.autopilot().drainTimeoutNanos() + PolicyTiming.EXIT_NANOS,
+				seen);
 		return (stopped || this.stateless.contains(replica)) && (round.hasDropped(replica.address())
 				|| round.hasFailed(replica.address(), ProbeResult.Unknown.Cause.REFUSED));
 	}

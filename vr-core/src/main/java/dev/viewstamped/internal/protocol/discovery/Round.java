@@ -13,13 +13,14 @@ import org.jspecify.annotations.Nullable;
 /**
  * One lookup of the addresses, and the probes that followed it.
  *
+ * @param startedNanos the monotonic time at which the lookup began
  * @param answer the addresses that the lookup returned
  * @param lookupProblem why the lookup failed, in which case the answer is empty
  * @param ownAddress the address of this instance, or an empty string if it is not known
  * yet
  * @param results the result for each of the {@link Discoverer#targets}
  */
-public record Round(List<String> answer, @Nullable String lookupProblem, String ownAddress,
+public record Round(long startedNanos, List<String> answer, @Nullable String lookupProblem, String ownAddress,
 		Map<String, ProbeResult> results) {
 
 	public Round {
@@ -56,6 +57,18 @@ public record Round(List<String> answer, @Nullable String lookupProblem, String 
 		Map<UUID, GroupSummary> groups = new TreeMap<>(GroupAge.OLDEST_FIRST);
 		replicas().forEach((it) -> groups.merge(it.group().id(), it.group(), GroupSummary::orBetter));
 		return groups;
+	}
+
+	List<GroupSummary> runningGroups() {
+		return groups().values().stream().filter((group) -> !group.stopped()).toList();
+	}
+
+	List<GroupSummary> rivalsOf(GroupSummary own) {
+		return runningGroups().stream().filter((group) -> !group.id().equals(own.id())).toList();
+	}
+
+	Action join(GroupSummary group) {
+		return new Action.Join(group.id(), addressesOf(group.id()));
 	}
 
 	public List<String> addressesOf(UUID groupId) {

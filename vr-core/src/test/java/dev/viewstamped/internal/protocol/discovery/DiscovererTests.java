@@ -1,277 +1,280 @@
 package dev.viewstamped.internal.protocol.discovery;
 
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
-import java.util.TreeMap;
 import java.util.UUID;
 
 import dev.viewstamped.Viewstamp;
+import dev.viewstamped.internal.protocol.discovery.Decision.Rule;
 import dev.viewstamped.internal.protocol.model.Configuration;
 import dev.viewstamped.internal.protocol.model.GroupAge;
 import dev.viewstamped.internal.protocol.model.GroupAncestry;
 import dev.viewstamped.internal.protocol.model.Member;
 import dev.viewstamped.internal.protocol.model.Succession;
-import dev.viewstamped.internal.protocol.replica.port.AutopilotOptions;
-import dev.viewstamped.internal.protocol.replica.port.Condition;
-import dev.viewstamped.internal.protocol.replica.port.Condition.Discovering;
-import dev.viewstamped.internal.protocol.replica.port.Condition.Discovering.Reason;
-import dev.viewstamped.internal.protocol.replica.port.PolicySettings;
+import dev.viewstamped.internal.protocol.replica.port.Condition.Yielded;
+import dev.viewstamped.internal.protocol.replica.port.PolicySettings.Bootstrap;
+import dev.viewstamped.internal.protocol.replica.port.PolicySettings.OnStateLoss;
 import dev.viewstamped.internal.protocol.replica.port.QuorumReport;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaStatistics;
 import dev.viewstamped.internal.protocol.replica.port.Role;
 import dev.viewstamped.internal.protocol.replica.port.Status;
-import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.FieldSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests for {@link Discoverer}.
+ * Tests for {@link Discoverer} and its rules. Each row has the observations of the
+ * instance "a", the rule that applies in the last round, and its action.
  */
 class DiscovererTests {
-
-	private static final Probe PROBE = new Probe("", "");
 
 	private static final UUID OLD = GroupAge.stamp(new UUID(9, -1), 1000);
 
 	private static final UUID YOUNG = GroupAge.stamp(new UUID(1, 0), 2000);
 
-	private final Map<String, Discoverer> instances = new TreeMap<>();
+	private static final List<Member> A_AND_B = List.of(new Member(0, "a"), new Member(1, "b"));
 
-	private final Map<String, ProbeResult> others = new TreeMap<>();
+	private static final Viewstamp POSITION = new Viewstamp(0, 0, 5);
 
-	private final Map<String, List<String>> ownAnswers = new TreeMap<>();
+	private static final ProbeResult SILENT = new ProbeResult.Unknown("silent");
 
-	private final Map<String, Decision> decisions = new TreeMap<>();
+	private static final ProbeResult REFUSES = new ProbeResult.Unknown("refused", ProbeResult.Unknown.Cause.REFUSED);
 
-	private @Nullable ReplicaReport report;
+	private static final ProbeResult UNMARKED = new ProbeResult.Unmarked(404);
 
-	private boolean firstRollout;
+	// @formatter:off
+	static final List<Row> ROWS = List.of(
+		// While stopping
+		new Row(member(serving(OLD)).stoppingAfter(0).rounds(1),                              Rule.STOP_LAST,             "stop last"),
+		new Row(member(serving(OLD)).sees("b", SILENT).stoppingAfter(0).rounds(1),            Rule.STOP_LAST,             "stop last"),
+		new Row(member(serving(OLD)).sees("x", REFUSES).stoppingAfter(0).rounds(1),           Rule.AWAIT_REPLACEMENT,     "carry on"),
+		new Row(member(serving(OLD)).beside("x").stoppingAfter(0).rounds(1),                  Rule.AWAIT_REPLACEMENT,     "carry on"),
+		new Row(member(serving(OLD)).withFailedLookup().stoppingAfter(0).rounds(1),           Rule.AWAIT_REPLACEMENT,     "carry on"),
+		new Row(member(serving(OLD)).stoppingAfter(500).rounds(1),                            Rule.AWAIT_REPLACEMENT,     "carry on"),
+		new Row(member(serving(OLD)).stoppingAsFounder().rounds(1),                           Rule.AWAIT_REPLACEMENT,     "carry on"),
+		// With state
+		new Row(member(stalled(OLD)).sees("x", successor(true)).rounds(1),                    Rule.JOIN_SUCCESSOR,        "join [x]"),
+		new Row(yielded(Yielded.Reason.PREDECESSOR).rounds(99),                               Rule.STAY_STOPPED,          "carry on"),
+		new Row(yielded(Yielded.Reason.NO_QUORUM).sees("x", successor(false)).rounds(1),      Rule.YIELD_FOR_GOOD,        "yield PREDECESSOR"),
+		new Row(yielded(Yielded.Reason.NO_QUORUM).sees("x", stalled(YOUNG)).rounds(99),       Rule.STAY_SUSPENDED,        "carry on"),
+		new Row(yielded(Yielded.Reason.NO_QUORUM).rounds(60),                                 Rule.RESUME,                "defer"),
+		new Row(yielded(Yielded.Reason.NO_QUORUM).rounds(61),                                 Rule.RESUME,                "resume"),
+		new Row(member(serving(YOUNG)).sees("x", serving(OLD)).rounds(1),                     Rule.YIELD,                 "yield YOUNGER"),
+		new Row(member(serving(OLD)).sees("x", successor(false)).rounds(1),                   Rule.YIELD,                 "yield PREDECESSOR"),
+		new Row(member(stalled(OLD)).sees("x", serving(YOUNG)).rounds(5),                     Rule.YIELD,                 "defer"),
+		new Row(member(stalled(OLD)).sees("x", serving(YOUNG)).rounds(6),                     Rule.YIELD,                 "yield NO_QUORUM"),
+		new Row(member(stalled(OLD)).sees("x", movedOn(true, true)).rounds(5),                Rule.REJOIN,                "defer"),
+		new Row(member(stalled(OLD)).sees("x", movedOn(true, true)).rounds(6),                Rule.REJOIN,                "join [x]"),
+		new Row(member(stalled(OLD)).sees("x", movedOn(false, true)).rounds(99),              Rule.STAY_IN_GROUP,         "carry on"),
+		new Row(member(stalled(OLD)).sees("x", movedOn(true, false)).rounds(99),              Rule.STAY_IN_GROUP,         "carry on"),
+		new Row(member(stalled(OLD)).rounds(99),                                              Rule.STAY_IN_GROUP,         "carry on"),
+		new Row(member(serving(OLD)).sees("x", serving(YOUNG)).rounds(99),                    Rule.STAY_IN_GROUP,         "carry on"),
+		// Without state
+		new Row(damaged().sees("x", movedOn(true, false)).rounds(99),                         Rule.KEEP_DAMAGED_DISK,     "carry on"),
+		new Row(damaged().sees("x", movedOn(true, true)).rounds(6),                           Rule.JOIN,                  "join [x]"),
+		new Row(founder().sees("c", SILENT).rounds(99),                                       Rule.KEEP_FOUNDING,         "carry on"),
+		new Row(founder().drops("c").rounds(5),                                               Rule.ABANDON_FOUNDING,      "defer"),
+		new Row(founder().drops("c").rounds(6),                                               Rule.ABANDON_FOUNDING,      "wait UNSETTLED [c]"),
+		new Row(heir().rounds(4).running(null, null).rounds(99),                              Rule.KEEP_CONTINUING,       "carry on"),
+		new Row(joining().rounds(99),                                                         Rule.KEEP_JOINING,          "carry on"),
+		new Row(joining().sees("x", successor(false)).rounds(5),                              Rule.JOIN,                  "defer"),
+		new Row(joining().sees("x", successor(false)).rounds(6),                              Rule.JOIN,                  "join [x]"),
+		new Row(moved().sees("x", serving(YOUNG)).rounds(99),                                 Rule.KEEP_MOVED_DISK,       "wait MOVED [z]"),
+		new Row(moved().sees("x", stalled(OLD)).rounds(99),                                   Rule.KEEP_MOVED_DISK,       "wait MOVED [z]"),
+		new Row(moved().sees("x", successor(false)).rounds(1),                                Rule.JOIN,                  "join [x]"),
+		new Row(empty().sees("x", serving(YOUNG)).sees("y", serving(OLD)).rounds(1),          Rule.JOIN,                  "join [y]"),
+		// Without a group to join
+		new Row(empty().sees("x", serving(OLD)).withFailedLookup().rounds(1),                 Rule.AWAIT_ANSWERS,         "wait LOOKUP_FAILED [down]"),
+		new Row(three().drops("a").rounds(99),                                                Rule.AWAIT_ANSWERS,         "wait NOT_LISTED [b, c]"),
+		new Row(three().sees("x", SILENT).rounds(99),                                         Rule.AWAIT_ANSWERS,         "wait BLOCKED [x (silent)]"),
+		new Row(three().sees("x", REFUSES).rounds(30),                                        Rule.AWAIT_ANSWERS,         "wait BLOCKED [x (refused)]"),
+		new Row(three().sees("x", UNMARKED).rounds(99),                                       Rule.AWAIT_ANSWERS,         "wait UNMARKED [x (HTTP status 404)]"),
+		new Row(with(Bootstrap.NEVER).beside("b", "c").rounds(99),                            Rule.REFUSE_TO_FORM,        "wait REFUSED [a], no group"),
+		new Row(waitingForOperator().withDisk(null, false).beside("b", "c").rounds(99),       Rule.REFUSE_TO_FORM,        "wait REFUSED [a], no group"),
+		new Row(three().sees("c", withoutPlan("c", false, true)).rounds(99),                  Rule.REFUSE_TO_FORM,        "wait REFUSED [c], no group"),
+		new Row(needing(2).rounds(99),                                                        Rule.AWAIT_MIN_INSTANCES,   "wait TOO_FEW [a], no group"),
+		new Row(with(Bootstrap.FIRST_ROLLOUT).sees("x", UNMARKED).rounds(99),                 Rule.AWAIT_MIN_INSTANCES,   "wait TOO_FEW [a], no group"),
+		new Row(afterLosingGroup(waitingForOperator()).beside("b").rounds(99),                Rule.AWAIT_MIN_INSTANCES,   "wait TOO_FEW [a, b], no group"),
+		new Row(afterLosingGroup(empty()).rounds(99),                                         Rule.AWAIT_SILENT_REPLICAS, "wait SILENT_REPLICAS [b], no group"),
+		new Row(afterLosingGroup(heir()).beside("x", "y").rounds(99),                         Rule.AWAIT_SILENT_REPLICAS, "wait RETAINED [b], no group"),
+		new Row(empty().rounds(15),                                                           Rule.AWAIT_OTHERS,          "wait AWAITING_OTHERS [a]"),
+		new Row(three().rounds(3),                                                            Rule.AWAIT_AGREEMENT,       "wait UNSETTLED [a, b, c]"),
+		new Row(three().sees("c", withoutPlan("c", false, false)).rounds(99),                 Rule.AWAIT_AGREEMENT,       "wait UNSETTLED [c]"),
+		new Row(three().agreeing("d", true, null).rounds(99),                                 Rule.AWAIT_AGREEMENT,       "wait UNSETTLED [d]"),
+		new Row(empty().beside("1", "2", "3").rounds(5),                                      Rule.AWAIT_FOUNDERS,        "wait OTHERS_FORM [1, 2, 3]"),
+		new Row(heir().agreeing("b", false, new Viewstamp(0, 0, 9)).rounds(5),                Rule.AWAIT_FOUNDERS,        "wait OTHERS_FORM [b]"),
+		new Row(afterLosingGroup(heir()).beside("b").rounds(5),                               Rule.CONTINUE_FROM_COPY,    "continue"),
+		new Row(three().beside("d").rounds(5),                                                Rule.FORM,                  "form [a, b, c]"),
+		new Row(needing(2).beside("b").rounds(5),                                             Rule.FORM,                  "form [a, b]"),
+		new Row(with(Bootstrap.FIRST_ROLLOUT).beside("b", "c").sees("x", UNMARKED).rounds(5), Rule.FORM,                  "form [a, b, c]"),
+		new Row(empty().rounds(16),                                                           Rule.FORM,                  "form [a], provisional"),
+		new Row(three().sees("x", REFUSES).rounds(35),                                        Rule.FORM,                  "form [a, b, c], provisional"));
+	// @formatter:on
 
-	private boolean continues;
-
-	private long nowNanos;
-
-	@Test
-	void lowestAddressesFormTheGroupAfterSomeSeconds() {
-		start("d", "c", "b", "a");
-		run(3);
-		assertWaits("a", false, Reason.UNSETTLED, "a", "b", "c", "d");
-		run(2);
-		assertThat(this.decisions.get("b")).isEqualTo(new Decision.Form(
-				new Configuration(0, List.of(new Member(0, "a"), new Member(1, "b"), new Member(2, "c"))), 1, false));
-		assertWaits("d", false, Reason.OTHERS_FORM, "a", "b", "c");
+	@ParameterizedTest
+	@FieldSource("ROWS")
+	void observationsLeadToDecision(Row row) {
+		assertThat(row.rounds().decision().rule()).isEqualTo(row.rule());
+		assertThat(describe(row.rounds().decision().action())).isEqualTo(row.action());
 	}
 
 	@Test
-	void founderOfAnEarlierPlanBlocksUntilItHasGivenUp() {
-		start("a", "b", "c");
-		this.others.put("d", new ProbeResult.NoGroup("d", OLD, true, false, false, false, null, "", null));
-		run(5);
-		UUID plan = ((ProbeResult.NoGroup) Objects.requireNonNull(this.instances.get("a")).answer(PROBE, "a", null))
-			.plan();
-		this.others.put("d", new ProbeResult.NoGroup("d", OLD, true, false, false, false, plan, "", null));
-		run(1);
-		assertWaits("a", false, Reason.UNSETTLED, "d");
-		this.others.put("d", new ProbeResult.NoGroup("d", OLD, false, false, false, false, plan, "", null));
-		run(1);
-		assertThat(this.decisions.get("a")).isInstanceOf(Decision.Form.class);
+	void everyRuleHasARow() {
+		assertThat(ROWS).map(Row::rule).contains(Rule.values());
 	}
 
 	@Test
-	void olderReleaseNeitherCountsNorBlocksInAFirstRollout() {
-		this.firstRollout = true;
-		start("a", "b");
-		this.others.put("x", new ProbeResult.Unmarked(404));
-		run(10);
-		assertThat(this.decisions.get("a"))
-			.isEqualTo(new Decision.Wait(new Discovering(true, Reason.TOO_FEW, List.of("a", "b"), 3)));
-		start("c");
-		run(5);
-		assertThat(this.decisions.get("a")).isInstanceOf(Decision.Form.class);
-	}
-
-	@Test
-	void silentAddressBlocksAndMayHideGroup() {
-		start("a", "b", "c");
-		this.others.put("x", new ProbeResult.Unknown("no answer"));
-		run(10);
-		assertWaits("a", false, Reason.BLOCKED, "x (no answer)");
-	}
-
-	@Test
-	void unmarkedAnswerBlocksAndMayHideGroup() {
-		start("a", "b", "c");
-		this.others.put("x", new ProbeResult.Unmarked(403));
-		run(10);
-		assertWaits("a", false, Reason.UNMARKED, "x (HTTP status 403)");
-	}
-
-	@Test
-	void participantWithAnotherAnswerBlocks() {
-		start("a", "b", "c", "d");
-		this.ownAnswers.put("c", List.of("a", "b", "c"));
-		run(10);
-		assertWaits("a", false, Reason.UNSETTLED, "c");
-	}
-
-	@Test
-	void instanceThatHasHadStateBlocks() {
-		start("d");
-		this.instances.values().forEach(Discoverer::onState);
-		start("a", "b", "c");
-		run(10);
-		assertWaits("a", true, Reason.REFUSED, "d");
-	}
-
-	@Test
-	void instanceJoinsTheGroupThatTakesPrecedenceAndFollowsItsSuccessor() {
-		start("a");
-		answer("x", group(OLD, true));
-		answer("y", group(YOUNG, true));
-		run(1);
-		assertThat(this.decisions.get("a")).isEqualTo(new Decision.Join(OLD, List.of("x")));
-		answer("y", group(YOUNG, true, OLD));
-		run(6);
-		assertThat(this.decisions.get("a")).isEqualTo(new Decision.Join(YOUNG, List.of("y")));
+	void addressThatMayHoldTheRecordedGroupBlocks() {
+		assertThat(
+				List.of(three().sees("x", REFUSES), with(Bootstrap.FIRST_ROLLOUT).beside("b", "c").sees("x", UNMARKED)))
+			.map((rounds) -> describe(rounds.withRecordedGroup().rounds(99).decision().action()))
+			.allMatch((action) -> action.contains("may hold the group that the marker records"));
 	}
 
 	@Test
 	void exactlyOneOfTwoGroupsYields() {
-		assertYields(group(OLD, true), group(YOUNG, false, OLD), Condition.Yielded.Reason.PREDECESSOR);
-		assertYields(group(OLD, false), group(YOUNG, true), Condition.Yielded.Reason.NO_QUORUM);
-		assertYields(group(YOUNG, true), group(OLD, true), Condition.Yielded.Reason.YOUNGER);
-		assertYields(group(YOUNG, false), group(OLD, false), Condition.Yielded.Reason.YOUNGER);
-		assertYields(group(OLD, true), group(GroupAge.stamp(YOUNG, 1000), true), Condition.Yielded.Reason.YOUNGER);
+		assertYields(serving(OLD), successor(false), Yielded.Reason.PREDECESSOR);
+		assertYields(stalled(OLD), serving(YOUNG), Yielded.Reason.NO_QUORUM);
+		assertYields(serving(YOUNG), serving(OLD), Yielded.Reason.YOUNGER);
+		assertYields(stalled(YOUNG), stalled(OLD), Yielded.Reason.YOUNGER);
+		assertYields(serving(OLD), serving(GroupAge.stamp(YOUNG, 1000)), Yielded.Reason.YOUNGER);
 	}
 
 	@Test
-	void onlyLastingLossOfTheQuorumMakesTheOlderGroupYield() {
-		start("a");
-		answer("y", group(YOUNG, true));
-		for (int reachable : new int[] { 1, 2, 1 }) {
-			this.report = member(OLD, reachable);
-			run(4);
-		}
-		assertThat(this.decisions).isEmpty();
-		run(2);
-		assertThat(this.decisions.get("a")).isInstanceOf(Decision.Yield.class);
+	void quorumInBetweenRestartsTheWaitBeforeYielding() {
+		Rounds rounds = member(stalled(OLD)).sees("x", serving(YOUNG)).rounds(4);
+		rounds.running(serving(OLD), null).rounds(1);
+		assertThat(rounds.running(stalled(OLD), null).rounds(5).decision().action()).isInstanceOf(Action.Defer.class);
 	}
 
 	@Test
-	void memberKeepsItsStateUntilItsGroupServesWithoutIt() {
-		start("a");
-		this.report = member(OLD, 1);
-		run(60);
-		answer("x", group(OLD, false));
-		run(60);
-		answer("x",
-				new GroupSummary(OLD, GroupAncestry.NONE, 1, false, List.of(), true, false, Viewstamp.ZERO, Map.of()));
-		run(60);
-		assertThat(this.decisions).isEmpty();
-		answer("x", group(OLD, true));
-		run(6);
-		assertThat(this.decisions.get("a")).isEqualTo(new Decision.Join(OLD, List.of("x")));
+	void standbyThatIsCatchingUpHasState() {
+		assertThat(GroupSummary.of(new ReplicaReport(OLD, 2, Role.NONE, Status.RECOVERING, 0, 0, 9, 9, 1,
+				new Configuration(0, A_AND_B), new QuorumReport(2, 0), null, List.of(), ReplicaStatistics.NONE, false)))
+			.isNotNull();
 	}
 
 	@Test
-	void standbyThatIsCatchingUpKeepsItsLogWhenTheMembersAreGone() {
-		start("c");
-		this.report = new ReplicaReport(OLD, 2, Role.NONE, Status.RECOVERING, 0, 0, 9, 9, 1,
-				member(OLD, 0).configuration(), new QuorumReport(2, 0), null, List.of(), ReplicaStatistics.NONE, false);
-		run(60);
-		assertThat(this.decisions).isEmpty();
-	}
-
-	@Test
-	void memberThatHasMovedJoinsOnlyItsGroupOrTheSuccessor() {
-		start("a");
-		this.instances.values().forEach((it) -> it.onMoved(OLD, "z"));
-		answer("x", group(YOUNG, true));
-		run(10);
-		assertWaits("a", false, Reason.MOVED, "z");
-		answer("x", group(YOUNG, true, OLD));
-		run(1);
-		assertThat(this.decisions.get("a")).isEqualTo(new Decision.Join(YOUNG, List.of("x")));
-	}
-
-	@Test
-	void replicaWithoutStateHasNotVanishedWhileItFetchesOne() {
-		this.continues = true;
-		start("a");
-		Discoverer survivor = Objects.requireNonNull(this.instances.get("a"));
-		this.report = member(OLD, 1);
-		this.others.put("b", new ProbeResult.NoGroup("b", OLD, true, true, false, false, null, "", null));
-		run(30);
-		assertThat(survivor.findings().vanished()).isEmpty();
-		this.others.put("b", new ProbeResult.NoGroup("b", OLD, true, false, false, false, null, "", null));
-		run(4);
-		assertThat(survivor.findings().vanished()).isEmpty();
-		run(2);
-		assertThat(survivor.findings().vanished()).containsExactly(1);
+	void replicaVanishesOnceItHasNoStateAndFetchesNone() {
+		Rounds rounds = member(stalled(OLD));
+		assertThat(rounds.sees("b", REFUSES).rounds(99).findings().vanished()).isEmpty();
+		assertThat(rounds.sees("b", withoutPlan("b", true, false)).rounds(99).findings().vanished()).isEmpty();
+		assertThat(rounds.beside("b").rounds(5).findings().vanished()).isEmpty();
+		assertThat(rounds.rounds(1).findings().vanished()).containsExactly(1);
 	}
 
 	@Test
 	void healthyGroupProbesOnlyOtherAddresses() {
-		assertThat(discoverer().targets(List.of("a", "b", "x"), member(OLD, 2))).containsExactly("x");
+		assertThat(member(serving(OLD)).beside("b", "x").targets()).containsExactly("x");
 	}
 
-	private Discoverer discoverer() {
-		return new Discoverer(new PolicySettings(PolicySettings.Peers.DISCOVERED, false,
-				this.firstRollout ? PolicySettings.Bootstrap.FIRST_ROLLOUT : PolicySettings.Bootstrap.AUTO,
-				this.continues ? PolicySettings.OnStateLoss.CONTINUE : PolicySettings.OnStateLoss.WAIT, 3, false,
-				false), new AutopilotOptions(3, 0, 0, "", false, null, null), new UUID(0, 1));
-	}
-
-	private void start(String... addresses) {
-		List.of(addresses).forEach((address) -> this.instances.put(address, discoverer()));
-	}
-
-	private void answer(String address, GroupSummary group) {
-		this.others.put(address, new ProbeResult.InGroup(address, 0, group));
-	}
-
-	private void run(int seconds) {
-		for (int i = 0; i < seconds; i++) {
-			this.nowNanos += 1_000_000_000L;
-			Map<String, ProbeResult> results = new TreeMap<>(this.others);
-			this.instances.forEach((address, it) -> results.put(address, it.answer(PROBE, address, this.report)));
-			this.instances.forEach((address, it) -> {
-				List<String> answer = this.ownAnswers.getOrDefault(address, List.copyOf(results.keySet()));
-				Decision decision = it.decide(new Round(answer, null, address, results), this.report, true,
-						this.nowNanos);
-				if (decision != null) {
-					this.decisions.put(address, decision);
-				}
-			});
-		}
-	}
-
-	private void assertWaits(String address, boolean noGroup, Reason reason, String... subjects) {
-		assertThat(this.decisions.get(address))
-			.isEqualTo(new Decision.Wait(new Discovering(noGroup, reason, List.of(subjects))));
-	}
-
-	private static void assertYields(GroupSummary loser, GroupSummary winner, Condition.Yielded.Reason reason) {
+	private static void assertYields(GroupSummary loser, GroupSummary winner, Yielded.Reason reason) {
 		assertThat(loser.yieldsTo(winner)).isEqualTo(reason);
 		assertThat(winner.yieldsTo(loser)).isNull();
 	}
 
-	private static GroupSummary group(UUID id, boolean hasQuorum, UUID... predecessors) {
-		GroupAncestry ancestry = GroupAncestry.NONE;
-		for (UUID predecessor : predecessors) {
-			ancestry = ancestry.succeededBy(id, predecessor, List.of(),
-					new Succession(Viewstamp.ZERO, false, 0, false, false));
+	private static String describe(Action action) {
+		if (action instanceof Action.Wait it) {
+			return "wait " + it.condition().reason() + " " + it.condition().subjects()
+					+ (it.condition().noGroup() ? ", no group" : "");
 		}
-		return new GroupSummary(id, ancestry, 1, true, List.of(), hasQuorum, false, Viewstamp.ZERO, Map.of());
+		if (action instanceof Action.Form it) {
+			return "form " + it.founders().members().stream().map(Member::address).toList()
+					+ (it.provisional() ? ", provisional" : "");
+		}
+		if (action instanceof Action.Join it) {
+			return "join " + it.seeds();
+		}
+		return (action instanceof Action.Yield it) ? "yield " + it.condition().reason()
+				: action.getClass().getSimpleName().replaceAll("(?<=.)(?=[A-Z])", " ").toLowerCase(Locale.ROOT);
 	}
 
-	private static ReplicaReport member(UUID groupId, int reachable) {
-		return new ReplicaReport(groupId, 0, Role.PRIMARY, Status.NORMAL, 0, 0, 1, 1, 1,
-				new Configuration(0, List.of(new Member(0, "a"), new Member(1, "b"))), new QuorumReport(2, reachable),
-				null, List.of(), ReplicaStatistics.NONE, true);
+	private static Rounds with(Bootstrap bootstrap) {
+		return new Rounds(bootstrap, null, null);
+	}
+
+	private static Rounds needing(int minInstances) {
+		return new Rounds(Bootstrap.AUTO, null, minInstances);
+	}
+
+	private static Rounds waitingForOperator() {
+		return new Rounds(Bootstrap.AUTO, OnStateLoss.WAIT, null);
+	}
+
+	private static Rounds empty() {
+		return with(Bootstrap.AUTO);
+	}
+
+	private static Rounds three() {
+		return empty().beside("b", "c");
+	}
+
+	private static Rounds founder() {
+		return three().rounds(5).running(null, null);
+	}
+
+	private static Rounds heir() {
+		return empty().agreeing("a", false, POSITION);
+	}
+
+	private static Rounds joining() {
+		return empty().sees("b", serving(OLD)).rounds(1).joining();
+	}
+
+	private static Rounds damaged() {
+		return waitingForOperator().withDisk(null, true).running(null, null);
+	}
+
+	private static Rounds moved() {
+		return waitingForOperator().withDisk(new ProcessHistory.StoredMember(OLD, "z"), false);
+	}
+
+	private static Rounds member(GroupSummary group) {
+		return empty().running(group, null);
+	}
+
+	private static Rounds yielded(Yielded.Reason reason) {
+		return empty().running(group(OLD, false, true), new Yielded(OLD, YOUNG, List.of("x"), reason));
+	}
+
+	/** Let the instance see a group at "b", which then falls silent and leaves DNS. */
+	private static Rounds afterLosingGroup(Rounds rounds) {
+		return rounds.sees("b", serving(OLD)).rounds(1).drops("b");
+	}
+
+	private static ProbeResult withoutPlan(String address, boolean fetching, boolean refuses) {
+		return new ProbeResult.NoGroup(address, OLD, fetching, fetching, false, refuses, null, "", null);
+	}
+
+	private static GroupSummary serving(UUID id) {
+		return group(id, true, false);
+	}
+
+	private static GroupSummary stalled(UUID id) {
+		return group(id, false, false);
+	}
+
+	private static GroupSummary group(UUID id, boolean hasQuorum, boolean stopped) {
+		return new GroupSummary(id, GroupAncestry.NONE, 0, true, A_AND_B, hasQuorum, stopped, POSITION, Map.of());
+	}
+
+	/** Return the old group in an epoch without "a". */
+	private static GroupSummary movedOn(boolean complete, boolean hasQuorum) {
+		return new GroupSummary(OLD, GroupAncestry.NONE, 1, complete, List.of(), hasQuorum, false, POSITION, Map.of());
+	}
+
+	private static GroupSummary successor(boolean hasWholeLog) {
+		return new GroupSummary(YOUNG,
+				GroupAncestry.NONE.succeededBy(YOUNG, OLD, List.of(),
+						new Succession(hasWholeLog ? POSITION : Viewstamp.ZERO, false, 0, false, false)),
+				1, true, List.of(), true, false, POSITION, Map.of());
+	}
+
+	record Row(Rounds rounds, Rule rule, String action) {
 	}
 
 }

@@ -8,11 +8,13 @@ import java.util.Map;
 import java.util.Queue;
 import java.util.Random;
 import java.util.UUID;
+import java.util.function.UnaryOperator;
 
 import dev.viewstamped.internal.protocol.message.ClientMessage;
 import dev.viewstamped.internal.protocol.message.PeerMessage;
 import dev.viewstamped.internal.protocol.model.Configuration;
 import dev.viewstamped.internal.protocol.model.Member;
+import dev.viewstamped.internal.protocol.replica.port.BackgroundExecutor;
 import dev.viewstamped.internal.protocol.replica.port.Network;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaLimits;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaOptions;
@@ -50,6 +52,19 @@ public final class DirectGroup {
 
 	private int processCount;
 
+	private final UnaryOperator<ReplicaOptions> settings;
+
+	private final BackgroundExecutor background;
+
+	public DirectGroup() {
+		this(UnaryOperator.identity(), Checkpointing.directExecutor());
+	}
+
+	public DirectGroup(UnaryOperator<ReplicaOptions> settings, BackgroundExecutor background) {
+		this.settings = settings;
+		this.background = background;
+	}
+
 	/**
 	 * Start a process and route the member's address to it.
 	 */
@@ -73,9 +88,9 @@ public final class DirectGroup {
 				new Configuration(0, members), true, new ReplicaTiming(TIMEOUT_NANOS / 10, TIMEOUT_NANOS, false),
 				new ReplicaLimits(CLIENT_WINDOW, 10, 1 << 16, CLIENT_WINDOW, 8, 1 << 16, 0, 1 << 16, 2_000_000_000),
 				Checkpointing.never());
-		Replica replica = new Replica(options, new DirectNetwork(memberId, this.processCount), new VirtualTime(),
-				new Random(this.processCount), new EchoService() {
-				}, Checkpointing.directExecutor(), storage);
+		Replica replica = new Replica(this.settings.apply(options), new DirectNetwork(memberId, this.processCount),
+				new VirtualTime(), new Random(this.processCount), new EchoService() {
+				}, this.background, storage);
 		this.addresses[memberId] = replica;
 		this.processAt[memberId] = this.processCount;
 		this.running.add(replica);

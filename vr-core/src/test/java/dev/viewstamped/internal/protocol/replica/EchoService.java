@@ -21,7 +21,7 @@ public interface EchoService extends StateMachine {
 
 	@Override
 	default Snapshot snapshot() {
-		throw new UnsupportedOperationException();
+		return Snapshot.EMPTY;
 	}
 
 	@Override

@@ -24,6 +24,7 @@ import dev.viewstamped.internal.protocol.replica.port.Status;
 import dev.viewstamped.internal.protocol.replica.read.Reads;
 import dev.viewstamped.internal.protocol.replica.session.CachedReply;
 import dev.viewstamped.internal.protocol.replica.session.ClientTableEntry;
+import dev.viewstamped.internal.protocol.replica.successor.ForcedRecovery;
 import dev.viewstamped.internal.protocol.replica.view.DoViewChanges;
 import dev.viewstamped.internal.protocol.state.Checkpoint;
 import org.jspecify.annotations.Nullable;
@@ -213,6 +214,8 @@ public interface ReplicaInternals {
 
 		private final @Nullable Object arbitration;
 
+		private final ForcedRecovery forcedRecovery;
+
 		private final Map<Long, Entry> recent = new HashMap<>();
 
 		private OfReplica(Replica replica) {
@@ -226,6 +229,7 @@ public interface ReplicaInternals {
 			@SuppressWarnings("unchecked")
 			Map<UUID, ClientTableEntry> table = read(this.applier.clientTable(), "sessions", Map.class);
 			this.sessions = table;
+			this.forcedRecovery = protocols.forcedRecovery;
 			Object takeover = read(protocols.forcedRecovery, "takeover", Object.class);
 			this.arbitration = (takeover != null) ? read(takeover, "arbitration", Object.class) : null;
 		}
@@ -233,6 +237,10 @@ public interface ReplicaInternals {
 		@Override
 		public UUID groupId() {
 			return this.state.groupId();
+		}
+
+		public ForcedRecovery forcedRecovery() {
+			return this.forcedRecovery;
 		}
 
 		public Status status() {

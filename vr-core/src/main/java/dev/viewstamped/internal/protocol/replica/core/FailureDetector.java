@@ -17,6 +17,7 @@ import dev.viewstamped.internal.protocol.model.Versions;
 import dev.viewstamped.internal.protocol.replica.port.AutopilotOptions;
 import dev.viewstamped.internal.protocol.replica.port.MemberHealth;
 import dev.viewstamped.internal.protocol.replica.port.PeerReport;
+import dev.viewstamped.internal.protocol.replica.port.PolicyTiming;
 import dev.viewstamped.internal.protocol.replica.port.QuorumReport;
 import dev.viewstamped.internal.protocol.replica.port.Role;
 import dev.viewstamped.internal.protocol.replica.port.Status;
@@ -42,12 +43,6 @@ public final class FailureDetector {
 	 * recovering, after it last reported having no state.
 	 */
 	private static final int RECOVERY_TIMEOUTS = 60;
-
-	/**
-	 * How long the lifecycle stage in a peer's ping stays valid. A peer's report that it
-	 * is stopping never expires.
-	 */
-	private static final long STAGE_NANOS = 5_000_000_000L;
 
 	private final ReplicaState state;
 
@@ -136,8 +131,8 @@ public final class FailureDetector {
 		Map<Integer, Lifecycle> reported = new HashMap<>(Map.of(this.state.self(), this.ownLifecycle));
 		for (Member other : this.state.participants().others()) {
 			Peer peer = this.state.peer(other.memberId());
-			if (peer.pingNanos != NEVER
-					&& (peer.lifecycle.isStopping() || this.state.nowNanos() - peer.pingNanos < STAGE_NANOS)) {
+			if (peer.pingNanos != NEVER && (peer.lifecycle.isStopping()
+					|| this.state.nowNanos() - peer.pingNanos < PolicyTiming.STAGE_NANOS)) {
 				reported.put(other.memberId(), peer.lifecycle);
 			}
 		}

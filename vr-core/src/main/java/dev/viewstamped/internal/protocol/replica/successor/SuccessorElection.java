@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -57,7 +58,9 @@ final class SuccessorElection {
 	/** The earlier forced recoveries, and the members that have not rejoined since. */
 	private final GroupAncestry ancestry;
 
-	private final Set<Integer> gone;
+	private final Map<Integer, Excuse> gone;
+
+	private final @Nullable Set<InstanceInventory.Instance> instances;
 
 	/** The standbys that the group may have promoted without the survivor's knowledge. */
 	private final List<Integer> promotable;
@@ -74,17 +77,17 @@ final class SuccessorElection {
 	 * @param configurations the configurations in which that group may be
 	 * @param last the membership with which the survivor's log ends
 	 * @param promotable the standbys that the group may have made members by itself
-	 * @param gone the replicas that need not answer, because an operator or discovery has
-	 * confirmed that they are gone, or because they were leaving
+	 * @param gone the replicas that are known to be gone, by ID
 	 * @param instances the result of an inventory that preceded the round, if any
 	 */
 	SuccessorElection(SuccessorVote own, boolean automatic, UUID groupId, List<Configuration> configurations,
-			Membership last, List<Integer> promotable, Set<Integer> gone,
+			Membership last, List<Integer> promotable, Map<Integer, Excuse> gone,
 			@Nullable Set<InstanceInventory.Instance> instances) {
 		this.proposal = new ProposeSuccessor(own.header(), own.successor(), own.position(), automatic);
 		this.groupId = groupId;
 		this.configurations = configurations;
 		this.gone = gone;
+		this.instances = instances;
 		this.promotable = promotable;
 		this.occupied = (instances != null) ? instances.stream()
 			.filter((instance) -> instance.waitingProcess() == null)
@@ -113,6 +116,10 @@ final class SuccessorElection {
 
 	ProposeSuccessor proposal() {
 		return this.proposal;
+	}
+
+	boolean hasSameInventory(@Nullable Set<InstanceInventory.Instance> now) {
+		return Objects.equals(now, this.instances);
 	}
 
 	private int self() {
@@ -162,7 +169,7 @@ final class SuccessorElection {
 		// An automatic recovery does not wait for votes from replicas that are gone.
 		// While it waited, a competing survivor's proposal could abort it, again and
 		// again
-		return awaited().allMatch((voter) -> this.proposal.automatic() && isExcused(voter))
+		return awaited().allMatch((voter) -> this.proposal.automatic() && excuse(voter).isPresent())
 				&& (objection == null || objection.reason() != Reason.BUSY);
 	}
 
@@ -174,14 +181,11 @@ final class SuccessorElection {
 		if (objection != null) {
 			return objection;
 		}
-		return refusal(Reason.SILENT, awaited().filter((voter) -> !isExcused(voter)).toList());
+		return refusal(Reason.SILENT, awaited().filter((voter) -> excuse(voter).isEmpty()).toList());
 	}
 
-	/** Return the voters that have not voted, and are not proven to be gone. */
 	private Stream<Member> awaited() {
-		return voters().stream()
-			.filter((voter) -> !this.votes.containsKey(voter.memberId()))
-			.filter((voter) -> this.occupied == null || this.occupied.contains(voter.address()));
+		return voters().stream().filter((voter) -> !this.votes.containsKey(voter.memberId()));
 	}
 
 	private List<String> unknownAddresses() {
@@ -196,11 +200,16 @@ final class SuccessorElection {
 	}
 
 	/**
-	 * Return whether a voter need not answer: it is known to be gone, or it cannot be a
-	 * member and an operator has requested the recovery.
+	 * Return why a replica need not vote, if there is a reason.
 	 */
-	private boolean isExcused(Member voter) {
-		return this.gone.contains(voter.memberId()) || (!this.proposal.automatic() && !mayBeMember(voter.memberId()));
+	Optional<Excuse> excuse(Member voter) {
+		if (this.occupied != null && !this.occupied.contains(voter.address())) {
+			return Optional.of(Excuse.NOT_IN_INVENTORY);
+		}
+		if (!this.proposal.automatic() && !mayBeMember(voter.memberId())) {
+			return Optional.of(Excuse.NOT_A_MEMBER);
+		}
+		return Optional.ofNullable(this.gone.get(voter.memberId()));
 	}
 
 	private boolean mayBeMember(int memberId) {
@@ -230,7 +239,7 @@ final class SuccessorElection {
 	 * proceeds even if the voter reports an epoch that the survivor does not know.
 	 */
 	private boolean isExcused(SuccessorVote vote) {
-		return this.gone.contains(vote.header().from());
+		return this.gone.containsKey(vote.header().from());
 	}
 
 	private boolean canContinue() {

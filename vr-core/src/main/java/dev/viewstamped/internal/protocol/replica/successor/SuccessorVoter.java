@@ -13,8 +13,8 @@ import dev.viewstamped.internal.protocol.message.Rejoin;
 import dev.viewstamped.internal.protocol.message.StartEpoch;
 import dev.viewstamped.internal.protocol.message.SuccessorVote;
 import dev.viewstamped.internal.protocol.message.SuccessorVote.VoterState;
-import dev.viewstamped.internal.protocol.model.GroupLocation;
 import dev.viewstamped.internal.protocol.model.GroupAncestry;
+import dev.viewstamped.internal.protocol.model.GroupLocation;
 import dev.viewstamped.internal.protocol.model.Standby;
 import dev.viewstamped.internal.protocol.replica.checkpoint.SurvivingState;
 import dev.viewstamped.internal.protocol.replica.core.FailureDetector;
@@ -22,6 +22,7 @@ import dev.viewstamped.internal.protocol.replica.core.ReplicaState;
 import dev.viewstamped.internal.protocol.replica.epoch.Epochs;
 import dev.viewstamped.internal.protocol.replica.port.BackgroundExecutor;
 import dev.viewstamped.internal.protocol.replica.port.Condition;
+import dev.viewstamped.internal.protocol.replica.port.PolicyTiming;
 import dev.viewstamped.internal.protocol.replica.port.Status;
 import dev.viewstamped.internal.protocol.replica.startup.Bootstrap;
 import dev.viewstamped.internal.protocol.replica.startup.CrashRecovery;
@@ -39,12 +40,6 @@ import org.jspecify.annotations.Nullable;
  * takeover, it also joins a group that has all of its acknowledged commands.
  */
 public final class SuccessorVoter {
-
-	/**
-	 * How many view-change timeouts a replica without state tries normal recovery before
-	 * it consents to an automatic forced recovery.
-	 */
-	private static final int RECOVERY_TIMEOUTS = 3;
 
 	private final ReplicaState state;
 
@@ -177,7 +172,8 @@ public final class SuccessorVoter {
 		if (hasState()) {
 			return VoterState.INACTIVE;
 		}
-		boolean hasListened = this.state.nowNanos() - this.startedNanos >= RECOVERY_TIMEOUTS * timeoutNanos
+		boolean hasListened = this.state.nowNanos() - this.startedNanos >= PolicyTiming.CONSENT_AFTER_TIMEOUTS
+				* timeoutNanos
 				&& (this.state.options().start().located() != null || this.state.bootstrapConsent().hasListened());
 		if (this.bootstrap.isBound() || (automatic && !hasListened) || !hasReadDisk()) {
 			return VoterState.BUSY;

@@ -8,6 +8,7 @@ import dev.viewstamped.internal.protocol.replica.core.FailureDetector;
 import dev.viewstamped.internal.protocol.replica.core.Peer;
 import dev.viewstamped.internal.protocol.replica.core.ReplicaState;
 import dev.viewstamped.internal.protocol.replica.epoch.Epochs;
+import dev.viewstamped.internal.protocol.replica.port.PolicyTiming;
 import dev.viewstamped.internal.protocol.replica.successor.Arbitration.Verdict;
 
 /**
@@ -20,12 +21,6 @@ import dev.viewstamped.internal.protocol.replica.successor.Arbitration.Verdict;
  * only when a claim is made, and never who wins.
  */
 final class Takeover {
-
-	/** How many view-change timeouts without a quorum precede a claim. */
-	private static final int CLAIM_AFTER_TIMEOUTS = 2;
-
-	/** A replica that is starting or stopping gives the other voter a head start. */
-	private static final int UNFIT_CLAIM_AFTER_TIMEOUTS = 5;
 
 	private final ReplicaState state;
 
@@ -78,7 +73,7 @@ final class Takeover {
 
 	private long patienceNanos() {
 		return this.state.timing().viewChangeTimeoutNanos() * (this.failureDetector.isEligible(this.state.self())
-				? CLAIM_AFTER_TIMEOUTS : UNFIT_CLAIM_AFTER_TIMEOUTS);
+				? PolicyTiming.CLAIM_AFTER_TIMEOUTS : PolicyTiming.UNFIT_CLAIM_AFTER_TIMEOUTS);
 	}
 
 	/**

@@ -1,0 +1,220 @@
+package dev.viewstamped.internal.node;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.UUID;
+import java.util.function.Consumer;
+import java.util.random.RandomGenerator;
+import java.util.stream.Stream;
+
+import dev.viewstamped.internal.protocol.discovery.Action;
+import dev.viewstamped.internal.protocol.discovery.ProcessHistory;
+import dev.viewstamped.internal.protocol.model.Configuration;
+import dev.viewstamped.internal.protocol.model.GroupLocation;
+import dev.viewstamped.internal.protocol.model.Lifecycle;
+import dev.viewstamped.internal.protocol.model.Member;
+import dev.viewstamped.internal.protocol.replica.Replica;
+import dev.viewstamped.internal.protocol.replica.port.RecoveryOutcome;
+import dev.viewstamped.internal.protocol.replica.port.ReplicaOptions;
+import dev.viewstamped.internal.protocol.replica.port.StartOptions;
+import dev.viewstamped.internal.protocol.replica.port.StoredState;
+import dev.viewstamped.internal.protocol.replica.port.Successor;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Starts and ends the replicas of a {@link Node}, one after the other, and gives each its
+ * member ID, its storage and its peers. The node decides when.
+ */
+final class Incarnations {
+
+	private final NodeHost host;
+
+	private final NodeStorage storage;
+
+	private final RandomGenerator random;
+
+	private ReplicaOptions options;
+
+	private int memberId;
+
+	private Lifecycle lifecycle = Lifecycle.STARTING;
+
+	/** The replica from before its start until its end, during which a disk can fail. */
+	private @Nullable Replica current;
+
+	Incarnations(ReplicaOptions options, int memberId, NodeStorage storage, NodeHost host, RandomGenerator random) {
+		this.options = options;
+		this.memberId = memberId;
+		this.storage = storage;
+		this.host = host;
+		this.random = random;
+	}
+
+	ReplicaOptions options() {
+		return this.options;
+	}
+
+	int memberId() {
+		return this.memberId;
+	}
+
+	@Nullable Replica current() {
+		return this.current;
+	}
+
+	/**
+	 * Advance the application's lifecycle stage, for this and all later incarnations.
+	 */
+	void announce(Lifecycle next) {
+		if (next.compareTo(this.lifecycle) > 0) {
+			this.lifecycle = next;
+			if (this.current != null) {
+				this.current.announce(next);
+			}
+		}
+	}
+
+	/**
+	 * Start the first incarnation, as the configured member or the one on disk.
+	 * @return the replica, or {@code null} if the process has to ask for a member ID
+	 */
+	@Nullable Replica startFirst(@Nullable NodeDiscovery discovery) {
+		if (this.memberId != Node.NO_MEMBER) {
+			return start(this.options.start(), Replica::start);
+		}
+		int former = this.storage.formerMember();
+		Configuration members = (former != Node.NO_MEMBER) ? storedMembers(former, discovery) : null;
+		if (members == null) {
+			this.storage.close();
+			return null;
+		}
+		return startAmong(members, former, this.options.start().processId(), false);
+	}
+
+	/**
+	 * Return the members among which the disk's member resumes, or {@code null} if it
+	 * cannot. With discovery, even the member of a damaged disk runs, so that a forced
+	 * recovery can salvage that disk. It starts without state in the first epoch, like a
+	 * configured member, and learns of any later epoch from the others.
+	 */
+	private @Nullable Configuration storedMembers(int former, @Nullable NodeDiscovery discovery) {
+		StoredState intact = this.storage.current().readAhead();
+		boolean salvages = intact == null && discovery != null;
+		StoredState stored = salvages ? this.storage.current().salvage() : intact;
+		Member member = (stored != null) ? stored.persistentState().configuration().member(former) : null;
+		ProcessHistory.StoredMember moved = null;
+		if (discovery != null) {
+			if (stored != null && member != null && !this.host.adoptAddress(member.address())) {
+				moved = new ProcessHistory.StoredMember(stored.persistentState().groupId(), member.address());
+			}
+			discovery.start(ProcessHistory.ofDisk(moved, salvages));
+		}
+		if (stored == null || member == null || moved != null) {
+			return null;
+		}
+		Configuration members = stored.persistentState().configuration();
+		return salvages ? new Configuration(0, members.members()) : members;
+	}
+
+	Replica startFounder(Action.Form form) {
+		this.storage.openEmpty(form.memberId());
+		this.options = this.options
+			.withAutopilot(Objects.requireNonNull(this.options.autopilot()).withProvisional(form.provisional()));
+		return startAmong(form.founders(), form.memberId(), newProcessId(), true);
+	}
+
+	Replica startIn(GroupLocation location, int id, UUID processId) {
+		assumeIdentity(id, processId);
+		if (this.options.autopilot() != null && this.storage.storedMember() != id) {
+			this.storage.setAside();
+		}
+		this.storage.openIn(location, id);
+		setPeers(Stream.concat(location.membership().configuration().members().stream(),
+				location.membership()
+					.standbys()
+					.stream()
+					.map((standby) -> new Member(standby.memberId(), standby.address()))));
+		return start(this.options.start().inGroup(location, id, processId), Replica::start);
+	}
+
+	Replica startSuccessor(Successor successor) {
+		// If the application is shutting down, delay its exit so that the other
+		// replicas can join the new group and fetch the state
+		if (this.lifecycle.isStopping()) {
+			this.lifecycle = Lifecycle.STOPPING;
+		}
+		return start(this.options.start().inGroup(successor.location(), this.memberId, newProcessId()),
+				(founder) -> founder.start(successor));
+	}
+
+	Replica startFromCopy(Replica.Retained copy, boolean automatic, Consumer<RecoveryOutcome> requester) {
+		UUID processId = newProcessId();
+		assumeIdentity(0, processId);
+		return start(new StartOptions(0, processId, new Configuration(0, List.of(new Member(0, this.host.address()))),
+				false), (founder) -> founder.start(copy, automatic, requester));
+	}
+
+	/**
+	 * Start the same member again, which recovers its state from the others.
+	 */
+	Replica startRepaired() {
+		this.storage.open(this.memberId);
+		return start(this.options.start().next(newProcessId()), Replica::start);
+	}
+
+	private Replica startAmong(Configuration members, int id, UUID processId, boolean founder) {
+		assumeIdentity(id, processId);
+		setPeers(members.members().stream());
+		return start(new StartOptions(id, processId, members, founder), Replica::start);
+	}
+
+	private Replica start(StartOptions incarnation, Consumer<Replica> start) {
+		this.options = this.options.withStart(incarnation);
+		Replica replica = this.host.openReplica(this.options, this.storage.current());
+		this.current = replica;
+		replica.announce(this.lifecycle);
+		start.accept(replica);
+		return replica;
+	}
+
+	/**
+	 * Give up the replica, which has been closed.
+	 */
+	void end(Transition transition) {
+		this.current = null;
+		if (transition.discardsState()) {
+			if (this.options.autopilot() != null) {
+				this.storage.setAside();
+			}
+			this.storage.discard();
+			this.host.resetConnections();
+		}
+		if (transition.dropsIdentity()) {
+			dropIdentity();
+		}
+	}
+
+	void dropIdentity() {
+		assumeIdentity(Node.NO_MEMBER, newProcessId());
+		this.host.setPeers(List.of());
+	}
+
+	private void assumeIdentity(int id, UUID processId) {
+		if (this.memberId != id) {
+			this.memberId = id;
+			this.host.assumeIdentity(id, processId);
+		}
+	}
+
+	private void setPeers(Stream<Member> replicas) {
+		this.host.setPeers(replicas.filter((other) -> other.memberId() != this.memberId)
+			.sorted(Comparator.comparingInt(Member::memberId))
+			.toList());
+	}
+
+	UUID newProcessId() {
+		return new UUID(this.random.nextLong(), this.random.nextLong());
+	}
+
+}

@@ -1,0 +1,177 @@
+package dev.viewstamped.internal.node;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
+
+import dev.viewstamped.internal.protocol.discovery.Action;
+import dev.viewstamped.internal.protocol.discovery.Decision;
+import dev.viewstamped.internal.protocol.discovery.Discoverer;
+import dev.viewstamped.internal.protocol.discovery.GroupSummary;
+import dev.viewstamped.internal.protocol.discovery.LocalState;
+import dev.viewstamped.internal.protocol.discovery.Memory;
+import dev.viewstamped.internal.protocol.discovery.Observations;
+import dev.viewstamped.internal.protocol.discovery.Probe;
+import dev.viewstamped.internal.protocol.discovery.ProbeResult;
+import dev.viewstamped.internal.protocol.discovery.ProcessHistory;
+import dev.viewstamped.internal.protocol.discovery.Round;
+import dev.viewstamped.internal.protocol.replica.Replica;
+import dev.viewstamped.internal.protocol.replica.port.AutopilotOptions;
+import dev.viewstamped.internal.protocol.replica.port.Condition;
+import dev.viewstamped.internal.protocol.replica.port.PolicySettings;
+import dev.viewstamped.internal.protocol.replica.port.PolicyTiming;
+import dev.viewstamped.internal.protocol.replica.port.ReplicaOptions;
+import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The values that a {@link Node} with discovery keeps across its states. Only the node
+ * replaces them, on its loop. The public methods read them on any thread, in order to
+ * send and answer probes. There, a {@code null} report stands for a process that runs no
+ * replica.
+ */
+public final class NodeDiscovery {
+
+	private static final int MAX_CALLERS = 32;
+
+	private final PolicySettings settings;
+
+	private final AutopilotOptions autopilot;
+
+	private final UUID processId;
+
+	/** The replicas with state that have probed this process since its last round. */
+	private final Set<String> callers = ConcurrentHashMap.newKeySet();
+
+	private volatile Memory memory = Memory.of(ProcessHistory.EMPTY);
+
+	/**
+	 * The state of an earlier incarnation, kept in memory in case no other replica has
+	 * state. It is dropped once a later incarnation reaches normal status.
+	 */
+	private volatile Replica.@Nullable Retained retained;
+
+	private volatile LocalState.@Nullable Shutdown shutdown;
+
+	public NodeDiscovery(ReplicaOptions options, UUID processId) {
+		this.settings = options.policy();
+		this.autopilot = Objects.requireNonNull(options.autopilot());
+		this.processId = processId;
+	}
+
+	public Memory memory() {
+		return this.memory;
+	}
+
+	/**
+	 * Return the DNS name that identifies this deployment, or an empty string if unknown.
+	 */
+	public String installation() {
+		return this.memory.history().installation();
+	}
+
+	public long intervalNanos(@Nullable ReplicaReport report) {
+		return (GroupSummary.of(report) != null && this.shutdown == null) ? PolicyTiming.WATCH_INTERVAL_NANOS
+				: PolicyTiming.SEARCH_INTERVAL_NANOS;
+	}
+
+	public Probe probe(String ownAddress, @Nullable ReplicaReport report) {
+		return new Probe((GroupSummary.of(report) != null) ? ownAddress : "", installation());
+	}
+
+	/**
+	 * Return this instance's answer to a probe. A caller with state is probed in return,
+	 * so two groups find each other even if DNS lists only one of them.
+	 */
+	public ProbeResult answer(Probe probe, String ownAddress, @Nullable ReplicaReport report) {
+		Memory known = this.memory;
+		ProcessHistory history = known.history();
+		if (Probe.differ(history.installation(), probe.installation())) {
+			return new ProbeResult.OtherInstallation(history.installation());
+		}
+		if (!probe.caller().isEmpty() && this.callers.size() < MAX_CALLERS) {
+			this.callers.add(probe.caller());
+		}
+		GroupSummary group = GroupSummary.of(report);
+		if (report != null && group != null) {
+			return new ProbeResult.InGroup(ownAddress, report.memberId(), group);
+		}
+		Replica.Retained copy = this.retained;
+		return new ProbeResult.NoGroup(ownAddress, this.processId, report != null,
+				report != null && report.condition() instanceof Condition.Fetching, history.moved() != null,
+				history.refuses(), known.plan(), this.autopilot.location(), (copy != null) ? copy.position() : null);
+	}
+
+	void start(ProcessHistory history) {
+		this.memory = Memory.of(history);
+	}
+
+	Set<String> startRound(String name, List<String> answer, NodeState state) {
+		List<String> addresses = new ArrayList<>(this.callers);
+		addresses.forEach(this.callers::remove);
+		addresses.addAll(answer);
+		LocalState local = local(state);
+		Memory remembered = memory().afterLookup(name, answer, local);
+		this.memory = remembered;
+		return Discoverer.targets(remembered, addresses, local);
+	}
+
+	Decision finishRound(Round round, NodeState state, long nowNanos) {
+		Observations seen = new Observations(this.settings, this.autopilot, round, local(state), nowNanos);
+		Memory remembered = Discoverer.remember(this.memory, seen);
+		Decision decision = Discoverer.decide(remembered, seen);
+		this.memory = remembered.afterAction(decision.action(), nowNanos);
+		return decision;
+	}
+
+	private LocalState local(NodeState state) {
+		if (state instanceof NodeState.WithReplica it) {
+			ReplicaReport report = it.replica().report();
+			return new LocalState(false, report, GroupSummary.of(report), it.replica().recoveryVoters(), this.shutdown);
+		}
+		return new LocalState(!(state instanceof NodeState.Joining), null, null, List.of(), this.shutdown);
+	}
+
+	/**
+	 * Keep what is worth keeping of an incarnation that ends.
+	 */
+	void outlive(Replica ending, Transition transition, long nowNanos) {
+		this.memory = memory().afterIncarnation(ending.report(), transition == Transition.REPAIRED, nowNanos);
+		Replica.Retained copy = (transition.retainsState() && this.settings.continues()) ? ending.retain() : null;
+		if (copy != null) {
+			this.retained = copy;
+		}
+		LocalState.Shutdown begun = this.shutdown;
+		if (begun != null && transition == Transition.RECOVERED) {
+			this.shutdown = new LocalState.Shutdown(begun.sinceNanos(), true);
+		}
+	}
+
+	/**
+	 * Begin the attempt to start a group from the retained state, and return that state.
+	 */
+	Replica.Retained continueFromCopy(long nowNanos) {
+		this.memory = memory().afterAction(new Action.Continue(), nowNanos);
+		return Objects.requireNonNull(this.retained);
+	}
+
+	void dropCopy() {
+		if (this.retained != null) {
+			this.retained = null;
+		}
+	}
+
+	void beginShutdown(long nowNanos) {
+		if (this.shutdown == null) {
+			this.shutdown = new LocalState.Shutdown(nowNanos, false);
+		}
+	}
+
+	LocalState.@Nullable Shutdown shutdown() {
+		return this.shutdown;
+	}
+
+}

@@ -1,0 +1,36 @@
+package dev.viewstamped.internal.protocol.discovery;
+
+import java.util.List;
+
+import dev.viewstamped.internal.protocol.model.Member;
+import dev.viewstamped.internal.protocol.replica.port.Condition;
+import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a process is doing when a round of discovery starts or ends.
+ *
+ * @param waiting whether it neither runs a replica nor asks a group for admission
+ * @param report the report of its replica, if it runs one
+ * @param group the group of that replica, if it has state
+ * @param voters the replicas whose consent its automatic forced recovery is asking for
+ * @param shutdown the application's shutdown, if it has begun
+ */
+public record LocalState(boolean waiting, @Nullable ReplicaReport report, @Nullable GroupSummary group,
+		List<Member> voters, @Nullable Shutdown shutdown) {
+
+	@Nullable Condition condition() {
+		return (this.report != null) ? this.report.condition() : null;
+	}
+
+	/**
+	 * A shutdown in progress.
+	 *
+	 * @param sinceNanos when the application announced it
+	 * @param foundedGroup whether the process has completed a forced recovery since, so
+	 * that the other instances have yet to fetch the state from it
+	 */
+	public record Shutdown(long sinceNanos, boolean foundedGroup) {
+	}
+
+}

@@ -1,0 +1,94 @@
+package dev.viewstamped.internal.protocol.discovery;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.UUID;
+import java.util.stream.Stream;
+
+import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a process remembers between rounds of discovery. It is immutable, so any thread
+ * may read it.
+ *
+ * @param deferred the observation for which the latest decision was deferred, if it was
+ * @param attempt the action with which the process is trying to obtain state, if any
+ */
+public record Memory(ProcessHistory history, Contacts contacts, KnownReplicas known, Findings findings,
+		Formation formation, Debounce deferred, @Nullable Action attempt) {
+
+	public static Memory of(ProcessHistory history) {
+		return new Memory(history, Contacts.NONE, KnownReplicas.NONE, Findings.NONE, Formation.NONE, Debounce.NONE,
+				null);
+	}
+
+	/**
+	 * Remember the lookup with which a round starts.
+	 * @param name the fully qualified name that was resolved, or an empty string
+	 */
+	public Memory afterLookup(String name, List<String> answer, LocalState local) {
+		GroupSummary own = local.group();
+		return new Memory(this.history.afterLookup(name),
+				(own != null) ? this.contacts.afterLookup(answer, own) : this.contacts,
+				(own != null) ? this.known.adopt(own, this.contacts.voters()) : this.known, this.findings,
+				this.formation, this.deferred, local.waiting() ? null : this.attempt);
+	}
+
+	/**
+	 * Remember what a round has decided.
+	 */
+	public Memory afterAction(Action action, long nowNanos) {
+		boolean starts = action instanceof Action.Join || action instanceof Action.Form
+				|| action instanceof Action.Continue;
+		boolean abandonsFounding = this.attempt instanceof Action.Form && action instanceof Action.Wait;
+		return new Memory(this.history, this.contacts, this.known, this.findings,
+				abandonsFounding ? this.formation.withoutFounders() : this.formation,
+				(action instanceof Action.Defer it) ? this.deferred.observe(it.observation(), nowNanos) : Debounce.NONE,
+				starts ? action : this.attempt);
+	}
+
+	/**
+	 * Remember the last report of an incarnation. It may have heard of stops since the
+	 * latest round, and no other instance may be left to report them.
+	 * @param repaired whether an operator has given up its group, which is then forgotten
+	 */
+	public Memory afterIncarnation(ReplicaReport last, boolean repaired, long nowNanos) {
+		KnownReplicas next = repaired ? KnownReplicas.NONE
+				: this.known.withStops(Stream.ofNullable(GroupSummary.of(last)).toList(), nowNanos);
+		return new Memory(this.history, this.contacts, next, this.findings, this.formation, this.deferred,
+				this.attempt);
+	}
+
+	Memory with(Formation next) {
+		return new Memory(this.history, this.contacts, this.known, this.findings, next, this.deferred, this.attempt);
+	}
+
+	/**
+	 * Defer a decision until consecutive rounds have made an observation for some time.
+	 */
+	Decision onceLasted(Object observation, long durationNanos, Observations seen, Decision decision) {
+		return this.deferred.observe(observation, seen.nowNanos()).hasLasted(durationNanos, seen.nowNanos()) ? decision
+				: new Decision(decision.rule(), new Action.Defer(observation));
+	}
+
+	/**
+	 * Return the ID of the latest group that this process has been in or has seen.
+	 */
+	public @Nullable UUID groupId() {
+		return this.known.groupId();
+	}
+
+	/**
+	 * Return how long to wait for an answer once an address has accepted the connection.
+	 * The timeout doubles after each round that had a slow probe and found no group.
+	 */
+	public Duration probeTimeout() {
+		return this.contacts.probeTimeout();
+	}
+
+	public @Nullable UUID plan() {
+		return this.formation.plan();
+	}
+
+}

@@ -1,0 +1,36 @@
+package dev.viewstamped.internal.protocol.discovery;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+import dev.viewstamped.internal.protocol.replica.port.AutopilotOptions;
+import dev.viewstamped.internal.protocol.replica.port.Condition;
+import dev.viewstamped.internal.protocol.replica.port.PolicySettings;
+
+/**
+ * Everything that the rules of discovery see at the end of a round, besides the
+ * {@link Memory} of earlier rounds.
+ */
+public record Observations(PolicySettings settings, AutopilotOptions autopilot, Round round, LocalState local,
+		long nowNanos) {
+
+	/**
+	 * Return what the local replica and each probed one say about their groups.
+	 */
+	List<GroupSummary> summaries() {
+		return Stream
+			.concat(Stream.ofNullable(this.local.group()), this.round.replicas().map(ProbeResult.InGroup::group))
+			.toList();
+	}
+
+	/**
+	 * Return why the local replica has yielded, if it may ever resume. It may not if a
+	 * forced recovery has replaced its group, because the successor may have served.
+	 */
+	Optional<Condition.Yielded> resumableYield() {
+		return (this.settings.continues() && this.local.condition() instanceof Condition.Yielded yielded
+				&& yielded.reason() != Condition.Yielded.Reason.PREDECESSOR) ? Optional.of(yielded) : Optional.empty();
+	}
+
+}

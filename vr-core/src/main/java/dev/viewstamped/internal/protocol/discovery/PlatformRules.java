@@ -1,0 +1,80 @@
+package dev.viewstamped.internal.protocol.discovery;
+
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+import dev.viewstamped.internal.protocol.replica.port.InstanceInventory;
+import dev.viewstamped.internal.protocol.replica.port.PolicySettings;
+
+/**
+ * The rules for a platform, such as Kubernetes, that lists all instances and records in a
+ * marker that a group was formed. DNS may omit instances, so no group forms on its answer
+ * alone.
+ */
+public final class PlatformRules {
+
+	private static final ProbeResult OUT_OF_REACH = new ProbeResult.Unknown(
+			"may hold the group that the marker records, with another context path, vr.transport.path or TLS setting. If it runs a release without this library, set the marker's state to NEW");
+
+	private PlatformRules() {
+	}
+
+	/**
+	 * Return whether a process without state must complete a round with the platform's
+	 * list of instances.
+	 */
+	public static boolean needsInstances(Round round) {
+		return !round.ownAddress().isEmpty() && round.runningGroups().isEmpty();
+	}
+
+	/**
+	 * Replace the answer of a round with the platform's list.
+	 * @param further the results for those instances that the round has not probed
+	 * @param recordsGroup whether the marker records an earlier group
+	 */
+	public static Round withInstances(Round round, List<String> instances, Map<String, ProbeResult> further,
+			boolean recordsGroup, PolicySettings settings) {
+		Map<String, ProbeResult> results = new HashMap<>(further);
+		results.putAll(round.results());
+		if (recordsGroup) {
+			results.replaceAll((address, result) -> blockIfMayHoldRecordedGroup(result, settings));
+		}
+		return new Round(round.startedNanos(), instances, null, round.ownAddress(), results);
+	}
+
+	/**
+	 * Treat a platform that does not answer like a failed lookup.
+	 */
+	public static Round withProblem(Round round, String problem) {
+		return new Round(round.startedNanos(), List.of(), problem, round.ownAddress(), round.results());
+	}
+
+	/**
+	 * An instance that seems not to run this library may still host the recorded group on
+	 * another port or path, so its result must prevent a bootstrap.
+	 */
+	private static ProbeResult blockIfMayHoldRecordedGroup(ProbeResult result, PolicySettings settings) {
+		if (result instanceof ProbeResult.Unknown it && it.cause() == ProbeResult.Unknown.Cause.REFUSED) {
+			return new ProbeResult.Unknown(
+					it.problem() + ", but may hold the group that the marker records on another port");
+		}
+		return (result instanceof ProbeResult.Unmarked && settings.isFirstRollout()) ? OUT_OF_REACH : result;
+	}
+
+	/**
+	 * Return the inventory that follows from probing all instances that the platform
+	 * lists.
+	 */
+	public static Set<InstanceInventory.Instance> inventory(Map<String, ProbeResult> results) {
+		Set<InstanceInventory.Instance> instances = new HashSet<>();
+		results.forEach((address,
+				result) -> instances.add(new InstanceInventory.Instance(address,
+						(result instanceof ProbeResult.NoGroup it && !it.hasMemberId() && !it.moved()) ? it.processId()
+								: null)));
+		return instances;
+	}
+
+}

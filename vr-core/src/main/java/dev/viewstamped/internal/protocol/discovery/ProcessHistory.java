@@ -1,0 +1,50 @@
+package dev.viewstamped.internal.protocol.discovery;
+
+import java.util.UUID;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The facts about a process's own past that limit which groups it may form or join.
+ *
+ * @param installation the fully qualified DNS name that identifies its deployment, or an
+ * empty string. It no longer changes once the process has had state
+ * @param mayJoin whether a lookup has succeeded or the process has had state. Until then,
+ * it cannot tell whether a group that contacts it belongs to its own deployment
+ * @param hadState whether the process or its disk has ever had state
+ * @param refuses whether it refuses to form a new group
+ * @param moved the member on its disk, if that member has another address
+ * @param damaged whether it has started with a damaged disk, and has had no state since
+ */
+public record ProcessHistory(String installation, boolean mayJoin, boolean hadState, boolean refuses,
+		@Nullable StoredMember moved, boolean damaged) {
+
+	public static final ProcessHistory EMPTY = new ProcessHistory("", false, false, false, null, false);
+
+	/**
+	 * Return the history of a process whose disk a replica has used before.
+	 */
+	public static ProcessHistory ofDisk(@Nullable StoredMember moved, boolean damaged) {
+		return new ProcessHistory("", true, true, true, moved, damaged);
+	}
+
+	ProcessHistory afterLookup(String name) {
+		return (!name.isEmpty() && (this.installation.isEmpty() || !this.hadState))
+				? new ProcessHistory(name, this.mayJoin, this.hadState, this.refuses, this.moved, this.damaged) : this;
+	}
+
+	ProcessHistory after(Observations seen) {
+		boolean continues = seen.settings().continues();
+		if (seen.local().group() != null) {
+			return new ProcessHistory(this.installation, true, true, !continues, null, false);
+		}
+		boolean forbidden = !seen.settings().mayBootstrap() && seen.round().runningGroups().isEmpty();
+		return new ProcessHistory(this.installation, this.mayJoin || seen.round().lookupProblem() == null,
+				this.hadState, (this.hadState && !continues) || forbidden, this.moved, this.damaged);
+	}
+
+	/** The group and the address of the member whose state is on a disk. */
+	public record StoredMember(UUID groupId, String address) {
+	}
+
+}

@@ -1,0 +1,106 @@
+package dev.viewstamped.internal.protocol.discovery;
+
+import java.util.Collection;
+import java.util.Optional;
+
+import dev.viewstamped.internal.protocol.discovery.Decision.Rule;
+import dev.viewstamped.internal.protocol.replica.port.Condition.Yielded;
+import dev.viewstamped.internal.protocol.replica.port.PolicyTiming;
+
+/**
+ * The rules of discovery for a process whose replica has state.
+ *
+ * @param local the replica's own view of its group
+ * @param memberId the replica's ID
+ */
+record RulesWithState(Memory memory, Observations seen, GroupSummary local, int memberId) {
+
+	Decision decide() {
+		return joinSuccessor().or(this::whileStopped)
+			.or(this::yieldToOtherGroup)
+			.or(this::rejoin)
+			.orElse(Decision.carryOn(Rule.STAY_IN_GROUP));
+	}
+
+	/**
+	 * Join a group that has replaced this one in a forced recovery and has kept all of
+	 * this replica's log, because that loses nothing.
+	 */
+	private Optional<Decision> joinSuccessor() {
+		return groups().stream()
+			.filter((other) -> this.seen.settings().continues() && other.hasQuorum()
+					&& other.ancestry().hasInherited(this.local.id(), this.local.logPosition()))
+			.findFirst()
+			.map((successor) -> new Decision(Rule.JOIN_SUCCESSOR, this.seen.round().join(successor)));
+	}
+
+	/**
+	 * Keep a stopped replica's state for the operator, unless it has only yielded to a
+	 * group that has since fallen silent.
+	 */
+	private Optional<Decision> whileStopped() {
+		if (!this.local.stopped()) {
+			return Optional.empty();
+		}
+		return Optional
+			.of(this.seen.resumableYield().isPresent() ? whileSuspended() : Decision.carryOn(Rule.STAY_STOPPED));
+	}
+
+	private Decision whileSuspended() {
+		for (GroupSummary other : groups()) {
+			if (other.succeeds(this.local.id())) {
+				return new Decision(Rule.YIELD_FOR_GOOD, yieldTo(other, Yielded.Reason.PREDECESSOR));
+			}
+		}
+		if (!this.seen.round().rivalsOf(this.local).isEmpty()) {
+			return Decision.carryOn(Rule.STAY_SUSPENDED);
+		}
+		return this.memory.onceLasted(Rule.RESUME, PolicyTiming.RESUME_NANOS, this.seen,
+				new Decision(Rule.RESUME, new Action.Resume()));
+	}
+
+	/**
+	 * Yield to a group that takes precedence, at once if this group has a quorum.
+	 * Otherwise wait first: if both briefly lack a quorum, each could yield to the other.
+	 */
+	private Optional<Decision> yieldToOtherGroup() {
+		GroupSummary own = bestInformed();
+		for (GroupSummary other : groups()) {
+			Yielded.Reason reason = own.yieldsTo(other);
+			if (reason != null) {
+				return Optional.of(this.memory.onceLasted(other.id(), own.hasQuorum() ? 0 : PolicyTiming.PATIENCE_NANOS,
+						this.seen, new Decision(Rule.YIELD, yieldTo(other, reason))));
+			}
+		}
+		return Optional.empty();
+	}
+
+	/**
+	 * Join the own group again if it serves in a complete epoch without this replica.
+	 */
+	private Optional<Decision> rejoin() {
+		GroupSummary own = bestInformed();
+		boolean replaced = !this.local.hasQuorum() && own.epoch() >= this.local.epoch() && own.checked()
+				&& own.hasQuorum()
+				&& own.replicas().stream().noneMatch((replica) -> replica.memberId() == this.memberId);
+		return replaced ? Optional.of(this.memory.onceLasted(own.id(), PolicyTiming.PATIENCE_NANOS, this.seen,
+				new Decision(Rule.REJOIN, this.seen.round().join(own)))) : Optional.empty();
+	}
+
+	/**
+	 * Return the own group as its best informed replica sees it.
+	 */
+	private GroupSummary bestInformed() {
+		return this.local.orBetter(this.seen.round().groups().getOrDefault(this.local.id(), this.local));
+	}
+
+	private Collection<GroupSummary> groups() {
+		return this.seen.round().groups().values();
+	}
+
+	private Action yieldTo(GroupSummary other, Yielded.Reason reason) {
+		return new Action.Yield(
+				new Yielded(this.local.id(), other.id(), this.seen.round().addressesOf(other.id()), reason));
+	}
+
+}

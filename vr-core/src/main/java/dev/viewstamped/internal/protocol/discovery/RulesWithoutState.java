@@ -1,0 +1,144 @@
+package dev.viewstamped.internal.protocol.discovery;
+
+import java.util.List;
+
+import dev.viewstamped.internal.protocol.discovery.Decision.Rule;
+import dev.viewstamped.internal.protocol.model.Member;
+import dev.viewstamped.internal.protocol.replica.port.Condition;
+import dev.viewstamped.internal.protocol.replica.port.Condition.Discovering;
+import dev.viewstamped.internal.protocol.replica.port.Condition.Discovering.Reason;
+import dev.viewstamped.internal.protocol.replica.port.PolicyTiming;
+import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The rules of discovery for a process that has no state: it waits, asks a group for
+ * admission, or runs a replica that has yet to obtain a state.
+ */
+final class RulesWithoutState {
+
+	private final Memory memory;
+
+	private final Observations seen;
+
+	/** The running group that takes precedence, if the process may join one. */
+	private final @Nullable GroupSummary found;
+
+	RulesWithoutState(Memory memory, Observations seen) {
+		this.memory = memory;
+		this.seen = seen;
+		this.found = seen.round()
+			.runningGroups()
+			.stream()
+			.filter((group) -> memory.history().mayJoin())
+			.reduce((one, other) -> (one.yieldsTo(other) != null) ? other : one)
+			.orElse(null);
+	}
+
+	/**
+	 * Return whether there is no group to join, and this process is not starting one.
+	 */
+	boolean needsFounders() {
+		Action attempt = this.memory.attempt();
+		return this.found == null && !(attempt instanceof Action.Form || attempt instanceof Action.Continue);
+	}
+
+	Decision decide() {
+		if (this.seen.local().waiting()) {
+			return wanted();
+		}
+		Action attempt = this.memory.attempt();
+		if (attempt == null && this.memory.history().damaged() && (this.found == null || !this.found.hasQuorum())) {
+			// An operator may yet force a recovery from the readable part of the disk
+			return Decision.carryOn(Rule.KEEP_DAMAGED_DISK);
+		}
+		if (this.found == null && attempt instanceof Action.Form form) {
+			return asFounder(form);
+		}
+		if (this.found == null && attempt instanceof Action.Continue) {
+			return Decision.carryOn(Rule.KEEP_CONTINUING);
+		}
+		Decision wanted = wanted();
+		return canSucceed(wanted) ? Decision.carryOn(Rule.KEEP_JOINING)
+				: this.memory.onceLasted(Setback.CANNOT_JOIN, PolicyTiming.PATIENCE_NANOS, this.seen, wanted);
+	}
+
+	/**
+	 * Return what the process would do if it had no attempt in progress.
+	 */
+	private Decision wanted() {
+		ProcessHistory.StoredMember moved = this.memory.history().moved();
+		if (moved != null && !servesWithout(moved)) {
+			// Joining would discard a state that the member's group may need
+			return Decision.waiting(Rule.KEEP_MOVED_DISK,
+					new Discovering(false, Reason.MOVED, List.of(moved.address())));
+		}
+		if (this.found != null && !this.seen.round().ownAddress().isEmpty()) {
+			return new Decision(Rule.JOIN, this.seen.round().join(this.found));
+		}
+		return new FirstGroup(this.memory, this.seen).decide();
+	}
+
+	private boolean servesWithout(ProcessHistory.StoredMember member) {
+		return this.found != null && this.found.hasQuorum()
+				&& (this.found.id().equals(member.groupId()) || this.found.succeeds(member.groupId()));
+	}
+
+	/**
+	 * Return whether the current attempt can still succeed: either the group that was
+	 * found lists this replica and will connect to it, or the decision is unchanged.
+	 */
+	private boolean canSucceed(Decision wanted) {
+		ReplicaReport report = this.seen.local().report();
+		return (report != null && this.found != null)
+				? this.found.replicas().contains(new Member(report.memberId(), this.seen.round().ownAddress()))
+				: wanted.action().equals(this.memory.attempt());
+	}
+
+	/**
+	 * Decide whether this founder abandons the bootstrap. It does so if another founder
+	 * has evidently given up, but not if one is merely silent. Once this founder has
+	 * accepted the proposal of member 0, only member 0 giving up counts, because that
+	 * member could otherwise still form the group.
+	 */
+	private Decision asFounder(Action.Form form) {
+		Round round = this.seen.round();
+		Condition condition = this.seen.local().condition();
+		boolean consented = form.memberId() > 0 && condition instanceof Condition.Recovering it
+				&& it.phase() == Condition.Recovering.Phase.FORMING;
+		// Also restart discovery if this replica itself refuses to bootstrap. It refuses
+		// once any replica has reported a later epoch, which implies an earlier group
+		boolean refusing = this.seen.settings().continues() && condition instanceof Condition.BootstrapRefused it
+				&& it.refusing().contains(form.memberId());
+		List<String> gone = refusing ? List.of(round.ownAddress())
+				: form.founders()
+					.members()
+					.stream()
+					.limit(consented ? 1 : Long.MAX_VALUE)
+					.map(Member::address)
+					.filter((address) -> !address.equals(round.ownAddress()) && hasGivenUp(round, address))
+					.toList();
+		if (gone.isEmpty()) {
+			return Decision.carryOn(Rule.KEEP_FOUNDING);
+		}
+		return this.memory.onceLasted(consented ? Setback.PROPOSER_GAVE_UP : Setback.FOUNDER_GAVE_UP,
+				PolicyTiming.PATIENCE_NANOS, this.seen,
+				Decision.waiting(Rule.ABANDON_FOUNDING, new Discovering(false, Reason.UNSETTLED, gone)));
+	}
+
+	private boolean hasGivenUp(Round round, String founder) {
+		ProbeResult result = round.result(founder);
+		if (result instanceof ProbeResult.Unknown) {
+			return round.hasDropped(founder);
+		}
+		return !(result instanceof ProbeResult.NoGroup it && it.plan() != null && it.plan().equals(this.memory.plan()));
+	}
+
+	/** The observations that end an attempt if they last. */
+	private enum Setback {
+
+		CANNOT_JOIN, FOUNDER_GAVE_UP, PROPOSER_GAVE_UP
+
+	}
+
+}

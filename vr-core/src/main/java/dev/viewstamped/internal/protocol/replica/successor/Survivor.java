@@ -1,0 +1,200 @@
+package dev.viewstamped.internal.protocol.replica.successor;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.stream.Stream;
+
+import dev.viewstamped.Viewstamp;
+import dev.viewstamped.internal.protocol.message.ProposeSuccessor;
+import dev.viewstamped.internal.protocol.model.Configuration;
+import dev.viewstamped.internal.protocol.model.Member;
+import dev.viewstamped.internal.protocol.model.MemberKind;
+import dev.viewstamped.internal.protocol.model.Standby;
+import dev.viewstamped.internal.protocol.model.Succession;
+import dev.viewstamped.internal.protocol.replica.checkpoint.Checkpoints;
+import dev.viewstamped.internal.protocol.replica.checkpoint.SurvivingState;
+import dev.viewstamped.internal.protocol.replica.core.FailureDetector;
+import dev.viewstamped.internal.protocol.replica.core.ReplicaState;
+import dev.viewstamped.internal.protocol.replica.epoch.Epochs;
+import dev.viewstamped.internal.protocol.replica.port.InstanceInventory;
+import dev.viewstamped.internal.protocol.replica.port.RecoveryOutcome.Reason;
+import dev.viewstamped.internal.protocol.replica.port.RecoveryOutcome.Refused;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Judges what this replica knows about its group for a forced recovery: whether the group
+ * has stalled, who has to vote, and what the votes allow.
+ */
+final class Survivor {
+
+	private final ReplicaState state;
+
+	private final FailureDetector failureDetector;
+
+	private final Checkpoints checkpoints;
+
+	private final Epochs epochs;
+
+	private final SuccessorVoter voter;
+
+	private final ContactWatch contact;
+
+	private final @Nullable Takeover takeover;
+
+	/** The IDs of the replicas that, according to discovery, no longer hold any state. */
+	private Set<Integer> vanished = Set.of();
+
+	private List<Member> ahead = List.of();
+
+	/** The voters of the latest election. */
+	private List<Member> voters = List.of();
+
+	Survivor(ReplicaState state, FailureDetector failureDetector, Checkpoints checkpoints, Epochs epochs,
+			SuccessorVoter voter, ContactWatch contact, @Nullable Takeover takeover) {
+		this.state = state;
+		this.failureDetector = failureDetector;
+		this.checkpoints = checkpoints;
+		this.epochs = epochs;
+		this.voter = voter;
+		this.contact = contact;
+		this.takeover = takeover;
+	}
+
+	void onDiscovered(Set<Integer> gone, List<Member> unknown) {
+		this.vanished = gone;
+		this.ahead = unknown;
+	}
+
+	SurvivingState capture() {
+		return this.checkpoints.captureWithLog();
+	}
+
+	List<Member> voters() {
+		return triesAutomatically() ? this.voters : List.of();
+	}
+
+	boolean triesAutomatically() {
+		// The group has stalled if discovery has found replicas to be gone, or if there
+		// is no quorum. The latter can be checked only in normal or view-change status
+		boolean stalled = !this.vanished.isEmpty()
+				|| (this.state.status().hasLog() && !this.failureDetector.quorum().hasQuorum());
+		return this.state.options().policy().continues() && stalled && this.voter.hasState() && !this.voter.isLeaving();
+	}
+
+	/**
+	 * Return whether this replica should continue instead of the sender of a proposal:
+	 * either it can still take over, or both logs are equal and only this replica is
+	 * eligible to be the primary.
+	 */
+	boolean takesPrecedenceOver(ProposeSuccessor automatic) {
+		if (this.takeover != null && this.takeover.precedesRecoveryOf(automatic.header().from())) {
+			return true;
+		}
+		return triesAutomatically() && this.state.kind() == MemberKind.FULL
+				&& this.failureDetector.isEligible(this.state.self())
+				&& !this.failureDetector.isEligible(automatic.header().from())
+				&& this.voter.ownVote(automatic.successor()).position().equals(automatic.position());
+	}
+
+	/**
+	 * Return the replicas whose consent an automatic recovery does not need: those that
+	 * are gone, and unreachable standbys that have announced that they are leaving. A
+	 * standby is still needed if this replica has consented to that standby's own forced
+	 * recovery, because the standby may have started a new group.
+	 */
+	Map<Integer, Excuse> dispensable() {
+		Map<Integer, Excuse> replicas = new HashMap<>();
+		this.vanished.forEach((id) -> replicas.put(id, Excuse.VANISHED));
+		this.state.participants()
+			.membership()
+			.standbys()
+			.stream()
+			.filter(Standby::leaving)
+			.map(Standby::memberId)
+			.filter((id) -> !this.failureDetector.isInContact(id) && !this.contact.supported().contains(id))
+			.forEach((id) -> replicas.put(id, Excuse.LEAVING));
+		return replicas;
+	}
+
+	SuccessorElection startElection(UUID successorId, boolean automatic, SurvivingState surviving, boolean salvaged,
+			Map<Integer, Excuse> gone, @Nullable Set<InstanceInventory.Instance> instances) {
+		SuccessorElection election = new SuccessorElection(this.voter.ownVote(successorId), automatic,
+				surviving.groupId(), configurations(surviving, salvaged), surviving.lastMembership(),
+				this.state.participants().promotableStandbys(), gone, instances);
+		this.voters = List.copyOf(election.voters());
+		return election;
+	}
+
+	/**
+	 * Return the configurations that the old group may currently have, oldest first: the
+	 * survivor's own, the last one in its log, and a later one that it has heard of.
+	 */
+	List<Configuration> configurations(SurvivingState surviving, boolean salvaged) {
+		SortedMap<Long, Configuration> byEpoch = new TreeMap<>();
+		Stream
+			.of(surviving.lastMembership().configuration(), this.epochs.nextConfiguration(),
+					(!salvaged || this.state.epoch() > 0) ? this.state.configuration() : null)
+			.filter(Objects::nonNull)
+			.forEach((configuration) -> byEpoch.put(configuration.epoch(), configuration));
+		return List.copyOf(byEpoch.values());
+	}
+
+	/**
+	 * Update this replica's own vote, and return why the votes forbid the recovery, if
+	 * they do.
+	 */
+	@Nullable Refused count(SuccessorElection election) {
+		election.add(this.voter.ownVote(election.proposal().successor()));
+		Refused refusal = election.refusal();
+		if (refusal == null && election.proposal().automatic()) {
+			refusal = unknownLogs();
+		}
+		return refusal;
+	}
+
+	/**
+	 * Return a refusal if a standby is running whose admission this replica has missed.
+	 * It has no part in the election, but its log is more recent, so it is the one to
+	 * continue.
+	 */
+	private @Nullable Refused unknownLogs() {
+		List<Member> replicas = this.ahead.isEmpty()
+				? this.failureDetector.admittedLater().stream().map((id) -> new Member(id, "")).toList() : this.ahead;
+		return replicas.isEmpty() ? null : new Refused(Reason.MORE_RECENT_LOG, replicas);
+	}
+
+	/**
+	 * Return the arbitration if a voter of the old group may have taken over. That voter
+	 * may since have restarted and consented, so only a claim shows that it has not.
+	 */
+	@Nullable Arbitration arbitrationOf(SuccessorElection election) {
+		return (this.takeover != null && this.takeover.mayHaveHappenedIn(election.latestConfiguration()))
+				? this.takeover.arbitration() : null;
+	}
+
+	/**
+	 * Determine whether the survivor's log may lack commands, and for how long the group
+	 * may have run without the survivor. If that exceeds a view-change timeout, an
+	 * automatic recovery ends all HTTP sessions, because a lost command may be a logout.
+	 */
+	Succession succession(SuccessorElection election, SurvivingState surviving, long wallClockNanos) {
+		Arbitration arbitration = arbitrationOf(election);
+		boolean mayHaveSuccessor = !election.haveLogs(this.contact.supported()) || (arbitration != null
+				&& arbitration.verdict(election.latestConfiguration().epoch()) != Arbitration.Verdict.WON);
+		Viewstamp position = this.voter.ownVote(election.proposal().successor()).position();
+		if (election.isLogComplete() && !mayHaveSuccessor) {
+			return new Succession(position, true, 0, false, false);
+		}
+		long nanos = this.contact.knowsAgeOfLog() ? this.contact.outOfContactNanos(mayHaveSuccessor)
+				: Math.max(0, wallClockNanos - surviving.timestampNanos());
+		return new Succession(position, false, nanos,
+				election.proposal().automatic() && nanos > this.state.timing().viewChangeTimeoutNanos(), false);
+	}
+
+}

@@ -1,0 +1,156 @@
+package dev.viewstamped.internal.protocol.discovery;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+
+import dev.viewstamped.Viewstamp;
+import dev.viewstamped.internal.protocol.message.Header;
+import dev.viewstamped.internal.protocol.model.Configuration;
+import dev.viewstamped.internal.protocol.model.Member;
+import dev.viewstamped.internal.protocol.replica.port.AutopilotOptions;
+import dev.viewstamped.internal.protocol.replica.port.Condition;
+import dev.viewstamped.internal.protocol.replica.port.PolicySettings;
+import dev.viewstamped.internal.protocol.replica.port.PolicySettings.Bootstrap;
+import dev.viewstamped.internal.protocol.replica.port.PolicySettings.OnStateLoss;
+import dev.viewstamped.internal.protocol.replica.port.PolicySettings.Peers;
+import dev.viewstamped.internal.protocol.replica.port.QuorumReport;
+import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
+import dev.viewstamped.internal.protocol.replica.port.ReplicaStatistics;
+import dev.viewstamped.internal.protocol.replica.port.Role;
+import dev.viewstamped.internal.protocol.replica.port.Status;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Rounds of discovery at the instance "a", one a second. The test says what each address
+ * answers. DNS lists all of them, and the settings are the defaults of memory mode.
+ */
+final class Rounds {
+
+	private static final AutopilotOptions AUTOPILOT = new AutopilotOptions(3, 0, 20_000_000_000L, "", false, null,
+			null);
+
+	private final PolicySettings settings;
+
+	private final Map<String, Supplier<ProbeResult>> answers = new TreeMap<>();
+
+	private Memory memory = Memory.of(ProcessHistory.EMPTY);
+
+	private LocalState local = new LocalState(true, null, null, List.of(), null);
+
+	private UnaryOperator<Round> platform = UnaryOperator.identity();
+
+	private @Nullable Decision decision;
+
+	private long nowNanos;
+
+	Rounds(Bootstrap bootstrap, @Nullable OnStateLoss onStateLoss, @Nullable Integer minInstances) {
+		this.settings = PolicySettings.resolve(Peers.DISCOVERED, false, bootstrap, onStateLoss, minInstances, false,
+				false);
+		beside("a");
+	}
+
+	/** Let instances without state agree with this one's plan. */
+	Rounds beside(String... addresses) {
+		Stream.of(addresses).forEach((address) -> agreeing(address, false, null));
+		return this;
+	}
+
+	Rounds agreeing(String address, boolean hasMemberId, @Nullable Viewstamp retained) {
+		this.answers.put(address, () -> new ProbeResult.NoGroup(address, new UUID(0, 0), hasMemberId, false, false,
+				false, this.memory.plan(), "", retained));
+		return this;
+	}
+
+	Rounds sees(String address, ProbeResult result) {
+		this.answers.put(address, () -> result);
+		return this;
+	}
+
+	Rounds sees(String address, GroupSummary group) {
+		return sees(address, new ProbeResult.InGroup(address, 1, group));
+	}
+
+	Rounds drops(String address) {
+		this.answers.remove(address);
+		return this;
+	}
+
+	Rounds withDisk(ProcessHistory.@Nullable StoredMember moved, boolean damaged) {
+		this.memory = Memory.of(ProcessHistory.ofDisk(moved, damaged));
+		return this;
+	}
+
+	Rounds withRecordedGroup() {
+		this.platform = (round) -> PlatformRules.withInstances(round, round.answer(), Map.of(), true, this.settings);
+		return this;
+	}
+
+	Rounds withFailedLookup() {
+		this.platform = (round) -> PlatformRules.withProblem(round, "down");
+		return this;
+	}
+
+	Rounds joining() {
+		this.local = new LocalState(false, null, null, List.of(), null);
+		return this;
+	}
+
+	/** Run member 0, which has state if it has a group. */
+	Rounds running(@Nullable GroupSummary group, @Nullable Condition condition) {
+		ReplicaReport report = new ReplicaReport(Header.NO_GROUP, 0, Role.NONE, Status.RECOVERING, 0, 0, 0, 0, 0,
+				new Configuration(0, List.of(new Member(0, "a"))), new QuorumReport(1, 0), condition, List.of(),
+				ReplicaStatistics.NONE, false);
+		this.local = new LocalState(false, report, group, List.of(), null);
+		return (group != null) ? sees("a", group) : this;
+	}
+
+	/** Begin to stop, some time after the latest round. */
+	Rounds stoppingAfter(long millis) {
+		return stopping(new LocalState.Shutdown(this.nowNanos + millis * 1_000_000, false));
+	}
+
+	Rounds stoppingAsFounder() {
+		return stopping(new LocalState.Shutdown(this.nowNanos, true));
+	}
+
+	private Rounds stopping(LocalState.Shutdown shutdown) {
+		this.local = new LocalState(false, this.local.report(), this.local.group(), List.of(), shutdown);
+		return this;
+	}
+
+	Rounds rounds(int count) {
+		for (int i = 0; i < count; i++) {
+			List<String> answer = List.copyOf(this.answers.keySet());
+			this.memory = this.memory.afterLookup("", answer, this.local);
+			Map<String, ProbeResult> results = new TreeMap<>();
+			this.answers.forEach((address, result) -> results.put(address, result.get()));
+			Round round = this.platform.apply(new Round(this.nowNanos, answer, null, "a", results));
+			this.nowNanos += 1_000_000_000L;
+			Observations seen = new Observations(this.settings, AUTOPILOT, round, this.local, this.nowNanos);
+			this.memory = Discoverer.remember(this.memory, seen);
+			this.decision = Discoverer.decide(this.memory, seen);
+			this.memory = this.memory.afterAction(this.decision.action(), this.nowNanos);
+		}
+		return this;
+	}
+
+	Decision decision() {
+		return Objects.requireNonNull(this.decision);
+	}
+
+	Findings findings() {
+		return this.memory.findings();
+	}
+
+	Set<String> targets() {
+		return Discoverer.targets(this.memory, this.answers.keySet(), this.local);
+	}
+
+}
