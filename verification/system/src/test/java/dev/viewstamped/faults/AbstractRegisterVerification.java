@@ -17,6 +17,7 @@ import java.util.concurrent.Executors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
+import dev.viewstamped.ChildProcess;
 import dev.viewstamped.faults.Browser.Response;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
@@ -37,7 +38,7 @@ abstract class AbstractRegisterVerification {
 
 	static final int ENTRIES_PER_QUERY = 20_000;
 
-	final Map<Integer, LocalProcess> processes = new ConcurrentHashMap<>();
+	final Map<Integer, ChildProcess> processes = new ConcurrentHashMap<>();
 
 	final ExecutorService threads = Executors.newCachedThreadPool();
 
@@ -53,7 +54,7 @@ abstract class AbstractRegisterVerification {
 	@AfterEach
 	void stop() {
 		this.threads.shutdownNow();
-		this.processes.values().forEach(LocalProcess::kill);
+		this.processes.values().forEach(ChildProcess::kill);
 	}
 
 	void startGroup(int size, String storage, String... arguments) throws IOException {
@@ -80,11 +81,10 @@ abstract class AbstractRegisterVerification {
 		if (all.stream().noneMatch((argument) -> argument.startsWith("--management.endpoint.vr.access="))) {
 			all.add("--management.endpoint.vr.access=unrestricted");
 		}
-		this.processes.put(id, new LocalProcess(program, "process-" + id, "127.0.0.1",
-				this.folder.resolve("process-" + id + ".log"), all));
+		this.processes.put(id, program.start("127.0.0.1", this.folder.resolve("process-" + id + ".log"), all));
 	}
 
-	LocalProcess process(int id) {
+	ChildProcess process(int id) {
 		return Objects.requireNonNull(this.processes.get(id));
 	}
 
@@ -93,7 +93,7 @@ abstract class AbstractRegisterVerification {
 	}
 
 	void kill(int id) {
-		LocalProcess process = this.processes.remove(id);
+		ChildProcess process = this.processes.remove(id);
 		if (process != null) {
 			process.kill();
 		}
@@ -111,7 +111,7 @@ abstract class AbstractRegisterVerification {
 
 	void await(String what, Callable<Boolean> condition) {
 		Awaitility.await(what).atMost(GroupDriver.TIMEOUT).pollInSameThread().until(() -> {
-			this.processes.values().forEach(LocalProcess::checkAlive);
+			this.processes.values().forEach(ChildProcess::checkAlive);
 			return condition.call();
 		});
 	}

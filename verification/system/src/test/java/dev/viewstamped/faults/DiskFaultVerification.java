@@ -22,6 +22,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
+import dev.viewstamped.ChildProcess;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -81,8 +82,8 @@ class DiskFaultVerification extends AbstractRegisterVerification {
 				start(id);
 			}
 			for (int id = 0; id < MEMBERS; id++) {
-				LocalProcess process = Objects.requireNonNull(this.processes.remove(id));
-				assertThat(process.awaitExit()).isNotZero();
+				ChildProcess process = Objects.requireNonNull(this.processes.remove(id));
+				assertThat(process.awaitExit(Program.EXIT_TIMEOUT)).isNotZero();
 				assertThat(process.readLog()).contains("APPLICATION FAILED TO START", "cannot be read",
 						"Input/output error");
 				assertThat(contents(id)).isEqualTo(before.get(id));
@@ -117,7 +118,7 @@ class DiskFaultVerification extends AbstractRegisterVerification {
 		notices("the idle group tolerates no failure", () -> toleratesNow(stopping) == 0 && toleratesNow(primary) == 0);
 		assertThat(condition(hanging)).isEqualTo("slow-disk");
 		startWriting(primary);
-		LocalProcess process = Objects.requireNonNull(this.processes.remove(stopping));
+		ChildProcess process = Objects.requireNonNull(this.processes.remove(stopping));
 		try {
 			process.signal("TERM");
 			await("the drain names the disk",
@@ -126,7 +127,7 @@ class DiskFaultVerification extends AbstractRegisterVerification {
 			awaitWrites();
 			process.checkAlive();
 			this.disks.get(hanging).heal();
-			process.awaitExit();
+			process.awaitExit(Program.EXIT_TIMEOUT);
 			assertThat(process.readLog()).contains("the other members no longer need it");
 		}
 		finally {

@@ -9,6 +9,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.stream.IntStream;
 
+import dev.viewstamped.ChildProcess;
 import dev.viewstamped.faults.Browser.Response;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -74,7 +75,7 @@ final class GroupDriver implements AutoCloseable {
 	 * Fail if a process has died or a repeated action has failed, or else pause briefly.
 	 */
 	void checkAndPause() throws Exception {
-		this.group.processes().forEach(LocalProcess::checkAlive);
+		this.group.processes().forEach(ChildProcess::checkAlive);
 		for (Future<?> loop : this.loops) {
 			if (loop.isDone()) {
 				loop.get();

@@ -11,6 +11,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 
+import dev.viewstamped.ChildProcess;
 import dev.viewstamped.faults.BankApplication.Load;
 import dev.viewstamped.faults.Browser.Response;
 import org.junit.jupiter.api.Test;
@@ -118,7 +119,7 @@ class GroupsVerification extends AbstractBankVerification {
 		await("group " + group + " has a primary", () -> membersOf(group).stream().anyMatch(GroupDriver::isPrimary));
 		int victim = membersOf(group).stream().filter(GroupDriver::isPrimary).findFirst().orElse(first(group));
 		int reader = first(group) + (victim + 1) % this.members;
-		LocalProcess process = Objects.requireNonNull(this.processes.get(victim));
+		ChildProcess process = Objects.requireNonNull(this.processes.get(victim));
 		long start = System.nanoTime();
 		if (kill) {
 			kill(victim);

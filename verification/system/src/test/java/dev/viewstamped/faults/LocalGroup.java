@@ -10,6 +10,8 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
+import dev.viewstamped.ChildProcess;
+
 import org.springframework.util.FileSystemUtils;
 
 /**
@@ -29,9 +31,7 @@ final class LocalGroup implements AutoCloseable {
 
 	private final TcpRelay relay;
 
-	private final List<LocalProcess> processes = new CopyOnWriteArrayList<>();
-
-	private final Thread shutdownHook = new Thread(this::kill);
+	private final List<ChildProcess> processes = new CopyOnWriteArrayList<>();
 
 	/**
 	 * Start a group.
@@ -46,14 +46,13 @@ final class LocalGroup implements AutoCloseable {
 		FileSystemUtils.deleteRecursively(this.folder);
 		Files.createDirectories(this.folder);
 		this.arguments = List.of(arguments);
-		Runtime.getRuntime().addShutdownHook(this.shutdownHook);
 		this.relay = new TcpRelay(size, IntStream.range(0, MEMBERS).mapToObj((id) -> PORT + id).toList());
 		for (int id = 0; id < size; id++) {
 			this.processes.add(launch(id, this.arguments));
 		}
 	}
 
-	private LocalProcess launch(int id, List<String> arguments) throws IOException {
+	private ChildProcess launch(int id, List<String> arguments) throws IOException {
 		List<String> all = new ArrayList<>(arguments);
 		all.add("--name=" + id);
 		all.add("--folder=" + this.folder);
@@ -62,8 +61,7 @@ final class LocalGroup implements AutoCloseable {
 		all.add("--server.port=" + (PORT + id));
 		all.add((id < MEMBERS) ? "--vr.member-id=" + id : "--vr.mode=client");
 		all.add("--vr.storage.directory=" + this.folder.resolve("data-" + id));
-		return new LocalProcess(this.program, "process-" + id, TcpRelay.localhost(id),
-				this.folder.resolve("process-" + id + ".log"), all);
+		return this.program.start(TcpRelay.localhost(id), this.folder.resolve("process-" + id + ".log"), all);
 	}
 
 	/**
@@ -94,11 +92,11 @@ final class LocalGroup implements AutoCloseable {
 		return this.processes.size();
 	}
 
-	LocalProcess process(int id) {
+	ChildProcess process(int id) {
 		return this.processes.get(id);
 	}
 
-	List<LocalProcess> processes() {
+	List<ChildProcess> processes() {
 		return List.copyOf(this.processes);
 	}
 
@@ -116,15 +114,10 @@ final class LocalGroup implements AutoCloseable {
 		this.processes.set(id, launch(id, List.of(arguments)));
 	}
 
-	private void kill() {
-		processes().forEach(LocalProcess::kill);
-	}
-
 	@Override
 	public void close() {
-		kill();
+		this.processes.forEach(ChildProcess::kill);
 		this.relay.close();
-		Runtime.getRuntime().removeShutdownHook(this.shutdownHook);
 	}
 
 }

@@ -9,6 +9,7 @@ import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 
+import dev.viewstamped.ChildProcess;
 import dev.viewstamped.faults.HoldHistory.Fault;
 import dev.viewstamped.faults.HoldHistory.Idle;
 import org.awaitility.Awaitility;
@@ -114,7 +115,7 @@ class LockVerification {
 				.until(() -> starvedThreads(resource.latest(), now).isEmpty());
 		}
 		catch (ConditionTimeoutException ex) {
-			for (LocalProcess process : group.processes()) {
+			for (ChildProcess process : group.processes()) {
 				process.checkAlive();
 				process.signal("QUIT");
 			}

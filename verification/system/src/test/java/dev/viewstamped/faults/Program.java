@@ -1,16 +1,21 @@
 package dev.viewstamped.faults;
 
 import java.io.IOException;
-import java.io.OutputStream;
-import java.io.UncheckedIOException;
+import java.net.InetAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 
+import dev.viewstamped.ChildProcess;
+import dev.viewstamped.Launcher;
+
 import org.springframework.boot.SpringApplication;
 
 /**
- * The program that a {@link LocalProcess} runs.
+ * The program that a {@link ChildProcess} runs.
  *
  * @param application the configuration class of a Spring Boot application
  * @param jvmOptions the JVM options
@@ -18,6 +23,8 @@ import org.springframework.boot.SpringApplication;
  * @param environment additional environment variables
  */
 record Program(Class<?> application, List<String> jvmOptions, String classPath, Map<String, String> environment) {
+
+	static final Duration EXIT_TIMEOUT = Duration.ofMinutes(5);
 
 	static final String TEST_CLASS_PATH = System.getProperty("surefire.test.class.path",
 			System.getProperty("java.class.path"));
@@ -38,26 +45,28 @@ record Program(Class<?> application, List<String> jvmOptions, String classPath, 
 	}
 
 	/**
-	 * Run an application until the parent process exits.
+	 * Start a process.
+	 * @param localhost the address to which the process resolves {@code localhost}
+	 * @param arguments the application properties
+	 */
+	ChildProcess start(String localhost, Path log, List<String> arguments) throws IOException {
+		Path hosts = Path.of(log + ".hosts");
+		Files.writeString(hosts, localhost + " localhost " + InetAddress.getLocalHost().getHostName() + "\n");
+		return Launcher
+			.java("-XX:+UnlockDiagnosticVMOptions", "-XX:-BytecodeVerificationRemote", "-Djdk.net.hosts.file=" + hosts)
+			.arguments(this.jvmOptions)
+			.arguments("-cp", this.classPath, Program.class.getName(), this.application.getName())
+			.arguments(arguments)
+			.environment(this.environment)
+			.start(log);
+	}
+
+	/**
+	 * Run an application.
 	 * @param args the name of the application class, followed by its arguments
 	 */
 	public static void main(String[] args) throws ClassNotFoundException {
-		Thread parent = new Thread(Program::exitWithParent, "parent");
-		parent.setDaemon(true);
-		parent.start();
 		SpringApplication.run(Class.forName(args[0]), Arrays.copyOfRange(args, 1, args.length));
-	}
-
-	private static void exitWithParent() {
-		try {
-			System.in.transferTo(OutputStream.nullOutputStream());
-		}
-		catch (IOException ex) {
-			throw new UncheckedIOException(ex);
-		}
-		finally {
-			Runtime.getRuntime().halt(0);
-		}
 	}
 
 }

@@ -19,6 +19,7 @@ import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
+import dev.viewstamped.ChildProcess;
 import dev.viewstamped.faults.Browser.Response;
 import dev.viewstamped.faults.ValueWriter.Shape;
 import org.awaitility.Awaitility;
@@ -95,7 +96,7 @@ class QuotaVerification {
 				prepare(driver);
 				flood(group, driver);
 				verifyAfterFlood(driver);
-				group.processes().forEach(LocalProcess::checkAlive);
+				group.processes().forEach(ChildProcess::checkAlive);
 			}
 			finally {
 				report(group.folder());

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
+import dev.viewstamped.ChildProcess;
 import dev.viewstamped.VrOperations;
 import dev.viewstamped.faults.ContendingApplication.Job;
 import dev.viewstamped.faults.Reminders.Find;
@@ -95,7 +96,7 @@ class ScheduleVerification {
 			Instant now = Instant.now();
 			operations.execute(new Schedule("while the group is down", now.plusSeconds(3)));
 			operations.execute(new Schedule("when it is up again", now.plusSeconds(30)));
-			group.processes().forEach(LocalProcess::kill);
+			group.processes().forEach(ChildProcess::kill);
 			TimeUnit.SECONDS.sleep(5);
 			for (int id = 0; id < group.size(); id++) {
 				group.restart(id);

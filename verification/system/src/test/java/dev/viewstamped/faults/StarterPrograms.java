@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.regex.Pattern;
 import java.util.spi.ToolProvider;
 
+import dev.viewstamped.ChildProcess;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.util.FileSystemUtils;
@@ -78,9 +79,9 @@ final class StarterPrograms {
 		Program training = new Program(RegisterApplication.class,
 				List.of("-XX:+UseG1GC", "-XX:ArchiveClassesAtExit=" + ARCHIVE, "-Dspring.context.exit=onRefresh"),
 				jars);
-		LocalProcess process = new LocalProcess(training, "training", "127.0.0.1", FOLDER.resolve("training.log"),
+		ChildProcess process = training.start("127.0.0.1", FOLDER.resolve("training.log"),
 				List.of("--management.endpoints.web.exposure.include=health,vr"));
-		assertThat(process.awaitExit()).as("exit code of %s", process).isZero();
+		assertThat(process.awaitExit(Program.EXIT_TIMEOUT)).as("exit code of %s", process).isZero();
 	}
 
 }

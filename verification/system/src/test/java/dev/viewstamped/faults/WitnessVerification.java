@@ -16,6 +16,7 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
 import com.example.witness.WitnessApplication;
+import dev.viewstamped.ChildProcess;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -207,7 +208,7 @@ class WitnessVerification extends AbstractRegisterVerification {
 	@Test
 	void witnessThatIsFirstDoesNotStart() throws Exception {
 		startWitness(0, 3);
-		assertThat(process(0).awaitExit()).isNotZero();
+		assertThat(process(0).awaitExit(Program.EXIT_TIMEOUT)).isNotZero();
 		assertThat(process(0).readLog()).contains("APPLICATION FAILED TO START", "Move the witness to the end");
 	}
 
@@ -219,7 +220,7 @@ class WitnessVerification extends AbstractRegisterVerification {
 		startWitness(3, 4);
 		awaitCondition("member-mismatch", 0, 1, 2, 3);
 		Pattern warning = Pattern.compile("WARN.*Members \\[2, 3] are witnesses");
-		for (LocalProcess process : this.processes.values()) {
+		for (ChildProcess process : this.processes.values()) {
 			await(process + " has warned", () -> warning.matcher(process.readLog()).find());
 		}
 	}
