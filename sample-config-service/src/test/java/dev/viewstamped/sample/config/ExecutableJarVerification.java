@@ -8,8 +8,9 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 
+import dev.viewstamped.ChildProcess;
+import dev.viewstamped.Launcher;
 import dev.viewstamped.sample.config.store.AuditLog;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -35,12 +36,12 @@ class ExecutableJarVerification {
 	private Path directory;
 
 	@Test
-	void startsFromCdsArchive() throws IOException, InterruptedException {
+	void startsFromCdsArchive() throws IOException {
 		startsWithSharedClasses("-XX:SharedArchiveFile", System.getProperty("java.home"));
 	}
 
 	@Test
-	void startsFromAotCache() throws IOException, InterruptedException {
+	void startsFromAotCache() throws IOException {
 		String home = (Runtime.version().feature() >= 25) ? System.getProperty("java.home")
 				: System.getenv("JAVA_HOME_25");
 		assumeThat(home).as("The AOT cache requires Java 25. Set JAVA_HOME_25 to the directory of a JDK 25")
@@ -48,19 +49,16 @@ class ExecutableJarVerification {
 		startsWithSharedClasses("-XX:AOTCache", home);
 	}
 
-	private void startsWithSharedClasses(String option, String javaHome) throws IOException, InterruptedException {
+	private void startsWithSharedClasses(String option, String javaHome) throws IOException {
 		Files.copy(JAR, this.directory.resolve("app.jar"));
 		Path output = this.directory.resolve("output.log");
-		Process process = run(commands(option), javaHome, output);
+		ChildProcess process = run(commands(option), javaHome, output);
 		try {
-			Awaitility.await()
-				.atMost(TIMEOUT)
-				.until(() -> !process.isAlive() || Files.readString(output).contains("status normal"));
-			assertThat(process.isAlive()).as(Files.readString(output)).isTrue();
+			process.awaitReady(TIMEOUT, () -> process.readLog().contains("status normal"));
+			process.checkAlive();
 		}
 		finally {
-			process.destroy();
-			process.waitFor();
+			process.stop(TIMEOUT);
 		}
 		assertThat(Files.readAllLines(this.directory.resolve("classes-" + process.pid() + ".log")))
 			.anyMatch((line) -> line.contains(AuditLog.class.getName() + " source: shared objects file"));
@@ -80,21 +78,18 @@ class ExecutableJarVerification {
 		throw new IllegalStateException("No command in " + MANUAL + " has " + option);
 	}
 
-	private Process run(List<String> commands, String javaHome, Path output) throws IOException {
+	private ChildProcess run(List<String> commands, String javaHome, Path output) throws IOException {
 		int last = commands.size() - 1;
 		String script = String.join("\n", commands.subList(0, last)) + "\nexec " + commands.get(last);
-		ProcessBuilder builder = new ProcessBuilder("sh", "-e", "-c", script).directory(this.directory.toFile())
-			.redirectErrorStream(true)
-			.redirectOutput(output.toFile());
-		Map<String, String> environment = builder.environment();
-		environment.merge("PATH", Path.of(javaHome, "bin").toString(),
-				(path, java) -> java + File.pathSeparator + path);
+		String path = Path.of(javaHome, "bin") + File.pathSeparator + System.getenv("PATH");
 		Path classes = this.directory.resolve("classes-%p.log");
 		// Each process runs for only seconds, too short for the C2 compiler to pay off
-		environment.put("JAVA_TOOL_OPTIONS", "-XX:TieredStopAtLevel=1 -Xlog:class+load:file=" + classes);
-		environment.put("SERVER_PORT", "0");
-		environment.put("VR_EMBEDDED_REPLICAS", "0");
-		return builder.start();
+		String options = "-XX:TieredStopAtLevel=1 -Xlog:class+load:file=" + classes;
+		return Launcher.of("sh", "-e", "-c", script)
+			.directory(this.directory)
+			.environment(
+					Map.of("PATH", path, "JAVA_TOOL_OPTIONS", options, "SERVER_PORT", "0", "VR_EMBEDDED_REPLICAS", "0"))
+			.start(output);
 	}
 
 }

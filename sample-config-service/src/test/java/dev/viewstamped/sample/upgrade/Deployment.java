@@ -58,7 +58,6 @@ final class Deployment implements AutoCloseable {
 		this.firstPort = firstPort;
 		this.size = size;
 		this.durable = durable;
-		Runtime.getRuntime().addShutdownHook(new Thread(this::close));
 		this.probes.scheduleWithFixedDelay(() -> all().forEach(SampleProcess::probe), 0, POLL_INTERVAL.toMillis(),
 				TimeUnit.MILLISECONDS);
 	}
@@ -173,11 +172,7 @@ final class Deployment implements AutoCloseable {
 	 */
 	void awaitReady() {
 		await("all replicas to be ready", () -> {
-			for (SampleProcess process : all()) {
-				if (!process.isRunning()) {
-					throw new IllegalStateException(process + " exited:\n" + process.output());
-				}
-			}
+			all().forEach((sample) -> sample.process().checkAlive());
 			return all().stream().allMatch(SampleProcess::isReady);
 		});
 	}
@@ -234,8 +229,8 @@ final class Deployment implements AutoCloseable {
 	@Override
 	public void close() {
 		this.probes.shutdownNow();
-		all().forEach(SampleProcess::kill);
-		this.joined.forEach(SampleProcess::kill);
+		all().forEach((sample) -> sample.process().kill());
+		this.joined.forEach((sample) -> sample.process().kill());
 	}
 
 }

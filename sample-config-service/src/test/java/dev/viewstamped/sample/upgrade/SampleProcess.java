@@ -9,10 +9,10 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 
+import dev.viewstamped.ChildProcess;
+import dev.viewstamped.Launcher;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.MissingNode;
@@ -24,9 +24,6 @@ final class SampleProcess {
 
 	private static final Duration TIMEOUT = Duration.ofSeconds(3);
 
-	/** Longer than {@code vr.drain.timeout} plus Spring's grace period for requests. */
-	private static final long GRACE_SECONDS = 60;
-
 	private static final HttpClient HTTP = HttpClient.newBuilder()
 		.version(HttpClient.Version.HTTP_1_1)
 		.connectTimeout(TIMEOUT)
@@ -36,22 +33,22 @@ final class SampleProcess {
 
 	private final String url;
 
-	private final Path log;
-
-	private final Process process;
+	private final ChildProcess process;
 
 	private volatile boolean ready;
 
 	SampleProcess(SampleJar jar, int port, Path log, List<String> arguments) throws IOException {
 		this.jar = jar;
 		this.url = "http://localhost:" + port;
-		this.log = log;
-		List<String> command = new ArrayList<>(
-				List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-Xmx384m",
-						"-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-jar", jar.path().toString(),
-						"--server.port=" + port, "--management.endpoint.vr.access=unrestricted"));
-		command.addAll(arguments);
-		this.process = new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(log.toFile()).start();
+		Files.deleteIfExists(log);
+		this.process = Launcher.java("-Xmx384m", "-XX:+UseSerialGC", "-jar", jar.path().toString())
+			.arguments("--server.port=" + port, "--management.endpoint.vr.access=unrestricted")
+			.arguments(arguments)
+			.start(log);
+	}
+
+	ChildProcess process() {
+		return this.process;
 	}
 
 	String url() {
@@ -74,10 +71,6 @@ final class SampleProcess {
 	 */
 	boolean isReady() {
 		return this.ready;
-	}
-
-	boolean isRunning() {
-		return this.process.isAlive();
 	}
 
 	/**
@@ -110,34 +103,9 @@ final class SampleProcess {
 		}
 	}
 
-	/**
-	 * Return the log output of the process.
-	 */
-	String output() throws IOException {
-		return Files.readString(this.log);
-	}
-
-	/**
-	 * Send SIGTERM, as every rolling update does, and wait for the process to exit.
-	 */
-	void stop() throws InterruptedException {
-		this.process.destroy();
-		if (!this.process.waitFor(GRACE_SECONDS, TimeUnit.SECONDS)) {
-			throw new IllegalStateException(this + " did not stop");
-		}
-	}
-
-	/**
-	 * Send SIGKILL.
-	 */
-	void kill() {
-		this.process.destroyForcibly();
-		this.process.onExit().join();
-	}
-
 	@Override
 	public String toString() {
-		return this.url + " (" + this.jar + ", log " + this.log + ")";
+		return this.url + " (" + this.jar + ", " + this.process + ")";
 	}
 
 }

@@ -92,7 +92,7 @@ class UpgradeVerification {
 			roll(group, order, CURRENT, false);
 			roll(group, order, next, false, "--vr.upgrade.soak=0s");
 			step("upgrade to protocol version " + supported, () -> group.awaitAgreement(supported));
-			assertThat(group.member(0).output()).contains("Received a message of the next protocol version");
+			assertThat(group.member(0).process().readLog()).contains("Received a message of the next protocol version");
 			verifyOldBuildIsRejected(group,
 					mode.equals("durable") ? "was written in format" : "is not compatible with this group");
 			verifyEarlyEntry(new Http(group.member(1).url()), early);
@@ -128,7 +128,7 @@ class UpgradeVerification {
 		step("refuse two witnesses and a quorum of one", () -> {
 			SampleProcess second = group.join(next, "--vr.mode=witness");
 			verifyRefused(group, Stream.concat(members.stream(), Stream.of(second)).toList(), 2, "one witness");
-			second.stop();
+			second.process().stop();
 			verifyRefused(group, members, 1, "at least 2");
 		});
 		step("add a witness, limit the quorum to 2", () -> {
@@ -195,10 +195,10 @@ class UpgradeVerification {
 			boolean killed = crash && id == ids.get(ids.size() / 2);
 			step((killed ? "kill " : "stop ") + id + ", start " + jar, () -> {
 				if (killed) {
-					group.member(id).kill();
+					group.member(id).process().kill();
 				}
 				else {
-					group.member(id).stop();
+					group.member(id).process().stop();
 				}
 				group.restart(id, jar, settings);
 				group.awaitReady();
@@ -214,12 +214,17 @@ class UpgradeVerification {
 	private void verifyOldBuildIsRejected(Deployment group, String reason) throws Exception {
 		int id = (group.primary() + 1) % MEMBERS;
 		step("stop " + id + ", fail to start " + CURRENT, () -> {
-			group.member(id).stop();
+			group.member(id).process().stop();
 			SampleProcess refused = group.restart(id, CURRENT);
-			group.await("refusal of " + refused, () -> refused.output().contains(reason));
-			refused.output().lines().filter((line) -> line.contains(reason)).limit(1).forEach(System.out::println);
+			group.await("refusal of " + refused, () -> refused.process().readLog().contains(reason));
+			refused.process()
+				.readLog()
+				.lines()
+				.filter((line) -> line.contains(reason))
+				.limit(1)
+				.forEach(System.out::println);
 			assertThat(refused.isReady()).isFalse();
-			refused.kill();
+			refused.process().kill();
 			group.restart(id, next);
 			group.awaitReady();
 		});

@@ -68,14 +68,14 @@ class WatchVerification {
 	private void kill(Deployment group, int id, ChangeWriter writer) throws Exception {
 		System.out.printf("Killing member %d (%s) with %d streams%n", id,
 				group.member(id).node().path("role").asString(), countStreams(group.member(id)));
-		group.member(id).kill();
+		group.member(id).process().kill();
 		restart(group, id, writer);
 	}
 
 	private void stop(Deployment group, int id, ChangeWriter writer) throws Exception {
 		int streams = countStreams(group.member(id));
 		long startNanos = System.nanoTime();
-		group.member(id).stop();
+		group.member(id).process().stop();
 		Duration duration = Duration.ofNanos(System.nanoTime() - startNanos);
 		System.out.printf("Stopped member %d with %d streams, one of them stalled, in %d ms%n", id, streams,
 				duration.toMillis());

@@ -8,7 +8,6 @@ import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
@@ -19,7 +18,8 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
 import java.util.zip.ZipOutputStream;
 
-import org.awaitility.Awaitility;
+import dev.viewstamped.ChildProcess;
+import dev.viewstamped.Launcher;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -61,7 +61,7 @@ class ImportComparison {
 
 	private static RealServer real;
 
-	private static Process sample;
+	private static ChildProcess sample;
 
 	private static String sampleUrl;
 
@@ -85,10 +85,7 @@ class ImportComparison {
 				Files.copy(Files.writeString(files.resolve(file.getKey()), file.getValue()), output);
 			}
 		}
-		Awaitility.await()
-			.atMost(Duration.ofMinutes(5))
-			.ignoreExceptions()
-			.until(() -> HTTP.get().uri(sampleUrl + "/actuator/health").retrieve().body(String.class) != null);
+		SampleGroup.awaitHealthy(sample, sampleUrl);
 		HTTP.post().uri(sampleUrl + "/api/v1/import").body(zip.toByteArray()).retrieve().toBodilessEntity();
 	}
 
@@ -137,18 +134,16 @@ class ImportComparison {
 			port = socket.getLocalPort();
 		}
 		sampleUrl = "http://localhost:" + port;
-		sample = new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-				"-XX:TieredStopAtLevel=1", "-jar", System.getProperty("sample.jar"), "--server.port=" + port,
-				"--vr.embedded.replicas=1", "--vr.storage.mode=memory", "--config.import.legacy-key=" + LEGACY_KEY,
-				"--config.secrets.keys.test=" + Base64.getEncoder().encodeToString(new byte[32]))
-			.redirectErrorStream(true)
-			.redirectOutput(directory.resolve("sample.log").toFile())
-			.start();
+		sample = Launcher.java("-jar", System.getProperty("sample.jar"))
+			.arguments("--server.port=" + port, "--vr.embedded.replicas=1", "--vr.storage.mode=memory",
+					"--config.import.legacy-key=" + LEGACY_KEY,
+					"--config.secrets.keys.test=" + Base64.getEncoder().encodeToString(new byte[32]))
+			.start(directory.resolve("sample.log"));
 	}
 
 	@AfterAll
 	static void stop() {
-		sample.destroyForcibly();
+		sample.kill();
 		real.close();
 	}
 

@@ -1,6 +1,7 @@
 package dev.viewstamped.sample.comparison;
 
 import java.io.IOException;
+import java.net.HttpURLConnection;
 import java.net.ServerSocket;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -17,6 +18,8 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.stream.Collectors;
 
+import dev.viewstamped.ChildProcess;
+import dev.viewstamped.Launcher;
 import org.awaitility.Awaitility;
 
 import org.springframework.http.HttpHeaders;
@@ -38,7 +41,7 @@ class SampleGroup implements AutoCloseable {
 
 	private final List<Integer> ports = new ArrayList<>();
 
-	private final List<Process> processes = new ArrayList<>();
+	private final List<ChildProcess> processes = new ArrayList<>();
 
 	/**
 	 * Start the replicas.
@@ -63,26 +66,27 @@ class SampleGroup implements AutoCloseable {
 		}
 		String members = this.ports.stream().map((port) -> "localhost:" + port).collect(Collectors.joining(","));
 		for (int port : this.ports) {
-			List<String> command = new ArrayList<>(
-					List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-							"-XX:TieredStopAtLevel=1", "-jar", System.getProperty("sample.jar"),
-							"--server.port=" + port, "--vr.members=" + members, "--vr.storage.mode=memory"));
-			command.addAll(security);
-			this.processes.add(new ProcessBuilder(command).redirectErrorStream(true)
-				.redirectOutput(logs.resolve("sample-" + port + ".log").toFile())
-				.start());
+			this.processes.add(Launcher.java("-jar", System.getProperty("sample.jar"))
+				.arguments("--server.port=" + port, "--vr.members=" + members, "--vr.storage.mode=memory")
+				.arguments(security)
+				.start(logs.resolve("sample-" + port + ".log")));
 		}
 	}
 
 	void awaitReady() {
-		for (int port : this.ports) {
-			Awaitility.await()
-				.atMost(PATIENCE)
-				.ignoreExceptions()
-				.until(() -> send(
-						HttpRequest.newBuilder(URI.create("http://localhost:" + port + "/actuator/health")).build())
-					.statusCode() == 200);
+		for (int id = 0; id < 3; id++) {
+			awaitHealthy(this.processes.get(id), "http://localhost:" + this.ports.get(id));
 		}
+	}
+
+	static void awaitHealthy(ChildProcess sample, String url) {
+		sample.awaitReady(PATIENCE, () -> {
+			HttpURLConnection health = (HttpURLConnection) URI.create(url + "/actuator/health")
+				.toURL()
+				.openConnection();
+			health.setReadTimeout((int) PATIENCE.toMillis());
+			return health.getResponseCode() == 200;
+		});
 	}
 
 	String url() {
@@ -112,7 +116,7 @@ class SampleGroup implements AutoCloseable {
 	}
 
 	void killPrimary() {
-		this.processes.get(primary()).destroyForcibly().onExit().join();
+		this.processes.get(primary()).kill();
 	}
 
 	void delete(String path) {
@@ -167,12 +171,12 @@ class SampleGroup implements AutoCloseable {
 	 * Kill all replicas except the first.
 	 */
 	void loseQuorum() {
-		this.processes.subList(1, 3).forEach(Process::destroyForcibly);
+		ChildProcess.killTogether(this.processes.subList(1, 3));
 	}
 
 	@Override
 	public void close() {
-		this.processes.forEach(Process::destroyForcibly);
+		ChildProcess.killTogether(this.processes);
 	}
 
 }
