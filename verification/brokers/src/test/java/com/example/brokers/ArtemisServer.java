@@ -1,5 +1,6 @@
 package com.example.brokers;
 
+import dev.viewstamped.FreePorts;
 import org.apache.activemq.artemis.api.core.QueueConfiguration;
 import org.apache.activemq.artemis.api.core.RoutingType;
 import org.apache.activemq.artemis.api.core.SimpleString;
@@ -15,7 +16,7 @@ final class ArtemisServer {
 
 	static final String DEAD_LETTERS = "dead";
 
-	private final String url = "tcp://localhost:" + Programs.freePorts(24616, 1);
+	private final String url = "tcp://localhost:" + FreePorts.find(24616, 1);
 
 	private final EmbeddedActiveMQ server = new EmbeddedActiveMQ();
 

@@ -1,7 +1,6 @@
 package com.example.brokers;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -19,6 +18,8 @@ import java.util.stream.IntStream;
 
 import com.example.brokers.guide.Warehouse;
 import com.example.brokers.guide.WorkerApplication;
+import dev.viewstamped.ChildProcess;
+import dev.viewstamped.FreePorts;
 import dev.viewstamped.IdempotencyKey;
 import dev.viewstamped.ReplicatedCommand;
 import dev.viewstamped.VrException;
@@ -55,13 +56,11 @@ class BrokersVerification {
 
 	private final Path directory = Programs.emptyDirectory("workers");
 
-	private final int firstPort = Programs.freePorts(24640, 3);
+	private final int firstPort = FreePorts.find(24640, 3);
 
-	private final Process[] workers = new Process[3];
+	private final ChildProcess[] workers = new ChildProcess[3];
 
-	private final Path[] logs = new Path[3];
-
-	private final List<Path> allLogs = new ArrayList<>();
+	private final List<ChildProcess> started = new ArrayList<>();
 
 	private final List<String> sent = new ArrayList<>();
 
@@ -139,7 +138,7 @@ class BrokersVerification {
 
 	private void outageWithShutdown() throws Exception {
 		stop(1);
-		Programs.kill(this.workers[2]);
+		this.workers[2].kill();
 		int logged = log(0).length();
 		send("deliveries", "outage", 100);
 		Programs.await("a listener waits", () -> log(0).substring(logged).contains(WAITS));
@@ -197,7 +196,7 @@ class BrokersVerification {
 		int primary = primary();
 		send("deliveries", "kill", 200);
 		send("returns", "kill", 50);
-		Programs.kill(this.workers[primary]);
+		this.workers[primary].kill();
 		start(primary, "next");
 		awaitReady(primary);
 		awaitApplied();
@@ -292,16 +291,16 @@ class BrokersVerification {
 	}
 
 	private void start(int id, String release) throws IOException {
-		this.logs[id] = this.directory.resolve("%02d-worker-%s.log".formatted(this.allLogs.size(), id));
-		this.allLogs.add(this.logs[id]);
-		this.workers[id] = Programs.java(this.logs[id], WorkerApplication.class.getName(),
-				"--spring.application.name=worker", "--spring.profiles.active=" + release, "--vr.members=" + members(),
+		Path log = this.directory.resolve("%02d-worker-%s.log".formatted(this.started.size(), id));
+		this.workers[id] = Programs.java(log, WorkerApplication.class.getName(), "--spring.application.name=worker",
+				"--spring.profiles.active=" + release, "--vr.members=" + members(),
 				"--vr.transport.port=" + (this.firstPort + id), "--vr.storage.mode=durable",
 				"--vr.storage.directory=" + this.directory.resolve("data-" + id),
 				"--spring.kafka.bootstrap-servers=" + this.kafka.address(), "--spring.kafka.consumer.group-id=workers",
 				"--spring.kafka.consumer.auto-offset-reset=earliest", "--spring.artemis.mode=native",
 				"--spring.artemis.broker-url=" + this.artemis.url(), "--spring.rabbitmq.port=" + this.rabbit.port(),
 				"--spring.rabbitmq.publisher-confirm-type=correlated", "--spring.rabbitmq.publisher-returns=true");
+		this.started.add(this.workers[id]);
 	}
 
 	private String members() {
@@ -311,11 +310,11 @@ class BrokersVerification {
 	}
 
 	private void awaitReady(int id) {
-		Programs.await("worker " + id + " is ready",
+		this.workers[id].awaitReady(Programs.TIMEOUT,
 				() -> log(id).contains("status normal") && log(id).contains("Started WorkerApplication"));
 	}
 
-	private int primary() throws IOException {
+	private int primary() {
 		String log = log(0);
 		String marker = "primary is member ";
 		return log.charAt(log.lastIndexOf(marker) + marker.length()) - '0';
@@ -323,21 +322,16 @@ class BrokersVerification {
 
 	private Duration stop(int id) throws InterruptedException {
 		long startNanos = System.nanoTime();
-		this.workers[id].destroy();
-		assertThat(this.workers[id].waitFor(2, TimeUnit.MINUTES)).as("worker %s exits", id).isTrue();
+		this.workers[id].stop(Duration.ofMinutes(2));
 		return Duration.ofNanos(System.nanoTime() - startNanos);
 	}
 
-	private String log(int id) throws IOException {
-		return Files.readString(this.logs[id]);
+	private String log(int id) {
+		return this.workers[id].readLog();
 	}
 
-	private String allLogs() throws IOException {
-		StringBuilder all = new StringBuilder();
-		for (Path log : this.allLogs) {
-			all.append(Files.readString(log));
-		}
-		return all.toString();
+	private String allLogs() {
+		return this.started.stream().map(ChildProcess::readLog).collect(Collectors.joining());
 	}
 
 	private <T extends AutoCloseable> T closeLater(T resource) {
@@ -347,11 +341,7 @@ class BrokersVerification {
 
 	@AfterEach
 	void close() throws Exception {
-		for (Process worker : this.workers) {
-			if (worker != null) {
-				Programs.kill(worker);
-			}
-		}
+		this.started.forEach(ChildProcess::kill);
 		for (AutoCloseable resource : this.resources) {
 			resource.close();
 		}

@@ -6,6 +6,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 
+import dev.viewstamped.ChildProcess;
+import dev.viewstamped.FreePorts;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.common.Uuid;
@@ -17,7 +19,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 final class KafkaServer implements AutoCloseable {
 
-	private final int port = Programs.freePorts(24092, 2);
+	private final int port = FreePorts.find(24092, 2);
 
 	private final Path directory = Programs.emptyDirectory("kafka");
 
@@ -25,9 +27,9 @@ final class KafkaServer implements AutoCloseable {
 
 	private final Path log = this.directory.resolve("kafka.log");
 
-	private Process process;
+	private ChildProcess process;
 
-	KafkaServer() throws IOException, InterruptedException {
+	KafkaServer() throws IOException {
 		Files.writeString(this.settings, """
 				process.roles=broker,controller
 				node.id=1
@@ -45,13 +47,13 @@ final class KafkaServer implements AutoCloseable {
 		assertThat(Programs
 			.java(this.log, "kafka.tools.StorageTool", "format", "-t", Uuid.randomUuid().toString(), "-c",
 					this.settings.toString())
-			.waitFor()).as("exit code, see %s", this.log).isZero();
+			.awaitExit(Programs.TIMEOUT)).as("exit code, see %s", this.log).isZero();
 		start();
 	}
 
 	void start() throws IOException {
 		this.process = Programs.java(this.log, "kafka.Kafka", this.settings.toString());
-		Programs.awaitPort(this.process, this.port, this.log);
+		this.process.awaitPort(Programs.TIMEOUT, this.port);
 	}
 
 	String address() {
@@ -65,13 +67,12 @@ final class KafkaServer implements AutoCloseable {
 	}
 
 	void stop() {
-		this.process.destroy();
-		this.process.onExit().join();
+		this.process.stop(Programs.TIMEOUT);
 	}
 
 	@Override
 	public void close() {
-		Programs.kill(this.process);
+		this.process.kill();
 	}
 
 }

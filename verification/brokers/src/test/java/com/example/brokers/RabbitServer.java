@@ -5,6 +5,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 
+import dev.viewstamped.ChildProcess;
+import dev.viewstamped.FreePorts;
+import dev.viewstamped.Launcher;
+
 import org.springframework.amqp.core.QueueBuilder;
 import org.springframework.amqp.rabbit.connection.CachingConnectionFactory;
 import org.springframework.amqp.rabbit.core.RabbitAdmin;
@@ -19,15 +23,15 @@ final class RabbitServer implements AutoCloseable {
 
 	private static final Path PROGRAM = Path.of("/usr/lib/rabbitmq/bin/rabbitmq-server");
 
-	private final int port = Programs.freePorts(24672, 3);
+	private final int port = FreePorts.find(24672, 3);
 
 	private final CachingConnectionFactory connections = new CachingConnectionFactory("localhost", this.port);
 
 	private final RabbitAdmin admin = new RabbitAdmin(this.connections);
 
-	private final Process portMapper;
+	private final ChildProcess portMapper;
 
-	private final Process process;
+	private final ChildProcess process;
 
 	RabbitServer() throws IOException {
 		if (!Files.isExecutable(PROGRAM)) {
@@ -36,16 +40,16 @@ final class RabbitServer implements AutoCloseable {
 		Path directory = Programs.emptyDirectory("rabbitmq");
 		Path log = directory.resolve("rabbitmq.log");
 		// Erlang would otherwise start a port mapper that outlives the test
-		this.portMapper = Programs.start(new ProcessBuilder("epmd", "-port", String.valueOf(this.port + 2)), log);
-		Programs.awaitPort(this.portMapper, this.port + 2, log);
-		ProcessBuilder builder = new ProcessBuilder(PROGRAM.toString());
-		builder.environment()
-			.putAll(Map.of("HOME", directory.toString(), "RABBITMQ_NODENAME", "test@localhost", "RABBITMQ_NODE_PORT",
-					String.valueOf(this.port), "RABBITMQ_DIST_PORT", String.valueOf(this.port + 1), "ERL_EPMD_PORT",
-					String.valueOf(this.port + 2), "RABBITMQ_MNESIA_BASE", directory + "/data", "RABBITMQ_LOG_BASE",
-					directory.toString(), "RABBITMQ_ENABLED_PLUGINS_FILE", directory + "/plugins"));
-		this.process = Programs.start(builder, log);
-		Programs.awaitPort(this.process, this.port, log);
+		this.portMapper = Launcher.of("epmd", "-port", String.valueOf(this.port + 2)).start(log);
+		this.portMapper.awaitPort(Programs.TIMEOUT, this.port + 2);
+		this.process = Launcher.of(PROGRAM.toString())
+			.environment(Map.of("HOME", directory.toString(), "RABBITMQ_NODENAME", "test@localhost",
+					"RABBITMQ_NODE_PORT", String.valueOf(this.port), "RABBITMQ_DIST_PORT",
+					String.valueOf(this.port + 1), "ERL_EPMD_PORT", String.valueOf(this.port + 2),
+					"RABBITMQ_MNESIA_BASE", directory + "/data", "RABBITMQ_LOG_BASE", directory.toString(),
+					"RABBITMQ_ENABLED_PLUGINS_FILE", directory + "/plugins"))
+			.start(log);
+		this.process.awaitPort(Programs.TIMEOUT, this.port);
 		this.admin.declareQueue(QueueBuilder.durable(DEAD_LETTERS).build());
 	}
 
@@ -72,8 +76,8 @@ final class RabbitServer implements AutoCloseable {
 	@Override
 	public void close() {
 		this.connections.destroy();
-		Programs.kill(this.process);
-		Programs.kill(this.portMapper);
+		this.process.kill();
+		this.portMapper.kill();
 	}
 
 }

@@ -1,7 +1,6 @@
 package com.example.stacks;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -17,6 +16,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
+import dev.viewstamped.ChildProcess;
+import dev.viewstamped.Launcher;
 import org.awaitility.Awaitility;
 
 import org.springframework.util.FileSystemUtils;
@@ -32,6 +33,8 @@ final class Instances implements AutoCloseable {
 
 	static final String SECRET = "the-secret-of-the-stacks";
 
+	static final Duration TIMEOUT = Duration.ofMinutes(2);
+
 	static final HttpClient CLIENT = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
 
 	private static final Pattern PRIMARY = Pattern.compile("status normal, .* primary is member (\\d)");
@@ -44,7 +47,7 @@ final class Instances implements AutoCloseable {
 
 	private final Path folder;
 
-	private final Map<Integer, Process> processes = new ConcurrentHashMap<>();
+	private final Map<Integer, ChildProcess> processes = new ConcurrentHashMap<>();
 
 	/**
 	 * Prepare the instances.
@@ -72,20 +75,19 @@ final class Instances implements AutoCloseable {
 		IntStream.range(0, 3).forEach(this::awaitReady);
 	}
 
-	Process start(int id) throws IOException {
+	ChildProcess start(int id) throws IOException {
 		int first = this.ownPort ? OWN_PORT : HTTP_PORT;
-		List<String> command = new ArrayList<>(List.of(
-				Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-XX:TieredStopAtLevel=1",
-				"-XX:+UseSerialGC", "-Xmx384m", "-Dserver.port=" + (HTTP_PORT + id), "-Dvr.transport.secret=" + SECRET,
-				"-Dvr.members=localhost:%s,localhost:%s,localhost:%s".formatted(first, first + 1, first + 2)));
+		Launcher launcher = Launcher.java("-XX:+UseSerialGC", "-Xmx384m", "-Dserver.port=" + (HTTP_PORT + id),
+				"-Dvr.transport.secret=" + SECRET,
+				"-Dvr.members=localhost:%s,localhost:%s,localhost:%s".formatted(first, first + 1, first + 2));
 		if (this.ownPort) {
-			command.add("-Dvr.transport.port=" + (OWN_PORT + id));
+			launcher.arguments("-Dvr.transport.port=" + (OWN_PORT + id));
 		}
-		command.addAll(this.options);
-		command.addAll(this.module.equals("war") ? tomcat(id) : List.of("-jar", artifact("jar").toString()));
-		Process process = new ProcessBuilder(command).redirectErrorStream(true)
-			.redirectOutput(logFile(id).toFile())
-			.start();
+		launcher.arguments(this.options);
+		launcher.arguments(this.module.equals("war") ? tomcat(id) : List.of("-jar", artifact("jar").toString()));
+		Path log = this.folder.resolve("member-" + id + ".log");
+		Files.deleteIfExists(log);
+		ChildProcess process = launcher.start(log);
 		this.processes.put(id, process);
 		return process;
 	}
@@ -112,14 +114,9 @@ final class Instances implements AutoCloseable {
 	}
 
 	void awaitReady(int id) {
-		await("member " + id + " is ready", () -> {
-			if (!this.processes.get(id).isAlive()) {
-				throw new IllegalStateException("Member " + id + " has exited: " + log(id));
-			}
-			return (this.ownPort ? send("GET", OWN_PORT + id, "/vr/readiness")
-					: send("GET", HTTP_PORT + id, "/actuator/health/readiness"))
-				.status() == 200;
-		});
+		int port = (this.ownPort ? OWN_PORT : HTTP_PORT) + id;
+		String path = this.ownPort ? "/vr/readiness" : "/actuator/health/readiness";
+		this.processes.get(id).awaitReady(TIMEOUT, () -> send("GET", port, path).status() == 200);
 	}
 
 	int primary() {
@@ -131,25 +128,15 @@ final class Instances implements AutoCloseable {
 	}
 
 	void kill(int id) {
-		this.processes.get(id).destroyForcibly().onExit().join();
+		this.processes.get(id).kill();
 	}
 
 	void stop(int id) {
-		this.processes.get(id).destroy();
-		await("member " + id + " has stopped", () -> !this.processes.get(id).isAlive());
-	}
-
-	private Path logFile(int id) {
-		return this.folder.resolve("member-" + id + ".log");
+		this.processes.get(id).stop(TIMEOUT);
 	}
 
 	String log(int id) {
-		try {
-			return Files.readString(logFile(id));
-		}
-		catch (IOException ex) {
-			throw new UncheckedIOException(ex);
-		}
+		return this.processes.get(id).readLog();
 	}
 
 	@Override
@@ -179,10 +166,7 @@ final class Instances implements AutoCloseable {
 	}
 
 	static void await(String description, Callable<Boolean> condition) {
-		Awaitility.await(description)
-			.atMost(Duration.ofMinutes(2))
-			.pollInterval(Duration.ofMillis(200))
-			.until(condition);
+		Awaitility.await(description).atMost(TIMEOUT).pollInterval(Duration.ofMillis(200)).until(condition);
 	}
 
 	/**

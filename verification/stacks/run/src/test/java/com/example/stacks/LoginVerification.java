@@ -10,6 +10,7 @@ import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -18,13 +19,14 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
+import dev.viewstamped.ChildProcess;
+import dev.viewstamped.Launcher;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import static com.example.stacks.Instances.HTTP_PORT;
-import static com.example.stacks.Instances.await;
 import static com.example.stacks.Instances.send;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -41,7 +43,7 @@ class LoginVerification {
 	private static final Pattern FORM = Pattern
 		.compile("(?s)action=\"([^\"]+)\".*?name=\"(prompt|xsrf)\" value=\"([^\"]+)\"");
 
-	private static Process provider;
+	private static ChildProcess provider;
 
 	/** The instances that the load balancer uses. */
 	private volatile List<Integer> running = List.of(0, 1, 2);
@@ -53,19 +55,18 @@ class LoginVerification {
 		Path folder = Files.createDirectories(Path.of("target", "provider"));
 		Files.copy(Path.of("src/test/provider/provider.mjs"), folder.resolve("provider.mjs"),
 				StandardCopyOption.REPLACE_EXISTING);
-		ProcessBuilder builder = new ProcessBuilder().directory(folder.toFile())
-			.redirectErrorStream(true)
-			.redirectOutput(folder.resolve("provider.log").toFile());
-		assertThat(builder.command("npm", "install", "--prefix", ".", "--no-audit", "oidc-provider@9.16.1")
-			.start()
-			.waitFor()).isZero();
-		provider = builder.command("node", "provider.mjs", "" + PROVIDER_PORT, "" + HTTP_PORT).start();
-		await("the provider has started", () -> send("GET", PROVIDER_PORT, "/test/refreshes").status() == 200);
+		Path log = folder.resolve("provider.log");
+		ChildProcess npm = Launcher.of("npm", "install", "--prefix", ".", "--no-audit", "oidc-provider@9.16.1")
+			.directory(folder)
+			.start(log);
+		assertThat(npm.awaitExit(Duration.ofMinutes(10))).as("exit code of %s", npm).isZero();
+		provider = Launcher.of("node", "provider.mjs", "" + PROVIDER_PORT, "" + HTTP_PORT).directory(folder).start(log);
+		provider.awaitReady(Instances.TIMEOUT, () -> send("GET", PROVIDER_PORT, "/test/refreshes").status() == 200);
 	}
 
 	@AfterAll
 	static void stopProvider() {
-		provider.destroy();
+		provider.kill();
 	}
 
 	@ParameterizedTest

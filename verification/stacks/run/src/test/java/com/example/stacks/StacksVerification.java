@@ -4,11 +4,11 @@ import java.net.CookieManager;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
@@ -71,7 +71,7 @@ class StacksVerification {
 	void aotRefusesASettingThatItWouldIgnore() throws Exception {
 		try (Instances instances = new Instances("frozen", "tomcat", false, "-Dspring.aot.enabled=true",
 				"-Dvr.cache.enabled=true")) {
-			assertThat(instances.start(0).waitFor(2, TimeUnit.MINUTES)).isTrue();
+			instances.start(0).awaitExit(Instances.TIMEOUT);
 			assertThat(instances.log(0)).contains("ahead of time when 'vr.cache.enabled' was false");
 		}
 	}
