@@ -156,7 +156,7 @@
 								<exclude>**/replicated/**</exclude>
 							</excludes>
 							<testExcludes>
-								<testExclude>**/TwoInstancesVerification.java</testExclude>
+								<testExclude>**/discovery/**</testExclude>
 							</testExcludes>
 						</configuration>
 					</plugin>

@@ -2,7 +2,6 @@ package dev.viewstamped.discovery;
 
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
@@ -53,8 +52,7 @@ class DiscoveryVerification extends ShopProcesses {
 		for (int old = 10; old < 13; old++) {
 			add(old + 10);
 			this.serving.remove(Integer.valueOf(old));
-			process(old).destroy();
-			assertThat(process(old).waitFor(1, TimeUnit.MINUTES)).isTrue();
+			process(old).stop();
 			this.processes.remove(old);
 			publishAll();
 		}

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
@@ -11,7 +12,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-import org.awaitility.Awaitility;
+import dev.viewstamped.ChildProcess;
+import dev.viewstamped.Launcher;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.util.FileSystemUtils;
@@ -39,7 +41,7 @@ final class PrivateNetwork {
 
 	private Path logs;
 
-	private @Nullable Process dns;
+	private @Nullable ChildProcess dns;
 
 	PrivateNetwork(Path directory) {
 		this.directory = directory;
@@ -70,14 +72,12 @@ final class PrivateNetwork {
 	/**
 	 * Start a process on a host.
 	 */
-	Process start(int host, List<String> command) throws IOException, InterruptedException {
+	ChildProcess start(int host, Launcher launcher) throws IOException, InterruptedException {
 		attach(host);
 		// The mount is visible only to this process
-		List<String> all = new ArrayList<>(
-				List.of("ip", "netns", "exec", name(host), "sh", "-c", "mount --bind %s /etc/resolv.conf && exec \"$@\""
-					.formatted(this.staging.contains(host) ? "staging.conf" : "resolv.conf"), "sh"));
-		all.addAll(command);
-		return launch("host-" + host, all);
+		String script = "mount --bind %s /etc/resolv.conf && exec \"$@\""
+			.formatted(this.staging.contains(host) ? "staging.conf" : "resolv.conf");
+		return launch(host, "host-" + host, launcher.through("sh", "-c", script, "sh"));
 	}
 
 	/**
@@ -106,23 +106,21 @@ final class PrivateNetwork {
 		records.forEach((name, all) -> all.forEach((host) -> lines.add(address(host) + " " + name + "." + DOMAIN)));
 		Files.write(this.directory.resolve("records"), lines);
 		if (this.dns != null) {
-			run(TEST, "kill -HUP " + this.dns.pid());
+			this.dns.signal("HUP");
 		}
 	}
 
 	void startDns() throws IOException {
 		Files.deleteIfExists(log("dnsmasq"));
-		this.dns = launch("dnsmasq",
-				List.of("ip", "netns", "exec", name(HUB), "dnsmasq", "--no-daemon", "--conf-file=/dev/null",
-						"--no-resolv", "--no-hosts", "--local=/test/",
-						"--addn-hosts=" + this.directory.resolve("records")));
+		this.dns = launch(HUB, "dnsmasq", Launcher.of("dnsmasq", "--no-daemon", "--conf-file=/dev/null", "--no-resolv",
+				"--no-hosts", "--local=/test/", "--addn-hosts=" + this.directory.resolve("records")));
 		// Until then, SIGHUP would end it
-		Awaitility.await().until(() -> Files.readString(log("dnsmasq")).contains("records"));
+		this.dns.awaitReady(Duration.ofSeconds(10), () -> Files.readString(log("dnsmasq")).contains("records"));
 	}
 
-	void stopDns() throws InterruptedException {
+	void stopDns() {
 		if (this.dns != null) {
-			this.dns.destroyForcibly().waitFor();
+			this.dns.kill();
 			this.dns = null;
 		}
 	}
@@ -199,11 +197,8 @@ final class PrivateNetwork {
 		run(host, "ip link set %s address 02:00:00:00:00:%02x up".formatted(device, host));
 	}
 
-	private Process launch(String log, List<String> command) throws IOException {
-		return new ProcessBuilder(command).directory(this.directory.toFile())
-			.redirectErrorStream(true)
-			.redirectOutput(ProcessBuilder.Redirect.appendTo(log(log).toFile()))
-			.start();
+	private ChildProcess launch(int host, String log, Launcher launcher) throws IOException {
+		return launcher.through("ip", "netns", "exec", name(host)).directory(this.directory).start(log(log));
 	}
 
 	static void run(int host, String command) throws IOException, InterruptedException {

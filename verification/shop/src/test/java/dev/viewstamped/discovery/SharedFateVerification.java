@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 import com.sun.net.httpserver.HttpServer;
+import dev.viewstamped.ChildProcess;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -110,7 +111,7 @@ class SharedFateVerification extends ShopProcesses {
 		open(10, 11, 12, 13);
 		int survivor = primary();
 		List<Integer> backups = backups();
-		backups.forEach((host) -> process(host).destroyForcibly());
+		ChildProcess.killTogether(backups.stream().map(this::process).toList());
 		for (int host : backups) {
 			kill(host);
 			start(host, NAME, "shop");

@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -13,6 +12,8 @@ import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 import com.example.shop.ShopApplication;
+import dev.viewstamped.ChildProcess;
+import dev.viewstamped.Launcher;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ThrowingRunnable;
 import org.h2.tools.Server;
@@ -40,7 +41,7 @@ abstract class ShopProcesses {
 
 	final PrivateNetwork network = new PrivateNetwork(this.directory);
 
-	final Map<Integer, Process> processes = new TreeMap<>();
+	final Map<Integer, ChildProcess> processes = new TreeMap<>();
 
 	/** The hosts to which a load balancer would send requests. */
 	final List<Integer> serving = new CopyOnWriteArrayList<>();
@@ -67,9 +68,7 @@ abstract class ShopProcesses {
 	@AfterEach
 	void deleteNetwork() throws Exception {
 		this.load.stop();
-		for (Process process : this.processes.values()) {
-			process.destroyForcibly().waitFor();
-		}
+		this.processes.values().forEach(ChildProcess::kill);
 		if (this.database != null) {
 			this.database.stop();
 		}
@@ -83,15 +82,14 @@ abstract class ShopProcesses {
 	}
 
 	void start(int host, String dnsName, String databaseName, String... arguments) throws Exception {
-		List<String> command = new ArrayList<>(List.of(
-				Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-Xmx256m",
-				"-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-cp", System.getProperty("java.class.path"),
-				ShopApplication.class.getName(), "--vr.discovery.dns=" + dnsName, "--vr.transport.secret=" + SECRET,
-				"--vr.storage.mode=" + System.getProperty("discovery.storage", "memory"),
-				"--vr.storage.directory=data-" + host, "--management.endpoint.health.show-details=always",
-				"--spring.application.version=1.0", "--spring.datasource.url=" + databaseUrl(databaseName)));
-		command.addAll(List.of(arguments));
-		this.processes.put(host, this.network.start(host, command));
+		Launcher shop = Launcher.java("-Xmx256m", "-XX:+UseSerialGC")
+			.mainClass(ShopApplication.class.getName())
+			.arguments("--vr.discovery.dns=" + dnsName, "--vr.transport.secret=" + SECRET,
+					"--vr.storage.mode=" + System.getProperty("discovery.storage", "memory"),
+					"--vr.storage.directory=data-" + host, "--management.endpoint.health.show-details=always",
+					"--spring.application.version=1.0", "--spring.datasource.url=" + databaseUrl(databaseName))
+			.arguments(arguments);
+		this.processes.put(host, this.network.start(host, shop));
 	}
 
 	String databaseUrl(String name) {
@@ -102,13 +100,13 @@ abstract class ShopProcesses {
 	/**
 	 * End a process with SIGKILL, so that its address refuses connections.
 	 */
-	void kill(int host) throws InterruptedException {
+	void kill(int host) {
 		this.serving.remove(Integer.valueOf(host));
-		process(host).destroyForcibly().waitFor();
+		process(host).kill();
 		this.processes.remove(host);
 	}
 
-	Process process(int host) {
+	ChildProcess process(int host) {
 		return Objects.requireNonNull(this.processes.get(host));
 	}
 
@@ -186,7 +184,7 @@ abstract class ShopProcesses {
 	void await(ThrowingRunnable assertion) {
 		Awaitility.await()
 			.atMost(Duration.ofMinutes(6))
-			.failFast("A process has ended", () -> !this.processes.values().stream().allMatch(Process::isAlive))
+			.failFast(() -> this.processes.values().forEach(ChildProcess::checkAlive))
 			.pollInterval(Duration.ofMillis(400))
 			.ignoreExceptionsInstanceOf(IOException.class)
 			.untilAsserted(assertion);

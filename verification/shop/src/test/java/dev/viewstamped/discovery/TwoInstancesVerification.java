@@ -119,11 +119,11 @@ class TwoInstancesVerification extends ShopProcesses {
 	private Map<String, Fault> faults() {
 		Map<String, Fault> faults = new LinkedHashMap<>();
 		faults.put("Kill", (host, other) -> {
-			process(host).destroyForcibly().waitFor();
+			process(host).kill();
 			return () -> start(host, NAME, "shop");
 		});
 		faults.put("Kill and restart at once", (host, other) -> {
-			process(host).destroyForcibly().waitFor();
+			process(host).kill();
 			start(host, NAME, "shop");
 			return Repair.NONE;
 		});
@@ -157,8 +157,8 @@ class TwoInstancesVerification extends ShopProcesses {
 	}
 
 	private Repair pause(int host) throws Exception {
-		PrivateNetwork.run(PrivateNetwork.TEST, "kill -STOP " + process(host).pid());
-		return () -> PrivateNetwork.run(PrivateNetwork.TEST, "kill -CONT " + process(host).pid());
+		process(host).signal("STOP");
+		return () -> process(host).signal("CONT");
 	}
 
 	private Repair partition(int host, int other) throws Exception {

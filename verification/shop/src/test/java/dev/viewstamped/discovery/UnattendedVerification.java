@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
+import dev.viewstamped.ChildProcess;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
@@ -30,7 +31,7 @@ class UnattendedVerification extends ShopProcesses {
 		int evicted = backups().get(0);
 		this.serving.remove(Integer.valueOf(evicted));
 		this.network.ignoreConnections(evicted);
-		process(evicted).destroy();
+		process(evicted).terminate();
 		Awaitility.await().pollInterval(Duration.ofMillis(20)).until(() -> log(evicted).contains("after draining"));
 		int primary = primary();
 		kill(evicted);
@@ -70,8 +71,7 @@ class UnattendedVerification extends ShopProcesses {
 		publishAll();
 		surge.forEach((host) -> awaitLog(host, "Started ShopApplication"));
 		this.serving.remove(Integer.valueOf(12));
-		process(12).destroy();
-		process(12).waitFor();
+		process(12).stop(Duration.ofMinutes(6));
 		kill(12);
 		publishAll();
 		Awaitility.await().during(Duration.ofSeconds(45)).atMost(Duration.ofMinutes(1)).untilAsserted(() -> {
@@ -109,9 +109,9 @@ class UnattendedVerification extends ShopProcesses {
 		List<Integer> old = List.copyOf(this.serving);
 		start(20, NAME, "shop");
 		publishAll();
-		old.forEach((host) -> process(host).destroy());
+		old.forEach((host) -> process(host).terminate());
 		awaitLog(20, "Recovered the state");
-		old.forEach((host) -> process(host).destroyForcibly());
+		ChildProcess.killTogether(old.stream().map(this::process).toList());
 		for (int host : old) {
 			this.network.ignoreConnections(host);
 			kill(host);
