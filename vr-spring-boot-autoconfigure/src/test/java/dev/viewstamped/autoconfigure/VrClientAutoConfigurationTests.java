@@ -70,13 +70,22 @@ class VrClientAutoConfigurationTests {
 	@Test
 	void runWithOnlyTransportSecretWarns(CapturedOutput output) {
 		this.contextRunner
-			.withPropertyValues("vr.members=localhost:1", "vr.client.secret=hush-hush-hush-hush",
+			.withPropertyValues("vr.members=localhost:1", "vr.client.secret=only-for-the-clients",
 					"vr.transport.secret=hush-hush-hush-hush")
 			.run((context) -> assertThat(context).hasNotFailed());
 		assertThat(output).doesNotContain("vr.client.secret");
 		this.contextRunner.withPropertyValues("vr.members=localhost:1", "vr.transport.secret=hush-hush-hush-hush")
 			.run((context) -> assertThat(context).hasNotFailed());
-		assertThat(output).contains("'vr.client.secret' is not set, so this client uses the members' secret");
+		assertThat(output).contains("client uses the members' secret");
+	}
+
+	@Test
+	void runWithTransportSecretAsClientSecretWarns(CapturedOutput output) {
+		this.contextRunner
+			.withPropertyValues("vr.members=localhost:1", "vr.client.secret=hush-hush-hush-hush",
+					"vr.transport.secret=hush-hush-hush-hush")
+			.run((context) -> assertThat(context).hasNotFailed());
+		assertThat(output).contains("client uses the members' secret");
 	}
 
 	@Test

@@ -148,9 +148,11 @@ public final class GroupSettingsFactory {
 					"'vr.mode=client' requires the addresses of the group, because this application has no replica",
 					"List the members of the group, for example 'vr.members=host1:8080,host2:8080,host3:8080'.");
 		}
-		if (this.properties.client().secret() == null && this.properties.transport().secret() != null) {
-			logger.info("'vr.client.secret' is not set, so this client uses the members' secret and could "
-					+ "impersonate a member. To give clients their own secret, set 'vr.client.secret' on members "
+		String secret = this.properties.transport().secret();
+		String clientSecret = this.properties.client().secret();
+		if (secret != null && (clientSecret == null || clientSecret.equals(secret))) {
+			logger.info("This client uses the members' secret and could impersonate a member. "
+					+ "To give clients their own secret, set 'vr.client.secret' on members "
 					+ "and clients, and set 'vr.transport.secret' on members only");
 		}
 		return settings(TransportSettings.NO_MEMBER, this.settings.members().size(), this.settings.addresses(), null);

@@ -410,7 +410,7 @@ class NodeSettings {
 		VrProperties.Transport transport = this.properties.transport();
 		VrProperties.Client client = this.properties.client();
 		SharedSecret secret = new SharedSecret(transport.secret(), transport.acceptedSecret());
-		SharedSecret clientSecret = (client.secret() != null)
+		SharedSecret clientSecret = (client.secret() != null && !client.secret().equals(transport.secret()))
 				? new SharedSecret(client.secret(), client.acceptedSecret())
 				: new SharedSecret(transport.secret(), transport.acceptedSecret(), client.acceptedSecret());
 		return new TransportSettings(group(), memberId, processId, memberCount, secret, clientSecret, sslContext(),

@@ -10,6 +10,7 @@ import dev.viewstamped.internal.protocol.model.Build;
 import dev.viewstamped.internal.protocol.model.Versions;
 import dev.viewstamped.internal.protocol.replica.port.UpgradeOptions;
 import dev.viewstamped.internal.runtime.HeapBudget;
+import dev.viewstamped.internal.transport.SharedSecret;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -84,6 +85,20 @@ class NodeSettingsTests {
 		environment.setProperty(parts[0], parts[1]);
 		NodeSettings settings = settings(environment, build);
 		return settings.replica(settings.members(), 0, new UUID(1, 1)).upgrades();
+	}
+
+	@Test
+	void clientSecretThatEqualsTheTransportSecretIsRotatedWithIt() {
+		MockEnvironment environment = new MockEnvironment().withProperty("vr.transport.secret", "old")
+			.withProperty("vr.transport.accepted-secret", "new");
+		assertThat(acceptsClient(environment, "new")).isTrue();
+		assertThat(acceptsClient(environment.withProperty("vr.client.secret", "old"), "new")).isTrue();
+		assertThat(acceptsClient(environment.withProperty("vr.client.secret", "own"), "new")).isFalse();
+	}
+
+	private static boolean acceptsClient(MockEnvironment environment, String secret) {
+		byte[] signature = new SharedSecret(secret).sign("test");
+		return settings(environment).transport(0, 1, new UUID(1, 1)).clientSecret().verify(signature, "test");
 	}
 
 	@Test
