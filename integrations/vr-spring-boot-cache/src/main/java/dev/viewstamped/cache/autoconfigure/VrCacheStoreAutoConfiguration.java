@@ -1,5 +1,7 @@
 package dev.viewstamped.cache.autoconfigure;
 
+import java.util.Map;
+
 import dev.viewstamped.internal.feature.cache.CacheStore;
 import dev.viewstamped.internal.spi.GroupExtension;
 import dev.viewstamped.internal.spi.StartupException;
@@ -22,9 +24,10 @@ final class VrCacheStoreAutoConfiguration {
 
 	@Bean
 	GroupExtension.Factory vrCacheStoreExtension(Environment environment) {
-		if (!environment.containsProperty("vr.cache.enabled") && Binder.get(environment)
+		if (!environment.containsProperty("vr.cache.enabled") && !Binder.get(environment)
 			.bind("vr.cache.shared", Bindable.mapOf(String.class, Object.class))
-			.isBound()) {
+			.orElse(Map.of())
+			.isEmpty()) {
 			throw StartupException.ofProperty("vr.cache.enabled", null,
 					"the caches in 'vr.cache.shared' would stay in each instance", "Set it to true.");
 		}
