@@ -21,12 +21,13 @@ import org.springframework.util.unit.DataSize;
  * @param members Comma-separated list of the members of the initial configuration, in
  * member ID order, each as host:port or ws[s]://host:port[/path]. Defaults to a
  * single-member group.
- * @param address Address, as host:port, at which peers connect to this application.
- * Defaults to this member's entry in the member list, or else to the host name and server
- * port.
+ * @param address Address, as host:port, at which peers connect to this application. If
+ * unset, it is detected from the member list, the discovered addresses, or the host name
+ * and port, and an entry in the member list is expected to have the port that the replica
+ * listens on. Set it if the port is forwarded.
  * @param memberId ID of this replica in the initial configuration, which is its
- * zero-based position in the member list. By default, it is derived from the address or,
- * on Kubernetes, from the pod ordinal.
+ * zero-based position in the member list. If unset, it is derived from the address or, on
+ * Kubernetes, from the pod ordinal, and a pod that is not in the list joins the group.
  * @param join Comma-separated list of members of a running group, each as host:port, from
  * which this new replica fetches its state. Use instead of the member list. Empty by
  * default.
@@ -165,9 +166,9 @@ public record VrProperties(@DefaultValue("true") boolean enabled, @DefaultValue(
 	 * Settings for a witness.
 	 *
 	 * @param keep Whether a witness keeps the state and the log, or only the recent log
-	 * entries. Applies only with 'vr.mode=witness'. Defaults to 'state'.
+	 * entries. Applies only with 'vr.mode=witness'.
 	 */
-	public record Witness(@Nullable Keep keep) {
+	public record Witness(@DefaultValue("state") Keep keep) {
 
 		/**
 		 * What a witness keeps.
@@ -414,7 +415,8 @@ public record VrProperties(@DefaultValue("true") boolean enabled, @DefaultValue(
 	 *
 	 * @param timeout Maximum time to delay shutdown until the group can continue without
 	 * this replica, meaning that another member is the primary and the other members have
-	 * a quorum in normal status. Set to 0 to stop immediately.
+	 * a quorum in normal status. Set to 0 to stop immediately. Embedded replicas use 0,
+	 * unless it is set on the builder of an EmbeddedVrCluster.
 	 */
 	public record Drain(@DefaultValue("20s") Duration timeout) {
 
@@ -437,8 +439,8 @@ public record VrProperties(@DefaultValue("true") boolean enabled, @DefaultValue(
 	 * so that connections from other machines need no secret. Anyone who can reach it can
 	 * then read and modify all data, and impersonate members.
 	 * @param sslBundle Name of the SSL bundle used to encrypt outbound connections. On a
-	 * replica, defaults to 'server.ssl.bundle'. If it has a key, it also secures
-	 * 'vr.transport.port'.
+	 * replica, defaults to 'server.ssl.bundle', unless 'server.ssl.enabled' is false. If
+	 * it has a key, it also secures 'vr.transport.port'.
 	 * @param customizeTomcat Whether the library may change the application's embedded
 	 * Tomcat: replace its default protocol handler, close its port early during a
 	 * graceful shutdown, and take over the sockets of the group's own connections.

@@ -133,6 +133,15 @@ class VrReplicaAutoConfigurationTests {
 	}
 
 	@Test
+	void fullMemberWarnsOfWitnessSettingUnlessItIsTheDefault(CapturedOutput output) {
+		this.plainRunner.withPropertyValues("vr.witness.keep=state")
+			.run((context) -> assertThat(context).hasNotFailed());
+		assertThat(output).doesNotContain("vr.witness.keep");
+		this.plainRunner.withPropertyValues("vr.witness.keep=log").run((context) -> assertThat(context).hasNotFailed());
+		assertThat(output).contains("'vr.witness.keep' is ignored");
+	}
+
+	@Test
 	void runWhereOwnPortIsNotTheServerPortWarns(CapturedOutput output) {
 		this.webRunner.withPropertyValues(THREE, "vr.member-id=1", "server.port=9009")
 			.run((context) -> assertThat(context).hasNotFailed());

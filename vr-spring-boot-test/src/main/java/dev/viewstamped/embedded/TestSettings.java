@@ -24,7 +24,7 @@ final class TestSettings implements DisposableBean {
 	Map<String, Object> properties() {
 		Map<String, Object> properties = new LinkedHashMap<>();
 		properties.put("vr.mode", "replica");
-		properties.put("vr.witness.keep", "");
+		properties.put("vr.witness.keep", "state");
 		properties.put("vr.members", "");
 		properties.put("vr.join", "");
 		properties.put("vr.discovery.dns", "");

@@ -20,7 +20,7 @@ class ConfigurationMetadataTests {
 	 * Properties without a default value. Their descriptions explain what happens when
 	 * they are not set.
 	 */
-	private static final Set<String> WITHOUT_DEFAULT = Set.of("vr.witness.keep", "vr.restore.from",
+	private static final Set<String> WITHOUT_DEFAULT = Set.of("vr.cache.enabled", "vr.restore.from",
 			"vr.backup.directory", "vr.group", "vr.members", "vr.address", "vr.member-id", "vr.join",
 			"vr.client.secret", "vr.client.accepted-secret", "vr.transport.secret", "vr.transport.accepted-secret",
 			"vr.transport.ssl-bundle", "vr.kubernetes.namespace", "vr.application.release", "vr.limits.state-size",
@@ -59,7 +59,7 @@ class ConfigurationMetadataTests {
 		});
 	}
 
-	private static Map<String, JsonNode> properties() throws IOException {
+	static Map<String, JsonNode> properties() throws IOException {
 		Map<String, JsonNode> properties = new TreeMap<>();
 		for (var url : Collections
 			.list(VrProperties.class.getClassLoader().getResources("META-INF/spring-configuration-metadata.json"))) {

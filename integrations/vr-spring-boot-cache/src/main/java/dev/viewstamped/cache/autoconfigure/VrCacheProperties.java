@@ -13,7 +13,9 @@ import org.springframework.util.unit.DataSize;
  * Configuration properties for the cache manager.
  *
  * @param enabled Whether to provide a cache manager that keeps values in each instance
- * and replicates their invalidations. Requires Caffeine and spring-boot-starter-cache.
+ * and replicates their invalidations. Requires Caffeine and spring-boot-starter-cache. If
+ * false, 'vr.cache.shared' is ignored. If unset, there is no such cache manager either,
+ * but a cache in 'vr.cache.shared' fails the start.
  * @param timeToLive How long a value is kept after it was stored, unless its cache
  * expires values after a write. This bounds the effect of an eviction that was lost.
  * @param maxEntries Maximum number of entries in a cache that has no limit of its own.
@@ -25,7 +27,7 @@ import org.springframework.util.unit.DataSize;
  * that size for a further sixteenth of the time to live.
  */
 @ConfigurationProperties(prefix = "vr.cache", ignoreUnknownFields = false)
-public record VrCacheProperties(@DefaultValue("false") boolean enabled, @DefaultValue("10m") Duration timeToLive,
+public record VrCacheProperties(@Nullable Boolean enabled, @DefaultValue("10m") Duration timeToLive,
 		@DefaultValue("10000") long maxEntries, @DefaultValue("5s") Duration maxStaleness,
 		@DefaultValue Map<String, Shared> shared) {
 

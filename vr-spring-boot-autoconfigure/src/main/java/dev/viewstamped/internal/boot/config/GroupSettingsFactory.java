@@ -107,7 +107,7 @@ public final class GroupSettingsFactory {
 		if (this.properties.mode() == Mode.CLIENT) {
 			return client();
 		}
-		if (this.properties.witness().keep() != null && !this.settings.kind().isWitness()) {
+		if (this.properties.witness().keep() == VrProperties.Witness.Keep.LOG && !this.settings.kind().isWitness()) {
 			logger.warn("'vr.witness.keep' is ignored, because this application is a full member. "
 					+ "Set 'vr.mode=witness' if it is meant to be the witness");
 		}

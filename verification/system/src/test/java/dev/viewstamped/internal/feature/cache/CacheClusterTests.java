@@ -143,6 +143,13 @@ class CacheClusterTests {
 	}
 
 	@Test
+	void sharedCacheIsIgnoredIfTheCacheManagerIsDisabled() {
+		new ApplicationContextRunner().withUserConfiguration(Application.class)
+			.withPropertyValues("vr.cache.shared.codes.time-to-live=5m", "vr.cache.enabled=false")
+			.run((context) -> assertThat(context).hasNotFailed());
+	}
+
+	@Test
 	void transactionManagerWithoutListenersIsReported(CapturedOutput output) {
 		this.enabled
 			.withBean("custom", ReactiveTransactionManager.class,
