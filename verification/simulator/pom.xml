@@ -31,6 +31,11 @@
 		</dependency>
 		<dependency>
 			<groupId>dev.viewstamped</groupId>
+			<artifactId>vr-spring-boot-kubernetes</artifactId>
+			<scope>test</scope>
+		</dependency>
+		<dependency>
+			<groupId>dev.viewstamped</groupId>
 			<artifactId>vr-core</artifactId>
 			<version>${project.version}</version>
 			<type>test-jar</type>

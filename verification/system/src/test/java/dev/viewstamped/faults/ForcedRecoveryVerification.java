@@ -152,7 +152,8 @@ class ForcedRecoveryVerification extends AbstractRegisterVerification {
 		awaitWholeGroup();
 		stopWriting();
 		assertHasAcknowledgedWrites(0, 1, 2);
-		assertThat(process(survivor).readLog()).contains("vr.on-state-loss=continue has replaced group " + groupId);
+		assertThat(process(survivor).readLog())
+			.contains("An automatic recovery (vr.on-state-loss) has replaced group " + groupId);
 	}
 
 	@Test

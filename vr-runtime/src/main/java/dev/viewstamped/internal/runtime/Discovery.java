@@ -169,8 +169,8 @@ final class Discovery {
 	}
 
 	private Round round() throws InterruptedException {
-		List<String> answer = this.lookup.addresses();
 		long startedNanos = this.time.monotonicNanos();
+		List<String> answer = this.lookup.addresses();
 		if (this.ownAddress.isEmpty()) {
 			this.ownAddress = answer.stream().sorted().filter(this.settings.isOwn()).findFirst().orElse("");
 		}

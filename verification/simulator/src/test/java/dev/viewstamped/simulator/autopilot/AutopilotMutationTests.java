@@ -317,6 +317,29 @@ class AutopilotMutationTests {
 			new Mutation("waits out a closed connection",
 					"peer(memberId).disconnected = true; if (isStopping(memberId))", "if (isStopping(memberId))",
 					"voterWhoseAddressVanishesWithItIsReplacedSoon", "L13-"),
+			// Settings, the platform and rare states
+			new Mutation("trusts an answer from before its stop", "round.startedNanos() - shutdown.sinceNanos() < 0",
+					"false", "answerFromBeforeAStopDoesNotEndTheWaitForAStartingInstance", "STORY"),
+			new Mutation("ignores vr.bootstrap=never", "!seen.settings().mayBootstrap()", "false",
+					"instancesThatMayNotBootstrapJoinAGroupButFormNone", "S37-NEVER"),
+			new Mutation("forms a small group despite a minimum", "&& this.minInstances == null", "",
+					"oneOfTwoRequiredInstancesFormsNoGroup", "STORY"),
+			new Mutation("forms a group on the answer of DNS despite a platform", "round.startedNanos(), instances,",
+					"round.startedNanos(), round.answer(),", "platformListsAGroupThatDnsHides", "S37-MARKER"),
+			new Mutation("falls back on DNS while the API is down", "List.of(), problem, round.ownAddress()",
+					"round.answer(), null, round.ownAddress()", "platformListsAGroupThatDnsHides", "S37-MARKER"),
+			new Mutation("ignores the marker", "if (recordsGroup)", "if (false)",
+					"markerKeepsAFirstRolloutFromReplacingAGroupBehindAProxy", "S12-ONE-GROUP"),
+			new Mutation("lets the API stand in for a failed lookup", "return round.lookupProblem() == null &&",
+					"return", "podThatHasNeverResolvedItsNameJoinsNoOtherInstallation", "S34-APART"),
+			new Mutation("lets a copy wait despite a proof", "&& !isProvenGone(address)", "",
+					"copyContinuesOnceTheApiProvesThatTheSurvivorIsGone", "L13-"),
+			new Mutation("takes a missing DNS record for a proof", "this.settings.acceptsProof() &&", "",
+					"copyWaitsForASilentSurvivorUntilAnOperatorContinuesIt", "STORY"),
+			new Mutation("resumes although it has seen a successor", "other.succeeds(this.local.id())", "false",
+					"suspendedReplicaNeverResumesOnceItHasSeenASuccessor", "STORY"),
+			new Mutation("joins with the disk of a member that may be needed", "!servesWithout(moved)", "false",
+					"diskAtAnotherAddressIsKeptUntilItsGroupHasAQuorum", "STORY"),
 			// Each place at which a node with discovery discards state
 			new Mutation("starts over as a founder on silence", "return round.hasDropped(founder);", "return true;",
 					"foundersThatHaveConsentedOutwaitSilence", "STORY", "S33-"),
@@ -347,7 +370,8 @@ class AutopilotMutationTests {
 	void mutationIsCaughtByItsStory(Mutation mutation) {
 		Class<?> stories = Stream
 			.of(AutopilotStoryTests.class, AutopilotVoterTests.class, AutopilotLifeTests.class,
-					AutopilotWaitTests.class, AutopilotContinuityTests.class)
+					AutopilotWaitTests.class, AutopilotContinuityTests.class, AutopilotSettingsTests.class,
+					AutopilotStateTests.class)
 			.filter((type) -> ReflectionUtils.findMethod(type, mutation.story()) != null)
 			.findFirst()
 			.orElseThrow();

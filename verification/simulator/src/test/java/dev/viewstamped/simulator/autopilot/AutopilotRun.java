@@ -8,7 +8,8 @@ import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 
-import dev.viewstamped.internal.protocol.replica.port.PolicySettings.OnStateLoss;
+import dev.viewstamped.internal.protocol.replica.port.PolicySettings;
+import dev.viewstamped.internal.protocol.replica.port.PolicySettings.Bootstrap;
 import dev.viewstamped.simulator.SimulationFailure;
 import dev.viewstamped.simulator.autopilot.SimulatedArbiter.Mode;
 import dev.viewstamped.simulator.network.PacketOptions;
@@ -80,16 +81,13 @@ public final class AutopilotRun {
 	 */
 	Set<String> run() {
 		boolean faulty = this.random.nextInt(5) > 0;
-		boolean inMemory = !this.fleet.options().durable();
-		this.template.minInstances = (inMemory && this.random.nextBoolean()) ? null : this.template.members;
-		this.template.onStateLoss = (inMemory && this.random.nextBoolean()) ? OnStateLoss.CONTINUE : OnStateLoss.WAIT;
 		SimulatedArbiter arbiter = this.template.arbiter;
-		if (arbiter != null || (inMemory && this.random.nextInt(4) > 0)) {
-			this.template.useDefaults();
-			this.template.usesFeatures = true;
-		}
+		PolicySettings settings = DeployedSettings.draw(this.random, this.fleet.options(),
+				(it) -> it.hasArbiter() == (arbiter != null));
+		this.fleet.use(settings);
+		this.template.usesFeatures = settings.continues();
 		this.fleet.run(0, (empty) -> {
-			form(faulty);
+			install(settings, faulty);
 			for (int steps = this.random.nextInt(6, 20); steps > 0 && !this.fleet.instances().isEmpty(); steps--) {
 				if (steps == 5 && this.fleet.options().seed() % 3 == 0) {
 					this.fleet.pauseLoad(2);
@@ -117,14 +115,38 @@ public final class AutopilotRun {
 		return this.fleet.seen();
 	}
 
+	/**
+	 * Form the first group as the guide says for each value of {@code vr.bootstrap}.
+	 */
+	private void install(PolicySettings settings, boolean faulty) {
+		if (settings.isFirstRollout()) {
+			IntStream.range(0, this.random.nextInt(4)).forEach((index) -> this.fleet.startWithoutLibrary());
+		}
+		if (!settings.mayBootstrap()) {
+			this.template.bootstrap = Bootstrap.AUTO;
+		}
+		form(faulty);
+		this.fleet.stopThoseWithoutLibrary();
+		if (!settings.mayBootstrap() && !this.fleet.groups().isEmpty()) {
+			// Roll out the setting, which is only for the time after the first start
+			this.template.use(settings);
+			for (int count = this.fleet.instances().size(); count > 0 && !this.fleet.instances().isEmpty(); count--) {
+				replaceOldest();
+				this.fleet.later(2);
+			}
+		}
+	}
+
 	private void form(boolean faulty) {
-		boolean small = this.template.policy().formsSmallGroups() && this.random.nextInt(10) == 0;
+		boolean small = this.template.minCount() < 3 && this.template.bootstrap == Bootstrap.AUTO
+				&& this.random.nextInt(5) == 0;
+		this.fleet.dns().slowLookups(0, (faulty && this.random.nextInt(3) == 0) ? 3 * SECOND : SECOND / 20);
 		if (this.random.nextInt(4) == 0) {
 			this.fleet.note("SLOW_PROBES");
 			this.fleet.slowProbes(0, this.random.nextLong(SECOND, 8 * SECOND));
 		}
-		for (int count = small ? this.random.nextInt(1, 3)
-				: this.template.members + this.random.nextInt(4); count > 0; count--) {
+		for (int count = small ? this.random.nextInt(this.template.minCount(), 3) : Math.max(this.template.fullCount(),
+				this.template.members + this.random.nextInt(4)); count > 0; count--) {
 			start();
 		}
 		if (faulty && this.random.nextInt(3) == 0) {
@@ -195,6 +217,7 @@ public final class AutopilotRun {
 		else if (dice < 76) {
 			this.fleet.heal();
 			this.fleet.dns().setDown(false);
+			this.fleet.apiServer(Template.INSTALLATION).setDown(this.random.nextInt(4) == 0);
 		}
 		else if (dice < 78) {
 			this.fleet.note("POD_WITHOUT_PROCESS");
@@ -252,7 +275,7 @@ public final class AutopilotRun {
 	 * after the two have met.
 	 */
 	private void formSecondGroup() {
-		if (!this.template.hasDefaults()) {
+		if (this.template.minCount() > 1) {
 			return;
 		}
 		List<Instance> first = this.fleet.instances();
@@ -365,6 +388,8 @@ public final class AutopilotRun {
 	private void settle(boolean faulty) {
 		this.fleet.heal();
 		this.fleet.dns().repair();
+		this.fleet.dns().slowLookups(0, SECOND / 20);
+		this.fleet.apiServer(Template.INSTALLATION).setDown(false);
 		this.fleet.slowProbes(0, SECOND / 100);
 		this.fleet.packets().setOptions(PacketOptions.reliable());
 		this.fleet.instances().stream().filter((it) -> it.hangs() && !it.isStopping()).forEach(Instance::stop);

@@ -16,7 +16,6 @@ import dev.viewstamped.SourceTree;
 import dev.viewstamped.internal.node.NodeState;
 import dev.viewstamped.internal.protocol.message.Header;
 import dev.viewstamped.internal.protocol.message.IncarnationRequest;
-import dev.viewstamped.internal.protocol.message.Join;
 import dev.viewstamped.internal.protocol.message.NewState;
 import dev.viewstamped.internal.protocol.message.PeerMessage;
 import dev.viewstamped.internal.protocol.message.Ping;
@@ -553,16 +552,6 @@ class AutopilotWaitTests extends DefaultSettingsStories {
 		});
 	}
 
-	/**
-	 * Let a group start with one instance and grow to three, out of reach of an older
-	 * one.
-	 */
-	private List<Instance> formSecondGroup(Instance older) {
-		this.fleet.dns().hide(older);
-		this.fleet.isolate(older);
-		return List.of(this.fleet.startReady(), this.fleet.startReady(), this.fleet.startReady());
-	}
-
 	@Test
 	void groupReturnsFromTheCopyOfAStandbyIfTheSurvivorCrashes() {
 		this.fleet.run(5, (fleet) -> {
@@ -590,21 +579,6 @@ class AutopilotWaitTests extends DefaultSettingsStories {
 			fleet.settle();
 			expect(!fleet.continuity().hasLostWrites(), "no write is lost");
 		});
-	}
-
-	/**
-	 * Let a member continue the group, and both standbys end their incarnations.
-	 * @return the survivor, which no other instance can join yet
-	 */
-	private Instance continueAndDiscard() {
-		this.fleet.settle();
-		Instance survivor = this.fleet.member(0);
-		drop((packet) -> packet.message() instanceof Join
-				|| (packet.message() instanceof ProposeSuccessor && packet.from() != survivor.host()));
-		List.of(this.fleet.member(1), this.fleet.member(2)).forEach(this::crashAndRestart);
-		this.fleet.until("only the survivor has state",
-				() -> hasContinued() && this.fleet.instances().stream().filter(Instance::hasState).count() == 1);
-		return survivor;
 	}
 
 	@Test

@@ -5,6 +5,8 @@ import java.util.Objects;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 
+import dev.viewstamped.internal.protocol.message.Join;
+import dev.viewstamped.internal.protocol.message.ProposeSuccessor;
 import dev.viewstamped.internal.protocol.model.Lifecycle;
 import dev.viewstamped.simulator.network.Packet;
 import dev.viewstamped.simulator.network.PacketSimulator;
@@ -46,6 +48,31 @@ abstract class DefaultSettingsStories extends FleetStories {
 	Instance crashAndRestart(Instance instance) {
 		instance.crash();
 		return this.fleet.startAt(instance.host());
+	}
+
+	/**
+	 * Let a group start with one instance and grow to three, out of reach of an older
+	 * one.
+	 */
+	List<Instance> formSecondGroup(Instance older) {
+		this.fleet.dns().hide(older);
+		this.fleet.isolate(older);
+		return List.of(this.fleet.startReady(), this.fleet.startReady(), this.fleet.startReady());
+	}
+
+	/**
+	 * Let a member continue the group, and both standbys end their incarnations.
+	 * @return the survivor, which no other instance can join yet
+	 */
+	Instance continueAndDiscard() {
+		this.fleet.settle();
+		Instance survivor = this.fleet.member(0);
+		drop((packet) -> packet.message() instanceof Join
+				|| (packet.message() instanceof ProposeSuccessor && packet.from() != survivor.host()));
+		List.of(this.fleet.member(1), this.fleet.member(2)).forEach(this::crashAndRestart);
+		this.fleet.until("only the survivor has state",
+				() -> hasContinued() && this.fleet.instances().stream().filter(Instance::hasState).count() == 1);
+		return survivor;
 	}
 
 	boolean hasContinued() {

@@ -33,6 +33,10 @@ final class Dns {
 
 	private boolean down;
 
+	private long minLookupNanos;
+
+	private long maxLookupNanos;
+
 	Dns(Fleet fleet) {
 		this.fleet = fleet;
 	}
@@ -97,6 +101,19 @@ final class Dns {
 	 */
 	void setFrozen(boolean frozen) {
 		this.frozenNanos = frozen ? Math.min(this.frozenNanos, this.fleet.nowNanos() - 1) : Long.MAX_VALUE;
+	}
+
+	/**
+	 * Let each answer take a random time within a range to arrive.
+	 */
+	void slowLookups(long minNanos, long maxNanos) {
+		this.minLookupNanos = minNanos;
+		this.maxLookupNanos = maxNanos;
+	}
+
+	long lookupNanos() {
+		return (this.maxLookupNanos > 0) ? this.fleet.random().nextLong(this.minLookupNanos, this.maxLookupNanos + 1)
+				: 0;
 	}
 
 	boolean isDown() {

@@ -25,6 +25,7 @@ import dev.viewstamped.internal.protocol.model.Member;
 import dev.viewstamped.internal.protocol.model.Membership;
 import dev.viewstamped.internal.protocol.replica.Replica;
 import dev.viewstamped.internal.protocol.replica.port.Condition;
+import dev.viewstamped.internal.protocol.replica.port.PolicySettings;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaOptions;
 import dev.viewstamped.internal.protocol.replica.port.Status;
 import dev.viewstamped.simulator.EventLog;
@@ -95,6 +96,11 @@ final class Fleet {
 
 	private final Map<Integer, Volume> volumes = new HashMap<>();
 
+	private final Map<String, ApiServer> apiServers = new HashMap<>();
+
+	/** The hosts that run the application's release from before it had the library. */
+	private final Set<Integer> withoutLibrary = new TreeSet<>();
+
 	private double callsPerSecond;
 
 	private int lastNumber;
@@ -164,6 +170,23 @@ final class Fleet {
 		return host;
 	}
 
+	void startWithoutLibrary() {
+		this.withoutLibrary.add(createPod());
+	}
+
+	void stopThoseWithoutLibrary() {
+		this.withoutLibrary.forEach(this.dns::unpin);
+		this.withoutLibrary.clear();
+	}
+
+	boolean runsWithoutLibrary(String address) {
+		return this.withoutLibrary.contains(this.addresses.indexOf(address));
+	}
+
+	ApiServer apiServer(String installation) {
+		return this.apiServers.computeIfAbsent(installation, (name) -> new ApiServer(this, name));
+	}
+
 	private int nextHost() {
 		do {
 			this.lastHost = (this.lastHost + 1) % HOSTS;
@@ -218,6 +241,9 @@ final class Fleet {
 	void ended(Instance instance, Instance.Exit exit) {
 		this.everyone = this.everyone.stream().filter((it) -> it != instance).toList();
 		this.exits++;
+		if (instance.pods() != null) {
+			apiServer(instance.installation()).onEnded(instance, exit);
+		}
 		this.timedOutDrains += (exit == Instance.Exit.TIMED_OUT) ? 1 : 0;
 		updateRecords();
 	}
@@ -259,6 +285,16 @@ final class Fleet {
 		this.template.usesFeatures = true;
 		this.template.arbiter = arbiter;
 		return arbiter;
+	}
+
+	void use(PolicySettings settings) {
+		this.log.note("the instances get " + settings);
+		this.template.use(settings);
+		Stream
+			.of("PEERS_" + settings.peers(), "BOOTSTRAP_" + settings.bootstrap(),
+					"ON_STATE_LOSS_" + settings.onStateLoss(),
+					"MIN_INSTANCES_" + Objects.toString(settings.minInstances(), "UNSET"))
+			.forEach(this::note);
 	}
 
 	Template template() {
@@ -550,6 +586,10 @@ final class Fleet {
 		while (more) {
 			more = this.events.runNext(limitNanos);
 		}
+	}
+
+	void moveVolume(int from, int to) {
+		this.volumes.put(to, Objects.requireNonNull(this.volumes.remove(from)));
 	}
 
 	Volume volume(int host) {

@@ -7,6 +7,7 @@ import java.util.TreeSet;
 import dev.viewstamped.internal.node.Node;
 import dev.viewstamped.internal.node.NodeState;
 import dev.viewstamped.internal.protocol.model.Configuration;
+import dev.viewstamped.internal.protocol.replica.port.PolicySettings.Bootstrap;
 
 import static dev.viewstamped.simulator.check.InvariantViolation.check;
 
@@ -66,10 +67,10 @@ final class FleetOperator {
 					"L12-LIVENESS-RECOVERED", "no survivor could continue: %s",
 					instances.stream().map((it) -> it + " " + it.condition()).toList());
 			this.fleet.note("STARTED_AGAIN");
+			this.fleet.template().bootstrap = Bootstrap.AUTO;
 			instances.forEach(Instance::kill);
 			instances.forEach((it) -> this.fleet.startAt(it.host()));
-			while (!this.fleet.template().policy().formsSmallGroups()
-					&& this.fleet.instances().size() < this.fleet.template().members) {
+			while (this.fleet.instances().size() < this.fleet.template().minCount()) {
 				this.fleet.start();
 			}
 		}

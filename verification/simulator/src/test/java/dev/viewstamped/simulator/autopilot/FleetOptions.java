@@ -39,7 +39,8 @@ record FleetOptions(long seed, int members, long replaceAfterNanos, boolean dura
 	static FleetOptions fromSeed(long seed) {
 		SplittableRandom random = new SplittableRandom(seed);
 		int dice = random.nextInt(40);
-		return new FleetOptions(seed, (dice == 0) ? 7 : (dice < 6) ? 5 : 3, random.nextLong(2 * SECOND, 4 * SECOND),
+		return new FleetOptions(seed, (dice == 0) ? 7 : (dice < 6) ? 5 : 3,
+				(dice % 4 == 3) ? DEFAULTS.replaceAfterNanos : random.nextLong(2 * SECOND, 4 * SECOND),
 				random.nextInt(4) == 0, random.nextInt(4) == 0, random.nextBoolean() ? random.nextInt(5, 40) : 1000);
 	}
 

@@ -127,6 +127,7 @@ final class GroupChecker {
 		this.installation = Objects.requireNonNullElse(this.installation, instance.installation());
 		check(instance.installation().equals(this.installation), "S34-APART", "%s of %s is in a group of %s", instance,
 				instance.installation(), this.installation);
+		check(instance.policy().mayBootstrap() || !replica.isFounder(), "S37-NEVER", "%s forms a group", instance);
 		this.safety.started(replica.memberId(), replica.number(), replica.inside());
 		this.readyNanos.put(replica.memberId(), instance.isEligible() ? this.fleet.nowNanos() : Long.MAX_VALUE);
 		if (this.fleet.groups().size() > 1 && replica.inside().epoch() == 0 && replica.memberId() == 0
@@ -137,7 +138,10 @@ final class GroupChecker {
 						|| !other.replica().hasState()
 						|| !instance.prober().hasAsked(other.address(), other.replica().sinceNanos()), "S12-ONE-GROUP",
 						"%s forms a group although it has asked %s", instance, other);
-				check(!this.fleet.template().hasDefaults() || !other.hearsay().hasHadState()
+				check(instance.pods() == null || !other.installation().equals(instance.installation())
+						|| other.group() == this || !other.hasState(), "S37-MARKER",
+						"%s forms a group although %s has state", instance, other);
+				check(!instance.policy().continues() || !other.hearsay().hasHadState()
 						|| !instance.prober().hasAsked(other.address(), 0), "S35-STATE-KEPT",
 						"%s forms an empty group although %s has had state", instance, other);
 			}

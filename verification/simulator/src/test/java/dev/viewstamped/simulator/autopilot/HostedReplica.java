@@ -1,5 +1,6 @@
 package dev.viewstamped.simulator.autopilot;
 
+import dev.viewstamped.simulator.PolicyCoverage;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
@@ -26,6 +27,7 @@ import dev.viewstamped.internal.protocol.replica.port.ReplicaOptions;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
 import dev.viewstamped.internal.protocol.replica.port.Status;
 import dev.viewstamped.internal.protocol.replica.port.Storage;
+import dev.viewstamped.internal.protocol.replica.successor.RecoveryPhase;
 import dev.viewstamped.internal.protocol.state.Snapshot;
 import dev.viewstamped.internal.protocol.state.StateMachine;
 import dev.viewstamped.simulator.process.SimulatedNode;
@@ -50,6 +52,8 @@ final class HostedReplica implements Network, ClientNetwork {
 	private final int memberId;
 
 	private final int number;
+
+	private final boolean founder;
 
 	private final RecordingStateMachine service;
 
@@ -78,6 +82,7 @@ final class HostedReplica implements Network, ClientNetwork {
 		this.instance = instance;
 		this.process = instance.process();
 		this.memberId = options.start().memberId();
+		this.founder = options.start().mayBootstrap();
 		this.number = fleet.nextNumber();
 		this.service = new RecordingStateMachine(Ballast.NONE, false, true, random.split());
 		Features features = instance.features();
@@ -86,6 +91,9 @@ final class HostedReplica implements Network, ClientNetwork {
 			features.service().restore(0, Snapshot.EMPTY);
 		}
 		BackgroundExecutor background = this.process.background(SECOND / 500);
+		if (options.policy().acceptsProof()) {
+			background = instance.prober().delayingInventories(background);
+		}
 		SimulatedArbiter arbiter = (SimulatedArbiter) Objects.requireNonNull(options.autopilot()).arbiter();
 		this.replica = new Replica(options, this, this.process.clock(), random.split(), stateMachine,
 				(arbiter != null) ? arbiter.around(background, instance) : background, storage);
@@ -151,6 +159,10 @@ final class HostedReplica implements Network, ClientNetwork {
 
 	void observe() {
 		this.fleet.log().step();
+		RecoveryPhase phase = this.inside.forcedRecovery().phase();
+		if (phase != null) {
+			PolicyCoverage.reach(phase.getClass());
+		}
 		if (this.changes.isUnchanged()) {
 			if (this.group != null) {
 				this.group.safety().checkSent();
@@ -205,6 +217,10 @@ final class HostedReplica implements Network, ClientNetwork {
 
 	int memberId() {
 		return this.memberId;
+	}
+
+	boolean isFounder() {
+		return this.founder;
 	}
 
 	int number() {

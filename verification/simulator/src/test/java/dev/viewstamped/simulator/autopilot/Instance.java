@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 
+import dev.viewstamped.internal.feature.kubernetes.SimulatedPods;
 import dev.viewstamped.internal.node.DrainRule;
 import dev.viewstamped.internal.node.Node;
 import dev.viewstamped.internal.node.NodeDiscovery;
@@ -17,10 +18,14 @@ import dev.viewstamped.internal.protocol.replica.Replica;
 import dev.viewstamped.internal.protocol.replica.port.AutopilotReport;
 import dev.viewstamped.internal.protocol.replica.port.AutopilotReport.Drain;
 import dev.viewstamped.internal.protocol.replica.port.Condition;
+import dev.viewstamped.internal.protocol.replica.port.PolicySettings;
+import dev.viewstamped.internal.protocol.replica.port.PolicySettings.Peers;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaOptions;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
+import dev.viewstamped.internal.protocol.replica.port.Role;
 import dev.viewstamped.internal.protocol.replica.port.Status;
 import dev.viewstamped.internal.protocol.replica.port.Storage;
+import dev.viewstamped.internal.spi.platform.ReplicaView;
 import dev.viewstamped.simulator.SimulatedTime;
 import dev.viewstamped.simulator.disk.SimulatedMachine;
 import dev.viewstamped.simulator.process.SimulatedNode;
@@ -52,6 +57,10 @@ final class Instance implements SimulatedNode.Environment {
 
 	private final long readyAfterNanos;
 
+	private final PolicySettings policy;
+
+	private final @Nullable SimulatedPods pods;
+
 	private final Hearsay hearsay = new Hearsay();
 
 	private @Nullable Features features;
@@ -75,6 +84,8 @@ final class Instance implements SimulatedNode.Environment {
 		this.fleet = fleet;
 		this.host = host;
 		this.installation = fleet.template().installation;
+		this.policy = fleet.template().policy();
+		this.pods = (this.policy.peers() == Peers.PLATFORM) ? fleet.apiServer(this.installation).connect() : null;
 		this.behindProxy = fleet.template().behindProxy;
 		this.readyAfterNanos = fleet.template().readyAfterNanos;
 		this.process = new SimulatedNode(this, fleet.events(), fleet.log(), SECOND, clock, fleet.random().split(),
@@ -87,7 +98,12 @@ final class Instance implements SimulatedNode.Environment {
 			this.features = new Features(this.fleet, this);
 		}
 		this.process.loop().tickEvery(TICK_NANOS);
-		this.process.startWithoutId(settings, this.prober.discovery());
+		this.process
+			.startWithoutId(this.policy.acceptsProof()
+					? settings.withAutopilot(
+							Objects.requireNonNull(settings.autopilot()).withInventory(this.prober::inventory))
+					: settings, this.prober.discovery());
+		reconcileMarker();
 		if (!hangs()) {
 			this.fleet.events().after(this.readyAfterNanos, () -> {
 				this.eligible = true;
@@ -98,6 +114,19 @@ final class Instance implements SimulatedNode.Environment {
 			});
 		}
 		this.fleet.events().after(this.fleet.random().nextLong(TICK_NANOS), this::tick);
+	}
+
+	private void reconcileMarker() {
+		if (this.pods != null && isUp() && !isStopping()) {
+			if (!this.paused) {
+				this.pods.reconcile(view(report()));
+			}
+			this.fleet.events().after(SECOND, this::reconcileMarker);
+		}
+	}
+
+	private static ReplicaView view(ReplicaReport report) {
+		return new ReplicaView(report, report.available() && report.role() == Role.PRIMARY);
 	}
 
 	private void tick() {
@@ -313,7 +342,8 @@ final class Instance implements SimulatedNode.Environment {
 			return false;
 		}
 		ReplicaReport report = report();
-		return report.available() && !report.awaitsVote();
+		return report.available() && !report.awaitsVote()
+				&& (this.pods == null || this.pods.admitsTraffic(view(report)));
 	}
 
 	/**
@@ -329,6 +359,14 @@ final class Instance implements SimulatedNode.Environment {
 	 */
 	HostedReplica lastWithState() {
 		return Objects.requireNonNull(this.lastWithState, "The process has had no state");
+	}
+
+	PolicySettings policy() {
+		return this.policy;
+	}
+
+	@Nullable SimulatedPods pods() {
+		return this.pods;
 	}
 
 	Hearsay hearsay() {

@@ -1,16 +1,29 @@
 package dev.viewstamped.simulator.autopilot;
 
+import dev.viewstamped.simulator.PolicyCoverage;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 import dev.viewstamped.internal.node.NodeDiscovery;
+import dev.viewstamped.internal.protocol.discovery.Action;
+import dev.viewstamped.internal.protocol.discovery.Decision;
+import dev.viewstamped.internal.protocol.discovery.GroupSummary;
+import dev.viewstamped.internal.protocol.discovery.PlatformRules;
 import dev.viewstamped.internal.protocol.discovery.Probe;
 import dev.viewstamped.internal.protocol.discovery.ProbeResult;
 import dev.viewstamped.internal.protocol.discovery.ProbeResult.Unknown.Cause;
 import dev.viewstamped.internal.protocol.discovery.Round;
+import dev.viewstamped.internal.protocol.replica.port.BackgroundExecutor;
+import dev.viewstamped.internal.protocol.replica.port.InstanceInventory;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
+import dev.viewstamped.internal.spi.platform.Platform;
+import dev.viewstamped.simulator.process.SimulatedBackground;
 import org.jspecify.annotations.Nullable;
 
 import static dev.viewstamped.simulator.autopilot.FleetOptions.SECOND;
@@ -82,27 +95,125 @@ final class Prober {
 
 	private void startRound() {
 		long startNanos = this.fleet.nowNanos();
+		long ownNanos = this.instance.process().clock().monotonicNanos();
 		List<String> addresses = this.fleet.dns().lookUp(this.instance.installation());
-		long lookupNanos = this.instance.process().clock().monotonicNanos();
-		Set<String> targets = this.instance.process()
-			.node()
-			.onLookup(addresses.isEmpty() ? "" : this.instance.installation(), addresses);
+		afterLookup(() -> {
+			Set<String> targets = this.instance.process()
+				.node()
+				.onLookup(addresses.isEmpty() ? "" : this.instance.installation(), addresses);
+			probe(targets,
+					(results) -> completeWithPods(new Round(ownNanos, addresses,
+							addresses.isEmpty() ? "the name does not resolve" : null, this.instance.address(), results),
+							(round) -> finish(round, startNanos)));
+		});
+	}
+
+	private void completeWithPods(Round round, Consumer<Round> next) {
+		Platform platform = this.instance.pods();
+		if (platform == null || GroupSummary.of(report()) != null || !PlatformRules.needsInstances(round)) {
+			next.accept(round);
+			return;
+		}
+		List<String> pods;
+		try {
+			pods = platform.prepareBootstrap(round.ownAddress());
+		}
+		catch (IllegalStateException ex) {
+			afterLookup(() -> next.accept(PlatformRules.withProblem(round, ex.toString())));
+			return;
+		}
+		afterLookup(() -> probe(pods.stream().filter((pod) -> !round.results().containsKey(pod)).toList(),
+				(further) -> next.accept(PlatformRules.withInstances(round, pods, further, platform.hasRecordedGroup(),
+						this.instance.policy()))));
+	}
+
+	private void finish(Round round, long startNanos) {
+		this.inProgress = false;
+		this.answer = round.answer();
+		this.answerNanos = startNanos;
+		this.nextRoundNanos = this.fleet.nowNanos() + this.discovery.intervalNanos(report());
+		this.instance.hearsay().onRound(round);
+		this.instance.process().command((node) -> {
+			Decision decision = node.onRound(round);
+			if (!(decision.action() instanceof Action.Defer)) {
+				PolicyCoverage.reach(decision.rule());
+			}
+		});
+	}
+
+	private void afterLookup(Runnable next) {
+		long nanos = this.fleet.dns().lookupNanos();
+		if (nanos == 0) {
+			next.run();
+		}
+		else {
+			later(nanos, next);
+		}
+	}
+
+	private void probe(Collection<String> targets, Consumer<Map<String, ProbeResult>> next) {
 		Probe probe = this.discovery.probe(this.instance.address(), report());
 		Map<String, ProbeResult> results = new HashMap<>();
-		long roundNanos = 0;
+		long nanos = 0;
 		for (String target : targets) {
-			roundNanos = Math.max(roundNanos, ask(target, probe, results));
+			nanos = Math.max(nanos, ask(target, probe, results));
 		}
-		this.fleet.events().after(roundNanos + 1, () -> {
-			this.inProgress = false;
-			this.answer = addresses;
-			this.answerNanos = startNanos;
-			this.nextRoundNanos = this.fleet.nowNanos() + this.discovery.intervalNanos(report());
-			Round round = new Round(lookupNanos, addresses, addresses.isEmpty() ? "the name does not resolve" : null,
-					this.instance.address(), results);
-			this.instance.hearsay().onRound(round);
-			this.instance.process().command((node) -> node.onRound(round));
+		later(nanos + 1, () -> next.accept(results));
+	}
+
+	private void later(long nanos, Runnable next) {
+		this.fleet.events().after(nanos, () -> {
+			if (this.instance.isUp()) {
+				next.run();
+			}
 		});
+	}
+
+	/**
+	 * List and probe all pods at one instant.
+	 * @see #delayingInventories
+	 */
+	Set<InstanceInventory.Instance> inventory() {
+		Probe probe = this.discovery.probe(this.instance.address(), report());
+		Map<String, ProbeResult> results = new HashMap<>();
+		for (String pod : Objects.requireNonNull(this.instance.pods()).instances(this.instance.address())) {
+			Instance other = this.fleet.reach(this.instance, pod);
+			results.put(pod, (other != null) ? answerOf(other, probe) : new ProbeResult.Unknown("no connection"));
+		}
+		return PlatformRules.inventory(results);
+	}
+
+	/**
+	 * Let an inventory age by the time of a lookup and a probe before the replica gets
+	 * it.
+	 */
+	BackgroundExecutor delayingInventories(BackgroundExecutor background) {
+		return new BackgroundExecutor() {
+
+			@Override
+			public <T> void run(Supplier<T> work, Consumer<T> done, Consumer<Throwable> failed) {
+				background.run(work, (result) -> {
+					if (result instanceof Set) {
+						long nanos = Prober.this.fleet.dns().lookupNanos() + Prober.this.fleet.probeNanos();
+						background.run(new SimulatedBackground.Slow<>(nanos, () -> result), done, failed);
+					}
+					else {
+						done.accept(result);
+					}
+				}, failed);
+			}
+
+			@Override
+			public BackgroundExecutor forQueries() {
+				return background.forQueries();
+			}
+
+		};
+	}
+
+	private ProbeResult answerOf(Instance other, Probe probe) {
+		return (other.isBehindProxy() != this.instance.isBehindProxy()) ? new ProbeResult.Unmarked(403)
+				: other.prober().discovery.answer(probe, other.address(), other.prober().report());
 	}
 
 	/**
@@ -113,7 +224,8 @@ final class Prober {
 		Instance reached = this.fleet.reach(this.instance, target);
 		if (reached == null) {
 			boolean refused = this.fleet.refuses(this.instance, target);
-			results.put(target, new ProbeResult.Unknown("no connection", refused ? Cause.REFUSED : Cause.OTHER));
+			results.put(target, (refused && this.fleet.runsWithoutLibrary(target)) ? new ProbeResult.Unmarked(404)
+					: new ProbeResult.Unknown("no connection", refused ? Cause.REFUSED : Cause.OTHER));
 			return refused ? 0 : CONNECT_TIMEOUT_NANOS;
 		}
 		long timeoutNanos = this.discovery.memory().probeTimeout().toNanos();
@@ -124,9 +236,7 @@ final class Prober {
 				Instance other = this.fleet.reach(this.instance, target);
 				if (other != null) {
 					this.instance.hearsay().onAnswer(target, other.isStopping() && other.hasState());
-					results.put(target,
-							(other.isBehindProxy() != this.instance.isBehindProxy()) ? new ProbeResult.Unmarked(403)
-									: other.prober().discovery.answer(probe, target, other.prober().report()));
+					results.put(target, answerOf(other, probe));
 				}
 			});
 		}

@@ -73,7 +73,7 @@ final class ServiceRule {
 	}
 
 	private @Nullable Wait reason(Instance instance) {
-		if (!this.fleet.template().hasDefaults()) {
+		if (!this.fleet.template().policy().continues()) {
 			return waitsBySettings() ? Wait.SETTINGS : null;
 		}
 		if (waiting().size() < this.fleet.instances().size()) {
@@ -81,6 +81,14 @@ final class ServiceRule {
 		}
 		if (this.fleet.instances().stream().anyMatch(this::isReplaced)) {
 			return Wait.REPLACED_GROUP;
+		}
+		if (this.fleet.instances().stream().noneMatch((it) -> it.hasState() || it.hearsay().hasHadState())
+				&& cannotForm()) {
+			return Wait.SETTINGS;
+		}
+		if (instance.policy().acceptsProof()) {
+			// Only the pods of running instances are left
+			return null;
 		}
 		return (awaitsSilentReplica() && this.fleet.instances().stream().noneMatch(this::mustTakeOver))
 				? Wait.SILENT_REPLICA : null;
@@ -111,7 +119,12 @@ final class ServiceRule {
 
 	private boolean waitsBySettings() {
 		return this.fleet.groups().size() > 1 || this.fleet.groups().stream().anyMatch(GroupChecker::mayNeedOperator)
-				|| (this.fleet.groups().isEmpty() && this.fleet.instances().size() < this.fleet.template().members);
+				|| (this.fleet.groups().isEmpty() && cannotForm());
+	}
+
+	private boolean cannotForm() {
+		return this.fleet.instances().size() < this.fleet.template().minCount()
+				|| this.fleet.instances().stream().anyMatch((it) -> !it.policy().mayBootstrap());
 	}
 
 	/**
@@ -147,7 +160,7 @@ final class ServiceRule {
 			return false;
 		}
 		if (holders.isEmpty() && running.stream().noneMatch((it) -> it.hearsay().hasHadState())
-				&& running.size() >= this.fleet.template().members) {
+				&& running.size() >= this.fleet.template().fullCount()) {
 			return false;
 		}
 		return (holders.isEmpty() ? running : holders).stream()
@@ -178,7 +191,7 @@ final class ServiceRule {
 		/** A recovery has replaced the group, and its successor does not serve. */
 		REPLACED_GROUP("A replaced group"),
 
-		/** The settings are not the defaults of memory mode. */
+		/** The settings forbid the instances to continue, or to form a group. */
 		SETTINGS("Other settings");
 
 		private final String label;

@@ -33,6 +33,9 @@ final class TakeoverRun {
 		this.fleet = new Fleet(new FleetOptions(seed, 3, 10 * SECOND, false, this.random.nextBoolean(),
 				this.random.nextBoolean() ? 10 : 1000), printing);
 		this.arbiter = this.fleet.useArbiter();
+		this.fleet.use(DeployedSettings.draw(this.random, this.fleet.options(),
+				(it) -> it.hasArbiter() && (it.minInstances() == null || it.minInstances() <= 2)));
+		this.fleet.dns().slowLookups(0, (this.random.nextInt(4) == 0) ? 2 * SECOND : SECOND / 20);
 	}
 
 	/**
@@ -112,6 +115,7 @@ final class TakeoverRun {
 			}
 			else if (dice < 55) {
 				this.arbiter.setMode(anyMode());
+				this.fleet.apiServer(Template.INSTALLATION).setDown(this.random.nextInt(3) == 0);
 			}
 			else if (dice < 75) {
 				this.fleet.heal();
@@ -180,6 +184,7 @@ final class TakeoverRun {
 	}
 
 	private void repair() {
+		this.fleet.apiServer(Template.INSTALLATION).setDown(false);
 		this.arbiter.setMode(Mode.RELIABLE);
 		this.fleet.heal();
 		this.fleet.until("the pauses have ended", () -> this.fleet.instances().stream().noneMatch(Instance::isPaused));

@@ -1,5 +1,7 @@
 package dev.viewstamped.simulator.autopilot;
 
+import java.util.Objects;
+
 import dev.viewstamped.internal.protocol.replica.port.PolicySettings;
 import dev.viewstamped.internal.protocol.replica.port.PolicySettings.Bootstrap;
 import dev.viewstamped.internal.protocol.replica.port.PolicySettings.OnStateLoss;
@@ -63,8 +65,25 @@ final class Template {
 		this.onStateLoss = OnStateLoss.CONTINUE;
 	}
 
-	boolean hasDefaults() {
-		return policy().formsSmallGroups() && policy().continues();
+	void use(PolicySettings settings) {
+		this.peers = settings.peers();
+		this.bootstrap = settings.bootstrap();
+		this.onStateLoss = settings.onStateLoss();
+		this.minInstances = settings.minInstances();
+	}
+
+	/**
+	 * Return how many instances form a group without waiting for others.
+	 */
+	int fullCount() {
+		return Objects.requireNonNullElse(this.minInstances, this.members);
+	}
+
+	/**
+	 * Return how few instances can form a group.
+	 */
+	int minCount() {
+		return (this.minInstances == null && !this.durable) ? 1 : fullCount();
 	}
 
 	/**

@@ -1,5 +1,6 @@
 package dev.viewstamped.simulator.process;
 
+import dev.viewstamped.simulator.PolicyCoverage;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
@@ -263,6 +264,7 @@ public final class SimulatedNode implements NodeHost, NodeDisk, SimulatedLoop.Ho
 
 	@Override
 	public void onEntered(NodeState.Edge edge) {
+		PolicyCoverage.reach(edge);
 		NodeState state = node().state();
 		if (state instanceof NodeState.Running) {
 			this.environment.observe();

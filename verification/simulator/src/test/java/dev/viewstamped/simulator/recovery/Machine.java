@@ -21,6 +21,7 @@ import dev.viewstamped.internal.protocol.replica.Replica;
 import dev.viewstamped.internal.protocol.replica.ReplicaInternals;
 import dev.viewstamped.internal.protocol.replica.port.Ending;
 import dev.viewstamped.internal.protocol.replica.port.Network;
+import dev.viewstamped.internal.protocol.replica.port.PolicySettings;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaOptions;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
 import dev.viewstamped.internal.protocol.replica.port.Storage;
@@ -58,6 +59,8 @@ final class Machine implements SimulatedNode.Environment {
 
 	private boolean mayBootstrap = true;
 
+	private boolean stopsWhenRemoved = true;
+
 	private @Nullable UpgradeOptions release;
 
 	private @Nullable SimulatedNode process;
@@ -79,7 +82,7 @@ final class Machine implements SimulatedNode.Environment {
 	}
 
 	/**
-	 * Start a process with the first configuration. Only the very first one may
+	 * Start a process with the first configuration. The very first one may always
 	 * bootstrap.
 	 */
 	void start() {
@@ -104,8 +107,16 @@ final class Machine implements SimulatedNode.Environment {
 		ReplicaOptions options = this.world.options()
 			.replicaOptions(this.memberId, this.world.randomId(), this.mayBootstrap)
 			.withAutopilot(this.world.autopilot());
-		this.mayBootstrap = false;
+		this.mayBootstrap = this.world.options().bootstrap() != PolicySettings.Bootstrap.NEVER;
 		return (this.release != null) ? options.withUpgrades(this.release) : options;
+	}
+
+	void keepRunningWhenRemoved() {
+		this.stopsWhenRemoved = false;
+	}
+
+	Node node() {
+		return process().node();
 	}
 
 	void letNextProcessBootstrap() {
@@ -141,7 +152,7 @@ final class Machine implements SimulatedNode.Environment {
 		this.world.log().step();
 		this.world.checker().observe(this);
 		SimulatedNode current = process();
-		if (current.node().state() instanceof NodeState.Removed) {
+		if (this.stopsWhenRemoved && current.node().state() instanceof NodeState.Removed) {
 			// An operator stops it
 			this.world.events().after(0, () -> {
 				if (current.isUp()) {

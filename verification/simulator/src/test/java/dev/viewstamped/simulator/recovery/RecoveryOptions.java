@@ -66,6 +66,14 @@ record RecoveryOptions(long seed, int size, boolean durable, boolean automatic, 
 				20 * TIMEOUT_NANOS);
 	}
 
+	/**
+	 * Return the setting of restarted processes. The marker of a StatefulSet has the same
+	 * effect as {@code NEVER}, which stories use.
+	 */
+	Bootstrap bootstrap() {
+		return (this.seed % 3 == 0) ? Bootstrap.AUTO : Bootstrap.NEVER;
+	}
+
 	static String address(int memberId) {
 		return "member" + memberId + ":8080";
 	}
@@ -79,7 +87,7 @@ record RecoveryOptions(long seed, int size, boolean durable, boolean automatic, 
 				new CheckpointOptions(this.checkpointInterval, Long.MAX_VALUE, 0, 5, 1 << 20, 1 << 20, 2000,
 						(this.seed % 2 == 0) ? 0 : Long.MAX_VALUE, Long.MAX_VALUE))
 			.withKind((memberId == this.size - 1) ? this.lastKind : MemberKind.FULL)
-			.withPolicy(PolicySettings.resolve(Peers.LISTED, this.durable, Bootstrap.AUTO,
+			.withPolicy(PolicySettings.resolve(Peers.LISTED, this.durable, bootstrap(),
 					this.automatic ? OnStateLoss.CONTINUE : null, null, false, false));
 	}
 

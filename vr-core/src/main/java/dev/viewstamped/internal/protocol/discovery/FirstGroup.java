@@ -216,10 +216,18 @@ final class FirstGroup {
 			.awaited()
 			.stream()
 			.map(Member::address)
-			.filter((address) -> !ignored.contains(address))
+			.filter((address) -> !ignored.contains(address) && !isProvenGone(address))
 			.toList();
 		return silent.isEmpty() ? null
 				: Decision.waiting(Rule.AWAIT_SILENT_REPLICAS, new Discovering(true, reason, silent));
+	}
+
+	/**
+	 * Return whether the platform no longer lists an address. Its list is the answer of
+	 * every round that finds no group.
+	 */
+	private boolean isProvenGone(String address) {
+		return this.settings.acceptsProof() && this.round.hasDropped(address);
 	}
 
 	private boolean mayBeSmall() {

@@ -24,10 +24,12 @@ public final class PlatformRules {
 
 	/**
 	 * Return whether a process without state must complete a round with the platform's
-	 * list of instances.
+	 * list of instances. That list cannot stand in for a failed lookup, because only the
+	 * resolved name tells this installation from another that has taken over a listed
+	 * address.
 	 */
 	public static boolean needsInstances(Round round) {
-		return !round.ownAddress().isEmpty() && round.runningGroups().isEmpty();
+		return round.lookupProblem() == null && !round.ownAddress().isEmpty() && round.runningGroups().isEmpty();
 	}
 
 	/**

@@ -108,6 +108,7 @@ class DiscovererTests {
 		new Row(empty().beside("1", "2", "3").rounds(5),                                      Rule.AWAIT_FOUNDERS,        "wait OTHERS_FORM [1, 2, 3]"),
 		new Row(heir().agreeing("b", false, new Viewstamp(0, 0, 9)).rounds(5),                Rule.AWAIT_FOUNDERS,        "wait OTHERS_FORM [b]"),
 		new Row(afterLosingGroup(heir()).beside("b").rounds(5),                               Rule.CONTINUE_FROM_COPY,    "continue"),
+		new Row(afterLosingGroup(heirWithProof()).rounds(5),                                  Rule.CONTINUE_FROM_COPY,    "continue"),
 		new Row(three().beside("d").rounds(5),                                                Rule.FORM,                  "form [a, b, c]"),
 		new Row(needing(2).beside("b").rounds(5),                                             Rule.FORM,                  "form [a, b]"),
 		new Row(with(Bootstrap.FIRST_ROLLOUT).beside("b", "c").sees("x", UNMARKED).rounds(5), Rule.FORM,                  "form [a, b, c]"),
@@ -219,6 +220,11 @@ class DiscovererTests {
 
 	private static Rounds heir() {
 		return empty().agreeing("a", false, POSITION);
+	}
+
+	private static Rounds heirWithProof() {
+		return new Rounds(Bootstrap.AUTO, OnStateLoss.CONTINUE_WITH_PROOF, null).agreeing("a", false, POSITION)
+			.withRecordedGroup();
 	}
 
 	private static Rounds joining() {

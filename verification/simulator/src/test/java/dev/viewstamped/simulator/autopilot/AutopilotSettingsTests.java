@@ -1,0 +1,148 @@
+package dev.viewstamped.simulator.autopilot;
+
+import java.util.List;
+
+import dev.viewstamped.internal.protocol.replica.port.PolicySettings.Bootstrap;
+import dev.viewstamped.internal.protocol.replica.port.PolicySettings.OnStateLoss;
+import dev.viewstamped.internal.protocol.replica.port.PolicySettings.Peers;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
+
+import static dev.viewstamped.simulator.autopilot.FleetOptions.SECOND;
+
+/**
+ * Stories with other settings than the defaults, with the Kubernetes API, and with slow
+ * lookups.
+ */
+@DisabledIfSystemProperty(named = "seed", matches = ".+")
+@Tag("thorough")
+class AutopilotSettingsTests extends DefaultSettingsStories {
+
+	@Test
+	void answerFromBeforeAStopDoesNotEndTheWaitForAStartingInstance() {
+		this.fleet.run(1, (fleet) -> {
+			Instance stopping = fleet.member(0);
+			fleet.dns().slowLookups(2 * SECOND, 2 * SECOND);
+			stopping.prober().hurry();
+			fleet.later(0.5);
+			int host = fleet.createPod();
+			stopping.stop();
+			fleet.later(5);
+			expect(stopping.isUp(), "it waits for the new pod");
+			fleet.startAt(host);
+			fleet.settle();
+			expect(fleet.groups().size() == 1, "the group goes on");
+		});
+	}
+
+	@Test
+	void instancesThatMayNotBootstrapJoinAGroupButFormNone() {
+		this.fleet.run(1, (fleet) -> {
+			fleet.template().bootstrap = Bootstrap.NEVER;
+			fleet.template().onStateLoss = OnStateLoss.WAIT;
+			fleet.startReady();
+			fleet.startReady();
+			fleet.instances().forEach(this::crashAndRestart);
+			fleet.later(60);
+			expectCondition(fleet.any(), "vr.bootstrap");
+		});
+	}
+
+	@Test
+	void oneOfTwoRequiredInstancesFormsNoGroup() {
+		this.fleet.template().minInstances = 2;
+		this.fleet.run(0, (fleet) -> {
+			Instance first = fleet.start();
+			fleet.later(60);
+			expectCondition(first, "vr.discovery.min-instances");
+			fleet.start();
+			expect(fleet.until("they serve", fleet::isSettled) < 8, "two do not wait for a third");
+		});
+	}
+
+	@Test
+	void platformListsAGroupThatDnsHides() {
+		this.fleet.template().peers = Peers.PLATFORM;
+		this.fleet.run(1, (fleet) -> {
+			fleet.dns().hide(fleet.member(0));
+			fleet.isolate(fleet.member(0));
+			fleet.start();
+			fleet.later(30);
+			fleet.apiServer(Template.INSTALLATION).setDown(true);
+			fleet.later(30);
+			fleet.apiServer(Template.INSTALLATION).setDown(false);
+			fleet.heal();
+			fleet.settle();
+		});
+	}
+
+	@Test
+	void markerKeepsAFirstRolloutFromReplacingAGroupBehindAProxy() {
+		this.fleet.template().peers = Peers.PLATFORM;
+		this.fleet.template().bootstrap = Bootstrap.FIRST_ROLLOUT;
+		this.fleet.startWithoutLibrary();
+		this.fleet.run(3, (fleet) -> {
+			fleet.stopThoseWithoutLibrary();
+			fleet.template().behindProxy = true;
+			List<Instance> later = List.of(fleet.start(), fleet.start(), fleet.start());
+			fleet.later(30);
+			expectCondition(later.get(0), "the group that the marker records");
+		});
+	}
+
+	@Test
+	void podThatHasNeverResolvedItsNameJoinsNoOtherInstallation() {
+		this.fleet.template().peers = Peers.PLATFORM;
+		this.fleet.run(3, (fleet) -> {
+			Instance crashed = fleet.member(2);
+			crashed.kill();
+			fleet.dns().setDown(true);
+			Instance neighbor = fleet.startNeighborAt(crashed.host());
+			fleet.later(2);
+			// Without a quorum, the members probe the address that the neighbor now has
+			fleet.isolate(fleet.member(1));
+			fleet.later(10);
+			fleet.heal();
+			fleet.later(10);
+			expect(neighbor.memberId() < 0, "it waits for DNS");
+		});
+	}
+
+	@Test
+	void survivorContinuesOnceTheApiProvesThatTheOthersAreGone() {
+		useProof();
+		this.fleet.run(3, (fleet) -> {
+			fleet.settle();
+			List<Instance> others = List.of(fleet.member(1), fleet.member(2));
+			fleet.isolate(fleet.member(0));
+			fleet.later(40);
+			expect(!hasContinued(), "it waits while their pods exist");
+			fleet.apiServer(Template.INSTALLATION).setDown(true);
+			others.forEach(Instance::kill);
+			fleet.heal();
+			fleet.start();
+			fleet.later(40);
+			expect(!hasContinued(), "it waits while the API is down");
+			fleet.apiServer(Template.INSTALLATION).setDown(false);
+			fleet.settle();
+		});
+	}
+
+	@Test
+	void copyContinuesOnceTheApiProvesThatTheSurvivorIsGone() {
+		useProof();
+		this.fleet.run(5, (fleet) -> {
+			continueAndDiscard().kill();
+			fleet.packets().setFilter(null);
+			fleet.settle();
+			expect(!fleet.continuity().hasLostWrites(), "no write is lost");
+		});
+	}
+
+	private void useProof() {
+		this.fleet.template().peers = Peers.PLATFORM;
+		this.fleet.template().onStateLoss = OnStateLoss.CONTINUE_WITH_PROOF;
+	}
+
+}
