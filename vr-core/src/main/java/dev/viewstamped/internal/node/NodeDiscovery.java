@@ -101,8 +101,8 @@ public final class NodeDiscovery {
 		}
 		Replica.Retained copy = this.retained;
 		return new ProbeResult.NoGroup(ownAddress, this.processId, report != null,
-				report != null && report.condition() instanceof Condition.Fetching, history.moved() != null,
-				history.refuses(), known.plan(), this.autopilot.location(), (copy != null) ? copy.position() : null);
+				report != null && report.condition() instanceof Condition.Fetching, history.refuses(), known.plan(),
+				this.autopilot.location(), (copy != null) ? copy.position() : null);
 	}
 
 	void start(ProcessHistory history) {

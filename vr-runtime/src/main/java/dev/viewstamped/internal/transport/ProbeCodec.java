@@ -67,7 +67,6 @@ final class ProbeCodec {
 			out.writeUuid(it.processId());
 			out.writeBoolean(it.hasMemberId());
 			out.writeBoolean(it.fetching());
-			out.writeBoolean(it.moved());
 			out.writeBoolean(it.refuses());
 			out.writeOptional(it.plan(), ByteWriter::writeUuid);
 			out.writeString(it.location());
@@ -82,7 +81,7 @@ final class ProbeCodec {
 		}
 		if (kind == NO_GROUP) {
 			return new ProbeResult.NoGroup(ModelCodec.readAddress(in), in.readUuid(), in.readBoolean(),
-					in.readBoolean(), in.readBoolean(), in.readBoolean(), in.readOptional(ByteReader::readUuid),
+					in.readBoolean(), in.readBoolean(), in.readOptional(ByteReader::readUuid),
 					in.readString(Placement.MAX_LOCATION_BYTES), in.readOptional(ModelCodec::readViewstamp));
 		}
 		return new ProbeResult.InGroup(ModelCodec.readAddress(in), in.readNumber(Member.MAX_ID), new GroupSummary(

@@ -15,6 +15,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 import dev.viewstamped.SourceTree;
+import dev.viewstamped.internal.diagnostics.PolicyConflict;
 import dev.viewstamped.internal.protocol.replica.port.PolicySettings;
 import dev.viewstamped.internal.protocol.replica.port.PolicySettings.Bootstrap;
 import dev.viewstamped.internal.protocol.replica.port.PolicySettings.OnStateLoss;
@@ -24,7 +25,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * The settings from which random runs with discovery draw: every combination that
- * {@link PolicySettings} permits, and more often those of the overlays in {@code k8s}.
+ * {@link PolicyConflict} permits, and more often those of the overlays in {@code k8s}.
  */
 final class DeployedSettings {
 
@@ -62,7 +63,7 @@ final class DeployedSettings {
 				}
 			}
 		}
-		all.removeIf((settings) -> settings.conflict().isPresent());
+		all.removeIf((settings) -> PolicyConflict.in(settings).isPresent());
 		return all;
 	}
 

@@ -2,6 +2,7 @@ package dev.viewstamped.simulator.autopilot;
 
 import java.util.Objects;
 
+import dev.viewstamped.internal.diagnostics.PolicyConflict;
 import dev.viewstamped.internal.protocol.replica.port.PolicySettings;
 import dev.viewstamped.internal.protocol.replica.port.PolicySettings.Bootstrap;
 import dev.viewstamped.internal.protocol.replica.port.PolicySettings.OnStateLoss;
@@ -92,7 +93,7 @@ final class Template {
 	PolicySettings policy() {
 		PolicySettings policy = PolicySettings.resolve(this.peers, this.durable, this.bootstrap, this.onStateLoss,
 				this.minInstances, this.arbiter != null, false);
-		policy.conflict().ifPresent((conflict) -> {
+		PolicyConflict.in(policy).ifPresent((conflict) -> {
 			throw new IllegalStateException(conflict.reason());
 		});
 		return policy;

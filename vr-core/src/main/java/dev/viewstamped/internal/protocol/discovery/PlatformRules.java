@@ -72,10 +72,8 @@ public final class PlatformRules {
 	 */
 	public static Set<InstanceInventory.Instance> inventory(Map<String, ProbeResult> results) {
 		Set<InstanceInventory.Instance> instances = new HashSet<>();
-		results.forEach((address,
-				result) -> instances.add(new InstanceInventory.Instance(address,
-						(result instanceof ProbeResult.NoGroup it && !it.hasMemberId() && !it.moved()) ? it.processId()
-								: null)));
+		results.forEach((address, result) -> instances.add(new InstanceInventory.Instance(address,
+				(result instanceof ProbeResult.NoGroup it && !it.hasMemberId()) ? it.processId() : null)));
 		return instances;
 	}
 

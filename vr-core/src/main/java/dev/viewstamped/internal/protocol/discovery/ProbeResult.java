@@ -29,7 +29,6 @@ public sealed interface ProbeResult {
 	 * @param hasMemberId whether it runs a replica, and is not just discovering or
 	 * joining
 	 * @param fetching whether that replica is fetching a state
-	 * @param moved whether its disk has the state of a member with another address
 	 * @param refuses whether it refuses to form a new group
 	 * @param plan a digest of the addresses that it has discovered and the founders that
 	 * it has chosen, on which all instances must agree, or {@code null} if it is not
@@ -38,9 +37,8 @@ public sealed interface ProbeResult {
 	 * @param retained the log position of the state that it has kept from an earlier
 	 * incarnation, or {@code null} if there is none
 	 */
-	record NoGroup(String address, UUID processId, boolean hasMemberId, boolean fetching, boolean moved,
-			boolean refuses, @Nullable UUID plan, String location,
-			@Nullable Viewstamp retained) implements ProbeResult {
+	record NoGroup(String address, UUID processId, boolean hasMemberId, boolean fetching, boolean refuses,
+			@Nullable UUID plan, String location, @Nullable Viewstamp retained) implements ProbeResult {
 	}
 
 	/**

@@ -253,7 +253,7 @@ class DiscovererTests {
 	}
 
 	private static ProbeResult withoutPlan(String address, boolean fetching, boolean refuses) {
-		return new ProbeResult.NoGroup(address, OLD, fetching, fetching, false, refuses, null, "", null);
+		return new ProbeResult.NoGroup(address, OLD, fetching, fetching, refuses, null, "", null);
 	}
 
 	private static GroupSummary serving(UUID id) {

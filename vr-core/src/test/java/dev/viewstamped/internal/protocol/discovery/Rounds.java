@@ -64,7 +64,7 @@ final class Rounds {
 
 	Rounds agreeing(String address, boolean hasMemberId, @Nullable Viewstamp retained) {
 		this.answers.put(address, () -> new ProbeResult.NoGroup(address, new UUID(0, 0), hasMemberId, false, false,
-				false, this.memory.plan(), "", retained));
+				this.memory.plan(), "", retained));
 		return this;
 	}
 

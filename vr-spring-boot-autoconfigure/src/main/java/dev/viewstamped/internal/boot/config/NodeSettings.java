@@ -19,6 +19,7 @@ import dev.viewstamped.autoconfigure.VrProperties.Mode;
 import dev.viewstamped.autoconfigure.VrProperties.StorageMode;
 import dev.viewstamped.autoconfigure.VrProperties.Witness.Keep;
 import dev.viewstamped.internal.boot.address.MemberEntry;
+import dev.viewstamped.internal.diagnostics.PolicyConflict;
 import dev.viewstamped.internal.feature.backup.RestoreFile;
 import dev.viewstamped.internal.group.LinkSettings;
 import dev.viewstamped.internal.protocol.client.ClientOptions;
@@ -255,7 +256,7 @@ class NodeSettings {
 				(vr.onStateLoss() != null) ? PolicySettings.OnStateLoss.valueOf(vr.onStateLoss().name()) : null,
 				vr.discovery().minInstances(), vr.discovery().arbiter() != ArbiterType.NONE,
 				vr.groups().number() > 0 || vr.embedded().groups() > 1);
-		policy.conflict().ifPresent((conflict) -> {
+		PolicyConflict.in(policy).ifPresent((conflict) -> {
 			throw refusal(conflict.property(), conflict.reason(), conflict.action());
 		});
 		return policy;

@@ -1,9 +1,6 @@
 package dev.viewstamped.internal.protocol.replica.port;
 
-import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
-import java.util.function.Predicate;
 
 import org.jspecify.annotations.Nullable;
 
@@ -27,37 +24,9 @@ public record PolicySettings(Peers peers, boolean durable, Bootstrap bootstrap, 
 	/** The defaults of a group whose members are configured. */
 	public static final PolicySettings LISTED = resolve(Peers.LISTED, false, Bootstrap.AUTO, null, null, false, false);
 
-	private static final String ARBITER = "vr.discovery.arbiter";
-
-	private static final String ON_STATE_LOSS = "vr.on-state-loss";
-
-	/** The forbidden combinations. */
-	private static final List<Conflict> CONFLICTS = List.of(
-			new Conflict(ARBITER, (it) -> it.hasArbiter && it.peers == Peers.LISTED, "an arbiter needs discovery",
-					"Set 'vr.discovery.dns' instead of a list of addresses."),
-			new Conflict(ARBITER, (it) -> it.hasArbiter && it.peers.areDiscovered() && it.durable,
-					"an arbiter works only in memory mode",
-					"Run three instances without an arbiter, or set 'vr.storage.mode=memory'."),
-			new Conflict(ARBITER, (it) -> it.hasArbiter && it.peers.areDiscovered() && !it.continues(),
-					"the settings forbid a group to continue without an operator",
-					"Remove 'vr.on-state-loss=wait' and 'vr.bootstrap=never'."),
-			new Conflict(ON_STATE_LOSS, (it) -> it.continues() && it.severalGroups,
-					"the application has several groups, and one of them cannot continue by itself, because it may hold half of a transaction",
-					"Remove the property in all groups, and schedule backups with 'vr.backup.directory'."),
-			new Conflict(ON_STATE_LOSS, (it) -> it.continues() && it.peers.areDiscovered() && !it.mayBootstrap(),
-					"with discovery, continuing includes forming a new group, which 'vr.bootstrap=never' forbids",
-					"Remove 'vr.on-state-loss' to wait for an operator, or remove 'vr.bootstrap=never'."),
-			new Conflict(ON_STATE_LOSS, (it) -> it.continues() && it.peers.areDiscovered() && it.durable,
-					"with discovery and 'vr.storage.mode=durable', neither an empty instance nor a deleted pod proves that a member's directory is lost",
-					"Remove 'vr.on-state-loss'. If most directories are lost, force a recovery at a survivor."),
-			new Conflict(ON_STATE_LOSS,
-					(it) -> it.acceptsProof() && (it.peers == Peers.LISTED || it.peers == Peers.DISCOVERED),
-					"the proof that an instance is gone needs discovery with the Kubernetes API",
-					"Set 'vr.discovery.dns' and 'vr.kubernetes.bootstrap-marker', and leave 'vr.kubernetes.enabled' on. Otherwise, use 'continue'."));
-
 	/**
-	 * Create settings from the configured values, without checking for a
-	 * {@link #conflict()}.
+	 * Create settings from the configured values, which may be a combination that
+	 * {@code PolicyConflict} forbids.
 	 * @param onStateLoss the configured value, or {@code null} for the default
 	 */
 	public static PolicySettings resolve(Peers peers, boolean durable, Bootstrap bootstrap,
@@ -67,10 +36,6 @@ public record PolicySettings(Peers peers, boolean durable, Bootstrap bootstrap, 
 				? OnStateLoss.CONTINUE : OnStateLoss.WAIT;
 		return new PolicySettings(peers, durable, bootstrap, Objects.requireNonNullElse(onStateLoss, byDefault),
 				minInstances, hasArbiter, severalGroups);
-	}
-
-	public Optional<Conflict> conflict() {
-		return CONFLICTS.stream().filter((conflict) -> conflict.applies().test(this)).findFirst();
 	}
 
 	public boolean mayBootstrap() {
@@ -123,7 +88,7 @@ public record PolicySettings(Peers peers, boolean durable, Bootstrap bootstrap, 
 		/** From DNS, and from a platform that lists all instances and keeps a marker. */
 		PLATFORM;
 
-		boolean areDiscovered() {
+		public boolean areDiscovered() {
 			return this == DISCOVERED || this == PLATFORM;
 		}
 
@@ -141,10 +106,6 @@ public record PolicySettings(Peers peers, boolean durable, Bootstrap bootstrap, 
 
 		WAIT, CONTINUE, CONTINUE_WITH_PROOF
 
-	}
-
-	/** A forbidden combination, with the property to blame and the text for the user. */
-	public record Conflict(String property, Predicate<PolicySettings> applies, String reason, String action) {
 	}
 
 }

@@ -1,5 +1,6 @@
 package dev.viewstamped.internal.protocol.replica.port;
 
+import dev.viewstamped.internal.diagnostics.PolicyConflict;
 import dev.viewstamped.internal.protocol.replica.port.PolicySettings.Bootstrap;
 import dev.viewstamped.internal.protocol.replica.port.PolicySettings.OnStateLoss;
 import dev.viewstamped.internal.protocol.replica.port.PolicySettings.Peers;
@@ -28,7 +29,7 @@ class PolicySettingsTests {
 	void defaultEqualsItsValueWrittenOut(Peers peers, boolean durable, Bootstrap bootstrap, OnStateLoss byDefault) {
 		PolicySettings unset = PolicySettings.resolve(peers, durable, bootstrap, null, null, false, false);
 		assertThat(unset).isEqualTo(PolicySettings.resolve(peers, durable, bootstrap, byDefault, null, false, false));
-		assertThat(unset.conflict()).isEmpty();
+		assertThat(PolicyConflict.in(unset)).isEmpty();
 		assertThat(unset.acceptsProof()).isFalse();
 	}
 
@@ -52,7 +53,7 @@ class PolicySettingsTests {
 	void combination(Peers peers, boolean durable, Bootstrap bootstrap, @Nullable OnStateLoss onStateLoss,
 			boolean arbiter, boolean groups, String verdict) {
 		PolicySettings settings = PolicySettings.resolve(peers, durable, bootstrap, onStateLoss, null, arbiter, groups);
-		assertThat(settings.conflict().map(PolicySettings.Conflict::reason).orElse("permitted")).contains(verdict);
+		assertThat(PolicyConflict.in(settings).map(PolicyConflict::reason).orElse("permitted")).contains(verdict);
 	}
 
 }
