@@ -38,7 +38,8 @@ import org.springframework.util.unit.DataSize;
  * replicas have consented. With 'continue-with-proof', pods that the Kubernetes API no
  * longer lists need not consent. Continuing can lose acknowledged commands. If unset, it
  * is 'continue' with discovery in memory mode, unless vr.bootstrap is 'never', and
- * otherwise 'wait'.
+ * otherwise 'wait'. With discovery, it must be 'wait' in durable mode and if vr.bootstrap
+ * is 'never'.
  * @param discovery Settings for a group that finds its instances and manages its own
  * members.
  * @param groups Settings for an application that spreads its state over several groups.

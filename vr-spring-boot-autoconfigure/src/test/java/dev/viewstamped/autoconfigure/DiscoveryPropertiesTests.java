@@ -28,8 +28,9 @@ class DiscoveryPropertiesTests {
 	@ParameterizedTest
 	@ValueSource(strings = { "vr.members=a:1", "vr.join=a:1", "vr.member-id=0", "vr.mode=witness", "vr.groups.number=1",
 			"vr.embedded.groups=2", "vr.discovery.voters=4", "vr.discovery.min-instances=0",
-			"vr.discovery.replace-after=10ms", "vr.discovery.location=a/b/c/d/e", "vr.discovery.location=$(ZONE)",
-			"vr.discovery.dns=a,b", "vr.discovery.dns=http://a", "vr.discovery.dns=a:70000" })
+			"vr.discovery.min-instances=20", "vr.discovery.replace-after=10ms", "vr.discovery.location=a/b/c/d/e",
+			"vr.discovery.location=$(ZONE)", "vr.discovery.dns=a,b", "vr.discovery.dns=http://a",
+			"vr.discovery.dns=a:70000" })
 	void startFailsWithPropertyAndValue(String setting) {
 		this.runner.withPropertyValues(setting)
 			.run((context) -> assertThat(context).getFailure()

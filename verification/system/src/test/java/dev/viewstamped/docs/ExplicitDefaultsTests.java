@@ -33,13 +33,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 class ExplicitDefaultsTests {
 
 	@ParameterizedTest
-	@CsvSource(delimiter = '|', textBlock = """
-			server.port=0                                           | Warning: 'vr.members' is not set
-			spring.main.web-application-type=none                   | Properties: VrProperties
-			server.port=0 vr.mode=client vr.members=localhost:1     | Bean: vrTemplate
-			server.port=0 vr.cache.enabled=true                     | Properties: VrCacheProperties
-			server.port=0 vr.cache.shared.codes.time-to-live=5m     | Failure: Property 'vr.cache.enabled'
-			""")
+	@CsvSource(delimiter = '|',
+			textBlock = """
+					server.port=0                                           | Warning: 'vr.members' is not set
+					spring.main.web-application-type=none                   | Properties: VrProperties
+					server.port=0 vr.mode=client vr.members=localhost:1     | Bean: vrTemplate
+					server.port=0 vr.discovery.dns=shop.invalid:1 vr.transport.trusted-network=true vr.drain.timeout=0 | Bean: vrTemplate
+					server.port=0 vr.cache.enabled=true                     | Properties: VrCacheProperties
+					server.port=0 vr.cache.shared.codes.time-to-live=5m     | Failure: Property 'vr.cache.enabled'
+					""")
 	void writingOutTheDefaultsChangesNothing(String properties, String expected) throws IOException {
 		List<String> unset = start(properties, Map.of());
 		assertThat(unset).anyMatch((observation) -> observation.startsWith(expected));

@@ -39,7 +39,7 @@ public record PolicyConflict(String property, Predicate<PolicySettings> applies,
 			new PolicyConflict(ON_STATE_LOSS,
 					(it) -> it.acceptsProof() && (it.peers() == Peers.LISTED || it.peers() == Peers.DISCOVERED),
 					"the proof that an instance is gone needs discovery with the Kubernetes API",
-					"Set 'vr.discovery.dns' and 'vr.kubernetes.bootstrap-marker', and leave 'vr.kubernetes.enabled' on. Otherwise, use 'continue'."));
+					"Use 'continue'. In a Deployment with 'vr.discovery.dns', you can instead set 'vr.kubernetes.bootstrap-marker', and leave 'vr.kubernetes.enabled' on."));
 
 	public static Optional<PolicyConflict> in(PolicySettings settings) {
 		return TABLE.stream().filter((conflict) -> conflict.applies().test(settings)).findFirst();

@@ -196,7 +196,8 @@ public final class Node {
 	}
 
 	/**
-	 * Stop the replica in favor of another group, or only suspend it if it may resume.
+	 * Stop the replica in favor of another group. If the settings let groups continue,
+	 * only suspend it, and leave it to discovery whether it ever resumes.
 	 */
 	private void yieldTo(Condition.Yielded condition) {
 		if (this.incarnations.options().policy().continues() && this.state instanceof WithReplica it) {
@@ -209,7 +210,8 @@ public final class Node {
 
 	/**
 	 * Force a recovery, which starts a new group from the running replica's state. If no
-	 * replica is running, use the state that an earlier incarnation left in memory.
+	 * replica is running, use the state that an earlier incarnation left in memory,
+	 * provided that discovery has found it to be the most recent one.
 	 * @see Replica#forceRecovery
 	 */
 	public void forceRecovery(Set<Integer> gone, Consumer<RecoveryOutcome> requester) {
@@ -220,8 +222,7 @@ public final class Node {
 		else if (this.state instanceof WithReplica it) {
 			it.replica().forceRecovery(gone, requester);
 		}
-		else if (!(this.state instanceof Discovering it
-				&& it.condition().reason() == Condition.Discovering.Reason.RETAINED)) {
+		else if (!waitsWithBestCopy()) {
 			requester.accept(new RecoveryOutcome.Refused(RecoveryOutcome.Reason.NOT_RUNNING));
 		}
 		else if (findings.awaited().stream().allMatch((replica) -> gone.contains(replica.memberId()))) {
@@ -230,6 +231,10 @@ public final class Node {
 		else {
 			requester.accept(new RecoveryOutcome.Refused(RecoveryOutcome.Reason.SILENT, findings.awaited()));
 		}
+	}
+
+	private boolean waitsWithBestCopy() {
+		return this.state instanceof Discovering it && it.condition().reason() == Condition.Discovering.Reason.RETAINED;
 	}
 
 	private void continueFromCopy(boolean automatic, Consumer<RecoveryOutcome> requester) {

@@ -140,6 +140,35 @@ class AutopilotSettingsTests extends DefaultSettingsStories {
 		});
 	}
 
+	@Test
+	void founderRecordsItsGroupIfALaterInstanceLeads() {
+		this.fleet.template().peers = Peers.PLATFORM;
+		this.fleet.run(3, (fleet) -> {
+			fleet.instances().forEach(this::crashAndRestart);
+			await(() -> fleet.instances().stream().allMatch((it) -> it.memberId() >= 0));
+			fleet.apiServer(Template.INSTALLATION).setDown(true);
+			fleet.later(5);
+			fleet.template().release++;
+			fleet.start();
+			fleet.later(20);
+			fleet.apiServer(Template.INSTALLATION).setDown(false);
+			fleet.settle();
+		});
+	}
+
+	@Test
+	void instanceThatMayNotBootstrapLetsAnotherContinueFromItsCopy() {
+		this.fleet.run(5, (fleet) -> {
+			Instance survivor = continueAndDiscard();
+			fleet.template().bootstrap = Bootstrap.NEVER;
+			fleet.template().onStateLoss = OnStateLoss.WAIT;
+			crashAndRestart(survivor);
+			fleet.packets().setFilter(null);
+			fleet.settle();
+			expect(!fleet.continuity().hasLostWrites(), "no write is lost");
+		});
+	}
+
 	private void useProof() {
 		this.fleet.template().peers = Peers.PLATFORM;
 		this.fleet.template().onStateLoss = OnStateLoss.CONTINUE_WITH_PROOF;

@@ -71,7 +71,7 @@ record RecoveryOptions(long seed, int size, boolean durable, boolean automatic, 
 	 * effect as {@code NEVER}, which stories use.
 	 */
 	Bootstrap bootstrap() {
-		return (this.seed % 3 == 0) ? Bootstrap.AUTO : Bootstrap.NEVER;
+		return (this.seed % 5 >= 3) ? Bootstrap.AUTO : Bootstrap.NEVER;
 	}
 
 	static String address(int memberId) {

@@ -27,7 +27,8 @@ public sealed interface Action {
 	}
 
 	/**
-	 * Tell the group that no starting instance can take over from this stopping one.
+	 * Tell the group that no further instance is starting, so that only its standbys can
+	 * take over from this stopping one.
 	 */
 	record StopLast() implements Action {
 	}

@@ -46,8 +46,9 @@ record Contacts(List<String> named, Set<String> rivals, List<Member> voters, Lis
 	}
 
 	/**
-	 * Follow the rivals to their current addresses. While none runs, keep the silent
-	 * ones.
+	 * Once this replica has yielded, follow the other groups to their current addresses.
+	 * While none runs, keep the silent addresses, so that a replica that has resumed
+	 * yields again on contact.
 	 */
 	private Set<String> rivalsAfter(Observations seen, GroupSummary own) {
 		Set<String> next = new HashSet<>();

@@ -81,7 +81,8 @@ public final class Discoverer {
 	/**
 	 * Return whether a new instance may be starting that could replace this stopping one.
 	 * A new address that does not answer counts, because its port may not be open yet.
-	 * Also {@code true} if the DNS lookup failed or began before the shutdown.
+	 * The group's own replicas do not, whether or not they were probed. Also {@code true}
+	 * if the DNS lookup failed or began before the shutdown.
 	 */
 	private static boolean mayHaveStartingInstance(Memory memory, Round round, LocalState.Shutdown shutdown) {
 		return round.startedNanos() - shutdown.sinceNanos() < 0 || round.lookupProblem() != null

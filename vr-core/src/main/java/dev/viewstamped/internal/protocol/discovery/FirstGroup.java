@@ -73,7 +73,7 @@ final class FirstGroup {
 	static Memory remember(Memory before, Observations seen) {
 		Formation formation = before.formation().afterAnswer(seen.round().answer(), seen.nowNanos());
 		FirstGroup group = new FirstGroup(before.with(formation), seen);
-		if (group.blocked() != null) {
+		if (group.missingAnswers() != null) {
 			// Keep the founders chosen so far. If each slow probe reset them, the
 			// instances might never agree
 			return before.with(formation);
@@ -83,8 +83,8 @@ final class FirstGroup {
 	}
 
 	Decision decide() {
-		Discovering blocked = blocked();
-		Decision obstacle = (blocked != null) ? Decision.waiting(Rule.AWAIT_ANSWERS, blocked) : obstacle();
+		Discovering missing = missingAnswers();
+		Decision obstacle = (missing != null) ? Decision.waiting(Rule.AWAIT_ANSWERS, missing) : obstacle();
 		if (obstacle != null) {
 			return obstacle;
 		}
@@ -149,7 +149,7 @@ final class FirstGroup {
 	 * Return why no group may form yet if the lookup is unusable or an address may belong
 	 * to an existing group, or else {@code null}.
 	 */
-	private @Nullable Discovering blocked() {
+	private @Nullable Discovering missingAnswers() {
 		if (this.round.lookupProblem() != null) {
 			return new Discovering(false, Reason.LOOKUP_FAILED, List.of(this.round.lookupProblem()));
 		}
@@ -192,8 +192,9 @@ final class FirstGroup {
 		if (!this.participants.containsKey(this.round.ownAddress())) {
 			return Decision.waiting(Rule.AWAIT_ANSWERS, new Discovering(false, Reason.NOT_LISTED, this.round.answer()));
 		}
+		// An instance refuses only an empty group
 		List<String> refusing = addresses((it) -> isSelf(it) ? this.memory.history().refuses() : it.refuses());
-		if (!refusing.isEmpty()) {
+		if (!refusing.isEmpty() && this.heir == null) {
 			return Decision.waiting(Rule.REFUSE_TO_FORM, new Discovering(true, Reason.REFUSED, refusing));
 		}
 		if (this.heir != null) {
@@ -216,18 +217,10 @@ final class FirstGroup {
 			.awaited()
 			.stream()
 			.map(Member::address)
-			.filter((address) -> !ignored.contains(address) && !isProvenGone(address))
+			.filter((address) -> !ignored.contains(address))
 			.toList();
 		return silent.isEmpty() ? null
 				: Decision.waiting(Rule.AWAIT_SILENT_REPLICAS, new Discovering(true, reason, silent));
-	}
-
-	/**
-	 * Return whether the platform no longer lists an address. Its list is the answer of
-	 * every round that finds no group.
-	 */
-	private boolean isProvenGone(String address) {
-		return this.settings.acceptsProof() && this.round.hasDropped(address);
 	}
 
 	private boolean mayBeSmall() {

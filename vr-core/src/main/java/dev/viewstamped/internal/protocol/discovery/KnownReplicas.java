@@ -15,10 +15,10 @@ import org.jspecify.annotations.Nullable;
  * The replicas of the latest group that this process has been in or has seen, with the
  * evidence that decides which of them may still serve or hold state.
  * <p>
- * A replica has vanished once another process answers at its address. A silent replica
- * has vanished only if both of the following hold. First, it has reported having no
- * state, or it announced a shutdown that must be over by now. Second, its address refuses
- * connections or has left DNS.
+ * A replica has vanished once another process answers at its address, or a platform
+ * proves that its instance is gone. Any other silent replica has vanished only if both of
+ * the following hold. First, it has reported having no state, or it announced a shutdown
+ * that must be over by now. Second, its address refuses connections or has left DNS.
  *
  * @param stopping for each stopping replica, when this process first learned of the stop
  * @param stateless the replicas that have reported having no state since the group last
@@ -148,7 +148,8 @@ record KnownReplicas(@Nullable GroupSummary group, List<Member> replicas, Map<Me
 		if (result instanceof ProbeResult.InGroup it) {
 			return !it.group().id().equals(groupId()) || it.memberId() != replica.memberId();
 		}
-		if (result instanceof ProbeResult.NoGroup || result instanceof ProbeResult.OtherInstallation) {
+		if (result instanceof ProbeResult.NoGroup || result instanceof ProbeResult.OtherInstallation
+				|| PlatformRules.provesGone(seen, replica.address())) {
 			return true;
 		}
 		boolean stopped = hasBeenStopping(replica, seen.autopilot().drainTimeoutNanos() + PolicyTiming.EXIT_NANOS,

@@ -48,6 +48,15 @@ public final class PlatformRules {
 	}
 
 	/**
+	 * Return whether the answer of a round is the platform's list, that list lacks an
+	 * address, and the settings accept that as proof.
+	 */
+	static boolean provesGone(Observations seen, String address) {
+		return seen.settings().acceptsProof() && seen.local().group() == null && needsInstances(seen.round())
+				&& seen.round().hasDropped(address);
+	}
+
+	/**
 	 * Treat a platform that does not answer like a failed lookup.
 	 */
 	public static Round withProblem(Round round, String problem) {

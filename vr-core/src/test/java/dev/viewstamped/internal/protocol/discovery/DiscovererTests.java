@@ -101,6 +101,7 @@ class DiscovererTests {
 		new Row(afterLosingGroup(waitingForOperator()).beside("b").rounds(99),                Rule.AWAIT_MIN_INSTANCES,   "wait TOO_FEW [a, b], no group"),
 		new Row(afterLosingGroup(empty()).rounds(99),                                         Rule.AWAIT_SILENT_REPLICAS, "wait SILENT_REPLICAS [b], no group"),
 		new Row(afterLosingGroup(heir()).beside("x", "y").rounds(99),                         Rule.AWAIT_SILENT_REPLICAS, "wait RETAINED [b], no group"),
+		new Row(heirWithProof().sees("b", group(OLD, false, true)).unlisted("b").rounds(99),  Rule.AWAIT_SILENT_REPLICAS, "wait RETAINED [b], no group"),
 		new Row(empty().rounds(15),                                                           Rule.AWAIT_OTHERS,          "wait AWAITING_OTHERS [a]"),
 		new Row(three().rounds(3),                                                            Rule.AWAIT_AGREEMENT,       "wait UNSETTLED [a, b, c]"),
 		new Row(three().sees("c", withoutPlan("c", false, false)).rounds(99),                 Rule.AWAIT_AGREEMENT,       "wait UNSETTLED [c]"),
@@ -166,6 +167,11 @@ class DiscovererTests {
 		assertThat(rounds.sees("b", withoutPlan("b", true, false)).rounds(99).findings().vanished()).isEmpty();
 		assertThat(rounds.beside("b").rounds(5).findings().vanished()).isEmpty();
 		assertThat(rounds.rounds(1).findings().vanished()).containsExactly(1);
+	}
+
+	@Test
+	void operatorNeedNotConfirmAReplicaThatIsProvenGone() {
+		assertThat(afterLosingGroup(heirWithProof()).rounds(1).findings().awaited()).isEmpty();
 	}
 
 	@Test

@@ -92,6 +92,13 @@ final class Rounds {
 		return this;
 	}
 
+	/** Let the platform omit an address that still answers. */
+	Rounds unlisted(String address) {
+		this.platform = (round) -> PlatformRules.withInstances(round,
+				round.answer().stream().filter((it) -> !it.equals(address)).toList(), Map.of(), true, this.settings);
+		return this;
+	}
+
 	Rounds withFailedLookup() {
 		this.platform = (round) -> PlatformRules.withProblem(round, "down");
 		return this;

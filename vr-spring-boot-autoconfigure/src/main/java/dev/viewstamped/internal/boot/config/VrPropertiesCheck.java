@@ -15,6 +15,7 @@ import dev.viewstamped.autoconfigure.VrProperties.Timing;
 import dev.viewstamped.autoconfigure.VrProperties.Transport;
 import dev.viewstamped.autoconfigure.VrProperties.Upgrade;
 import dev.viewstamped.internal.boot.address.MemberEntry;
+import dev.viewstamped.internal.protocol.model.Membership;
 import dev.viewstamped.internal.protocol.model.Placement;
 import dev.viewstamped.internal.protocol.replica.port.UpgradeOptions;
 import dev.viewstamped.internal.shard.model.Directory;
@@ -132,7 +133,9 @@ public final class VrPropertiesCheck {
 					"Use one of these. To start with fewer instances, set 'vr.discovery.min-instances'.");
 		}
 		if (discovery.minInstances() != null) {
-			checkRange("vr.discovery.min-instances", discovery.minInstances(), 1, Integer.MAX_VALUE, NUMBER_ACTION);
+			checkRange("vr.discovery.min-instances", discovery.minInstances(), 1,
+					discovery.voters() + Membership.MAX_STANDBYS,
+					"Use at most the number of instances that you start, or remove the property.");
 		}
 		String location = Objects.requireNonNullElse(discovery.location(), "").strip();
 		String fix = "Name the failure domains from the widest to the narrowest, for example 'zone-a/node-1'.";

@@ -143,7 +143,9 @@ public final class BootstrapMarker implements BootstrapGuard {
 							+ groupId
 							+ ". If the earlier group was discarded on purpose, set the marker's state to NEW");
 		}
-		return replica.isPrimary() ? recordBootstrap(marker, groupId, unrelated) : ReconcilerAction.NONE;
+		// A primary that has joined later may not replace the record of a lost group
+		boolean records = replica.isPrimary() || (unrelated && replica.formedGroup());
+		return records ? recordBootstrap(marker, groupId, unrelated) : ReconcilerAction.NONE;
 	}
 
 	void reconcile(@Nullable ReplicaView replica) {

@@ -192,13 +192,13 @@ public final class ForcedRecovery {
 
 	/**
 	 * Record what discovery has found.
-	 * @param gone the replicas that are gone, whose consent an automatic recovery does
-	 * not need
-	 * @param unknown the replicas with a more recent log that this replica's log does not
+	 * @param vanished the replicas that are gone, whose consent an automatic recovery
+	 * does not need
+	 * @param ahead the replicas with a more recent log that this replica's log does not
 	 * name
 	 */
-	public void onDiscovered(Set<Integer> gone, List<Member> unknown) {
-		this.survivor.onDiscovered(gone, unknown);
+	public void onDiscovered(Set<Integer> vanished, List<Member> ahead) {
+		this.survivor.onDiscovered(vanished, ahead);
 	}
 
 	/**
@@ -270,7 +270,7 @@ public final class ForcedRecovery {
 				continueFrom(this.retained, true, this::record);
 			}
 			else {
-				start(Cause.CONSENT, this::record).elect(this.survivor.dispensable());
+				start(Cause.CONSENT, this::record).elect(this.survivor.excuses());
 			}
 		}
 	}

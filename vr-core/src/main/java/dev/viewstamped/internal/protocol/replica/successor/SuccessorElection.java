@@ -222,12 +222,12 @@ final class SuccessorElection {
 		return Stream
 			.of(refusal(Reason.OTHER_GROUP,
 					with((vote) -> hasLog(vote) && !vote.header().groupId().equals(this.groupId))),
-					canContinue() ? new Refused(Reason.HAS_QUORUM, with(SuccessorElection::hasLog)) : null,
+					oldGroupCanContinue() ? new Refused(Reason.HAS_QUORUM, with(SuccessorElection::hasLog)) : null,
 					refusal(Reason.BUSY, with((vote) -> vote.voterState() == VoterState.BUSY)),
 					refusal(Reason.MORE_RECENT_LOG,
 							with((vote) -> vote.header().from() != self()
 									&& vote.position().compareTo(this.proposal.position()) > 0)),
-					refusal(Reason.LATER_EPOCH, with((vote) -> vote.knownEpoch() > epoch && !isExcused(vote))),
+					refusal(Reason.LATER_EPOCH, with((vote) -> vote.knownEpoch() > epoch && !isDeclaredGone(vote))),
 					unknownInstances())
 			.filter(Objects::nonNull)
 			.findFirst()
@@ -238,11 +238,11 @@ final class SuccessorElection {
 	 * Return whether the voter is among those that were declared gone. The recovery then
 	 * proceeds even if the voter reports an epoch that the survivor does not know.
 	 */
-	private boolean isExcused(SuccessorVote vote) {
+	private boolean isDeclaredGone(SuccessorVote vote) {
 		return this.gone.containsKey(vote.header().from());
 	}
 
-	private boolean canContinue() {
+	private boolean oldGroupCanContinue() {
 		if (!with((vote) -> vote.voterState() == VoterState.SERVING).isEmpty()) {
 			return true;
 		}

@@ -66,9 +66,9 @@ final class Survivor {
 		this.takeover = takeover;
 	}
 
-	void onDiscovered(Set<Integer> gone, List<Member> unknown) {
-		this.vanished = gone;
-		this.ahead = unknown;
+	void onDiscovered(Set<Integer> vanished, List<Member> ahead) {
+		this.vanished = vanished;
+		this.ahead = ahead;
 	}
 
 	SurvivingState capture() {
@@ -108,7 +108,7 @@ final class Survivor {
 	 * standby is still needed if this replica has consented to that standby's own forced
 	 * recovery, because the standby may have started a new group.
 	 */
-	Map<Integer, Excuse> dispensable() {
+	Map<Integer, Excuse> excuses() {
 		Map<Integer, Excuse> replicas = new HashMap<>();
 		this.vanished.forEach((id) -> replicas.put(id, Excuse.VANISHED));
 		this.state.participants()
