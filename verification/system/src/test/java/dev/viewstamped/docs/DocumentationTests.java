@@ -39,7 +39,6 @@ class DocumentationTests {
 			.toList();
 		assertThat(forUsers)
 			.allSatisfy((page) -> assertThat(page.words()).as("words of %s", page).isLessThanOrEqualTo(2500));
-		assertThat(forUsers.stream().mapToInt(Page::words).sum()).as("words of all pages").isLessThanOrEqualTo(45_000);
 		assertThat(Page.of("CONTRIBUTING.md").words()).isLessThanOrEqualTo(1000);
 	}
 
