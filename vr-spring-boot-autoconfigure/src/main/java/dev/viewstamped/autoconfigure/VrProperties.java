@@ -212,12 +212,16 @@ public record VrProperties(@DefaultValue("true") boolean enabled, @DefaultValue(
 	/**
 	 * Settings for restoring a backup.
 	 *
-	 * @param from Backup file that a new group starts from. Set it on every initial
-	 * member. Ignored if any member has state. By default, a new group starts empty.
+	 * @param from Backup file, or storage directory of a stopped replica, that a new
+	 * group starts from. It is only read. Set it on every initial member. Ignored if any
+	 * member has state. By default, a new group starts empty.
 	 * @param resetTime Whether the restored group starts at the time of the clocks even
 	 * if the backup's time is later. Set it on every initial member or on none.
+	 * @param salvage Whether to restore the readable part of a storage directory that is
+	 * damaged. Acknowledged commands may then be missing.
 	 */
-	public record Restore(@Nullable Path from, @DefaultValue("false") boolean resetTime) {
+	public record Restore(@Nullable Path from, @DefaultValue("false") boolean resetTime,
+			@DefaultValue("false") boolean salvage) {
 	}
 
 	/**

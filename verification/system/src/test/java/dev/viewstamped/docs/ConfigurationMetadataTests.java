@@ -30,8 +30,8 @@ class ConfigurationMetadataTests {
 
 	private static final Set<String> CONTRACT = Set.of("vr.enabled", "vr.mode", "vr.group", "vr.members", "vr.address",
 			"vr.discovery.arbiter", "vr.member-id", "vr.join", "vr.bootstrap", "vr.witness.keep", "vr.restore.from",
-			"vr.restore.reset-time", "vr.on-state-loss", "vr.embedded.replicas", "vr.backup.directory",
-			"vr.backup.interval", "vr.backup.retain", "vr.storage.mode", "vr.storage.directory",
+			"vr.restore.reset-time", "vr.restore.salvage", "vr.on-state-loss", "vr.embedded.replicas",
+			"vr.backup.directory", "vr.backup.interval", "vr.backup.retain", "vr.storage.mode", "vr.storage.directory",
 			"vr.timing.heartbeat-interval", "vr.timing.view-change-timeout", "vr.timing.request-timeout",
 			"vr.pipeline.max-requests", "vr.pipeline.max-batch", "vr.client.window", "vr.client.max-sessions",
 			"vr.client.secret", "vr.client.accepted-secret", "vr.transport.accepted-secret",

@@ -18,6 +18,9 @@ import dev.viewstamped.internal.protocol.replica.port.TransferReport;
  */
 public final class ConditionText {
 
+	/** The way to the data of a directory that no replica can use. */
+	public static final String SAVE_DIRECTORY = "To get at the data of a storage directory, keep it, and start one instance with vr.restore.from set to its path and another vr.storage.directory";
+
 	private final boolean durable;
 
 	private final OperatorCommands commands;
@@ -99,8 +102,8 @@ public final class ConditionText {
 					+ " can be found. A smaller group forms once the discovered addresses have been the same for 15 s";
 			case REFUSED -> "No instance has the state, and a new group is refused by " + subjects
 					+ ". An instance refuses if vr.bootstrap=never is set, or if it has had state. "
-					+ "To form a new group, restart them with "
-					+ "vr.bootstrap=auto and an empty vr.storage.directory. It is empty unless vr.restore.from is set";
+					+ "To form a new group, restart them with " + settingsOfNewGroup()
+					+ ". It is empty unless vr.restore.from is set" + saveDirectory();
 			case TOO_FEW -> "The first group needs " + condition.needed() + " instances, and has only " + subjects
 					+ ". Start more, or lower vr.discovery.min-instances. Without that property, fewer instances form a group only in memory mode, and if no address runs another release. With vr.on-state-loss=wait, none of them may have seen a group since it started";
 			case SILENT_REPLICAS -> "The last group's replicas at " + subjects
@@ -112,8 +115,7 @@ public final class ConditionText {
 			case OTHERS_FORM -> "Waiting for " + subjects + " to form the group";
 			case MOVED -> "vr.storage.directory holds the state of the member at " + subjects
 					+ ", which is no longer the address of this instance. It joins as a new replica once that group "
-					+ "has a quorum. Otherwise, restart it with vr.address=" + subjects
-					+ ", which lets you take a stale backup even if that address is unreachable";
+					+ "has a quorum. " + SAVE_DIRECTORY;
 		};
 	}
 
@@ -245,7 +247,8 @@ public final class ConditionText {
 	}
 
 	private String bootstrapRefused(Condition.BootstrapRefused condition) {
-		String restore = "To restore a backup, set vr.restore.from on all members. Without it, the new group is empty";
+		String restore = "To restore a backup, set vr.restore.from on all members. Without it, the new group is empty"
+				+ saveDirectory();
 		if (condition.diskProblem() != null) {
 			return condition.diskProblem() + ". No other member has the state, and members " + condition.refusing()
 					+ " refuse to bootstrap a new group. "
@@ -257,7 +260,7 @@ public final class ConditionText {
 				+ "A member refuses if vr.bootstrap=never is set, if a Kubernetes marker records an earlier bootstrap, "
 				+ "if its disk is damaged or was discarded, or if it knows of a group with other members. If the group has "
 				+ "moved to other members, restart these members with vr.join set to one of them. To form a new group, "
-				+ "restart them with vr.bootstrap=auto and an empty vr.storage.directory. " + restore;
+				+ "restart them with " + settingsOfNewGroup() + ". " + restore;
 	}
 
 	private static String restoreBlocked(Condition.RestoreBlocked condition) {
@@ -312,19 +315,20 @@ public final class ConditionText {
 		if (condition instanceof Condition.OtherMembers it) {
 			return ("The disk holds the state of a group with members %s, but the configured members are %s. Correct "
 					+ "vr.members or vr.storage.directory")
-				.formatted(it.stored(), it.configured());
+				.formatted(it.stored(), it.configured()) + saveDirectory();
 		}
 		if (condition instanceof Condition.SeveralWitnesses it) {
 			return ("Members %s are witnesses, but a group can have only one. With more, a single failure can lose "
 					+ "acknowledged commands. Restart all but one of them as full members, one at a time, each with an "
 					+ "empty vr.storage.directory")
-				.formatted(it.witnesses());
+				.formatted(it.witnesses()) + saveDirectory();
 		}
 		if (condition instanceof Condition.OtherKind it) {
 			return ("This replica stopped because vr.storage.directory holds %s. Correct vr.mode and vr.witness.keep. To "
 					+ "convert this member, restart it with an empty directory while all other members are running")
 				.formatted(it.hasState() ? "the whole state, which a witness with vr.witness.keep=log would discard"
-						: "only the log of a witness with vr.witness.keep=log, and no state");
+						: "only the log of a witness with vr.witness.keep=log, and no state")
+					+ (it.hasState() ? saveDirectory() : "");
 		}
 		if (condition instanceof Condition.DigestMismatch it) {
 			return ("This replica stopped because its state after op %s has digest %s, but a quorum (members %s) has "
@@ -337,6 +341,7 @@ public final class ConditionText {
 			return "This replica stopped because its log conflicts with the log of view %s at op %s. %s"
 				.formatted(it.view(), it.opNumber(), this.durable
 						? "Call POST /actuator/vr/repair on this replica to discard its state and recover from the other members"
+								+ saveDirectory()
 						: discardState());
 		}
 		if (condition instanceof Condition.Outdated it) {
@@ -374,9 +379,18 @@ public final class ConditionText {
 		};
 	}
 
+	private String settingsOfNewGroup() {
+		return "vr.bootstrap=auto" + (this.durable ? " and an empty vr.storage.directory" : "");
+	}
+
+	private String saveDirectory() {
+		return this.durable ? ". " + SAVE_DIRECTORY : "";
+	}
+
 	private String discardState() {
 		return this.durable
 				? "Restart this replica with an empty vr.storage.directory, so that it recovers from the other members"
+						+ saveDirectory()
 				: "Restart this replica so that it recovers the state from the other members";
 	}
 

@@ -2,6 +2,7 @@ package dev.viewstamped.internal.node;
 
 import java.util.function.Function;
 
+import dev.viewstamped.internal.diagnostics.ConditionText;
 import dev.viewstamped.internal.protocol.model.GroupLocation;
 import dev.viewstamped.internal.protocol.replica.port.Storage;
 import dev.viewstamped.internal.protocol.replica.port.StoredState;
@@ -66,7 +67,9 @@ public final class NodeStorage {
 			throw new StorageException(
 					"The directory %s belongs to member %s of group '%s', but this replica is configured to join group '%s'"
 						.formatted(directory.location(), identity.memberId(), identity.groupName(), this.groupName),
-					"Set vr.storage.directory to this replica's own directory, or correct vr.group", null);
+					"Set vr.storage.directory to this replica's own directory, or correct vr.group. "
+							+ ConditionText.SAVE_DIRECTORY,
+					null);
 		}
 		return identity.memberId();
 	}
@@ -138,7 +141,8 @@ public final class NodeStorage {
 		if (directory != null && stored != Node.NO_MEMBER) {
 			StorageIdentity.setAside(directory);
 			this.disk.onDiscarded("The outdated state of member " + stored + " is now in the subdirectory '"
-					+ StorageIdentity.OUTDATED + "' of " + directory.location() + ", which you may delete");
+					+ StorageIdentity.OUTDATED + "' of " + directory.location() + ", which you may delete. "
+					+ ConditionText.SAVE_DIRECTORY);
 		}
 	}
 

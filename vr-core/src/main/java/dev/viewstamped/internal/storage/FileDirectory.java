@@ -112,6 +112,24 @@ public final class FileDirectory implements StorageDirectory {
 		}
 	}
 
+	/**
+	 * Read a directory without changing it, and keep replicas from opening it meanwhile.
+	 * Other processes may read it at the same time.
+	 * @throws IOException if a replica is using it, or the reader fails
+	 */
+	static synchronized <T> T readUnused(Path directory, Reader<T> reader) throws IOException {
+		FileChannel own = LOCKS.get(directory.toRealPath());
+		if (own == null || !own.isOpen()) {
+			Path file = directory.resolve(LOCK);
+			try (FileChannel channel = Files.exists(file) ? FileChannel.open(file) : null) {
+				if (channel == null || channel.tryLock(0, Long.MAX_VALUE, true) != null) {
+					return reader.read(new ReadOnlyDirectory(directory));
+				}
+			}
+		}
+		throw new IOException("The directory is in use by a replica. Stop that replica, or take a backup from it");
+	}
+
 	private static Object key(Path file) throws IOException {
 		// Fall back to the path if there are no file keys, as on Windows, where an open
 		// file cannot be removed
@@ -182,13 +200,14 @@ public final class FileDirectory implements StorageDirectory {
 
 	@Override
 	public void read(String name, long position, ByteBuffer into) throws IOException {
-		use(() -> {
-			FileChannel channel = channel(name, false);
-			int count = 0;
-			for (long at = position; count >= 0 && into.hasRemaining(); at += count) {
-				count = channel.read(into, at);
-			}
-		});
+		use(() -> read(channel(name, false), position, into));
+	}
+
+	static void read(FileChannel channel, long position, ByteBuffer into) throws IOException {
+		int count = 0;
+		for (long at = position; count >= 0 && into.hasRemaining(); at += count) {
+			count = channel.read(into, at);
+		}
 	}
 
 	@Override
@@ -378,6 +397,13 @@ public final class FileDirectory implements StorageDirectory {
 		if (channel != null) {
 			channel.close();
 		}
+	}
+
+	@FunctionalInterface
+	interface Reader<T> {
+
+		T read(StorageDirectory directory) throws IOException;
+
 	}
 
 	/**

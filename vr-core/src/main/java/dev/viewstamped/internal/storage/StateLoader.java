@@ -2,13 +2,10 @@ package dev.viewstamped.internal.storage;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.function.Consumer;
 
 import dev.viewstamped.internal.protocol.replica.port.StoredState;
-import dev.viewstamped.internal.protocol.state.Checkpoint;
 import dev.viewstamped.internal.spi.codec.MalformedDataException;
 import org.jspecify.annotations.Nullable;
 
@@ -100,32 +97,18 @@ final class StateLoader {
 	}
 
 	private Writes readStored(Superblock found, List<String> names) throws IOException {
-		SyncedMark mark = SyncedMark.read(this.directory);
-		if (mark.generation() > found.generation()) {
-			throw new MalformedDataException("The superblock is older than the journal");
-		}
-		Checkpoints checkpoints = readCheckpoints(found);
-		LogReplay replay = new LogReplay(found.journalBase(), checkpoints.opNumber());
-		JournalScan scan = new JournalScan(this.directory, found.generation(), mark, replay);
-		scan.read(found.firstSegment());
-		StoredState state = replay.state(checkpoints.latest());
-		if (state == null || !replay.isComplete() || replay.lastOpNumber() < found.latestOpNumber()) {
-			throw new MalformedDataException(Objects.requireNonNullElse(scan.damage(),
-					"The journal lacks records after op " + checkpoints.opNumber()));
-		}
-		if (scan.damage() != null) {
-			this.messages.accept(("In the directory %s, %s. Nothing is lost, because a checkpoint and later records "
-					+ "make up for it. Check the disk")
-				.formatted(this.directory.location(), scan.damage()));
-		}
+		StateReader.Contents contents = new StateReader(this.directory, this.checkpointFiles, this.messages)
+			.read(found);
+		StoredState state = contents.state();
+		JournalScan scan = contents.scan();
 		ByteBuffer unsynced = scan.readUnsynced();
 		Superblock current = found.upgradedFor(state.persistentState(), this.context.newestFormat())
-			.withCheckpoints(checkpoints.readable(), found.journalBase(), found.firstSegment());
+			.withCheckpoints(contents.checkpoints(), found.journalBase(), found.firstSegment());
 		return () -> {
 			// Write and sync the superblock before deleting the files that it makes
 			// obsolete, because the previous process may have crashed before syncing it
 			this.superblockFile.write(current);
-			removeObsoleteFiles(names, found.firstSegment(), scan.last().number(), checkpoints.readable());
+			removeObsoleteFiles(names, found.firstSegment(), scan.last().number(), contents.checkpoints());
 			Journal journal = Journal.resume(this.context, found.generation(), scan, unsynced, state.persistentState());
 			return new Loaded(files(current, journal), state, null);
 		};
@@ -139,38 +122,6 @@ final class StateLoader {
 
 		Loaded perform() throws IOException;
 
-	}
-
-	/**
-	 * The readable checkpoints.
-	 *
-	 * @param latest the latest readable checkpoint
-	 * @param readable the files of the readable checkpoints
-	 */
-	private record Checkpoints(@Nullable Checkpoint latest, List<CheckpointFile> readable) {
-
-		long opNumber() {
-			return (this.latest != null) ? this.latest.opNumber() : 0;
-		}
-
-	}
-
-	private Checkpoints readCheckpoints(Superblock found) throws IOException {
-		List<CheckpointFile> readable = new ArrayList<>(found.checkpoints());
-		for (CheckpointFile file : found.checkpoints()) {
-			try {
-				return new Checkpoints(this.checkpointFiles.read(file.fileName(), file.id().digest()), readable);
-			}
-			catch (MalformedDataException ex) {
-				readable.remove(file);
-				this.messages.accept(
-						"A checkpoint in %s cannot be used: %s".formatted(this.directory.location(), ex.getMessage()));
-			}
-		}
-		if (found.journalBase() > 0) {
-			throw new MalformedDataException("No checkpoint can be read");
-		}
-		return new Checkpoints(null, readable);
 	}
 
 	private void removeObsoleteFiles(List<String> present, long firstSegment, long lastSegment,

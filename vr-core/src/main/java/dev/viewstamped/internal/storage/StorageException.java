@@ -1,5 +1,6 @@
 package dev.viewstamped.internal.storage;
 
+import dev.viewstamped.internal.diagnostics.ConditionText;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,7 +27,8 @@ public class StorageException extends RuntimeException {
 	static StorageException unreadable(StorageDirectory directory, Exception cause) {
 		return new StorageException("The directory %s cannot be read: %s".formatted(directory.location(), cause),
 				"The data is unchanged. Check the disk, and start the application again. If the error persists and the "
-						+ "other members have the state, start this member with an empty vr.storage.directory",
+						+ "other members have the state, start this member with an empty vr.storage.directory. "
+						+ ConditionText.SAVE_DIRECTORY,
 				cause);
 	}
 

@@ -3,6 +3,7 @@ package dev.viewstamped.internal.storage;
 import java.io.IOException;
 import java.util.List;
 
+import dev.viewstamped.internal.diagnostics.ConditionText;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -118,7 +119,8 @@ public record StorageIdentity(String groupName, int memberId) {
 							+ "member %s of group '%s'")
 						.formatted(directory.location(), other.memberId, other.groupName, this.memberId,
 								this.groupName),
-					"Set vr.storage.directory to this replica's own directory, or correct vr.group, vr.groups.number and vr.member-id",
+					"Set vr.storage.directory to this replica's own directory, or correct vr.group, vr.groups.number and vr.member-id. "
+							+ ConditionText.SAVE_DIRECTORY,
 					null);
 		}
 	}
@@ -146,7 +148,7 @@ public record StorageIdentity(String groupName, int memberId) {
 		}
 	}
 
-	private static boolean holdsState(String name) {
+	static boolean holdsState(String name) {
 		return SegmentHeader.segment(name) > 0 || CheckpointFile.isName(name) || name.equals(SyncedMark.FILE);
 	}
 

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A real directory for a {@link NodeStorage}.
  */
-final class TestDisk implements NodeDisk, StorageListener {
+public final class TestDisk implements NodeDisk, StorageListener {
 
 	private final StorageDirectory directory;
 
@@ -33,7 +33,7 @@ final class TestDisk implements NodeDisk, StorageListener {
 	/**
 	 * Use a directory as one process does.
 	 */
-	static void use(Path path, BiConsumer<NodeStorage, TestDisk> process) {
+	public static void use(Path path, BiConsumer<NodeStorage, TestDisk> process) {
 		TestDisk disk = new TestDisk(path);
 		try {
 			process.accept(new NodeStorage("test", Node.NO_MEMBER, disk), disk);
@@ -44,7 +44,7 @@ final class TestDisk implements NodeDisk, StorageListener {
 		}
 	}
 
-	void awaitStored() {
+	public void awaitStored() {
 		this.stored.join();
 	}
 

@@ -250,7 +250,7 @@ public final class NodeWatch {
 						.formatted(name(report), Instant.ofEpochSecond(0, backup.timestampNanos()),
 								Instant.ofEpochSecond(0, restored.founding().timestampNanos())));
 		}
-		if (!backup.group().equals(report.group())) {
+		if (!backup.group().isEmpty() && !backup.group().equals(report.group())) {
 			this.log.warn(name(report) + ": The backup was taken from a group with another name, '" + backup.group()
 					+ "'. Check that 'vr.restore.from' names the right file");
 		}

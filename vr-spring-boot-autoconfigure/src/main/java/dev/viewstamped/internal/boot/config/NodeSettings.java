@@ -1,5 +1,6 @@
 package dev.viewstamped.internal.boot.config;
 
+import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -21,6 +22,8 @@ import dev.viewstamped.autoconfigure.VrProperties.Witness.Keep;
 import dev.viewstamped.internal.boot.address.MemberEntry;
 import dev.viewstamped.internal.diagnostics.PolicyConflict;
 import dev.viewstamped.internal.feature.backup.RestoreFile;
+import dev.viewstamped.internal.feature.backup.RestoreSource;
+import dev.viewstamped.internal.feature.layout.StandardLayout;
 import dev.viewstamped.internal.group.LinkSettings;
 import dev.viewstamped.internal.protocol.client.ClientOptions;
 import dev.viewstamped.internal.protocol.model.Build;
@@ -303,11 +306,31 @@ class NodeSettings {
 	}
 
 	private @Nullable BackupSource backup() {
-		Path file = this.properties.restore().from();
-		return (file != null && !file.toString().isBlank())
-				? new RestoreFile(file.toAbsolutePath(), this.properties.groups().number(), upgrades().build().newest(),
-						this.heap, this.properties.restore().resetTime())
-				: null;
+		VrProperties.Restore restore = this.properties.restore();
+		Path from = restore.from();
+		if (from == null || from.toString().isBlank()) {
+			return null;
+		}
+		if (isOwnStorage(from)) {
+			throw StartupException.ofProperty("vr.restore.from", from,
+					"it is this replica's own 'vr.storage.directory'",
+					"To restore from it, give the new group another, empty 'vr.storage.directory'. To resume from it, remove 'vr.restore.from'.");
+		}
+		return new RestoreSource(new RestoreFile(from.toAbsolutePath(), this.properties.groups().number(),
+				upgrades().build().newest(), this.heap, restore.resetTime()), restore.salvage(),
+				StandardLayout.DEFAULT);
+	}
+
+	private boolean isOwnStorage(Path path) {
+		VrProperties.Storage storage = this.properties.storage();
+		try {
+			return storage.mode() == StorageMode.DURABLE
+					&& path.toFile().getCanonicalFile().equals(storage.directory().toFile().getCanonicalFile());
+		}
+		catch (IOException ex) {
+			throw StartupException.ofProperty("vr.restore.from", path, "the path cannot be resolved (" + ex + ")",
+					"Use the path of a backup file or a storage directory.");
+		}
 	}
 
 	private ReplicaOptions replica(List<Member> members, int memberId, UUID processId, boolean mayBootstrap) {

@@ -52,20 +52,24 @@ public record RestoreFile(Path file, int number, Versions supported, HeapBudget 
 		}
 	}
 
-	private void check(BackupHeader header) throws IOException {
+	void check(BackupHeader header) throws IOException {
 		if (header.versions().level() > this.supported.level()) {
 			throw new IOException(("The backup requires application level %s, but vr.application.level is %s. "
 					+ "Use the release that took the backup, or a later one")
 				.formatted(header.versions().level(), this.supported.level()));
 		}
-		if (header.checkpointBytes() > this.heap.bytes() / HEAP_PER_BACKUP) {
+		checkSize(header.checkpointBytes());
+	}
+
+	void checkSize(long checkpointBytes) throws IOException {
+		if (checkpointBytes > this.heap.bytes() / HEAP_PER_BACKUP) {
 			throw new IOException(("The backup has %s MB, which is more than half of this replica's heap of %s MB. "
 					+ "Restart the member with a larger -Xmx. Five times the backup is recommended for each replica")
-				.formatted(header.checkpointBytes() / MEGABYTE, this.heap.bytes() / MEGABYTE));
+				.formatted(checkpointBytes / MEGABYTE, this.heap.bytes() / MEGABYTE));
 		}
 	}
 
-	private IOException withPath(IOException failure) {
+	IOException withPath(IOException failure) {
 		return new IOException("vr.restore.from=" + this.file + ": " + failure.getMessage(), failure);
 	}
 

@@ -113,7 +113,7 @@ public final class DirectoryCommands {
 	private static @Nullable Deferral obstacleToUpdate(Register register, ShardEntry known, Directory directory) {
 		if (known.id() != null && !known.id().equals(register.group().id())) {
 			return replaced(
-					("the number %s belongs to the group %s at %s. If that is another group, delete the storage of this one and give it the "
+					("the number %s belongs to the group %s at %s. If that is another group, give this one another vr.storage.directory and the "
 							+ "next free vr.groups.number. If this group has lost its state, restore all groups from one backup")
 						.formatted(known.number(), Header.format(known.id()), known.addresses()));
 		}

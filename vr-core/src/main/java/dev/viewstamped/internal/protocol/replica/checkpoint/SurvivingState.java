@@ -43,7 +43,7 @@ public record SurvivingState(UUID groupId, Snapshot state, Membership membership
 		long timestampNanos, long commitNumber) {
 
 	/**
-	 * Create the surviving state from the readable part of a damaged disk.
+	 * Create the surviving state from what could be read from a disk.
 	 * @return the state, or {@code null} if the disk is that of a witness without state
 	 */
 	public static @Nullable SurvivingState of(StoredState stored) {
@@ -116,8 +116,6 @@ public record SurvivingState(UUID groupId, Snapshot state, Membership membership
 	 */
 	public Checkpoint checkpoint(Snapshot maps, Membership founders, Succession succession, StateLayout layout) {
 		Viewstamp viewstamp = founders.epochStart();
-		ProtocolSection section = new ProtocolSection(this.timestampNanos, 0, new History(viewstamp, List.of()),
-				founders, new ClientTableSnapshot(List.of()));
 		Snapshot kept = succession.sessionsEnded() ? maps.without(layout::grantsAccess) : maps;
 		if (!succession.complete()) {
 			// Advance the fencing tokens past any that the old group may have issued in
@@ -126,7 +124,17 @@ public record SurvivingState(UUID groupId, Snapshot state, Membership membership
 				.withOnlyEntry(StateLayout.RECOVERY, new byte[0],
 						Long.toString(viewstamp.opNumber()).getBytes(StandardCharsets.US_ASCII));
 		}
-		return Checkpoint.take(viewstamp, kept.with(ProtocolSection.NAME, section.encode()));
+		return checkpoint(kept, founders, viewstamp);
+	}
+
+	/**
+	 * Build a checkpoint without clients and without a history, at the time of the last
+	 * entry.
+	 */
+	public Checkpoint checkpoint(Snapshot maps, Membership members, Viewstamp viewstamp) {
+		ProtocolSection section = new ProtocolSection(this.timestampNanos, 0, new History(viewstamp, List.of()),
+				members, new ClientTableSnapshot(List.of()));
+		return Checkpoint.take(viewstamp, maps.with(ProtocolSection.NAME, section.encode()));
 	}
 
 }
