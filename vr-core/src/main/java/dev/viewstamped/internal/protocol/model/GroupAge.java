@@ -4,9 +4,9 @@ import java.util.Comparator;
 import java.util.UUID;
 
 /**
- * Stores the time at which a group that uses discovery was formed in the last 44 bits of
- * its ID, so that all replicas agree on which of two groups is older. The next higher bit
- * marks a provisional group.
+ * Stores the time at which a group was formed in the last 44 bits of its ID, so that all
+ * replicas agree on which of two groups is older. The next higher bit marks a provisional
+ * group.
  */
 public final class GroupAge {
 
@@ -36,8 +36,9 @@ public final class GroupAge {
 	}
 
 	/**
-	 * Mark a group as provisional, which means that it formed with fewer members than
-	 * configured, or while some discovered addresses refused connections.
+	 * Mark a group as provisional, which means that discovery formed it empty and with
+	 * fewer members than configured, or while some discovered addresses refused
+	 * connections.
 	 */
 	public static UUID markProvisional(UUID groupId) {
 		return new UUID(groupId.getMostSignificantBits(), groupId.getLeastSignificantBits() | PROVISIONAL);

@@ -463,12 +463,9 @@ public final class ReplicaState {
 	}
 
 	/**
-	 * Return the ID for a new group. With discovery, the ID encodes the {@link GroupAge}.
+	 * Return the ID for a new group, which encodes the {@link GroupAge}.
 	 */
 	public UUID newGroupId(long formedMillis, boolean provisional) {
-		if (options().autopilot() == null) {
-			return randomId();
-		}
 		UUID stamped = GroupAge.stamp(randomId(), formedMillis);
 		return provisional ? GroupAge.markProvisional(stamped) : stamped;
 	}

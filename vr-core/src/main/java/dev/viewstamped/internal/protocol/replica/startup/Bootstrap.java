@@ -396,7 +396,7 @@ public final class Bootstrap {
 	private UUID newGroupId() {
 		AutopilotOptions autopilot = this.state.options().autopilot();
 		return this.state.newGroupId(this.state.time().wallClockNanos() / 1_000_000,
-				autopilot != null && autopilot.provisional());
+				autopilot != null && autopilot.provisional() && this.state.options().backup() == null);
 	}
 
 	/**
