@@ -255,12 +255,14 @@ public record VrProperties(@DefaultValue("true") boolean enabled, @DefaultValue(
 	 * Settings for storing the replica's persistent state.
 	 *
 	 * @param mode Whether to hold the state in memory only, or to also write it to disk
-	 * so that it survives an outage of all members.
-	 * @param directory Directory for the journal and checkpoints in durable mode. Must
+	 * so that it survives an outage of all members. If unset, it is 'durable' if a
+	 * directory is set, and otherwise 'memory'.
+	 * @param directory Directory for the journal and checkpoints. Setting it selects
+	 * durable mode, unless the mode is set. If unset, durable mode uses './vr-data'. Must
 	 * not be shared with another replica. Embedded replicas each use their own
 	 * subdirectory.
 	 */
-	public record Storage(@DefaultValue("memory") StorageMode mode, @DefaultValue("./vr-data") Path directory) {
+	public record Storage(@Nullable StorageMode mode, @Nullable Path directory) {
 
 	}
 

@@ -123,7 +123,7 @@ public abstract class DiscoveringApplications {
 		return new SpringApplicationBuilder(Application.class).web(WebApplicationType.SERVLET)
 			.properties("spring.main.banner-mode=off", "server.shutdown=immediate",
 					"server.port=" + (this.firstPort + index), "vr.transport.secret=hush-hush-hush-hush",
-					"vr.timing.request-timeout=30s",
+					"vr.timing.request-timeout=30s", "vr.storage.mode=memory",
 					"vr.storage.directory=" + this.directory.resolve(String.valueOf(index)));
 	}
 

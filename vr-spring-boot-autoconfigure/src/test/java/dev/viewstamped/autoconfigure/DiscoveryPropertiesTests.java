@@ -69,7 +69,8 @@ class DiscoveryPropertiesTests {
 	private static void assertRefused(String settings, String... phrases) {
 		new ApplicationContextRunner().withConfiguration(AutoConfigurations.of(VrAutoConfiguration.class))
 			.withPropertyValues("vr.discovery.dns=shop.invalid", "vr.transport.port=7000",
-					"vr.transport.secret=0123456789abcdef0123456789abcdef", "vr.storage.directory=target/unused")
+					"vr.transport.secret=0123456789abcdef0123456789abcdef", "vr.storage.mode=memory",
+					"vr.storage.directory=target/unused")
 			.withPropertyValues(settings.split(" "))
 			.run((context) -> assertThat(context).getFailure()
 				.rootCause()

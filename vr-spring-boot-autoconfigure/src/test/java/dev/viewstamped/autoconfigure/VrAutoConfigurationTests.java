@@ -11,7 +11,6 @@ import dev.viewstamped.ReplicatedState;
 import dev.viewstamped.VrOperations;
 import dev.viewstamped.autoconfigure.VrProperties.Bootstrap;
 import dev.viewstamped.autoconfigure.VrProperties.Mode;
-import dev.viewstamped.autoconfigure.VrProperties.StorageMode;
 import dev.viewstamped.internal.boot.config.LocalHosts;
 import dev.viewstamped.internal.handler.context.CallTracer;
 import dev.viewstamped.internal.spi.StartupException;
@@ -120,8 +119,8 @@ class VrAutoConfigurationTests {
 			assertThat(properties.join()).isEmpty();
 			assertThat(properties.bootstrap()).isEqualTo(Bootstrap.AUTO);
 			assertThat(properties.embedded().replicas()).isZero();
-			assertThat(properties.storage().mode()).isEqualTo(StorageMode.MEMORY);
-			assertThat(properties.storage().directory()).isEqualTo(Path.of("vr-data"));
+			assertThat(properties.storage().mode()).isNull();
+			assertThat(properties.storage().directory()).isNull();
 			assertThat(properties.timing().heartbeatInterval()).isEqualTo(Duration.ofMillis(100));
 			assertThat(properties.timing().viewChangeTimeout()).isEqualTo(Duration.ofSeconds(1));
 			assertThat(properties.timing().requestTimeout()).isEqualTo(Duration.ofSeconds(5));

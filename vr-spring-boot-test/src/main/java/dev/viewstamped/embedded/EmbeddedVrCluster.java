@@ -16,6 +16,7 @@ import dev.viewstamped.internal.shard.model.Directory;
 import org.springframework.boot.Banner;
 import org.springframework.boot.SpringApplication;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.core.env.MapPropertySource;
 import org.springframework.util.Assert;
 
 /**
@@ -335,7 +336,10 @@ public final class EmbeddedVrCluster implements AutoCloseable {
 		application.addInitializers(KillableLifecycleProcessor::register, this.clock::registerIn);
 		application.setRegisterShutdownHook(false);
 		application.setBannerMode(Banner.Mode.OFF);
-		return new EmbeddedMember(group, memberId, properties, List.of()).run(application);
+		// A separate source lets the member tell the user's settings from assigned ones
+		return new EmbeddedMember(group, memberId, properties,
+				List.of(new MapPropertySource("vrEmbeddedCluster", this.properties)))
+			.run(application);
 	}
 
 	/**

@@ -20,13 +20,14 @@ class ConfigurationMetadataTests {
 	 * Properties without a default value. Their descriptions explain what happens when
 	 * they are not set.
 	 */
-	private static final Set<String> WITHOUT_DEFAULT = Set.of("vr.cache.enabled", "vr.restore.from",
-			"vr.backup.directory", "vr.group", "vr.members", "vr.address", "vr.member-id", "vr.join",
-			"vr.client.secret", "vr.client.accepted-secret", "vr.transport.secret", "vr.transport.accepted-secret",
-			"vr.transport.ssl-bundle", "vr.kubernetes.namespace", "vr.application.release", "vr.limits.state-size",
-			"vr.idempotency.max-size", "vr.idempotency.scope-headers", "vr.console.home-url", "vr.console.notice",
-			"vr.groups.first", "vr.kubernetes.bootstrap-marker", "vr.discovery.dns", "vr.discovery.min-instances",
-			"vr.discovery.location", "vr.on-state-loss", "vr.transport.port", "vr.cache.shared");
+	private static final Set<String> WITHOUT_DEFAULT = Set.of("vr.storage.mode", "vr.storage.directory",
+			"vr.cache.enabled", "vr.restore.from", "vr.backup.directory", "vr.group", "vr.members", "vr.address",
+			"vr.member-id", "vr.join", "vr.client.secret", "vr.client.accepted-secret", "vr.transport.secret",
+			"vr.transport.accepted-secret", "vr.transport.ssl-bundle", "vr.kubernetes.namespace",
+			"vr.application.release", "vr.limits.state-size", "vr.idempotency.max-size", "vr.idempotency.scope-headers",
+			"vr.console.home-url", "vr.console.notice", "vr.groups.first", "vr.kubernetes.bootstrap-marker",
+			"vr.discovery.dns", "vr.discovery.min-instances", "vr.discovery.location", "vr.on-state-loss",
+			"vr.transport.port", "vr.cache.shared");
 
 	private static final Set<String> CONTRACT = Set.of("vr.enabled", "vr.mode", "vr.group", "vr.members", "vr.address",
 			"vr.discovery.arbiter", "vr.member-id", "vr.join", "vr.bootstrap", "vr.witness.keep", "vr.restore.from",

@@ -10,6 +10,7 @@ import dev.viewstamped.VrOperations;
 import dev.viewstamped.embedded.EmbeddedRestoreTests.Application;
 import dev.viewstamped.embedded.EmbeddedRestoreTests.Find;
 import dev.viewstamped.embedded.EmbeddedRestoreTests.Put;
+import dev.viewstamped.internal.runtime.VrNode;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -17,8 +18,10 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
+import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.context.ConfigurableApplicationContext;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatException;
@@ -74,9 +77,45 @@ class StorageDirectoryTests {
 		}
 	}
 
+	@Test
+	void directoryImpliesDurableModeAndMemoryModeWarnsOfItsData(CapturedOutput output) {
+		try (ConfigurableApplicationContext first = run()) {
+			first.getBean(VrOperations.class).execute(new Put("key", "value"));
+		}
+		try (ConfigurableApplicationContext second = run()) {
+			assertThat(second.getBean(VrOperations.class).query(new Find("key"))).contains("value");
+		}
+		assertThat(output).doesNotContain("runs in memory mode");
+		run("--vr.storage.mode=memory").close();
+		assertThat(output).contains(this.directory + " holds the data of a replica");
+	}
+
+	@Test
+	void assignedDirectoryDoesNotImplyDurableMode() {
+		try (EmbeddedVrCluster cluster = EmbeddedVrCluster.of(Application.class).size(1).timeout(TIMEOUT).build()) {
+			cluster.start();
+			assertThat(cluster.replica(0).getBean(VrNode.class).report().storage()).isNull();
+		}
+		try (ConfigurableApplicationContext first = run("--vr.embedded.replicas=3", "--vr.storage.directory=")) {
+			assertThat(first.getBean(VrNode.class).report().storage()).isNull();
+		}
+	}
+
+	@Test
+	void embeddedReplicasUseTheDirectoryOfTheUser() {
+		run("--vr.embedded.replicas=3").close();
+		IntStream.range(0, 3).forEach((id) -> assertThat(this.directory.resolve("member-" + id)).isNotEmptyDirectory());
+	}
+
+	private ConfigurableApplicationContext run(String... arguments) {
+		return new SpringApplicationBuilder(Application.class)
+			.properties("server.port=0", "vr.timing.request-timeout=60s", "vr.storage.directory=" + this.directory)
+			.run(arguments);
+	}
+
 	private EmbeddedVrCluster.Builder durable(String name) {
 		return EmbeddedVrCluster.of(Application.class)
-			.property("vr.storage.mode", "durable")
+
 			.property("vr.storage.directory", this.directory.resolve(name).toString())
 			.timeout(TIMEOUT);
 	}

@@ -77,7 +77,10 @@ abstract class AbstractRegisterVerification {
 	void start(Program program, int id, List<String> arguments) throws IOException {
 		List<String> all = new ArrayList<>(arguments);
 		all.addAll(List.of("--server.address=127.0.0.1", "--server.port=" + LocalGroup.uri(id, "").getPort(),
-				"--vr.storage.directory=" + directory(id), "--management.endpoints.web.exposure.include=health,vr"));
+				"--management.endpoints.web.exposure.include=health,vr"));
+		if (all.contains("--vr.storage.mode=durable")) {
+			all.add("--vr.storage.directory=" + directory(id));
+		}
 		if (all.stream().noneMatch((argument) -> argument.startsWith("--management.endpoint.vr.access="))) {
 			all.add("--management.endpoint.vr.access=unrestricted");
 		}

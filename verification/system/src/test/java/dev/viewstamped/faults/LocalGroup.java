@@ -60,7 +60,9 @@ final class LocalGroup implements AutoCloseable {
 		all.add("--server.address=127.0.0.1");
 		all.add("--server.port=" + (PORT + id));
 		all.add((id < MEMBERS) ? "--vr.member-id=" + id : "--vr.mode=client");
-		all.add("--vr.storage.directory=" + this.folder.resolve("data-" + id));
+		if (all.contains("--vr.storage.mode=durable")) {
+			all.add("--vr.storage.directory=" + this.folder.resolve("data-" + id));
+		}
 		return this.program.start(TcpRelay.localhost(id), this.folder.resolve("process-" + id + ".log"), all);
 	}
 

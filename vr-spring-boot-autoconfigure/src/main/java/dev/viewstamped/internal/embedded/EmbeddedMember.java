@@ -3,8 +3,10 @@ package dev.viewstamped.internal.embedded;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 import dev.viewstamped.autoconfigure.VrConnectionDetails;
+import dev.viewstamped.internal.boot.config.StorageChoice;
 import dev.viewstamped.internal.boot.config.TransportPort;
 import dev.viewstamped.internal.boot.config.WebStack;
 import dev.viewstamped.internal.boot.web.OwnPort;
@@ -29,6 +31,7 @@ import org.springframework.core.env.MutablePropertySources;
 import org.springframework.core.env.PropertySource;
 import org.springframework.http.client.ReactorResourceFactory;
 import org.springframework.util.ClassUtils;
+import org.springframework.util.StringUtils;
 
 /**
  * Turns an application context into a member of an embedded group by assigning its member
@@ -53,7 +56,7 @@ public final class EmbeddedMember implements ApplicationContextInitializer<Confi
 
 	private static final String DIRECTORY = "vr.storage.directory";
 
-	private static final String DEFAULT_DIRECTORY = "./vr-data";
+	private static final String STORAGE_MODE = "vr.storage.mode";
 
 	private static final String SESSION_DIRECTORY = "server.servlet.session.store-dir";
 
@@ -159,6 +162,7 @@ public final class EmbeddedMember implements ApplicationContextInitializer<Confi
 		addProperties(context.getEnvironment());
 		inherit(context.getEnvironment().getPropertySources());
 		assignOwnPort(context);
+		assignStorageMode(context.getEnvironment());
 		assignDirectories(context.getEnvironment());
 		context.getBeanFactory().registerSingleton(BEAN_NAME, this);
 		registerConnectionDetails((BeanDefinitionRegistry) context.getBeanFactory());
@@ -208,13 +212,28 @@ public final class EmbeddedMember implements ApplicationContextInitializer<Confi
 	}
 
 	/**
+	 * Keep this member in memory mode unless the user has set a mode or a directory. The
+	 * directory in the member's own properties is assigned, and implies nothing.
+	 */
+	private void assignStorageMode(ConfigurableEnvironment environment) {
+		environment.getPropertySources().remove(BEAN_NAME);
+		Binder binder = Binder.get(environment);
+		if (Stream.of(STORAGE_MODE, DIRECTORY)
+			.noneMatch((name) -> StringUtils.hasText(binder.bind(name, String.class).orElse(null)))) {
+			this.properties.putIfAbsent(STORAGE_MODE, "memory");
+		}
+		addProperties(environment);
+	}
+
+	/**
 	 * Give this member its own subdirectory of the storage directory and of the web
 	 * server's directories, because members cannot share them.
 	 */
 	private void assignDirectories(ConfigurableEnvironment environment) {
 		Binder binder = Binder.get(environment);
-		String directory = binder.bind(DIRECTORY, String.class).orElse(DEFAULT_DIRECTORY);
-		this.properties.put(DIRECTORY, this.group.directory(this.memberId, directory));
+		String directory = binder.bind(DIRECTORY, String.class).orElse("");
+		this.properties.put(DIRECTORY, this.group.directory(this.memberId,
+				StringUtils.hasText(directory) ? directory : StorageChoice.DEFAULT_DIRECTORY));
 		assignServerDirectories(binder);
 		addProperties(environment);
 	}

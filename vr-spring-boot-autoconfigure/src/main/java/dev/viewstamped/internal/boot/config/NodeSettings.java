@@ -17,7 +17,6 @@ import dev.viewstamped.autoconfigure.VrConnectionDetails;
 import dev.viewstamped.autoconfigure.VrProperties;
 import dev.viewstamped.autoconfigure.VrProperties.ArbiterType;
 import dev.viewstamped.autoconfigure.VrProperties.Mode;
-import dev.viewstamped.autoconfigure.VrProperties.StorageMode;
 import dev.viewstamped.autoconfigure.VrProperties.Witness.Keep;
 import dev.viewstamped.internal.boot.address.MemberEntry;
 import dev.viewstamped.internal.diagnostics.PolicyConflict;
@@ -254,7 +253,7 @@ class NodeSettings {
 	 */
 	private PolicySettings policy(Peers peers) {
 		VrProperties vr = this.properties;
-		PolicySettings policy = PolicySettings.resolve(peers, vr.storage().mode() == StorageMode.DURABLE,
+		PolicySettings policy = PolicySettings.resolve(peers, StorageChoice.of(vr.storage()).durable(),
 				PolicySettings.Bootstrap.valueOf(vr.bootstrap().name()),
 				(vr.onStateLoss() != null) ? PolicySettings.OnStateLoss.valueOf(vr.onStateLoss().name()) : null,
 				vr.discovery().minInstances(), vr.discovery().arbiter() != ArbiterType.NONE,
@@ -322,9 +321,9 @@ class NodeSettings {
 	}
 
 	private boolean isOwnStorage(Path path) {
-		VrProperties.Storage storage = this.properties.storage();
+		StorageChoice storage = StorageChoice.of(this.properties.storage());
 		try {
-			return storage.mode() == StorageMode.DURABLE
+			return storage.durable()
 					&& path.toFile().getCanonicalFile().equals(storage.directory().toFile().getCanonicalFile());
 		}
 		catch (IOException ex) {
@@ -410,11 +409,12 @@ class NodeSettings {
 	 * @return the settings, or {@code null} in memory mode
 	 */
 	@Nullable StorageSettings storage() {
-		if (this.properties.storage().mode() == StorageMode.MEMORY) {
+		StorageChoice storage = StorageChoice.of(this.properties.storage());
+		if (!storage.durable()) {
+			storage.warnOfIgnoredData();
 			return null;
 		}
-		Path path = this.properties.storage().directory();
-		return new StorageSettings(group(), () -> FileDirectory.open(path),
+		return new StorageSettings(group(), () -> FileDirectory.open(storage.directory()),
 				(kind().keepsState() ? DurableOptions.defaults() : DurableOptions.withoutState())
 					.withBacklogAtMost(this.heap.diskBacklogBytes()));
 	}

@@ -226,9 +226,8 @@ public final class VrPropertiesCheck {
 			throw StartupException.ofProperty("vr.backup.directory", directory, "it is not a path: " + ex.getReason(),
 					"Use the path of a directory.");
 		}
-		VrProperties.Storage storage = this.properties.storage();
-		if (storage.mode() == StorageMode.DURABLE
-				&& path.startsWith(storage.directory().toAbsolutePath().normalize())) {
+		StorageChoice storage = StorageChoice.of(this.properties.storage());
+		if (storage.durable() && path.startsWith(storage.directory().toAbsolutePath().normalize())) {
 			throw StartupException.ofProperty("vr.backup.directory", directory,
 					"it is within 'vr.storage.directory', so the backups would be lost with the state",
 					"Use another directory, preferably on another disk.");

@@ -40,6 +40,8 @@ public final class GroupMember {
 		System.setProperty("vr.group", GROUP);
 		System.setProperty("vr.members", String.join(",", Settings.addresses()));
 		System.setProperty("vr.member-id", Integer.toString(id));
+		// The arguments of a durable row override the mode
+		System.setProperty("vr.storage.mode", "memory");
 		System.setProperty("vr.storage.directory", Settings.data().resolve("member-" + id).toString());
 		GroupMonitor group = SpringApplication.run(application, args).getBean(GroupMonitor.class);
 		BufferedReader in = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));

@@ -30,6 +30,8 @@ public class ReplicatedShop {
 					.mapToObj(Settings::address)
 					.collect(Collectors.joining(",")));
 		System.setProperty("vr.member-id", args[0]);
+		// The arguments of a durable row override the mode
+		System.setProperty("vr.storage.mode", "memory");
 		System.setProperty("vr.storage.directory", Settings.data().resolve("member-" + args[0]).toString());
 		System.setProperty("vr.cache.enabled", "true");
 		System.setProperty("vr.cache.shared." + Shop.CACHE + ".time-to-live", "1d");
