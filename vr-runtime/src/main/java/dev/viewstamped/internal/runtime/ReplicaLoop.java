@@ -257,6 +257,13 @@ final class ReplicaLoop implements EventLoop.Handler, NodeHost {
 		}
 	}
 
+	/**
+	 * Return the replica. Another thread may use it only once the loop has stopped.
+	 */
+	@Nullable Replica replica() {
+		return this.node.replica();
+	}
+
 	private boolean isRunning() {
 		return this.node.state() instanceof NodeState.Active;
 	}

@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
@@ -90,6 +91,10 @@ public final class ReplicaRuntime implements NodeRuntime, AutoCloseable {
 
 	private volatile BooleanSupplier tickListener = () -> false;
 
+	private final ReplicaLoop handler;
+
+	private @Nullable Consumer<Replica> stopListener;
+
 	private boolean started;
 
 	private boolean killed;
@@ -149,14 +154,14 @@ public final class ReplicaRuntime implements NodeRuntime, AutoCloseable {
 				this.status::report, events, this.timeline, time, threads) : null;
 		MemberAddresses seeds = (join != null) ? join.seeds() : addresses;
 		Discovery found = this.discovery;
-		ReplicaLoop handler = new ReplicaLoop(context,
+		this.handler = new ReplicaLoop(context,
 				(host) -> new Node((found != null) ? found.withInventory(options) : options, memberId,
 						settings.mayJoin(), (found != null) ? found.state() : null, this.storage, host, loopTime,
 						random),
 				settings.client(), stateMachine, completions, (found != null) ? found::ownAddress : address,
 				(discovered) -> joinTransport(transportSettings, seeds.plus(discovered), events, random, time, threads),
 				found);
-		this.loop = new EventLoop("loop", events, handler, loopTime, options.timing().viewChangeTimeoutNanos(),
+		this.loop = new EventLoop("loop", events, this.handler, loopTime, options.timing().viewChangeTimeoutNanos(),
 				threads);
 		this.calls = new LoopClient(this.loop, completions, loopTime, events::onCall);
 		this.client = this.outage.guard(this.calls);
@@ -261,6 +266,23 @@ public final class ReplicaRuntime implements NodeRuntime, AutoCloseable {
 	 */
 	public void onTick(BooleanSupplier listener) {
 		this.tickListener = listener;
+	}
+
+	/**
+	 * Set a task that {@link #stop} runs once with an intact replica, when that no longer
+	 * handles any input. The task may block for a bounded time.
+	 */
+	public synchronized void onCleanStop(Consumer<Replica> listener) {
+		this.stopListener = listener;
+	}
+
+	private void notifyStopListener() {
+		Consumer<Replica> listener = this.stopListener;
+		Replica replica = this.handler.replica();
+		this.stopListener = null;
+		if (listener != null && replica != null) {
+			listener.accept(replica);
+		}
 	}
 
 	/**
@@ -376,6 +398,7 @@ public final class ReplicaRuntime implements NodeRuntime, AutoCloseable {
 		ReplicaReport replica = report().replica();
 		if (stopped && replica != null && replica.status() != Status.STOPPED) {
 			this.disk.finish(timeout);
+			notifyStopListener();
 		}
 		this.disk.unlock();
 		this.status.stop(timeout);

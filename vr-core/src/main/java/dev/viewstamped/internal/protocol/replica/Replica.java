@@ -576,6 +576,10 @@ public final class Replica {
 			return this.state.position();
 		}
 
+		public WholeLog log() {
+			return new WholeLog(this.state.state());
+		}
+
 	}
 
 }

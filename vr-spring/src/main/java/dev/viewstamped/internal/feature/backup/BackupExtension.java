@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.function.Supplier;
 
 import dev.viewstamped.GroupMonitor;
 import dev.viewstamped.GroupStatus;
@@ -42,6 +43,8 @@ public final class BackupExtension implements GroupExtension {
 
 	private final @Nullable BackupSchedule schedule;
 
+	private final @Nullable LastBackup lastBackup;
+
 	private final Worker worker;
 
 	/**
@@ -57,21 +60,21 @@ public final class BackupExtension implements GroupExtension {
 		partitioning.answerFeatureQueriesWith((query, applied) -> PartQueries.answer(this.export, query, applied));
 		String directory = settings.directory();
 		boolean first = group.links().number() == 0;
-		this.schedule = (first && StringUtils.hasText(directory))
-				? createSchedule(directory, settings, group.transport().group(), time) : null;
-		if (!first && StringUtils.hasText(directory)) {
-			logger.info("'" + DIRECTORY + "' is ignored, because group 0 takes the scheduled backups of all groups");
-		}
-	}
-
-	private BackupSchedule createSchedule(String directory, BackupSettings settings, String group, Time time) {
+		Supplier<Instant> clock = () -> Instant.ofEpochSecond(0, time.wallClockNanos());
 		try {
-			return new BackupSchedule(new BackupDirectory(Path.of(directory), group), settings.interval(),
-					settings.retain(), new LocalSource(), () -> Instant.ofEpochSecond(0, time.wallClockNanos()));
+			BackupDirectory files = (first && StringUtils.hasText(directory))
+					? new BackupDirectory(Path.of(directory), group.transport().group()) : null;
+			this.schedule = (files != null)
+					? new BackupSchedule(files, settings.interval(), settings.retain(), new LocalSource(), clock)
+					: null;
+			this.lastBackup = (files != null) ? new LastBackup(files, settings.retain(), group, clock, threads) : null;
 		}
 		catch (IOException ex) {
 			throw StartupException.ofProperty(DIRECTORY, directory, "backups cannot be written there (" + ex + ")",
 					"Use a directory that the user of this process can create or write to.");
+		}
+		if (!first && StringUtils.hasText(directory)) {
+			logger.info("'" + DIRECTORY + "' is ignored, because group 0 takes the scheduled backups of all groups");
 		}
 	}
 
@@ -101,8 +104,15 @@ public final class BackupExtension implements GroupExtension {
 
 	@Override
 	public void start() {
-		if (this.schedule != null) {
-			this.worker.startRepeating(this.schedule::runIfDue);
+		BackupSchedule scheduled = this.schedule;
+		LastBackup last = this.lastBackup;
+		if (scheduled != null && last != null) {
+			this.backups.runtime().onCleanStop(last::onStopped);
+			this.worker.startRepeating(() -> {
+				Duration pause = scheduled.runIfDue();
+				last.warnIfEmpty(this.backups.runtime().report().replica(), scheduled.files());
+				return pause;
+			});
 		}
 	}
 

@@ -75,6 +75,10 @@ public final class Backups {
 		this.slot = new BackupSlot(time::monotonicNanos);
 	}
 
+	ReplicaRuntime runtime() {
+		return this.runtime;
+	}
+
 	/**
 	 * Take a backup.
 	 * @param stale {@code true} to take whatever this replica has applied, or

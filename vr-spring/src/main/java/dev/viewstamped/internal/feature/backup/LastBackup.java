@@ -1,0 +1,181 @@
+package dev.viewstamped.internal.feature.backup;
+
+import java.io.BufferedOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Supplier;
+
+import dev.viewstamped.internal.group.GroupSettings;
+import dev.viewstamped.internal.protocol.replica.Replica;
+import dev.viewstamped.internal.protocol.replica.WholeLog;
+import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
+import dev.viewstamped.internal.protocol.state.BackupFile;
+import dev.viewstamped.internal.protocol.state.BackupHeader;
+import dev.viewstamped.internal.protocol.state.StateArea;
+import dev.viewstamped.internal.spi.log.NonBlockingLog;
+import dev.viewstamped.internal.thread.GroupThreads;
+import org.apache.commons.logging.Log;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Writes a last backup when a group in memory mode stops as a whole, and points to it
+ * when an empty group forms.
+ * <p>
+ * The backup omits the login state and the shared caches. After a restore, a logout and a
+ * crash, the same file would still look final, and would undo that logout.
+ */
+final class LastBackup {
+
+	private static final Log logger = NonBlockingLog.of(LastBackup.class);
+
+	/** Leaves a margin within Spring's default of 30 s for a phase of the shutdown. */
+	private static final Duration TIMEOUT = Duration.ofSeconds(20);
+
+	private static final String SHARED_CACHES = "caches";
+
+	private final BackupDirectory directory;
+
+	private final int retain;
+
+	private final GroupSettings group;
+
+	private final Supplier<Instant> clock;
+
+	private final GroupThreads threads;
+
+	/** The latest empty group for which the earlier backups have been considered. */
+	private @Nullable UUID emptyGroup;
+
+	LastBackup(BackupDirectory directory, int retain, GroupSettings group, Supplier<Instant> clock,
+			GroupThreads threads) {
+		this.directory = directory;
+		this.retain = retain;
+		this.group = group;
+		this.clock = clock;
+		this.threads = threads;
+	}
+
+	/**
+	 * Back up a voter that has stopped, unless its disk or the other voters keep the
+	 * state.
+	 */
+	void onStopped(Replica replica) {
+		GroupSettings.LocalReplica local = Objects.requireNonNull(this.group.replica());
+		// Without a drain, replicas that stop together do not hear of each other's stop
+		if (local.storage() != null || !replica.isMember()
+				|| (!local.drainTimeout().isZero() && othersGoOn(replica.report()))) {
+			return;
+		}
+		Replica.Retained state = replica.retain();
+		if (state != null) {
+			int memberId = replica.report().memberId();
+			runInTime(new FutureTask<>(() -> write(state.log(), memberId)));
+		}
+	}
+
+	private static boolean othersGoOn(ReplicaReport replica) {
+		return replica.peers()
+			.stream()
+			.filter((peer) -> replica.configuration().contains(peer.memberId()) && !peer.stopping()
+					&& peer.status() != null && peer.status().hasLog())
+			.count() >= replica.quorum().viewChange();
+	}
+
+	private void runInTime(FutureTask<String> task) {
+		this.threads.newThread("backup", task).start();
+		try {
+			logger.info(task.get(TIMEOUT.toNanos(), TimeUnit.NANOSECONDS));
+		}
+		catch (ExecutionException ex) {
+			logger.error("The last backup to " + this.directory.path() + " failed", ex.getCause());
+		}
+		catch (TimeoutException ex) {
+			logger.error("The last backup to " + this.directory.path() + " took more than " + TIMEOUT.toSeconds()
+					+ " s, and is abandoned. Set 'vr.storage.directory' to keep a state of this size");
+		}
+		catch (InterruptedException ex) {
+			Thread.currentThread().interrupt();
+			logger.error("The last backup to " + this.directory.path() + " was interrupted");
+		}
+		finally {
+			task.cancel(true);
+		}
+	}
+
+	/**
+	 * Write the backup.
+	 * @return the outcome, for the log
+	 */
+	private String write(WholeLog log, int memberId) throws IOException {
+		BackupFile backup = log
+			.toBackup(this.group.transport().group(), this.clock.get(), this.group.layout(), this::isOmitted)
+			.orElse(null);
+		if (backup == null) {
+			return "No last backup is written, because one of several groups cannot be backed up alone";
+		}
+		BackupHeader header = backup.header();
+		if (mostRecent(this.directory.list(), header.groupId())
+			.filter((it) -> it.viewstamp().compareTo(header.viewstamp()) > 0)
+			.isPresent()) {
+			return "No last backup is written, because another replica has written a more recent one";
+		}
+		try (BackupDirectory.Draft draft = this.directory.draft(memberId)) {
+			draft.publish(header, (file) -> {
+				OutputStream out = new BufferedOutputStream(file);
+				backup.write(out);
+				out.flush();
+			});
+		}
+		this.directory.prune(header, this.retain);
+		return "Wrote the last backup " + pathOf(header) + ", without HTTP sessions, login tokens and shared caches";
+	}
+
+	private boolean isOmitted(String map) {
+		StateArea area = this.group.layout().areaOf(map);
+		return this.group.layout().grantsAccess(map) || (area != null && area.label().equals(SHARED_CACHES));
+	}
+
+	/**
+	 * Name the previous group's most recent backup, once, if this replica has formed an
+	 * empty group. Only one thread may call this.
+	 * @param files the backups in the directory, the newest first
+	 */
+	void warnIfEmpty(@Nullable ReplicaReport replica, List<BackupHeader> files) {
+		if (replica == null || !replica.membership().formedGroup() || replica.membership().restoredFrom() != null
+				|| replica.groupId().equals(this.emptyGroup)) {
+			return;
+		}
+		this.emptyGroup = replica.groupId();
+		files.stream()
+			.filter((file) -> !file.groupId().equals(replica.groupId()))
+			.findFirst()
+			.flatMap((newest) -> mostRecent(files, newest.groupId()))
+			.ifPresent((file) -> logger
+				.warn(("This group has formed empty, but the previous one has left the backup %s, taken at %s. Later writes may be missing from it. "
+						+ "To continue with its data, stop all instances, and start them without state and with 'vr.restore.from' set to that file")
+					.formatted(pathOf(file), file.takenAt())));
+	}
+
+	private static Optional<BackupHeader> mostRecent(List<BackupHeader> files, UUID groupId) {
+		return files.stream()
+			.filter((file) -> file.groupId().equals(groupId))
+			.max(Comparator.comparing(BackupHeader::viewstamp).thenComparing(BackupHeader::takenAt));
+	}
+
+	private Path pathOf(BackupHeader header) {
+		return this.directory.path().resolve(BackupDirectory.fileName(header));
+	}
+
+}
