@@ -105,7 +105,7 @@ public final class ConditionText {
 					+ "To form a new group, restart them with " + settingsOfNewGroup()
 					+ ". It is empty unless vr.restore.from is set" + saveDirectory();
 			case TOO_FEW -> "The first group needs " + condition.needed() + " instances, and has only " + subjects
-					+ ". Start more, or lower vr.discovery.min-instances. Without that property, fewer instances form a group only in memory mode, and if no address runs another release. With vr.on-state-loss=wait, none of them may have seen a group since it started";
+					+ ": start more, or lower vr.discovery.min-instances. Without that property, fewer instances form a group only in memory mode, and if no address runs another release. With vr.on-state-loss=wait, none of them may have seen a group since it started";
 			case SILENT_REPLICAS -> "The last group's replicas at " + subjects
 					+ " do not answer, and may still serve or have the state. If they are gone for good, follow the condition of an instance that has kept a copy, or else restart this one";
 			case RETAINED -> "This instance has kept a copy of the state. The group's replicas at " + subjects
@@ -314,7 +314,8 @@ public final class ConditionText {
 		}
 		if (condition instanceof Condition.OtherMembers it) {
 			return ("The disk holds the state of a group with members %s, but the configured members are %s. Correct "
-					+ "vr.members or vr.storage.directory")
+					+ "vr.members or vr.storage.directory. The data in this replica's directory is intact. To add members and keep it, restart this replica with its former settings, "
+					+ "start the new ones with vr.join set to its address, and list all of them in POST /actuator/vr/reconfiguration")
 				.formatted(it.stored(), it.configured()) + saveDirectory();
 		}
 		if (condition instanceof Condition.SeveralWitnesses it) {

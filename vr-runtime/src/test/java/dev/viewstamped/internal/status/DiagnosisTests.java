@@ -43,6 +43,18 @@ public class DiagnosisTests {
 			new ConnectionReport(1, "shop2:8080", true, null));
 
 	@Test
+	void adviceAboutAnUnusableDirectoryNamesTheWayToItsData() {
+		UUID id = new UUID(1, 1);
+		List<Condition> conditions = List.of(new Condition.OtherMembers(List.of(0), List.of(0, 1, 2)),
+				new Condition.Superseded(0), new Condition.OtherGroup(id, 1, id), new Condition.OtherKind(true),
+				new Condition.BootstrapRefused(List.of(0), null), new Condition.BootstrapRefused(List.of(0), "damaged"),
+				new Condition.Discovering(true, Condition.Discovering.Reason.REFUSED, List.of("a")),
+				new Condition.Discovering(false, Condition.Discovering.Reason.MOVED, List.of("a")));
+		assertThat(conditions).map(new ConditionText(true, OperatorCommands.GENERIC)::of)
+			.allMatch((text) -> text.contains(ConditionText.SAVE_DIRECTORY));
+	}
+
+	@Test
 	void conditionWhenAllIsWellIsAbsent() {
 		ReplicaReport replica = replica(Status.NORMAL, 2, null, peer(1, 0), peer(2, 0));
 		assertThat(diagnose(replica, List.of(), null)).isNull();
