@@ -97,7 +97,9 @@ public final class NodeDiscovery {
 		}
 		GroupSummary group = GroupSummary.of(report);
 		if (report != null && group != null) {
-			return new ProbeResult.InGroup(ownAddress, report.memberId(), group);
+			// Show the group to no instance that may belong to another installation
+			return history.cannotPlace(probe) ? new ProbeResult.Unknown("has not resolved its name yet")
+					: new ProbeResult.InGroup(ownAddress, report.memberId(), group);
 		}
 		Replica.Retained copy = this.retained;
 		return new ProbeResult.NoGroup(ownAddress, this.processId, report != null,

@@ -155,8 +155,12 @@ public final class Probes {
 				// return. The call throws if the address is invalid
 				this.context.addressBook().addresses().base(caller);
 			}
+			ProbeResult result = instance.apply(new Probe(caller, fields.readString(MAX_BYTES)));
+			if (result instanceof ProbeResult.Unknown) {
+				return new Response(Response.STARTING);
+			}
 			ByteWriter out = new ByteWriter(512);
-			ProbeCodec.write(out, instance.apply(new Probe(caller, fields.readString(MAX_BYTES))));
+			ProbeCodec.write(out, result);
 			byte[] answer = out.toByteArray();
 			return new Response(Response.OK, signed(answer, secret.sign(ANSWER, request, answer)));
 		}
@@ -203,7 +207,7 @@ public final class Probes {
 					"runs a replica without discovery, which may hold data. In memory mode, that data ends with the last such replica, so do not force this rollout. To keep it, stop the writers, save it with POST /actuator/vr/backup at that instance, stop all instances, and start the new ones with vr.restore.from";
 				case OTHER_PORT ->
 					"serves its group on another port. Either the address has the web server's port, or vr.transport.port differs between the instances";
-				case STARTING -> "is starting";
+				case STARTING -> "is starting, or has yet to resolve vr.discovery.dns";
 				default -> "HTTP status " + status;
 			};
 		}

@@ -77,6 +77,14 @@ class ProbesTests {
 	}
 
 	@Test
+	void instanceThatCannotAnswerYetCountsAsUnknown() {
+		serve(true, (request) -> probes(new SharedSecret("secret")).answer(request,
+				(probe) -> new ProbeResult.Unknown("")));
+		assertThat(ask("secret"))
+			.isEqualTo(new ProbeResult.Unknown("is starting, or has yet to resolve vr.discovery.dns"));
+	}
+
+	@Test
 	void replayedAnswerIsRejected() {
 		List<Probes.Response> answers = new CopyOnWriteArrayList<>();
 		serve(true, (request) -> {

@@ -342,6 +342,10 @@ class AutopilotMutationTests {
 					"diskAtAnotherAddressIsKeptUntilItsGroupHasAQuorum", "STORY"),
 			new Mutation("lets a refusal hide a copy", "!refusing.isEmpty() && this.heir == null",
 					"!refusing.isEmpty()", "instanceThatMayNotBootstrapLetsAnotherContinueFromItsCopy", "L13-"),
+			new Mutation("shows its group before it knows its installation", "history.cannotPlace(probe)", "false",
+					"durableMemberThatHasNeverResolvedItsNameAdmitsNoOtherInstallation", "STORY"),
+			new Mutation("yields before it knows its installation", "this.history.resolved() ||", "true ||",
+					"durableMemberThatHasNeverResolvedItsNameYieldsToNoOtherInstallation", "S34-APART"),
 			// Each place at which a node with discovery discards state
 			new Mutation("starts over as a founder on silence", "return round.hasDropped(founder);", "return true;",
 					"foundersThatHaveConsentedOutwaitSilence", "STORY", "S33-"),

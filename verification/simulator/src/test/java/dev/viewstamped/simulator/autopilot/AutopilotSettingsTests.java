@@ -2,6 +2,7 @@ package dev.viewstamped.simulator.autopilot;
 
 import java.util.List;
 
+import dev.viewstamped.internal.node.NodeState;
 import dev.viewstamped.internal.protocol.replica.port.PolicySettings.Bootstrap;
 import dev.viewstamped.internal.protocol.replica.port.PolicySettings.OnStateLoss;
 import dev.viewstamped.internal.protocol.replica.port.PolicySettings.Peers;
@@ -167,6 +168,34 @@ class AutopilotSettingsTests extends DefaultSettingsStories {
 			fleet.settle();
 			expect(!fleet.continuity().hasLostWrites(), "no write is lost");
 		});
+	}
+
+	@Test
+	void durableMemberThatHasNeverResolvedItsNameAdmitsNoOtherInstallation() {
+		new Fleet(DURABLE, false).run(3, (fleet) -> {
+			Instance neighbor = restartBesideNeighborWithoutDns(fleet);
+			expect(neighbor.state() instanceof NodeState.Discovering, "the neighbor finds no group");
+		});
+	}
+
+	@Test
+	void durableMemberThatHasNeverResolvedItsNameYieldsToNoOtherInstallation() {
+		new Fleet(DURABLE, false).run(3, (fleet) -> {
+			fleet.template().minInstances = 1;
+			expect(restartBesideNeighborWithoutDns(fleet).isReady(), "the neighbor has a group of its own");
+			expect(fleet.member(0).state() instanceof NodeState.Running, "the member waits for its quorum");
+		});
+	}
+
+	private static Instance restartBesideNeighborWithoutDns(Fleet fleet) {
+		fleet.settle();
+		fleet.instances().forEach(Instance::kill);
+		Instance neighbor = fleet.startNeighborAt(2);
+		fleet.later(10);
+		fleet.dns().setDown(true);
+		fleet.resumeAt(0);
+		fleet.later(30);
+		return neighbor;
 	}
 
 	private void useProof() {

@@ -53,7 +53,7 @@ public final class Discoverer {
 		}
 		boolean hasState = seen.local().group() != null;
 		ProcessHistory history = before.history().after(seen);
-		KnownReplicas known = before.known().after(seen, history.mayJoin());
+		KnownReplicas known = before.known().after(seen, history.resolved());
 		Memory memory = new Memory(history, before.contacts().after(seen), known, before.findings().after(seen, known),
 				(hasState || !seen.round().groups().isEmpty()) ? before.formation().afterFindingGroup()
 						: before.formation(),

@@ -35,15 +35,15 @@ record KnownReplicas(@Nullable GroupSummary group, List<Member> replicas, Map<Me
 
 	/**
 	 * Track the local replica's group, or else the most recent one that was found.
-	 * @param mayJoin whether groups that were found count
+	 * @param resolved whether groups that were found are known to be of this installation
 	 */
-	KnownReplicas after(Observations seen, boolean mayJoin) {
+	KnownReplicas after(Observations seen, boolean resolved) {
 		KnownReplicas known = this;
 		GroupSummary own = seen.local().group();
 		if (own != null) {
 			known = adopt(own, seen.local().voters());
 		}
-		else if (mayJoin) {
+		else if (resolved) {
 			for (GroupSummary summary : seen.summaries()) {
 				known = known.isOutdatedBy(summary) ? known.adopt(summary, List.of()) : known;
 			}

@@ -60,6 +60,16 @@ public record Memory(ProcessHistory history, Contacts contacts, KnownReplicas kn
 				this.attempt);
 	}
 
+	/**
+	 * Return whether a group that was found counts. Before the first successful lookup,
+	 * probes cannot exclude another installation, so only the process's own group and its
+	 * successors do.
+	 */
+	boolean isOfOwnInstallation(GroupSummary group) {
+		UUID own = groupId();
+		return this.history.resolved() || (own != null && (group.id().equals(own) || group.succeeds(own)));
+	}
+
 	Memory with(Formation next) {
 		return new Memory(this.history, this.contacts, this.known, this.findings, next, this.deferred, this.attempt);
 	}

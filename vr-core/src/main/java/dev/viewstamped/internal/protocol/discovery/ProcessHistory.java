@@ -9,14 +9,14 @@ import org.jspecify.annotations.Nullable;
  *
  * @param installation the fully qualified DNS name that identifies its deployment, or an
  * empty string. It no longer changes once the process has had state
- * @param mayJoin whether a lookup has succeeded or the process has had state. Until then,
- * it cannot tell whether a group that contacts it belongs to its own deployment
+ * @param resolved whether a lookup has succeeded. Until then, the process cannot tell its
+ * own deployment from another that has taken over an address
  * @param hadState whether the process or its disk has ever had state
  * @param refuses whether it refuses to form a new group
  * @param moved the member on its disk, if that member has another address
  * @param damaged whether it has started with a damaged disk, and has had no state since
  */
-public record ProcessHistory(String installation, boolean mayJoin, boolean hadState, boolean refuses,
+public record ProcessHistory(String installation, boolean resolved, boolean hadState, boolean refuses,
 		@Nullable StoredMember moved, boolean damaged) {
 
 	public static final ProcessHistory EMPTY = new ProcessHistory("", false, false, false, null, false);
@@ -25,22 +25,31 @@ public record ProcessHistory(String installation, boolean mayJoin, boolean hadSt
 	 * Return the history of a process whose disk a replica has used before.
 	 */
 	public static ProcessHistory ofDisk(@Nullable StoredMember moved, boolean damaged) {
-		return new ProcessHistory("", true, true, true, moved, damaged);
+		return new ProcessHistory("", false, true, true, moved, damaged);
+	}
+
+	/**
+	 * Return whether a probe names an installation, and this process has yet to learn
+	 * whether that is its own.
+	 */
+	public boolean cannotPlace(Probe probe) {
+		return !this.resolved && this.installation.isEmpty() && !probe.installation().isEmpty();
 	}
 
 	ProcessHistory afterLookup(String name) {
 		return (!name.isEmpty() && (this.installation.isEmpty() || !this.hadState))
-				? new ProcessHistory(name, this.mayJoin, this.hadState, this.refuses, this.moved, this.damaged) : this;
+				? new ProcessHistory(name, this.resolved, this.hadState, this.refuses, this.moved, this.damaged) : this;
 	}
 
 	ProcessHistory after(Observations seen) {
+		boolean isResolved = this.resolved || seen.round().lookupProblem() == null;
 		boolean continues = seen.settings().continues();
 		if (seen.local().group() != null) {
-			return new ProcessHistory(this.installation, true, true, !continues, null, false);
+			return new ProcessHistory(this.installation, isResolved, true, !continues, null, false);
 		}
 		boolean forbidden = !seen.settings().mayBootstrap() && seen.round().runningGroups().isEmpty();
-		return new ProcessHistory(this.installation, this.mayJoin || seen.round().lookupProblem() == null,
-				this.hadState, (this.hadState && !continues) || forbidden, this.moved, this.damaged);
+		return new ProcessHistory(this.installation, isResolved, this.hadState,
+				(this.hadState && !continues) || forbidden, this.moved, this.damaged);
 	}
 
 	/** The group and the address of the member whose state is on a disk. */

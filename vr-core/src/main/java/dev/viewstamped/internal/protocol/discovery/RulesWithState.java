@@ -95,7 +95,7 @@ record RulesWithState(Memory memory, Observations seen, GroupSummary local, int 
 	}
 
 	private Collection<GroupSummary> groups() {
-		return this.seen.round().groups().values();
+		return this.seen.round().groups().values().stream().filter(this.memory::isOfOwnInstallation).toList();
 	}
 
 	private Action yieldTo(GroupSummary other, Yielded.Reason reason) {

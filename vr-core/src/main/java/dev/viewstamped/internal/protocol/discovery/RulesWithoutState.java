@@ -30,7 +30,7 @@ final class RulesWithoutState {
 		this.found = seen.round()
 			.runningGroups()
 			.stream()
-			.filter((group) -> memory.history().mayJoin())
+			.filter(memory::isOfOwnInstallation)
 			.reduce((one, other) -> (one.yieldsTo(other) != null) ? other : one)
 			.orElse(null);
 	}

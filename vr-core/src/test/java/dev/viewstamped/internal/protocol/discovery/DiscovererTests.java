@@ -70,6 +70,7 @@ class DiscovererTests {
 		new Row(member(stalled(OLD)).sees("x", movedOn(true, true)).rounds(5),                Rule.REJOIN,                "defer"),
 		new Row(member(stalled(OLD)).sees("x", movedOn(true, true)).rounds(6),                Rule.REJOIN,                "join [x]"),
 		new Row(member(stalled(OLD)).sees("x", movedOn(false, true)).rounds(99),              Rule.STAY_IN_GROUP,         "carry on"),
+		new Row(member(serving(YOUNG)).sees("x", serving(OLD)).withFailedLookup().rounds(9),  Rule.STAY_IN_GROUP,         "carry on"),
 		new Row(member(stalled(OLD)).sees("x", movedOn(true, false)).rounds(99),              Rule.STAY_IN_GROUP,         "carry on"),
 		new Row(member(stalled(OLD)).rounds(99),                                              Rule.STAY_IN_GROUP,         "carry on"),
 		new Row(member(serving(OLD)).sees("x", serving(YOUNG)).rounds(99),                    Rule.STAY_IN_GROUP,         "carry on"),
