@@ -40,7 +40,7 @@ class LastBackupTests {
 	private static final Duration TIMEOUT = Duration.ofSeconds(60);
 
 	private static final Pattern NAMED_FILE = Pattern
-		.compile("has left the backup (.+), taken at \\S+ Later writes may be missing");
+		.compile("has left the backup (.+?) \\(\\d+ bytes\\), taken at \\S+ Later writes may be missing");
 
 	@TempDir
 	private Path directory;
@@ -71,6 +71,12 @@ class LastBackupTests {
 			assertThat(sessions(restored).findById(logIn(sessions(restored)))).isNotNull();
 		}
 		assertThat(NAMED_FILE.matcher(output.getAll()).results()).hasSize(1);
+		try (EmbeddedVrCluster emptyAgain = builder().build()) {
+			emptyAgain.start();
+			await(() -> output.getAll()
+				.lines()
+				.anyMatch((line) -> line.contains("backup of an earlier one") && line.contains(file)));
+		}
 	}
 
 	@Test

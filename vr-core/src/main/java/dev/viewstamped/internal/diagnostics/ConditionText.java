@@ -19,7 +19,7 @@ import dev.viewstamped.internal.protocol.replica.port.TransferReport;
 public final class ConditionText {
 
 	/** The way to the data of a directory that no replica can use. */
-	public static final String SAVE_DIRECTORY = "To get at the data of a storage directory, keep it, and start one instance with vr.restore.from set to its path and another vr.storage.directory";
+	public static final String SAVE_DIRECTORY = "To get at the data of a storage directory, keep it or a copy, and start one instance without peers, with vr.restore.from set to its path and with a new vr.storage.directory";
 
 	private final boolean durable;
 
@@ -307,10 +307,11 @@ public final class ConditionText {
 			return ("This replica stopped because a forced recovery has replaced its group %s with group %s. It may have commands "
 					+ "that the new group lacks. To save its state, run %s. To discard it and join the new group, run %s, or POST /actuator/vr/repair")
 				.formatted(Header.format(it.ownGroupId()), Header.format(it.successor()), staleBackup(),
-						this.commands.of("repair", "-X POST"));
+						this.commands.of("repair", "-X POST"))
+					+ saveDirectory();
 		}
 		if (condition instanceof Condition.Yielded it) {
-			return yielded(it);
+			return yielded(it) + saveDirectory();
 		}
 		if (condition instanceof Condition.OtherMembers it) {
 			return ("The disk holds the state of a group with members %s, but the configured members are %s. Correct "
@@ -336,7 +337,7 @@ public final class ConditionText {
 					+ "digest %s. Application code cannot cause this. Call POST /actuator/vr/repair on this replica to "
 					+ "recover the state from the other members. If it happens again, test the memory and disk of this "
 					+ "machine, and report a bug if they are healthy")
-				.formatted(it.own().opNumber(), it.own().digest(), it.quorum(), it.quorumDigest());
+				.formatted(it.own().opNumber(), it.own().digest(), it.quorum(), it.quorumDigest()) + saveDirectory();
 		}
 		if (condition instanceof Condition.LogMismatch it) {
 			return "This replica stopped because its log conflicts with the log of view %s at op %s. %s"

@@ -43,6 +43,9 @@ final class LastBackup {
 	/** Leaves a margin within Spring's default of 30 s for a phase of the shutdown. */
 	private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
+	/** Groups that have formed empty leave backups too, so several are named. */
+	private static final int MAX_NAMED_GROUPS = 5;
+
 	private static final String SHARED_CACHES = "caches";
 
 	private final BackupDirectory directory;
@@ -138,7 +141,12 @@ final class LastBackup {
 				out.flush();
 			});
 		}
-		this.directory.prune(header, this.retain);
+		try {
+			this.directory.prune(header, this.retain);
+		}
+		catch (IOException ex) {
+			logger.warn("Old backups in " + this.directory.path() + " cannot be deleted: " + ex);
+		}
 		return "Wrote the last backup " + pathOf(header) + ", without HTTP sessions, login tokens and shared caches";
 	}
 
@@ -148,8 +156,8 @@ final class LastBackup {
 	}
 
 	/**
-	 * Name the previous group's most recent backup, once, if this replica has formed an
-	 * empty group. Only one thread may call this.
+	 * Name the most recent backup of each of the previous groups, once, if this replica
+	 * has formed an empty group. Only one thread may call this.
 	 * @param files the backups in the directory, the newest first
 	 */
 	void warnIfEmpty(@Nullable ReplicaReport replica, List<BackupHeader> files) {
@@ -158,14 +166,22 @@ final class LastBackup {
 			return;
 		}
 		this.emptyGroup = replica.groupId();
-		files.stream()
-			.filter((file) -> !file.groupId().equals(replica.groupId()))
-			.findFirst()
-			.flatMap((newest) -> mostRecent(files, newest.groupId()))
-			.ifPresent((file) -> logger
-				.warn(("This group has formed empty, but the previous one has left the backup %s, taken at %s. Later writes may be missing from it. "
-						+ "To continue with its data, stop all instances, and start them without state and with 'vr.restore.from' set to that file")
-					.formatted(pathOf(file), file.takenAt())));
+		List<String> earlier = files.stream()
+			.map(BackupHeader::groupId)
+			.filter((id) -> !id.equals(replica.groupId()))
+			.distinct()
+			.limit(MAX_NAMED_GROUPS)
+			.flatMap((id) -> mostRecent(files, id).stream())
+			.map((file) -> "%s (%s bytes), taken at %s".formatted(pathOf(file), BackupFile.sizeBytes(file),
+					file.takenAt()))
+			.toList();
+		if (!earlier.isEmpty()) {
+			logger.warn("This group has formed empty, but the previous one has left the backup " + earlier.get(0)
+					+ ". Later writes may be missing from it. "
+					+ "To continue with its data, stop all instances, and start them without state and with 'vr.restore.from' set to that file"
+					+ ((earlier.size() > 1) ? ". If that group had formed empty too, use the backup of an earlier one: "
+							+ String.join("; ", earlier.subList(1, earlier.size())) : ""));
+		}
 	}
 
 	private static Optional<BackupHeader> mostRecent(List<BackupHeader> files, UUID groupId) {
