@@ -13,12 +13,11 @@ import org.jspecify.annotations.Nullable;
  * What a stopped replica has left in its storage directory. Reading it needs none of that
  * replica's settings, and changes nothing.
  *
- * @param groupName the name of the replica's group, or an empty string if it is
- * unreadable
+ * @param owner the replica. Its group name is empty if the superblock is unreadable
  * @param damage why the state may lack entries that the replica had, or {@code null} if
  * it is intact
  */
-public record DirectoryContents(String groupName, StoredState state, @Nullable String damage) {
+public record DirectoryContents(StorageIdentity owner, StoredState state, @Nullable String damage) {
 
 	/**
 	 * Return whether a path is a directory in which a replica has stored a journal.
@@ -64,7 +63,7 @@ public record DirectoryContents(String groupName, StoredState state, @Nullable S
 		}
 		try {
 			StoredState state = new StateReader(directory, new CheckpointFiles(directory), notices).read(found).state();
-			return new DirectoryContents(found.identity().groupName(), state, null);
+			return new DirectoryContents(found.identity(), state, null);
 		}
 		catch (MalformedDataException ex) {
 			return damaged(directory, found, String.valueOf(ex.getMessage()), salvage);
@@ -79,7 +78,7 @@ public record DirectoryContents(String groupName, StoredState state, @Nullable S
 					? ". Nothing in it can be salvaged. Use another replica's directory, or a backup file"
 					: ". Use another replica's directory, or set vr.restore.salvage=true to restore the part that is readable"));
 		}
-		return new DirectoryContents(found.identity().groupName(), remains, damage);
+		return new DirectoryContents(found.identity(), remains, damage);
 	}
 
 	/** Judges the size of a checkpoint. */

@@ -10,6 +10,7 @@ import java.util.HashMap;
 import java.util.Map;
 
 import dev.viewstamped.internal.protocol.message.Header;
+import dev.viewstamped.internal.protocol.model.Configuration;
 import dev.viewstamped.internal.protocol.model.Member;
 import dev.viewstamped.internal.protocol.replica.WholeLog;
 import dev.viewstamped.internal.protocol.replica.port.BackupSource;
@@ -80,8 +81,8 @@ public final class RestoreSource implements BackupSource {
 			return backup;
 		}
 		catch (AccessDeniedException ex) {
-			throw this.path
-				.withPath(new IOException("The user of this process is not permitted to read " + ex.getFile(), ex));
+			throw this.path.withPath(new IOException("The user of this process is not permitted to read " + ex.getFile()
+					+ ". Run as its owner, or restore from a copy that this user owns", ex));
 		}
 		catch (IOException ex) {
 			throw this.path.withPath(ex);
@@ -94,22 +95,33 @@ public final class RestoreSource implements BackupSource {
 		WholeLog log = WholeLog.of(contents.state())
 			.orElseThrow(() -> new IOException(
 					"The directory belongs to a witness that keeps only the log. Use the directory of a full member"));
-		BackupFile backup = log.toBackup(contents.groupName(), log.time(), this.layout, this.layout::grantsAccess)
+		BackupFile backup = log
+			.toBackup(contents.owner().groupName(), log.time(), this.layout, this.layout::grantsAccess)
 			.filter((it) -> this.path.number() == 0)
 			.orElseThrow(() -> new IOException(
 					"The application has several groups, and the directory of one may hold half of a transaction. Start the groups from their directories, or use a backup file"));
 		this.path.check(backup.header());
 		PersistentState stored = contents.state().persistentState();
-		logger
-			.warn(("The storage directory %s has epoch %s, last normal view %s and op %s of group %s, whose voters were %s. "
-					+ "HTTP sessions and login tokens are not restored. %s")
-				.formatted(this.path.file(), stored.configuration().epoch(), stored.lastNormalView(),
-						backup.header().opNumber(), Header.format(stored.groupId()),
-						stored.configuration().members().stream().map(Member::address).toList(),
-						(contents.damage() != null)
-								? "It was salvaged, so acknowledged commands may be missing: " + contents.damage()
-								: "Among the directories of a majority of the latest voters, the one with the highest of these numbers, in this order, has every acknowledged command"));
+		logger.warn(
+				("The storage directory %s has epoch %s, last normal view %s and op %s of group %s, whose voters were %s. "
+						+ "HTTP sessions and login tokens are not restored. %s")
+					.formatted(this.path.file(), stored.configuration().epoch(), stored.lastNormalView(),
+							backup.header().opNumber(), Header.format(stored.groupId()),
+							stored.configuration().members().stream().map(Member::address).toList(),
+							completeness(contents)));
 		return backup;
+	}
+
+	private static String completeness(DirectoryContents contents) {
+		Configuration voters = contents.state().persistentState().configuration();
+		if (contents.damage() != null) {
+			return "It was salvaged, so acknowledged commands may be missing: " + contents.damage();
+		}
+		if (!voters.contains(contents.owner().memberId())) {
+			return "Its replica was not one of those voters, so acknowledged commands may be missing. Prefer their directories";
+		}
+		return (voters.size() == 1) ? "Its replica was the only voter"
+				: "It may lack the latest commands. Among the directories of a majority of the latest voters, use the one with the highest of these numbers, in this order";
 	}
 
 	private Map<Path, FileTime> modificationTimes() throws IOException {
