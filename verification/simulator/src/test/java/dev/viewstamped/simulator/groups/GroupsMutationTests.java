@@ -37,7 +37,7 @@ class GroupsMutationTests {
 							record.put(ShardState.DECISIONS, decision.key(), ShardJson.write(decision), null);
 							this.attempt.remoteLocks().stream().map((held) -> held.step().group()).filter((group) -> group.number() == decision.participant())
 							.forEach((group) -> this.context.messenger().send(group, decision.commit(), (done) -> {}, (failure) -> {}));"""),
-					"commitLeavesOnlyAfterTheDecisionIsCommitted", 2, "S20-ATOMIC"),
+					"commitLeavesOnlyAfterTheDecisionIsCommitted", 3, "S20-ATOMIC"),
 			new Mutation("grants a lock before its entry is committed",
 					NaiveRule.replace("this.stateMachine.appended(entry.opNumber(), payload);",
 							"""
