@@ -86,6 +86,7 @@ nav:
           - operations/checklist.md
           - operations/platforms.md
           - Discovery: operations/discovery.md
+          - Volumes: operations/volumes.md
           - operations/kubernetes.md
           - operations/storage.md
           - operations/security.md

@@ -78,6 +78,7 @@ jobs:
           - { name: brokers, tests: 'BrokersVerification,RabbitListenerVerification', packages: rabbitmq-server }
           - { name: databases, tests: 'PostgresqlArbiterVerification,MariadbArbiterVerification', packages: postgresql mariadb-server }
           - { name: discovery, tests: 'DiscoveryVerification,SharedFateVerification', root: true, packages: dnsmasq-base }
+          - { name: volumes, tests: VolumesVerification, root: true, packages: dnsmasq-base }
           - { name: unattended, tests: UnattendedVerification, root: true, packages: dnsmasq-base }
     steps:
       - uses: actions/checkout@v5

@@ -1,18 +1,40 @@
-# Three instances that find each other by the name of their service. See platforms.md.
+# Three instances with a volume each, which find each other by a shared alias. See platforms.md.
 name: vr
+
+x-instance: &instance
+  image: ${APP_IMAGE:?Set APP_IMAGE to the image of your application}
+  environment:
+    # The image must have this directory, owned by the user of the application.
+    VR_STORAGE_DIRECTORY: /data
+    VR_DISCOVERY_DNS: instances
+    # Not published, so only this network reaches it.
+    VR_TRANSPORT_PORT: 7640
+    VR_TRANSPORT_SECRET: ${VR_SECRET:?Set VR_SECRET, for example to the output of openssl rand -hex 32}
+  networks:
+    default:
+      aliases: [instances]
+  # Each instance gets a free port of the host.
+  ports:
+  - 127.0.0.1::8080
+  restart: unless-stopped
+  # A member drains before it exits. By default, Compose would kill it after 10 s.
+  stop_grace_period: 3m
+
 services:
-  app:
-    image: ${APP_IMAGE:?Set APP_IMAGE to the image of your application}
-    environment:
-      VR_DISCOVERY_DNS: app
-      # Not published, so only this network reaches it.
-      VR_TRANSPORT_PORT: 7640
-      VR_TRANSPORT_SECRET: ${VR_SECRET:?Set VR_SECRET, for example to the output of openssl rand -hex 32}
-    deploy:
-      replicas: 3
-    # Each instance gets a free port of the host.
-    ports:
-    - 127.0.0.1::8080
-    restart: unless-stopped
-    # A member gives up its vote before it exits. By default, Compose would kill it after 10 s.
-    stop_grace_period: 3m
+  app-1:
+    <<: *instance
+    volumes:
+    - data-1:/data
+  app-2:
+    <<: *instance
+    volumes:
+    - data-2:/data
+  app-3:
+    <<: *instance
+    volumes:
+    - data-3:/data
+
+volumes:
+  data-1:
+  data-2:
+  data-3:

@@ -119,7 +119,8 @@ public record VrProperties(@DefaultValue("true") boolean enabled, @DefaultValue(
 	 *
 	 * @param dns DNS name, as name or name:port, that resolves to all instances, ready or
 	 * not. The port defaults to this application's own. Use instead of the member list.
-	 * @param voters Number of instances that vote: 3, 5 or 7. The others are standbys.
+	 * @param voters Number of instances that vote: 3, 5 or 7, or 1 in durable mode. The
+	 * others are standbys.
 	 * @param minInstances Number of instances that must take part in forming the first
 	 * group. Has no default. If unset, a group forms with as many instances as vote, or
 	 * in memory mode with fewer once they have found no others for 15 seconds.

@@ -7,6 +7,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 import dev.viewstamped.EventsMissed;
@@ -33,6 +34,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.builder.SpringApplicationBuilder;
@@ -131,6 +133,41 @@ class JoinGroupTests {
 		awaitAvailable(0);
 		assertThat(replica(0).configuration().size()).as(report(0)).isEqualTo(3);
 		assertThat(vr(0).query(new Read())).startsWith("ab");
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "memory", "durable" })
+	void listOfTheCurrentMembersIsRolledOutInAnyOrder(String storage) {
+		this.mode = storage;
+		IntStream.range(0, 3).forEach(this::startInitialMember);
+		IntStream.range(0, 3).forEach(this::awaitAvailable);
+		vr(0).execute(new Append("a"));
+		rollOut(0, 2, 1);
+		startJoiningReplica(3);
+		Awaitility.await()
+			.atMost(TIMEOUT)
+			.untilAsserted(
+					() -> assertThat(reconfigure(0, 0, 0, 2, 3).outcome()).isEqualTo(OperatorReply.Outcome.ACCEPTED));
+		awaitAvailable(3);
+		stop(1);
+		rollOut(3, 0, 2);
+		// Now no replica has a list whose positions are the IDs
+		rollOut(0, 2, 3);
+	}
+
+	/** Restart the members one at a time, with a list in the given order. */
+	private void rollOut(int... members) {
+		String list = IntStream.of(members).mapToObj(this::address).collect(Collectors.joining(","));
+		for (int index : members) {
+			stop(index);
+			start(index, "--vr.members=" + list);
+			IntStream.of(members).forEach(this::awaitAvailable);
+			assertThat(replica(index).memberId()).isEqualTo(index);
+			assertThat(executeWithRetry(index, "b")).startsWith("ab");
+			Awaitility.await()
+				.atMost(TIMEOUT)
+				.untilAsserted(() -> assertThat(replica(index).quorum().reachable()).as(report(index)).isEqualTo(3));
+		}
 	}
 
 	private OperatorReply reconfigure(int at, long expectedEpoch, int... members) {

@@ -61,7 +61,9 @@ final class CounterLoad {
 			this.writers.add(this.executor.submit(() -> {
 				while (!this.stopped) {
 					List<Integer> current = List.copyOf(this.hosts);
-					write(current.get(writer % current.size()));
+					if (!current.isEmpty()) {
+						write(current.get(writer % current.size()));
+					}
 					Thread.sleep(250);
 				}
 				return null;

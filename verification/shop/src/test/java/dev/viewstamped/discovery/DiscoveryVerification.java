@@ -140,12 +140,6 @@ class DiscoveryVerification extends ShopProcesses {
 		this.load.endPhase("Two groups");
 	}
 
-	private void operate(int host, String operation) throws Exception {
-		PrivateNetwork.run(host,
-				"curl -fsS --noproxy '*' -o /dev/null -X POST -H VR-Secret:%s 'http://127.0.0.1:8080/vr/operator/%s'"
-					.formatted(SECRET, operation));
-	}
-
 	private void changePrice(int price) throws Exception {
 		assertThat(this.customer.send(23, "PUT", "/prices/tea?price=" + price).statusCode()).isEqualTo(200);
 		for (int host : this.serving) {

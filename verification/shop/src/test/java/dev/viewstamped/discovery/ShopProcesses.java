@@ -85,11 +85,15 @@ abstract class ShopProcesses {
 		Launcher shop = Launcher.java("-Xmx256m", "-XX:+UseSerialGC")
 			.mainClass(ShopApplication.class.getName())
 			.arguments("--vr.discovery.dns=" + dnsName, "--vr.transport.secret=" + SECRET,
-					"--vr.storage.mode=" + System.getProperty("discovery.storage", "memory"),
-					"--vr.storage.directory=data-" + host, "--management.endpoint.health.show-details=always",
-					"--spring.application.version=1.0", "--spring.datasource.url=" + databaseUrl(databaseName))
+					"--management.endpoint.health.show-details=always", "--spring.application.version=1.0",
+					"--spring.datasource.url=" + databaseUrl(databaseName))
+			.arguments(storageOf(host))
 			.arguments(arguments);
 		this.processes.put(host, this.network.start(host, shop));
+	}
+
+	String storageOf(int host) {
+		return "--vr.storage.mode=memory";
 	}
 
 	String databaseUrl(String name) {
@@ -192,6 +196,12 @@ abstract class ShopProcesses {
 
 	static void print(String event, long startNanos) {
 		System.out.printf("%s: %.1f s%n", event, (System.nanoTime() - startNanos) / 1e9);
+	}
+
+	static void operate(int host, String operation) throws Exception {
+		PrivateNetwork.run(host,
+				"curl -fsS --noproxy '*' -o /dev/null -X POST -H VR-Secret:%s 'http://127.0.0.1:8080/vr/operator/%s'"
+					.formatted(SECRET, operation));
 	}
 
 }

@@ -28,7 +28,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 class PolicyCoverageTests {
 
 	private static final List<String> STORIES = List.of("autopilot.AutopilotLifeTests",
-			"autopilot.AutopilotSettingsTests", "autopilot.AutopilotStateTests",
+			"autopilot.AutopilotSettingsTests", "autopilot.AutopilotStateTests", "autopilot.VolumeStoryTests",
 			"autopilot.AutopilotWaitTests#groupResumesWithoutInstancesThatHaveStoppedMeanwhile",
 			"autopilot.AutopilotWaitTests#dismissedStandbyJoinsTheSuccessorByItself",
 			"autopilot.ArbiterStoryTests#winnerThatHasRestartedNeitherRevivesTheOldGroupNorHidesTheLoss",

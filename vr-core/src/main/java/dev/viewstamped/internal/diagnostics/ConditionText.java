@@ -21,6 +21,8 @@ public final class ConditionText {
 	/** The way to the data of a directory that no replica can use. */
 	public static final String SAVE_DIRECTORY = "To get at the data of a storage directory, keep it or a copy, and start one instance without peers, with vr.restore.from set to its path and with a new vr.storage.directory";
 
+	public static final String UNFENCE = "Only if this directory is the right one, stop the instances that it has yielded to, delete the file 'fenced' in vr.storage.directory, and restart this instance";
+
 	private final boolean durable;
 
 	private final OperatorCommands commands;
@@ -113,24 +115,36 @@ public final class ConditionText {
 			case UNSETTLED -> "The first group forms once all instances have seen the same addresses for some seconds, "
 					+ "and have the same vr.discovery.voters. Waiting for " + subjects;
 			case OTHERS_FORM -> "Waiting for " + subjects + " to form the group";
-			case MOVED -> "vr.storage.directory holds the state of the member at " + subjects
-					+ ", which is no longer the address of this instance. It joins as a new replica once that group "
-					+ "has a quorum. " + SAVE_DIRECTORY;
+			case OTHER_GROUP -> "This instance does not resume, because the instances at " + subjects
+					+ " have the data of another group of the same name. The data of both is intact. The group with more voters continues once a majority of its directories runs. Otherwise, stop the instances of the group that you do not want, or give them an empty vr.storage.directory. "
+					+ SAVE_DIRECTORY;
+		};
+	}
+
+	public static String whySucceeded(Condition.Succeeded condition) {
+		return "This replica stopped because a forced recovery has replaced its group %s with group %s"
+			.formatted(Header.format(condition.ownGroupId()), Header.format(condition.successor()));
+	}
+
+	public static String whyYielded(Condition.Yielded condition) {
+		String addresses = String.join(", ", condition.addresses());
+		String groups = "two groups have the same name. Its group %s yields to group %s at %s, because "
+			.formatted(Header.format(condition.ownGroupId()), Header.format(condition.otherGroupId()), addresses);
+		return "This replica stopped because " + switch (condition.reason()) {
+			case PREDECESSOR -> groups + "a forced recovery has replaced it";
+			case NO_QUORUM -> groups + "it has no quorum";
+			case YOUNGER -> groups + "it is younger";
+			case SMALLER -> groups + "it has fewer voters";
+			case DUPLICATE ->
+				"the instance at " + addresses + " runs the same member, so one of the two directories is a copy";
+			case OUTDATED_COPY -> "its directory is an outdated copy: the instance at " + addresses
+					+ " knows of later members of its group";
 		};
 	}
 
 	private String yielded(Condition.Yielded condition) {
-		String reason = switch (condition.reason()) {
-			case PREDECESSOR -> "a forced recovery has replaced it";
-			case NO_QUORUM -> "it has no quorum";
-			case YOUNGER -> "it is younger";
-		};
-		return ("This replica stopped because two groups have the same name. Its group %s yields to group %s at %s, because %s. "
-				+ "It may have commands that the other group lacks. To save its state, run %s. To discard it and join "
-				+ "the other group, run %s, or POST /actuator/vr/repair%s")
-			.formatted(Header.format(condition.ownGroupId()), Header.format(condition.otherGroupId()),
-					String.join(", ", condition.addresses()), reason, staleBackup(),
-					this.commands.of("repair", "-X POST"),
+		return "%s. It may have commands that the other group lacks. To save its state, run %s. To discard it and join the other group, run %s, or POST /actuator/vr/repair%s"
+			.formatted(whyYielded(condition), staleBackup(), this.commands.of("repair", "-X POST"),
 					(this.durable || condition.reason() == Condition.Yielded.Reason.PREDECESSOR) ? ""
 							: ". By default, it resumes once the other group has not answered for 60 s");
 	}
@@ -225,7 +239,9 @@ public final class ConditionText {
 	 * gone.
 	 */
 	public String ifMajorityIsGone(List<Integer> gone) {
-		String purpose = "If they are gone for good, you can continue with this replica's state as a new group. To do so";
+		String purpose = (this.durable ? "Start the missing members again with their directories, which loses nothing. "
+				: "")
+				+ "If they are gone for good, you can continue with this replica's state as a new group. To do so";
 		return gone.isEmpty() ? recovery(purpose) : purpose + ", run " + this.commands.of("recovery",
 				"-H 'Content-Type: application/json' -d '{\"gone\":%s}'".formatted(gone.toString().replace(" ", "")));
 	}
@@ -304,14 +320,17 @@ public final class ConditionText {
 						discardState());
 		}
 		if (condition instanceof Condition.Succeeded it) {
-			return ("This replica stopped because a forced recovery has replaced its group %s with group %s. It may have commands "
-					+ "that the new group lacks. To save its state, run %s. To discard it and join the new group, run %s, or POST /actuator/vr/repair")
-				.formatted(Header.format(it.ownGroupId()), Header.format(it.successor()), staleBackup(),
-						this.commands.of("repair", "-X POST"))
+			return whySucceeded(it)
+					+ ". It may have commands that the new group lacks. To save its state, run %s. To discard it and join the new group, run %s, or POST /actuator/vr/repair"
+						.formatted(staleBackup(), this.commands.of("repair", "-X POST"))
 					+ saveDirectory();
 		}
 		if (condition instanceof Condition.Yielded it) {
-			return yielded(it) + saveDirectory();
+			return yielded(it) + saveDirectory() + (this.durable ? ". " + UNFENCE : "");
+		}
+		if (condition instanceof Condition.Fenced it) {
+			return "%s. Its directory is fenced, and its data is intact. %s. To discard the data and join the running group, run %s, or POST /actuator/vr/repair. %s"
+				.formatted(it.reason(), SAVE_DIRECTORY, this.commands.of("repair", "-X POST"), UNFENCE);
 		}
 		if (condition instanceof Condition.OtherMembers it) {
 			return ("The disk holds the state of a group with members %s, but the configured members are %s. Correct "

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.function.IntPredicate;
+import java.util.stream.Collectors;
 
 import dev.viewstamped.internal.protocol.model.Configuration;
 import dev.viewstamped.internal.protocol.model.Member;
@@ -46,7 +47,7 @@ public final class DrainRule {
 	 */
 	public Step next(ReplicaReport replica, IntPredicate connected) {
 		if (replica.membership().autopilot() != null) {
-			return leave(replica.membership().autopilot());
+			return leave(replica, replica.membership().autopilot());
 		}
 		if (replica.configuration().size() == 1) {
 			return Step.done("no other member depends on it");
@@ -61,21 +62,38 @@ public final class DrainRule {
 	}
 
 	/**
-	 * Decide the next step of the shutdown in a group that manages its own members. No
-	 * leadership transfer is needed, because the reconfiguration that removes this member
-	 * also chooses a new primary.
+	 * Decide the next step of the shutdown in a group that manages its own members. The
+	 * reconfiguration that takes the vote from this member also chooses a new primary.
 	 */
-	private static Step leave(AutopilotReport autopilot) {
+	private static Step leave(ReplicaReport replica, AutopilotReport autopilot) {
 		return switch (autopilot.drain()) {
 			case UNANNOUNCED -> new Step(Kind.WAIT, "until the group has committed that it is leaving");
 			case VOTING ->
 				new Step(Kind.WAIT, "until it has given up its vote, or no starting instance is left to take it");
 			case TRANSITIONING -> new Step(Kind.WAIT, "until the new members have the state");
 			case RETIRED -> Step.done("the members do not need it");
+			case ON_DISK -> keepPlace(replica);
 			case STRANDED -> Step.done("it has no state, and reaches no replica that has");
 			case ALL_STOPPING ->
 				Step.done("no instance remains that could take over, so a state that is not on disk ends here");
 		};
+	}
+
+	private static Step keepPlace(ReplicaReport replica) {
+		Configuration voters = replica.configuration();
+		long staying = replica.peers()
+			.stream()
+			.filter((peer) -> !peer.stopping() && peer.health().acknowledges())
+			.count();
+		if (replica.role() == Role.PRIMARY && staying >= voters.majority()) {
+			return new Step(Kind.TRANSFER_LEADERSHIP, "until another member is the primary");
+		}
+		return Step.done("its state stays on disk. The group needs the directories of %s of these voters: %s".formatted(
+				voters.majority(),
+				voters.members()
+					.stream()
+					.map((it) -> "member " + it.memberId() + " at " + it.address())
+					.collect(Collectors.joining(", "))));
 	}
 
 	private Step restart(ReplicaReport replica, IntPredicate connected) {

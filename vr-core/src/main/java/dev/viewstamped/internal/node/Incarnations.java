@@ -9,7 +9,6 @@ import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 
 import dev.viewstamped.internal.protocol.discovery.Action;
-import dev.viewstamped.internal.protocol.discovery.ProcessHistory;
 import dev.viewstamped.internal.protocol.model.Configuration;
 import dev.viewstamped.internal.protocol.model.GroupLocation;
 import dev.viewstamped.internal.protocol.model.Lifecycle;
@@ -55,6 +54,10 @@ final class Incarnations {
 		return this.options;
 	}
 
+	boolean identifiesByDirectory() {
+		return this.options.policy().identifiesByDirectory();
+	}
+
 	int memberId() {
 		return this.memberId;
 	}
@@ -76,45 +79,45 @@ final class Incarnations {
 	}
 
 	/**
-	 * Start the first incarnation, as the configured member or the one on disk.
+	 * Start the first incarnation of a process without discovery, as the configured
+	 * member or the one on disk.
 	 * @return the replica, or {@code null} if the process has to ask for a member ID
 	 */
-	@Nullable Replica startFirst(@Nullable NodeDiscovery discovery) {
-		if (this.memberId != Node.NO_MEMBER) {
-			return start(this.options.start(), Replica::start);
+	@Nullable Replica startFirst() {
+		StartOptions configured = this.options.start();
+		StoredState stored = this.storage.current().readAhead();
+		Configuration members = (stored != null) ? stored.persistentState().configuration() : null;
+		Configuration renumbered = this.storage.renumbered();
+		if (stored == null && renumbered != null) {
+			// Like any member without state, this one starts in the first epoch
+			members = new Configuration(0, renumbered.members());
+		}
+		if (this.memberId != Node.NO_MEMBER && renumbered == null && (members == null || !isReordered(members))) {
+			return start(configured, Replica::start);
 		}
 		int former = this.storage.formerMember();
-		Configuration members = (former != Node.NO_MEMBER) ? storedMembers(former, discovery) : null;
-		if (members == null) {
+		if (members == null || !members.contains(former)) {
 			this.storage.close();
 			return null;
 		}
-		return startAmong(members, former, this.options.start().processId(), false);
+		return startAmong(members, former, configured.processId(), false);
 	}
 
 	/**
-	 * Return the members among which the disk's member resumes, or {@code null} if it
-	 * cannot. With discovery, even the member of a damaged disk runs, so that a forced
-	 * recovery can salvage that disk. It starts without state in the first epoch, like a
-	 * configured member, and learns of any later epoch from the others.
+	 * Return whether the configured list has the stored members, and the others at other
+	 * positions.
 	 */
-	private @Nullable Configuration storedMembers(int former, @Nullable NodeDiscovery discovery) {
-		StoredState intact = this.storage.current().readAhead();
-		boolean salvages = intact == null && discovery != null;
-		StoredState stored = salvages ? this.storage.current().salvage() : intact;
-		Member member = (stored != null) ? stored.persistentState().configuration().member(former) : null;
-		ProcessHistory.StoredMember moved = null;
-		if (discovery != null) {
-			if (stored != null && member != null && !this.host.adoptAddress(member.address())) {
-				moved = new ProcessHistory.StoredMember(stored.persistentState().groupId(), member.address());
-			}
-			discovery.start(ProcessHistory.ofDisk(moved, salvages));
-		}
-		if (stored == null || member == null || moved != null) {
-			return null;
-		}
-		Configuration members = stored.persistentState().configuration();
-		return salvages ? new Configuration(0, members.members()) : members;
+	private boolean isReordered(Configuration stored) {
+		Configuration configured = this.options.start().configuration();
+		return !stored.members().equals(configured.members()) && stored.addresses().equals(configured.addresses())
+				&& Objects.equals(stored.member(this.memberId), configured.member(this.memberId));
+	}
+
+	/** Start the replica of an intact directory, whether or not it has a vote. */
+	Replica startStored() {
+		StoredState stored = Objects.requireNonNull(this.storage.current().readAhead());
+		return startAmong(stored.persistentState().configuration(), this.storage.formerMember(),
+				this.options.start().processId(), false);
 	}
 
 	Replica startFounder(Action.Form form) {
@@ -126,16 +129,18 @@ final class Incarnations {
 
 	Replica startIn(GroupLocation location, int id, UUID processId) {
 		assumeIdentity(id, processId);
-		if (this.options.autopilot() != null && this.storage.storedMember() != id) {
-			this.storage.setAside();
+		if (identifiesByDirectory()) {
+			this.storage.openReplacing(id);
 		}
-		this.storage.openIn(location, id);
-		setPeers(Stream.concat(location.membership().configuration().members().stream(),
-				location.membership()
-					.standbys()
-					.stream()
-					.map((standby) -> new Member(standby.memberId(), standby.address()))));
-		return start(this.options.start().inGroup(location, id, processId), Replica::start);
+		else {
+			this.storage.openIn(location, id);
+		}
+		List<Member> replicas = location.membership().replicas();
+		setPeers(replicas.stream());
+		return start(this.options.start().inGroup(location, id, processId), (replica) -> {
+			replicas.forEach(replica::onAddress);
+			replica.start();
+		});
 	}
 
 	Replica startSuccessor(Successor successor) {
@@ -173,6 +178,9 @@ final class Incarnations {
 		this.options = this.options.withStart(incarnation);
 		Replica replica = this.host.openReplica(this.options, this.storage.current());
 		this.current = replica;
+		if (identifiesByDirectory()) {
+			replica.onAddress(new Member(this.memberId, this.host.address()));
+		}
 		replica.announce(this.lifecycle);
 		start.accept(replica);
 		return replica;
@@ -184,10 +192,12 @@ final class Incarnations {
 	void end(Transition transition) {
 		this.current = null;
 		if (transition.discardsState()) {
-			if (this.options.autopilot() != null) {
-				this.storage.setAside();
+			if (identifiesByDirectory() && transition != Transition.REPAIRED) {
+				this.storage.close();
 			}
-			this.storage.discard();
+			else {
+				this.storage.discard();
+			}
 			this.host.resetConnections();
 		}
 		if (transition.dropsIdentity()) {

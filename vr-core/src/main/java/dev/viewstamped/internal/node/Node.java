@@ -12,9 +12,11 @@ import dev.viewstamped.internal.node.NodeState.Active;
 import dev.viewstamped.internal.node.NodeState.AwaitingRepair;
 import dev.viewstamped.internal.node.NodeState.Created;
 import dev.viewstamped.internal.node.NodeState.Discovering;
+import dev.viewstamped.internal.node.NodeState.Fenced;
 import dev.viewstamped.internal.node.NodeState.Joining;
 import dev.viewstamped.internal.node.NodeState.Removed;
 import dev.viewstamped.internal.node.NodeState.Repairable;
+import dev.viewstamped.internal.node.NodeState.Resuming;
 import dev.viewstamped.internal.node.NodeState.Running;
 import dev.viewstamped.internal.node.NodeState.Stopped;
 import dev.viewstamped.internal.node.NodeState.Suspended;
@@ -62,6 +64,8 @@ public final class Node {
 
 	private final @Nullable NodeDiscovery discovery;
 
+	private final @Nullable NodeDirectory directory;
+
 	private final Time time;
 
 	private final RandomGenerator random;
@@ -86,6 +90,8 @@ public final class Node {
 		this.incarnations = new Incarnations(options, memberId, storage, host, random);
 		this.mayJoin = mayJoin;
 		this.discovery = discovery;
+		this.directory = (discovery != null && options.policy().durable()) ? new NodeDirectory(storage, discovery)
+				: null;
 		this.host = host;
 		this.time = time;
 		this.random = random;
@@ -96,7 +102,11 @@ public final class Node {
 	 * none, look for the group.
 	 */
 	public void start() {
-		Replica first = this.incarnations.startFirst(this.discovery);
+		if (this.directory != null) {
+			enter(this.directory.firstState());
+			return;
+		}
+		Replica first = this.incarnations.startFirst();
 		enter((first != null) ? new Running(first) : locating(this.incarnations.options().start().processId()));
 	}
 
@@ -135,6 +145,19 @@ public final class Node {
 	}
 
 	/**
+	 * Handle a connection from a running group whose member IDs are not the positions in
+	 * the configured list. A replica without state then asks that group for the ID of its
+	 * address.
+	 */
+	public void onRenumbered(String peerAddress) {
+		if (!this.mayJoin && this.state instanceof Running it && it.replica().status() == Status.RECOVERING
+				&& this.incarnations.options().start().located() == null) {
+			leave(Transition.RENUMBERED);
+			enter(joining(List.of(peerAddress), this.incarnations.newProcessId()));
+		}
+	}
+
+	/**
 	 * Start a round of discovery with the result of its lookup.
 	 * @param name the fully qualified name that was resolved, or an empty string
 	 * @return the addresses to probe
@@ -161,6 +184,7 @@ public final class Node {
 		if (this.state instanceof WithReplica it) {
 			Findings findings = (shutdown == null) ? findings() : Findings.NONE;
 			it.replica().onDiscovered(findings.vanished(), findings.ahead());
+			round.peersOf(it.replica().report()).forEach(it.replica()::onAddress);
 		}
 		return decision;
 	}
@@ -176,6 +200,12 @@ public final class Node {
 			it.replica().resume();
 			this.host.resetConnections();
 			enter(new Running(it.replica()));
+		}
+		else if (action instanceof Action.Resume && this.state instanceof Resuming) {
+			enter(new Running(this.incarnations.startStored()));
+		}
+		else if (action instanceof Action.Wait it && this.state instanceof Resuming) {
+			enterOrUpdate(new Resuming(it.condition()));
 		}
 		else if (action instanceof Action.Wait it) {
 			leave(Transition.REDIRECTED);
@@ -202,6 +232,9 @@ public final class Node {
 	private void yieldTo(Condition.Yielded condition) {
 		if (this.incarnations.options().policy().continues() && this.state instanceof WithReplica it) {
 			it.replica().suspend(condition);
+		}
+		else if (this.directory != null && this.state instanceof Resuming) {
+			enter(this.directory.fence(condition));
 		}
 		else {
 			stop(condition);
@@ -282,7 +315,7 @@ public final class Node {
 	 * Give up the state of a replica that awaits repair, and obtain it from the group.
 	 */
 	public void repair() {
-		if (!(this.state instanceof Repairable)) {
+		if (!(this.state instanceof Repairable || this.state instanceof Fenced)) {
 			return;
 		}
 		leave(Transition.REPAIRED);
@@ -322,6 +355,9 @@ public final class Node {
 			leave(Transition.RECOVERED);
 			enter(new Running(this.incarnations.startSuccessor(it.successor())));
 		}
+		else if (ending != null && this.directory != null) {
+			rejoin();
+		}
 		else if (ending instanceof Ending.Readmitted it) {
 			restartIn(it.location(), this.incarnations.memberId(), Transition.READMITTED);
 		}
@@ -340,8 +376,11 @@ public final class Node {
 
 	private void relocate(Replica current, GroupLocation location) {
 		Configuration members = location.membership().configuration();
-		Optional<Member> listed = Optional.ofNullable(members.member(this.incarnations.memberId()))
-			.or(() -> members.members().stream().filter((it) -> it.address().equals(this.host.address())).findFirst());
+		Optional<Member> listed = members.members()
+			.stream()
+			.filter((it) -> it.address().equals(this.host.address()))
+			.findFirst()
+			.or(() -> Optional.ofNullable(members.member(this.incarnations.memberId())));
 		if (listed.isPresent()) {
 			restartIn(location, listed.get().memberId(), Transition.RELOCATED);
 		}
@@ -369,6 +408,9 @@ public final class Node {
 			enter(new Suspended(replica));
 		}
 		else if (ReplicaReports.isRepairable(replica.report())) {
+			if (this.directory != null) {
+				this.directory.onStopped(replica.report().condition());
+			}
 			this.host.closeReplica();
 			this.host.resetConnections();
 			enter(new AwaitingRepair(replica));
@@ -384,6 +426,10 @@ public final class Node {
 	private void leave(Transition transition) {
 		if (this.state instanceof Joining) {
 			this.host.disconnect();
+		}
+		else if (this.state instanceof Resuming || this.state instanceof Fenced) {
+			discovery().setStored(null);
+			this.incarnations.end(transition);
 		}
 		else if (this.state instanceof WithReplica it) {
 			this.host.onLeaving(transition);
@@ -405,8 +451,8 @@ public final class Node {
 	}
 
 	private NodeState joining(List<String> discovered, UUID processId) {
-		return new Joining(
-				new Joiner(this.host.connect(discovered), this.time, this.random, this.host.address(), processId));
+		return new Joining(new Joiner(this.host.connect(discovered), this.time, this.random, this.host.address(),
+				processId, this.directory != null));
 	}
 
 	private void enter(NodeState next) {

@@ -18,6 +18,7 @@ import dev.viewstamped.internal.protocol.discovery.Probe;
 import dev.viewstamped.internal.protocol.discovery.ProbeResult;
 import dev.viewstamped.internal.protocol.discovery.ProcessHistory;
 import dev.viewstamped.internal.protocol.discovery.Round;
+import dev.viewstamped.internal.protocol.discovery.StoredReplica;
 import dev.viewstamped.internal.protocol.replica.Replica;
 import dev.viewstamped.internal.protocol.replica.port.AutopilotOptions;
 import dev.viewstamped.internal.protocol.replica.port.Condition;
@@ -54,6 +55,9 @@ public final class NodeDiscovery {
 	 */
 	private volatile Replica.@Nullable Retained retained;
 
+	/** What the directory held at the start, until the node gives that replica up. */
+	private volatile @Nullable StoredReplica stored;
+
 	private volatile LocalState.@Nullable Shutdown shutdown;
 
 	public NodeDiscovery(ReplicaOptions options, UUID processId) {
@@ -74,12 +78,14 @@ public final class NodeDiscovery {
 	}
 
 	public long intervalNanos(@Nullable ReplicaReport report) {
-		return (GroupSummary.of(report) != null && this.shutdown == null) ? PolicyTiming.WATCH_INTERVAL_NANOS
+		StoredReplica idle = this.stored;
+		boolean watches = GroupSummary.of(report) != null || (idle != null && idle.group().stopped());
+		return (watches && this.shutdown == null) ? PolicyTiming.WATCH_INTERVAL_NANOS
 				: PolicyTiming.SEARCH_INTERVAL_NANOS;
 	}
 
 	public Probe probe(String ownAddress, @Nullable ReplicaReport report) {
-		return new Probe((GroupSummary.of(report) != null) ? ownAddress : "", installation());
+		return new Probe(hasState(report) ? ownAddress : "", installation());
 	}
 
 	/**
@@ -95,11 +101,11 @@ public final class NodeDiscovery {
 		if (!probe.caller().isEmpty() && this.callers.size() < MAX_CALLERS) {
 			this.callers.add(probe.caller());
 		}
-		GroupSummary group = GroupSummary.of(report);
-		if (report != null && group != null) {
+		StoredReplica own = withState(report);
+		if (own != null) {
 			// Show the group to no instance that may belong to another installation
 			return history.cannotPlace(probe) ? new ProbeResult.Unknown("has not resolved its name yet")
-					: new ProbeResult.InGroup(ownAddress, report.memberId(), group);
+					: new ProbeResult.InGroup(ownAddress, own.memberId(), own.group());
 		}
 		Replica.Retained copy = this.retained;
 		return new ProbeResult.NoGroup(ownAddress, this.processId, report != null,
@@ -107,8 +113,25 @@ public final class NodeDiscovery {
 				this.autopilot.location(), (copy != null) ? copy.position() : null);
 	}
 
-	void start(ProcessHistory history) {
-		this.memory = Memory.of(history);
+	public boolean hasState(@Nullable ReplicaReport report) {
+		return withState(report) != null;
+	}
+
+	private @Nullable StoredReplica withState(@Nullable ReplicaReport report) {
+		GroupSummary group = GroupSummary.of(report);
+		return (report != null && group != null) ? new StoredReplica(report.memberId(), group) : this.stored;
+	}
+
+	public @Nullable StoredReplica stored() {
+		return this.stored;
+	}
+
+	void setStored(@Nullable StoredReplica replica) {
+		this.stored = replica;
+	}
+
+	void recordUsedDirectory() {
+		this.memory = memory().withUsedDirectory();
 	}
 
 	Set<String> startRound(String name, List<String> answer, NodeState state) {
@@ -118,7 +141,7 @@ public final class NodeDiscovery {
 		LocalState local = local(state);
 		Memory remembered = memory().afterLookup(name, answer, local);
 		this.memory = remembered;
-		return Discoverer.targets(remembered, addresses, local);
+		return Discoverer.targets(remembered, addresses, local, this.settings);
 	}
 
 	Decision finishRound(Round round, NodeState state, long nowNanos) {
@@ -132,9 +155,15 @@ public final class NodeDiscovery {
 	private LocalState local(NodeState state) {
 		if (state instanceof NodeState.WithReplica it) {
 			ReplicaReport report = it.replica().report();
-			return new LocalState(false, report, GroupSummary.of(report), it.replica().recoveryVoters(), this.shutdown);
+			return new LocalState(false, report, report.memberId(), GroupSummary.of(report),
+					it.replica().recoveryVoters(), this.shutdown);
 		}
-		return new LocalState(!(state instanceof NodeState.Joining), null, null, List.of(), this.shutdown);
+		StoredReplica own = this.stored;
+		if (own != null) {
+			return new LocalState(false, null, own.memberId(), own.group(), List.of(), this.shutdown);
+		}
+		return new LocalState(!(state instanceof NodeState.Joining), null, Node.NO_MEMBER, null, List.of(),
+				this.shutdown);
 	}
 
 	/**
@@ -142,6 +171,10 @@ public final class NodeDiscovery {
 	 */
 	void outlive(Replica ending, Transition transition, long nowNanos) {
 		this.memory = memory().afterIncarnation(ending.report(), transition == Transition.REPAIRED, nowNanos);
+		this.stored = null;
+		if (this.settings.durable() && GroupSummary.of(ending.report()) != null) {
+			recordUsedDirectory();
+		}
 		Replica.Retained copy = (transition.retainsState() && this.settings.continues()) ? ending.retain() : null;
 		if (copy != null) {
 			this.retained = copy;

@@ -20,19 +20,19 @@ public interface NodeDisk {
 	/**
 	 * Open the storage of an incarnation without reading it. No other storage may be
 	 * open.
+	 * @param replacing whether the incarnation's first state is to replace that of any
+	 * owner
 	 * @throws StorageException if the directory belongs to another replica
 	 */
-	Storage open(StorageIdentity identity);
+	Storage open(StorageIdentity identity, boolean replacing);
 
 	/**
 	 * Close the open storage after its current write, and drop its pending notifications.
 	 */
 	void close();
 
-	/**
-	 * Called after the state in the directory has been discarded.
-	 * @param notice a message for the operator, if the state was moved aside
-	 */
-	void onDiscarded(@Nullable String notice);
+	/** Called after the state in the directory has been discarded. */
+	default void onDiscarded() {
+	}
 
 }

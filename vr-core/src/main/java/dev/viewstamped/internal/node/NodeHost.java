@@ -23,13 +23,6 @@ public interface NodeHost {
 	String address();
 
 	/**
-	 * Use the address that is stored on disk as this process's own address, provided that
-	 * it still leads to this process. Called only with discovery.
-	 * @return whether the given address is now this process's address
-	 */
-	boolean adoptAddress(String address);
-
-	/**
 	 * Use the given member ID on all connections to peers from now on. With
 	 * {@link Node#NO_MEMBER}, connect to no peers.
 	 */

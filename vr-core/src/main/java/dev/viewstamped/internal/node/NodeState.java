@@ -22,13 +22,19 @@ public sealed interface NodeState {
 		new Edge(Created.class,        Running.class,        "is a configured member, or has one on disk"),
 		new Edge(Created.class,        Joining.class,        "has vr.join"),
 		new Edge(Created.class,        Discovering.class,    "uses discovery"),
-		new Edge(Discovering.class,    Joining.class,        "finds a group"),
+		new Edge(Created.class,        Resuming.class,       "uses discovery, and has an intact directory"),
+			new Edge(Created.class,        Fenced.class,         "has a fenced directory"),
+			new Edge(Resuming.class,       Running.class,        "finds no obstacle"),
+			new Edge(Resuming.class,       Joining.class,        "a successor has its log"),
+			new Edge(Resuming.class,       Fenced.class,         "is a copy, or yields"),
+			new Edge(Fenced.class,         Discovering.class,    "REPAIRED"),
+			new Edge(Discovering.class,    Joining.class,        "finds a group"),
 		new Edge(Discovering.class,    Running.class,        "is a founder, or has the best copy"),
 		new Edge(Joining.class,        Running.class,        "gets an ID, or is a founder after all"),
 		new Edge(Joining.class,        Joining.class,        "finds other replicas to ask"),
 		new Edge(Joining.class,        Discovering.class,    "the group is gone"),
 		new Edge(Running.class,        Running.class,        "RELOCATED, READMITTED, RECOVERED, REDIRECTED"),
-		new Edge(Running.class,        Joining.class,        "REMOVED, REDIRECTED"),
+		new Edge(Running.class,        Joining.class,        "REMOVED, REDIRECTED, RENUMBERED"),
 		new Edge(Running.class,        Discovering.class,    "REMOVED, REDIRECTED"),
 		new Edge(Running.class,        Removed.class,        "is no longer listed, and may not join"),
 		new Edge(Running.class,        Suspended.class,      "yields, and is set to continue"),
@@ -111,6 +117,22 @@ public sealed interface NodeState {
 
 	/** The node waits for discovery to find or form a group. */
 	record Discovering(Condition.Discovering condition) implements Outside {
+	}
+
+	/**
+	 * The node has read its directory, and probes the other instances before it resumes.
+	 */
+	record Resuming(Condition.Discovering condition) implements Outside {
+	}
+
+	/** The node's directory must not resume, and only keeps its state for an operator. */
+	record Fenced(Condition.Fenced condition) implements Outside {
+
+		@Override
+		public ReplicaReport report(String address, ReplicaOptions options) {
+			return Outside.super.report(address, options).outOfGroup(Status.STOPPED, 0, this.condition);
+		}
+
 	}
 
 	/** The node is asking a group for a member ID. */

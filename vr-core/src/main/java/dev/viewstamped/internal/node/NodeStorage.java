@@ -1,11 +1,17 @@
 package dev.viewstamped.internal.node;
 
+import java.util.Objects;
 import java.util.function.Function;
 
 import dev.viewstamped.internal.diagnostics.ConditionText;
+import dev.viewstamped.internal.protocol.model.Configuration;
 import dev.viewstamped.internal.protocol.model.GroupLocation;
+import dev.viewstamped.internal.protocol.model.Member;
+import dev.viewstamped.internal.protocol.replica.port.ReplicaOptions;
+import dev.viewstamped.internal.protocol.replica.port.StartOptions;
 import dev.viewstamped.internal.protocol.replica.port.Storage;
 import dev.viewstamped.internal.protocol.replica.port.StoredState;
+import dev.viewstamped.internal.storage.FenceFile;
 import dev.viewstamped.internal.storage.StorageDirectory;
 import dev.viewstamped.internal.storage.StorageException;
 import dev.viewstamped.internal.storage.StorageIdentity;
@@ -22,21 +28,58 @@ public final class NodeStorage {
 
 	private final NodeDisk disk;
 
+	private final @Nullable Configuration renumbered;
+
 	private Storage current = Storage.NONE;
 
 	/**
 	 * Open the storage of the configured member, or else of the member that has last used
 	 * the directory.
-	 * @param memberId the configured member ID, or {@link Node#NO_MEMBER}
+	 * @param memberId the position in the configured members, or {@link Node#NO_MEMBER}
 	 * @throws StorageException if the directory belongs to another replica
 	 */
-	public NodeStorage(String groupName, int memberId, NodeDisk disk) {
+	public NodeStorage(String groupName, int memberId, ReplicaOptions options, NodeDisk disk) {
 		this.groupName = groupName;
 		this.disk = disk;
-		int owner = (memberId != Node.NO_MEMBER) ? memberId : formerMember();
-		if (owner != Node.NO_MEMBER) {
-			open(owner);
+		StorageDirectory directory = disk.directory();
+		if (directory != null && !options.policy().identifiesByDirectory() && fenceFile().read() != null) {
+			throw new StorageException(
+					"The directory %s is fenced. %s".formatted(directory.location(), fenceFile().read()),
+					ConditionText.UNFENCE + ". " + ConditionText.SAVE_DIRECTORY, null);
 		}
+		this.renumbered = (directory != null && memberId != Node.NO_MEMBER) ? findRenumbered(directory, options.start())
+				: null;
+		int owner = (memberId != Node.NO_MEMBER && this.renumbered == null) ? memberId : formerMember();
+		if (owner == Node.NO_MEMBER) {
+			return;
+		}
+		if (directory != null && !isUsed()) {
+			// An earlier process may have got another ID from the group, but no state
+			new StorageIdentity(groupName, owner).clearPreviousState(directory);
+		}
+		open(owner);
+	}
+
+	private static @Nullable Configuration findRenumbered(StorageDirectory directory, StartOptions configured) {
+		StorageIdentity owner = StorageIdentity.peekFormer(directory);
+		if (owner == null || owner.memberId() == configured.memberId()) {
+			return null;
+		}
+		Configuration stored = StorageIdentity.peekMembers(directory);
+		if (stored == null || !stored.contains(owner.memberId())) {
+			return null;
+		}
+		String address = Objects.requireNonNull(configured.configuration().member(configured.memberId())).address();
+		boolean alone = stored.size() == 1 && configured.configuration().size() == 1;
+		return (alone || stored.members().contains(new Member(owner.memberId(), address))) ? stored : null;
+	}
+
+	/**
+	 * Return the stored members if they list this process under another ID than its
+	 * position in the configured ones.
+	 */
+	@Nullable Configuration renumbered() {
+		return this.renumbered;
 	}
 
 	public Storage current() {
@@ -81,7 +124,7 @@ public final class NodeStorage {
 	void open(int memberId) {
 		close();
 		if (this.disk.directory() != null) {
-			this.current = this.disk.open(new StorageIdentity(this.groupName, memberId));
+			this.current = this.disk.open(new StorageIdentity(this.groupName, memberId), false);
 		}
 	}
 
@@ -106,7 +149,7 @@ public final class NodeStorage {
 		StorageDirectory directory = this.disk.directory();
 		if (directory != null) {
 			new StorageIdentity(this.groupName, memberId).clearPreviousState(directory);
-			this.disk.onDiscarded(null);
+			this.disk.onDiscarded();
 		}
 		open(memberId);
 	}
@@ -126,24 +169,26 @@ public final class NodeStorage {
 		StorageDirectory directory = this.disk.directory();
 		if (directory != null) {
 			StorageIdentity.markLost(directory);
-			this.disk.onDiscarded(null);
+			fenceFile().delete();
+			this.disk.onDiscarded();
 		}
 	}
 
 	/**
-	 * Close the open storage, and move its state to a subdirectory for the operator,
-	 * replacing any state that was moved there before.
+	 * Open the storage of a replica with a new ID. What the directory holds remains until
+	 * that replica's state is durable.
 	 */
-	void setAside() {
+	void openReplacing(int memberId) {
 		close();
-		StorageDirectory directory = this.disk.directory();
-		int stored = storedMember();
-		if (directory != null && stored != Node.NO_MEMBER) {
-			StorageIdentity.setAside(directory);
-			this.disk.onDiscarded("The outdated state of member " + stored + " is now in the subdirectory '"
-					+ StorageIdentity.OUTDATED + "' of " + directory.location() + ", which you may delete. "
-					+ ConditionText.SAVE_DIRECTORY);
-		}
+		this.current = this.disk.open(new StorageIdentity(this.groupName, memberId), true);
+	}
+
+	boolean isUsed() {
+		return StorageIdentity.isUsed(Objects.requireNonNull(this.disk.directory()));
+	}
+
+	FenceFile fenceFile() {
+		return new FenceFile(Objects.requireNonNull(this.disk.directory()));
 	}
 
 }

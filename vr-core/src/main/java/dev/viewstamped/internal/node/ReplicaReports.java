@@ -47,8 +47,9 @@ public final class ReplicaReports {
 	 */
 	public static boolean isRepairable(ReplicaReport report) {
 		Condition condition = report.condition();
-		return report.status() == Status.STOPPED && condition != null && (condition.code() == Code.DIVERGED
-				|| condition instanceof Condition.Succeeded || condition instanceof Condition.Yielded);
+		return report.status() == Status.STOPPED && condition != null
+				&& (condition.code() == Code.DIVERGED || condition instanceof Condition.Succeeded
+						|| condition instanceof Condition.Yielded || condition instanceof Condition.Fenced);
 	}
 
 	/**

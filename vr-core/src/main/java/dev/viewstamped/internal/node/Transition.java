@@ -22,6 +22,9 @@ public enum Transition {
 	/** The process founds a new group. The disk is kept until the new state is on it. */
 	RECOVERED  (Disk.KEEP,    Identity.KEEP, "it continues as a new group"),
 
+	/** The position in {@code vr.members} may not be the member ID, so the process asks the group. */
+	RENUMBERED (Disk.DISCARD, Identity.DROP, "the running group numbers its members differently from vr.members"),
+
 	/** An operator discards the state, and the replica recovers it from the others. */
 	REPAIRED   (Disk.DISCARD, Identity.KEEP, "an operator has asked for a repair"),
 
@@ -46,7 +49,9 @@ public enum Transition {
 
 	/**
 	 * Return whether the state is invalidated on disk, and all connections are reopened,
-	 * so that nothing that was meant for this incarnation reaches the next one.
+	 * so that nothing that was meant for this incarnation reaches the next one. With
+	 * discovery, only a repair invalidates the disk. Otherwise its state remains until
+	 * the next incarnation has stored one.
 	 */
 	public boolean discardsState() {
 		return this.disk == Disk.DISCARD;

@@ -49,6 +49,8 @@ public final class DurableStorage implements Storage, AutoCloseable {
 
 	private final StorageIdentity identity;
 
+	private final boolean replacing;
+
 	private final DurableOptions options;
 
 	private final StorageLanes lanes;
@@ -89,8 +91,9 @@ public final class DurableStorage implements Storage, AutoCloseable {
 	private @Nullable Long rewriteNanos;
 
 	private DurableStorage(StorageDirectory directory, StorageIdentity identity, DurableOptions options,
-			StorageLanes lanes, StorageListener listener, DirectoryFormat newest) {
+			StorageLanes lanes, StorageListener listener, DirectoryFormat newest, boolean replacing) {
 		this.directory = directory;
+		this.replacing = replacing;
 		this.identity = identity;
 		this.options = options;
 		this.lanes = lanes;
@@ -120,7 +123,17 @@ public final class DurableStorage implements Storage, AutoCloseable {
 	static DurableStorage open(StorageDirectory directory, StorageIdentity identity, DurableOptions options,
 			StorageLanes lanes, StorageListener listener, DirectoryFormat newest) {
 		identity.check(directory, newest);
-		return new DurableStorage(directory, identity, options, lanes, listener, newest);
+		return new DurableStorage(directory, identity, options, lanes, listener, newest, false);
+	}
+
+	/**
+	 * Open the storage of a replica that starts without state. Whatever the directory
+	 * holds is not read, and remains until the first write replaces it and its owner
+	 * atomically.
+	 */
+	public static DurableStorage openReplacing(StorageDirectory directory, StorageIdentity identity,
+			DurableOptions options, StorageLanes lanes, StorageListener listener) {
+		return new DurableStorage(directory, identity, options, lanes, listener, DirectoryFormat.NEWEST, true);
 	}
 
 	@Override
@@ -150,8 +163,8 @@ public final class DurableStorage implements Storage, AutoCloseable {
 	public @Nullable StoredState readAhead() {
 		if (this.worker == null) {
 			StateLoader.Loaded loaded = new StateLoader(this.context, new CheckpointFiles(this.directory),
-					this.listener::onNotice)
-				.load(this.identity);
+					this.identity, this.listener::onNotice)
+				.load(this.replacing);
 			this.found = loaded.state();
 			this.hasState = this.found != null;
 			this.lost = loaded.lost();

@@ -9,7 +9,6 @@ import java.nio.channels.FileLock;
 import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.AccessMode;
-import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.OpenOption;
@@ -248,19 +247,6 @@ public final class FileDirectory implements StorageDirectory {
 		use(() -> {
 			closeChannel(name);
 			Files.deleteIfExists(this.path.resolve(name));
-		});
-	}
-
-	@Override
-	public void createEmptySubdirectory(String name) throws IOException {
-		use(() -> {
-			Path subdirectory = Files.createDirectories(this.path.resolve(name),
-					OwnerOnly.DIRECTORY.attributes(this.path));
-			try (DirectoryStream<Path> files = Files.newDirectoryStream(subdirectory)) {
-				for (Path file : files) {
-					Files.delete(file);
-				}
-			}
 		});
 	}
 

@@ -24,12 +24,16 @@ final class StateFiles {
 
 	private final CheckpointFiles checkpointFiles;
 
+	/** The owner of every state that is installed. */
+	private final StorageIdentity owner;
+
 	private volatile Superblock superblock;
 
 	private @Nullable Journal journal;
 
 	StateFiles(JournalContext context, SuperblockFile superblockFile, CheckpointFiles checkpointFiles,
-			Superblock superblock, @Nullable Journal journal) {
+			Superblock superblock, @Nullable Journal journal, StorageIdentity owner) {
+		this.owner = owner;
 		this.context = context;
 		this.superblockFile = superblockFile;
 		this.checkpointFiles = checkpointFiles;
@@ -106,8 +110,8 @@ final class StateFiles {
 		}
 		next.sync();
 		directory.syncDirectory();
-		write(new Superblock(this.context.newestFormat().forProtocol(persistentState.protocol()),
-				this.superblock.identity(), Superblock.State.STORED, generation, segment, base, files));
+		write(new Superblock(this.context.newestFormat().forProtocol(persistentState.protocol()), this.owner,
+				Superblock.State.STORED, generation, segment, base, files));
 		next.mark();
 		this.journal = next;
 		return garbage;

@@ -25,6 +25,8 @@ final class StateLoader {
 
 	private final SuperblockFile superblockFile;
 
+	private final StorageIdentity identity;
+
 	private final Consumer<String> messages;
 
 	/**
@@ -39,23 +41,26 @@ final class StateLoader {
 
 	}
 
-	StateLoader(JournalContext context, CheckpointFiles checkpointFiles, Consumer<String> messages) {
+	StateLoader(JournalContext context, CheckpointFiles checkpointFiles, StorageIdentity identity,
+			Consumer<String> messages) {
 		this.context = context;
 		this.directory = context.directory();
 		this.checkpointFiles = checkpointFiles;
 		this.superblockFile = new SuperblockFile(context.directory(), context.newestFormat());
+		this.identity = identity;
 		this.messages = messages;
 	}
 
 	/**
 	 * Read the stored state, and make sure that it is durable.
-	 * @param identity the owner of the directory
+	 * @param replacing whether to leave the stored state unread, because another will
+	 * replace it
 	 * @throws StorageException if an I/O error occurs, in which case no data is lost
 	 */
-	Loaded load(StorageIdentity identity) {
+	Loaded load(boolean replacing) {
 		Writes writes;
 		try {
-			writes = read(identity);
+			writes = read(replacing);
 		}
 		catch (IOException ex) {
 			throw StorageException.unreadable(this.directory, ex);
@@ -68,18 +73,21 @@ final class StateLoader {
 		}
 	}
 
-	private Writes read(StorageIdentity identity) throws IOException {
+	private Writes read(boolean replacing) throws IOException {
 		this.context.spare().open();
 		List<String> names = this.directory.list();
 		Superblock found = this.superblockFile.read();
 		if (found == null) {
-			Superblock created = Superblock.empty(identity);
+			Superblock created = Superblock.empty(this.identity);
 			if (this.superblockFile.exists()) {
 				return () -> lost(created, "No slot of the superblock is readable");
 			}
 			boolean hasLeftoverFiles = names.stream()
 				.anyMatch((name) -> SegmentHeader.segment(name) > 0 || CheckpointFile.isName(name));
 			return () -> hasLeftoverFiles ? lost(created, "The superblock is missing") : create(created, null);
+		}
+		if (replacing) {
+			return () -> new Loaded(files(found, null), null, null);
 		}
 		if (found.state() != Superblock.State.STORED) {
 			return () -> {
@@ -157,7 +165,8 @@ final class StateLoader {
 	}
 
 	private StateFiles files(Superblock superblock, @Nullable Journal journal) {
-		return new StateFiles(this.context, this.superblockFile, this.checkpointFiles, superblock, journal);
+		return new StateFiles(this.context, this.superblockFile, this.checkpointFiles, superblock, journal,
+				this.identity);
 	}
 
 }

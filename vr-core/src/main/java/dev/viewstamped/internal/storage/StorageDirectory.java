@@ -83,20 +83,6 @@ public interface StorageDirectory extends AutoCloseable {
 	void delete(String name) throws IOException;
 
 	/**
-	 * Create a subdirectory, or delete its files if it exists. Files can then be renamed
-	 * to {@code name/file}. The default implementation treats the subdirectory as a mere
-	 * prefix of file names.
-	 * @throws IOException if an I/O error occurs
-	 */
-	default void createEmptySubdirectory(String name) throws IOException {
-		for (String file : list()) {
-			if (file.startsWith(name + "/")) {
-				delete(file);
-			}
-		}
-	}
-
-	/**
 	 * Make the directory entries durable.
 	 * @throws IOException if an I/O error occurs
 	 */

@@ -4,6 +4,8 @@ import java.io.IOException;
 import java.util.List;
 
 import dev.viewstamped.internal.diagnostics.ConditionText;
+import dev.viewstamped.internal.protocol.model.Configuration;
+import dev.viewstamped.internal.protocol.replica.port.StoredState;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,9 +16,6 @@ import org.jspecify.annotations.Nullable;
  * @param memberId the member ID
  */
 public record StorageIdentity(String groupName, int memberId) {
-
-	/** The subdirectory for the state of a member that the group has removed. */
-	public static final String OUTDATED = "outdated";
 
 	private static final int MAX_NAME_LENGTH = 512;
 
@@ -119,33 +118,46 @@ public record StorageIdentity(String groupName, int memberId) {
 							+ "member %s of group '%s'")
 						.formatted(directory.location(), other.memberId, other.groupName, this.memberId,
 								this.groupName),
-					"Set vr.storage.directory to this replica's own directory, or correct vr.group, vr.groups.number and vr.member-id. "
+					"Set vr.storage.directory to this replica's own directory, or correct vr.group, vr.groups.number and the entry of this replica in vr.members. If the directory was used with discovery, set vr.discovery.dns again. "
 							+ ConditionText.SAVE_DIRECTORY,
 					null);
 		}
 	}
 
 	/**
-	 * Move the state to the subdirectory {@value #OUTDATED}, replacing its contents. The
-	 * superblock moves first, because the other files are not trusted without it.
-	 * @param directory the directory, whose storage must be closed
-	 * @throws StorageException if the state cannot be moved
+	 * Return whether a directory has ever held state, even if its owner is unreadable.
 	 */
-	public static void setAside(StorageDirectory directory) {
+	public static boolean isUsed(StorageDirectory directory) {
+		Superblock superblock = read(directory, DirectoryFormat.NEWEST);
 		try {
-			directory.createEmptySubdirectory(OUTDATED);
-			directory.rename(SuperblockFile.FILE, OUTDATED + "/" + SuperblockFile.FILE);
-			directory.syncDirectory();
-			for (String name : directory.list()) {
-				if (holdsState(name)) {
-					directory.rename(name, OUTDATED + "/" + name);
-				}
-			}
-			directory.syncDirectory();
+			return (superblock != null) ? superblock.state() != Superblock.State.EMPTY
+					: directory.list().stream().anyMatch(StorageIdentity::holdsState);
 		}
 		catch (IOException ex) {
-			throw StorageException.unwritable(directory, ex);
+			throw StorageException.unreadable(directory, ex);
 		}
+	}
+
+	/**
+	 * Return the latest members that a directory's journal names, even if it is damaged,
+	 * without loading the state or modifying the directory.
+	 */
+	public static @Nullable Configuration peekMembers(StorageDirectory directory) {
+		Superblock superblock = read(directory, DirectoryFormat.NEWEST);
+		if (superblock == null) {
+			return null;
+		}
+		// Retain no entries, as if a checkpoint covered them all
+		LogReplay replay = new LogReplay(0, Long.MAX_VALUE);
+		try {
+			new JournalScan(directory, superblock.generation(), SyncedMark.read(directory), replay)
+				.read(superblock.firstSegment());
+		}
+		catch (IOException ex) {
+			throw StorageException.unreadable(directory, ex);
+		}
+		StoredState state = replay.state(null);
+		return (state != null) ? state.persistentState().configuration() : null;
 	}
 
 	static boolean holdsState(String name) {

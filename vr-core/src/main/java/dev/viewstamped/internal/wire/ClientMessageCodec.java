@@ -138,7 +138,9 @@ public final class ClientMessageCodec {
 					out.writeString(join.address());
 					out.writeUuid(join.processId());
 					out.writeUuid(join.replaced());
-				}, (in) -> new Join(in.readUuid(), ModelCodec.readAddress(in), in.readUuid(), in.readUuid())),
+					out.writeBoolean(join.newId());
+				}, (in) -> new Join(in.readUuid(), ModelCodec.readAddress(in), in.readUuid(), in.readUuid(),
+						in.readBoolean())),
 				new WireFormat<>(76, OperatorRequest.class, (out, request) -> {
 					out.writeUuid(request.client());
 					out.writeNumber(request.number());

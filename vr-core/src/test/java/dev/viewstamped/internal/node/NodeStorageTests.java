@@ -1,7 +1,5 @@
 package dev.viewstamped.internal.node;
 
-import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
@@ -11,8 +9,8 @@ import java.util.UUID;
 import dev.viewstamped.Viewstamp;
 import dev.viewstamped.internal.protocol.model.Configuration;
 import dev.viewstamped.internal.protocol.model.CrashVector;
-import dev.viewstamped.internal.protocol.model.GroupLocation;
 import dev.viewstamped.internal.protocol.model.GroupAncestry;
+import dev.viewstamped.internal.protocol.model.GroupLocation;
 import dev.viewstamped.internal.protocol.model.Member;
 import dev.viewstamped.internal.protocol.model.Membership;
 import dev.viewstamped.internal.protocol.model.Versions;
@@ -22,6 +20,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 /**
  * Tests for what a former standby finds on disk when it restarts and asks the group for
@@ -78,22 +77,30 @@ class NodeStorageTests {
 	}
 
 	@Test
-	void onlyTheLatestOutdatedStateIsKept() throws IOException {
-		Path outdated = Files.createDirectory(this.path.resolve("outdated"));
-		Path earlier = Files.createFile(outdated.resolve("checkpoint-1-1"));
+	void stateAndOwnerRemainUntilTheReplacementIsStored() {
 		writeStandbyState();
 		TestDisk.use(this.path, (storage, disk) -> {
-			storage.setAside();
-			storage.setAside();
-			storage.openIn(location(GROUP, 0), 2);
-			assertThat(storage.current().readAhead()).isNull();
-			assertThat(storage.current().whyStateLost()).isNull();
+			storage.openReplacing(2);
+			assertThat(storage.current().load()).isNull();
 		});
-		assertThat(earlier).doesNotExist();
-		this.path = outdated;
 		TestDisk.use(this.path, (storage, disk) -> {
-			assertThat(storage.current().readAhead()).isNotNull();
+			assertThat(storage.storedMember()).isEqualTo(1);
+			PersistentState old = Objects.requireNonNull(storage.current().load()).persistentState();
+			storage.openReplacing(2);
+			storage.current().load();
+			storage.current().persist(old);
+			storage.current().flush();
+			disk.awaitStored();
+			assertThat(storage.storedMember()).isEqualTo(2);
 		});
+	}
+
+	@Test
+	void fencedDirectoryIsRefusedWithoutDiscovery() {
+		writeStandbyState();
+		TestDisk.use(this.path, (storage, disk) -> storage.fenceFile().write("It is a copy"));
+		assertThatThrownBy(() -> TestDisk.use(this.path, (storage, disk) -> storage.close()))
+			.hasMessageEndingWith("is fenced. It is a copy");
 	}
 
 	@Test

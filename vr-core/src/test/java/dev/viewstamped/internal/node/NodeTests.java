@@ -160,8 +160,8 @@ class NodeTests {
 				.withPolicy(policy)
 				.withAutopilot(discovers ? new AutopilotOptions(3, 1, 1, "", false, null, null) : null);
 			this.node = new Node(options, memberId, memberId == Node.NO_MEMBER,
-					discovers ? new NodeDiscovery(options, ID) : null, new NodeStorage("test", memberId, this), this,
-					new SettableTime(), new Random(1));
+					discovers ? new NodeDiscovery(options, ID) : null, new NodeStorage("test", memberId, options, this),
+					this, new SettableTime(), new Random(1));
 		}
 
 		Host after(Consumer<Node> input) {
@@ -174,11 +174,6 @@ class NodeTests {
 		@Override
 		public String address() {
 			return "a";
-		}
-
-		@Override
-		public boolean adoptAddress(String address) {
-			return true;
 		}
 
 		@Override
@@ -233,16 +228,12 @@ class NodeTests {
 		}
 
 		@Override
-		public Storage open(StorageIdentity identity) {
+		public Storage open(StorageIdentity identity, boolean replacing) {
 			return Storage.NONE;
 		}
 
 		@Override
 		public void close() {
-		}
-
-		@Override
-		public void onDiscarded(@Nullable String notice) {
 		}
 
 		@Override

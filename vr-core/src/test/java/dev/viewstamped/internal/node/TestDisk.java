@@ -4,6 +4,7 @@ import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
 
+import dev.viewstamped.internal.protocol.replica.Entries;
 import dev.viewstamped.internal.protocol.replica.port.Storage;
 import dev.viewstamped.internal.storage.DurableOptions;
 import dev.viewstamped.internal.storage.DurableStorage;
@@ -36,7 +37,7 @@ public final class TestDisk implements NodeDisk, StorageListener {
 	public static void use(Path path, BiConsumer<NodeStorage, TestDisk> process) {
 		TestDisk disk = new TestDisk(path);
 		try {
-			process.accept(new NodeStorage("test", Node.NO_MEMBER, disk), disk);
+			process.accept(new NodeStorage("test", Node.NO_MEMBER, Entries.options(0), disk), disk);
 		}
 		finally {
 			disk.close();
@@ -54,9 +55,12 @@ public final class TestDisk implements NodeDisk, StorageListener {
 	}
 
 	@Override
-	public Storage open(StorageIdentity identity) {
-		this.open = DurableStorage.open(this.directory, identity, DurableOptions.defaults(),
-				new StorageThreads(new GroupThreads()), this);
+	public Storage open(StorageIdentity identity, boolean replacing) {
+		this.open = replacing
+				? DurableStorage.openReplacing(this.directory, identity, DurableOptions.defaults(),
+						new StorageThreads(new GroupThreads()), this)
+				: DurableStorage.open(this.directory, identity, DurableOptions.defaults(),
+						new StorageThreads(new GroupThreads()), this);
 		return this.open;
 	}
 
@@ -65,10 +69,6 @@ public final class TestDisk implements NodeDisk, StorageListener {
 		if (this.open != null) {
 			this.open.close();
 		}
-	}
-
-	@Override
-	public void onDiscarded(@Nullable String notice) {
 	}
 
 	@Override

@@ -28,6 +28,7 @@ import dev.viewstamped.internal.protocol.discovery.PlatformRules;
 import dev.viewstamped.internal.protocol.discovery.Probe;
 import dev.viewstamped.internal.protocol.discovery.ProbeResult;
 import dev.viewstamped.internal.protocol.discovery.Round;
+import dev.viewstamped.internal.protocol.discovery.StoredReplica;
 import dev.viewstamped.internal.protocol.message.Header;
 import dev.viewstamped.internal.protocol.replica.port.InstanceInventory;
 import dev.viewstamped.internal.protocol.replica.port.PolicySettings;
@@ -128,17 +129,6 @@ final class Discovery {
 	}
 
 	/**
-	 * Adopt the member address that is stored on disk, if it still refers to this
-	 * instance. That needs no lookup, so a durable group can restart while DNS is down.
-	 */
-	boolean adoptAddress(String stored) {
-		if (this.ownAddress.isEmpty() && this.settings.isOwn().test(stored)) {
-			this.ownAddress = stored;
-		}
-		return this.ownAddress.equals(stored);
-	}
-
-	/**
 	 * Start sending and answering probes. Called after the stored state has been loaded.
 	 */
 	void start() {
@@ -154,6 +144,10 @@ final class Discovery {
 	}
 
 	void close() {
+		if (this.policy.durable()) {
+			// The directory is about to be unlocked, and its next process is no duplicate
+			this.started = false;
+		}
 		this.worker.stop();
 		this.probers.shutdownNow().forEach((probe) -> ((Future<?>) probe).cancel(false));
 	}
@@ -172,7 +166,11 @@ final class Discovery {
 		long startedNanos = this.time.monotonicNanos();
 		List<String> answer = this.lookup.addresses();
 		if (this.ownAddress.isEmpty()) {
-			this.ownAddress = answer.stream().sorted().filter(this.settings.isOwn()).findFirst().orElse("");
+			this.ownAddress = ((this.lookup.problem() != null) ? storedAddresses() : answer).stream()
+				.sorted()
+				.filter(this.settings.isOwn())
+				.findFirst()
+				.orElse("");
 		}
 		Set<String> targets = targets(this.lookup.name(), answer);
 		this.transport.setInstallation(this.state.installation());
@@ -180,6 +178,15 @@ final class Discovery {
 		Platform platform = this.settings.platform();
 		return (platform != null && !hasState() && PlatformRules.needsInstances(round))
 				? withAllInstances(round, platform) : round;
+	}
+
+	/**
+	 * Return the addresses with which a durable group of several can resume while DNS is
+	 * down.
+	 */
+	private List<String> storedAddresses() {
+		StoredReplica stored = this.state.stored();
+		return (stored != null && stored.group().voters() > 1) ? stored.group().addresses() : List.of();
 	}
 
 	/**
@@ -337,7 +344,7 @@ final class Discovery {
 	}
 
 	private boolean hasState() {
-		return GroupSummary.of(replica()) != null;
+		return this.state.hasState(replica());
 	}
 
 	private @Nullable ReplicaReport replica() {

@@ -110,6 +110,16 @@ final class Mailbox implements TransportListener, ClientTransportListener, Backl
 	}
 
 	@Override
+	public void onPeerAddress(Member peer) {
+		put(new LoopEvent.AboutPeer((replica) -> replica.onAddress(peer)));
+	}
+
+	@Override
+	public void onRenumbered(String peerAddress) {
+		put((LoopEvent.ForNode) (node) -> node.onRenumbered(peerAddress));
+	}
+
+	@Override
 	public void onSuperseded(String why) {
 		put((LoopEvent.ForNode) (node) -> node.stop(new Condition.ConnectionRefused(Code.SUPERSEDED, why)));
 	}

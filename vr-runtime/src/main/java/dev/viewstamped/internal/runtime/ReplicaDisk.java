@@ -8,8 +8,10 @@ import java.util.function.Supplier;
 import dev.viewstamped.internal.node.NodeDisk;
 import dev.viewstamped.internal.node.NodeStorage;
 import dev.viewstamped.internal.protocol.replica.port.CapturedState;
+import dev.viewstamped.internal.protocol.replica.port.ReplicaOptions;
 import dev.viewstamped.internal.protocol.replica.port.Storage;
 import dev.viewstamped.internal.spi.log.NonBlockingLog;
+import dev.viewstamped.internal.storage.DurableOptions;
 import dev.viewstamped.internal.storage.DurableStorage;
 import dev.viewstamped.internal.storage.StorageDirectory;
 import dev.viewstamped.internal.storage.StorageException;
@@ -57,9 +59,9 @@ final class ReplicaDisk implements NodeDisk {
 	/**
 	 * Create the storage of the node, and unlock the directory if that fails.
 	 */
-	NodeStorage storageOf(int memberId) {
+	NodeStorage storageOf(int memberId, ReplicaOptions options) {
 		try {
-			return new NodeStorage((this.settings != null) ? this.settings.groupName() : "", memberId, this);
+			return new NodeStorage((this.settings != null) ? this.settings.groupName() : "", memberId, options, this);
 		}
 		catch (RuntimeException ex) {
 			unlock();
@@ -73,9 +75,13 @@ final class ReplicaDisk implements NodeDisk {
 	}
 
 	@Override
-	public Storage open(StorageIdentity identity) {
-		DurableStorage opened = DurableStorage.open(Objects.requireNonNull(this.directory), identity,
-				Objects.requireNonNull(this.settings).options(), new StorageThreads(this.threads), new Listener());
+	public Storage open(StorageIdentity identity, boolean replacing) {
+		StorageDirectory locked = Objects.requireNonNull(this.directory);
+		DurableOptions options = Objects.requireNonNull(this.settings).options();
+		StorageThreads lanes = new StorageThreads(this.threads);
+		DurableStorage opened = replacing
+				? DurableStorage.openReplacing(locked, identity, options, lanes, new Listener())
+				: DurableStorage.open(locked, identity, options, lanes, new Listener());
 		this.durable = opened;
 		return opened;
 	}
@@ -85,13 +91,6 @@ final class ReplicaDisk implements NodeDisk {
 		Objects.requireNonNull(this.durable).close();
 		this.durable = null;
 		this.mailbox.removeIf((event) -> event instanceof LoopEvent.Stored || event instanceof LoopEvent.StorageFailed);
-	}
-
-	@Override
-	public void onDiscarded(@Nullable String notice) {
-		if (notice != null) {
-			logger.info(notice);
-		}
 	}
 
 	/**

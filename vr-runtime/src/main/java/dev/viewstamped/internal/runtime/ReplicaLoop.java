@@ -134,9 +134,8 @@ final class ReplicaLoop implements EventLoop.Handler, NodeHost {
 			return "This replica has not joined group '" + this.publisher.group() + "' yet. "
 					+ new Diagnosis(it.condition()).describe(false).message();
 		}
-		return (this.node.state() instanceof NodeState.Discovering) ? "This instance has not found group '"
-				+ this.publisher.group() + "' yet (during startup, send commands from a GroupInitializer)"
-				: "This instance has stopped";
+		return isDiscovering() ? "This instance has not found group '" + this.publisher.group()
+				+ "' yet (during startup, send commands from a GroupInitializer)" : "This instance has stopped";
 	}
 
 	private void proceed() {
@@ -171,7 +170,7 @@ final class ReplicaLoop implements EventLoop.Handler, NodeHost {
 		if (!this.completions.isIdle()) {
 			return 0;
 		}
-		if (this.node.state() instanceof NodeState.Discovering) {
+		if (isDiscovering() || this.node.state() instanceof NodeState.Fenced) {
 			return Long.MAX_VALUE;
 		}
 		return (isRunning() && !this.needsTicks && this.publisher.isHealthy()) ? running().idleNanos() : 0;
@@ -201,7 +200,7 @@ final class ReplicaLoop implements EventLoop.Handler, NodeHost {
 	@Override
 	public void onLongPause(Mailbox mailbox, long nanos) {
 		boolean reconnects = nanos > TransportSettings.LONGEST_PAUSE.toNanos();
-		if (!(this.node.state() instanceof NodeState.Discovering)) {
+		if (!isDiscovering()) {
 			logger.warn(this.publisher.name() + " was paused for at least " + TimeUnit.NANOSECONDS.toMillis(nanos)
 					+ " ms" + (reconnects ? " and is reopening its connections" : "")
 					+ ". If this happens repeatedly, check for long garbage collections, a CPU limit or a stalling machine");
@@ -268,27 +267,28 @@ final class ReplicaLoop implements EventLoop.Handler, NodeHost {
 		return this.node.state() instanceof NodeState.Active;
 	}
 
+	private boolean isDiscovering() {
+		return this.node.state() instanceof NodeState.Discovering || this.node.state() instanceof NodeState.Resuming;
+	}
+
 	private RunningReplica running() {
 		return Objects.requireNonNull(this.running);
 	}
 
 	private void publish() {
+		ReplicaReport report = this.node.report();
+		this.context.transport().setGroup(report.groupId(), report.configuration().epoch() > 0);
 		if (this.joining != null) {
-			this.publisher.publish(this.node.report(), this.joining);
+			this.publisher.publish(report, this.joining);
 		}
 		else {
-			this.publisher.publish(this.node.report(), address());
+			this.publisher.publish(report, address());
 		}
 	}
 
 	@Override
 	public String address() {
 		return this.address.get();
-	}
-
-	@Override
-	public boolean adoptAddress(String stored) {
-		return Objects.requireNonNull(this.discovery).adoptAddress(stored);
 	}
 
 	@Override

@@ -134,11 +134,12 @@ public final class ReplicaRuntime implements NodeRuntime, AutoCloseable {
 		Supplier<String> address = (join != null) ? join.address() : () -> ownAddress(options, addresses);
 
 		this.disk = new ReplicaDisk(settings.storage(), events, threads);
-		this.storage = this.disk.storageOf(memberId);
+		this.storage = this.disk.storageOf(memberId, options);
 		// The rest of this constructor must not throw: the new transport schedules a
 		// periodic task, which nothing would then cancel
 		this.transport = new ReplicaTransport(transportSettings, addresses, events, events.selector(), random,
 				time::monotonicNanos, threads);
+		this.transport.identifyPeersAs(options);
 		ReplicaReport initial = (memberId != TransportSettings.NO_MEMBER) ? ReplicaReports.beforeStart(options)
 				: ReplicaReports.notJoined(address(options), ReplicaReports.NOT_STARTED, options);
 		this.status = new StatusPublisher(new NodeReport(transportSettings.group(), initial, initial.primary(),
@@ -209,6 +210,9 @@ public final class ReplicaRuntime implements NodeRuntime, AutoCloseable {
 			return new RepairResult(false, refusal(report()));
 		}
 		this.mailbox.put((LoopEvent.ForNode) Node::repair);
+		if (replica.condition() instanceof Condition.Fenced) {
+			return new RepairResult(true, "This instance is discarding its state, and will join the running group");
+		}
 		return new RepairResult(true, "Member " + replica.memberId() + " is discarding its state up to op "
 				+ replica.appliedNumber() + " and will recover from the other members");
 	}

@@ -3,10 +3,12 @@ package dev.viewstamped.internal.transport;
 import java.net.URI;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.UUID;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 import dev.viewstamped.internal.protocol.model.Member;
@@ -30,6 +32,13 @@ final class AddressBook {
 	private volatile Self self;
 
 	private volatile String installation = "";
+
+	private volatile Identity.Group group = Identity.Group.NONE;
+
+	/** The configured members as they were at the start. */
+	private volatile List<String> configured = List.of();
+
+	private volatile boolean peersMove;
 
 	private volatile Others others;
 
@@ -58,10 +67,34 @@ final class AddressBook {
 		this.installation = name;
 	}
 
+	void setGroup(Identity.Group group) {
+		this.group = group;
+	}
+
+	void configure(List<String> members, boolean peersMove) {
+		this.configured = (this.settings.memberCount() > 0) ? members : List.of();
+		this.peersMove = peersMove;
+	}
+
+	/** Return whether a peer may turn up at any address, with its directory. */
+	boolean peersMove() {
+		return this.peersMove;
+	}
+
+	/**
+	 * Return whether the configured list has a member's address at another position than
+	 * its ID.
+	 */
+	boolean isRenumbered(Member member) {
+		int id = member.memberId();
+		return id >= 0 && this.configured.contains(member.address()) && !Identity.hasUnknownPort(member.address())
+				&& !(id < this.configured.size() && this.configured.get(id).equals(member.address()));
+	}
+
 	Identity identity() {
 		Self current = this.self;
 		return Identity.of(this.settings, this.addresses, current.memberId(), current.processId(), ownAddress(current),
-				this.installation);
+				this.installation, this.group);
 	}
 
 	void assumeIdentity(int memberId, String address, UUID processId) {
@@ -79,25 +112,32 @@ final class AddressBook {
 
 	/**
 	 * Set the members to connect to.
-	 * @param members the other members; an address is used only if the member is not in
-	 * the initial configuration
+	 * @param members the other members. The configured entry at the position of a
+	 * member's ID overrides its address, unless the list is evidently in another order
 	 * @param former the IDs of members that have left the group
+	 * @return the IDs of the members whose addresses have changed
 	 */
-	void others(List<Member> members, Set<Integer> former) {
+	Set<Integer> others(List<Member> members, Set<Integer> former) {
 		Set<Integer> ids = new TreeSet<>();
 		Map<Integer, String> announced = new TreeMap<>();
 		Map<Integer, String> before = this.others.announced();
+		Member own = new Member(memberId(), Objects.requireNonNullElse(this.self.address(), ""));
+		boolean renumbered = isRenumbered(own) || members.stream().anyMatch(this::isRenumbered);
 		for (Member member : members) {
 			int id = member.memberId();
 			if (id != memberId()) {
 				ids.add(id);
-				if (id >= this.settings.memberCount()
+				if ((renumbered || id >= this.settings.memberCount())
 						&& (member.address().equals(before.get(id)) || isAddress(id, member.address()))) {
 					announced.put(id, member.address());
 				}
 			}
 		}
 		this.others = new Others(ids, announced, Set.copyOf(former));
+		return announced.keySet()
+			.stream()
+			.filter((id) -> before.containsKey(id) && !before.get(id).equals(announced.get(id)))
+			.collect(Collectors.toSet());
 	}
 
 	boolean contains(int memberId) {
@@ -142,14 +182,12 @@ final class AddressBook {
 	}
 
 	private @Nullable URI find(int memberId) {
-		if (memberId < 0) {
-			return null;
-		}
-		if (memberId < this.settings.memberCount()) {
-			List<URI> peers = this.addresses.peers();
-			return (memberId < peers.size()) ? peers.get(memberId) : null;
-		}
 		String announced = this.others.announced().get(memberId);
+		int position = (announced != null) ? this.configured.indexOf(announced) : memberId;
+		if (position >= 0 && position < this.settings.memberCount()) {
+			List<URI> peers = this.addresses.peers();
+			return (position < peers.size()) ? peers.get(position) : null;
+		}
 		return (announced != null) ? this.addresses.base(announced) : null;
 	}
 

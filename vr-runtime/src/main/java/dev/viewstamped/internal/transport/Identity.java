@@ -1,10 +1,12 @@
 package dev.viewstamped.internal.transport;
 
+import java.net.URI;
 import java.util.UUID;
 import java.util.regex.Pattern;
 
 import dev.viewstamped.internal.protocol.codec.ModelCodec;
 import dev.viewstamped.internal.protocol.discovery.Probe;
+import dev.viewstamped.internal.protocol.message.Header;
 import dev.viewstamped.internal.protocol.model.Member;
 import dev.viewstamped.internal.spi.codec.ByteReader;
 import dev.viewstamped.internal.spi.codec.ByteWriter;
@@ -27,9 +29,10 @@ import org.springframework.util.StringUtils;
  * accepts no connections or its address is not known yet
  * @param installation the fully qualified name under which a replica discovers the
  * others, or an empty string
+ * @param joined the group that the replica is in
  */
 record Identity(String group, int memberId, UUID processId, int memberCount, String members, String address,
-		String installation) {
+		String installation, Group joined) {
 
 	private static final String UNKNOWN_PORT = ":0";
 
@@ -44,17 +47,17 @@ record Identity(String group, int memberId, UUID processId, int memberCount, Str
 	private static final int MAX_MEMBERS_BYTES = 1 << 13;
 
 	static Identity of(TransportSettings settings, MemberAddresses addresses, int memberId, UUID processId,
-			String address, String installation) {
+			String address, String installation, Group joined) {
 		String members = (settings.memberCount() > 0) ? addresses.describe() : "";
 		return new Identity(settings.group(), memberId, processId, settings.memberCount(),
 				members.substring(0, Math.min(members.length(), MAX_MEMBERS_BYTES / 4)),
-				(address.length() <= ModelCodec.MAX_ADDRESS_BYTES / 4) ? address : "", installation);
+				(address.length() <= ModelCodec.MAX_ADDRESS_BYTES / 4) ? address : "", installation, joined);
 	}
 
 	static Identity read(ByteReader in) throws MalformedDataException {
 		return new Identity(in.readString(MAX_GROUP_BYTES), in.readNumber(Member.MAX_ID) - 1, in.readUuid(),
 				in.readNumber(Member.MAX_ID), in.readString(MAX_MEMBERS_BYTES), ModelCodec.readAddress(in),
-				in.readString(MAX_GROUP_BYTES));
+				in.readString(MAX_GROUP_BYTES), new Group(in.readUuid(), in.readBoolean()));
 	}
 
 	void write(ByteWriter out) {
@@ -65,6 +68,8 @@ record Identity(String group, int memberId, UUID processId, int memberCount, Str
 		out.writeString(this.members);
 		out.writeString(this.address);
 		out.writeString(this.installation);
+		out.writeUuid(this.joined.id());
+		out.writeBoolean(this.joined.reconfigured());
 	}
 
 	/**
@@ -73,6 +78,26 @@ record Identity(String group, int memberId, UUID processId, int memberCount, Str
 	 */
 	String describe() {
 		return (this.memberId == TransportSettings.NO_MEMBER) ? "a client" : "member " + this.memberId;
+	}
+
+	boolean hasGroup() {
+		return !this.joined.id().equals(Header.NO_GROUP);
+	}
+
+	/** Return the ID, and the address as host:port. */
+	Member member() {
+		return new Member(this.memberId,
+				this.address.contains("://") ? MemberAddresses.hostAndPort(URI.create(this.address)) : this.address);
+	}
+
+	/**
+	 * Return whether this replica's group exists, and explains why another has a
+	 * different list: the members have changed, or only their order has. Such a list can
+	 * be rolled out.
+	 */
+	private boolean overridesListOf(Identity other) {
+		return hasGroup() && (this.joined.reconfigured() || StringUtils.commaDelimitedListToSet(this.members)
+			.equals(StringUtils.commaDelimitedListToSet(other.members)));
 	}
 
 	/**
@@ -91,7 +116,7 @@ record Identity(String group, int memberId, UUID processId, int memberCount, Str
 					"The instance at %s belongs to the installation '%s', but the one at %s to '%s'. They stay apart. If they are meant to be one group, give them the same vr.discovery.dns"
 						.formatted(own.address(), own.installation(), other.address(), other.installation()));
 		}
-		boolean members = hasList(own) && hasList(other);
+		boolean members = hasList(own) && hasList(other) && !own.overridesListOf(other) && !other.overridesListOf(own);
 		if (members && (own.memberCount() != other.memberCount() || listsDiffer(own.members(), other.members()))) {
 			return new Refusal(Refusal.Reason.MEMBER_MISMATCH,
 					StringUtils.capitalize(own.describe()) + " has vr.members=" + own.members() + ", but "
@@ -142,8 +167,15 @@ record Identity(String group, int memberId, UUID processId, int memberCount, Str
 		return !own.equals(other) && !hasUnknownPort(own) && !hasUnknownPort(other);
 	}
 
-	private static boolean hasUnknownPort(String members) {
+	static boolean hasUnknownPort(String members) {
 		return (members + ",").contains(UNKNOWN_PORT + ",");
+	}
+
+	/** The ID of a group, and whether it has left its first epoch. */
+	record Group(UUID id, boolean reconfigured) {
+
+		static final Group NONE = new Group(Header.NO_GROUP, false);
+
 	}
 
 }

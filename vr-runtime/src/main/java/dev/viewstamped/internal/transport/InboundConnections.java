@@ -11,6 +11,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 
 import dev.viewstamped.internal.protocol.message.ClientMessage;
+import dev.viewstamped.internal.protocol.message.Header;
 import dev.viewstamped.internal.protocol.message.Join;
 import dev.viewstamped.internal.protocol.message.LocateGroup;
 import dev.viewstamped.internal.protocol.message.LocatePrimary;
@@ -162,6 +163,9 @@ final class InboundConnections {
 		Identity own = this.context.addressBook().identity();
 		Identity other = introduction.identity();
 		Refusal refusal = Identity.compare(own, other);
+		if (refusal == null && role == ConnectionRole.PEER && other.memberId() >= 0) {
+			refusal = locate(own, introduction);
+		}
 		// A client accepts any member, and learns from the handshake which one it reached
 		if (refusal == null && role.isMember()) {
 			refusal = Identity.compare(introduction.targetAddress(), introduction.expectedMemberId(), own.memberId(),
@@ -193,6 +197,39 @@ final class InboundConnections {
 			case JOINING -> acceptClient(connection, this.fromJoiningReplicas);
 			case PEER -> admitPeer(connection, other);
 		}
+	}
+
+	/**
+	 * Tell the listener what a peer's connection shows about IDs and addresses.
+	 * @return the refusal, if either end has moved
+	 */
+	private @Nullable Refusal locate(Identity own, Introduction introduction) {
+		AddressBook book = this.context.addressBook();
+		Identity other = introduction.identity();
+		Member peer = other.member();
+		boolean expected = introduction.expectedMemberId() == own.memberId();
+		if (!book.peersMove()) {
+			if (other.hasGroup() && !own.hasGroup() && (!expected || book.isRenumbered(peer))
+					&& !peer.address().isEmpty()) {
+				this.listener.onRenumbered(peer.address());
+			}
+			return null;
+		}
+		if (!expected || Header.differ(own.joined().id(), other.joined().id())) {
+			return new Refusal(Refusal.Reason.NOT_THERE, "Expected member " + introduction.expectedMemberId() + " at "
+					+ introduction.targetAddress() + ", but the process there does not run that member");
+		}
+		if (other.hasGroup() && peer.memberId() != own.memberId()) {
+			this.listener.onPeerAddress(peer);
+		}
+		// Accept a member only from the address from which its messages are received, so
+		// that
+		// a copy of its directory cannot displace it
+		String known = book.describeAddress(peer.memberId());
+		boolean same = known.equals(peer.address()) || this.fence.isKnown(peer.memberId(), other.processId());
+		return (book.contains(peer.memberId()) && !same)
+				? new Refusal(Refusal.Reason.NOT_THERE, "Member " + peer.memberId() + " is still known at " + known)
+				: null;
 	}
 
 	private boolean hasCapacityFor(int memberId) {

@@ -44,6 +44,13 @@ final class MemberFence {
 	}
 
 	/**
+	 * Return whether a process is the one that has last responded at a member's address.
+	 */
+	boolean isKnown(int memberId, UUID processId) {
+		return processId.equals(this.known.get(memberId));
+	}
+
+	/**
 	 * Decide whether to admit a process that connects as a member. Does not block.
 	 * @return the reason for refusing the process, or empty if it is admitted
 	 */
@@ -51,7 +58,7 @@ final class MemberFence {
 		if (memberId == this.addressBook.memberId()) {
 			return CompletableFuture.completedFuture(Optional.of(inUse(memberId, this.addressBook.processId())));
 		}
-		if (processId.equals(this.known.get(memberId)) || this.addressBook.address(memberId) == null) {
+		if (isKnown(memberId, processId) || this.addressBook.address(memberId) == null) {
 			return CompletableFuture.completedFuture(Optional.empty());
 		}
 		return this.prober.apply(memberId).handle((identity, failure) -> {

@@ -25,6 +25,8 @@ final class ProbeCodec {
 
 	private static final EnumFormat<Lifecycle> LIFECYCLES = EnumFormat.of(Lifecycle.class);
 
+	private static final EnumFormat<GroupSummary.Activity> ACTIVITIES = EnumFormat.of(GroupSummary.Activity.class);
+
 	private static final int NO_GROUP = 0;
 
 	private static final int IN_GROUP = 1;
@@ -52,8 +54,9 @@ final class ProbeCodec {
 				writer.writeNumber(replica.memberId());
 				writer.writeString(replica.address());
 			});
+			out.writeNumber(group.voters());
 			out.writeBoolean(group.hasQuorum());
-			out.writeBoolean(group.stopped());
+			ACTIVITIES.write(out, group.activity());
 			ModelCodec.write(out, group.logPosition());
 			out.writeList(List.copyOf(group.lifecycles().entrySet()), (writer, stage) -> {
 				writer.writeNumber(stage.getKey());
@@ -88,7 +91,8 @@ final class ProbeCodec {
 				in.readUuid(), ModelCodec.readAncestry(in), in.readNumber(), in.readBoolean(),
 				in.readList(MAX_REPLICAS,
 						(reader) -> new Member(reader.readNumber(Member.MAX_ID), ModelCodec.readAddress(reader))),
-				in.readBoolean(), in.readBoolean(), ModelCodec.readViewstamp(in), readLifecycles(in)));
+				in.readNumber(MAX_REPLICAS), in.readBoolean(), ACTIVITIES.read(in), ModelCodec.readViewstamp(in),
+				readLifecycles(in)));
 	}
 
 	private static Map<Integer, Lifecycle> readLifecycles(ByteReader in) throws MalformedDataException {

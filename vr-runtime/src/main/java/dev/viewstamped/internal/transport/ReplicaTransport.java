@@ -17,6 +17,7 @@ import dev.viewstamped.internal.protocol.message.Message;
 import dev.viewstamped.internal.protocol.message.PeerMessage;
 import dev.viewstamped.internal.protocol.model.Member;
 import dev.viewstamped.internal.protocol.replica.port.Condition;
+import dev.viewstamped.internal.protocol.replica.port.ReplicaOptions;
 import dev.viewstamped.internal.spi.codec.MalformedDataException;
 import dev.viewstamped.internal.thread.GroupThreads;
 import dev.viewstamped.internal.transport.http.SocketExchange;
@@ -119,6 +120,24 @@ public final class ReplicaTransport implements AutoCloseable {
 		this.context.addressBook().setInstallation(name);
 	}
 
+	/**
+	 * Adopt the configured members, and whether peers may change their addresses. Call
+	 * this before the start.
+	 */
+	public void identifyPeersAs(ReplicaOptions options) {
+		this.context.addressBook()
+			.configure(options.start().configuration().members().stream().map(Member::address).toList(),
+					options.policy().identifiesByDirectory());
+	}
+
+	/**
+	 * Name the replica's group in later handshakes.
+	 * @param reconfigured whether the group has left its first epoch
+	 */
+	public void setGroup(UUID groupId, boolean reconfigured) {
+		this.context.addressBook().setGroup(new Identity.Group(groupId, reconfigured));
+	}
+
 	public void start() {
 		this.inbound.open();
 		this.connectors.start();
@@ -152,9 +171,10 @@ public final class ReplicaTransport implements AutoCloseable {
 	 * their connections are lost, they are retried only rarely
 	 */
 	public void setPeers(List<Member> others, Set<Integer> former) {
-		this.context.addressBook().others(others, former);
+		Set<Integer> moved = this.context.addressBook().others(others, former);
 		this.fence.forgetOthers();
 		this.connectors.reconcile();
+		moved.forEach((id) -> this.connectors.of(id).ifPresent((it) -> it.reconnect("the member has moved")));
 	}
 
 	/**

@@ -50,6 +50,17 @@ public interface TransportListener {
 	default void onUnknownPeer(Member unknownPeer) {
 	}
 
+	/** Called when a replica that may have moved connects, with its present address. */
+	default void onPeerAddress(Member peer) {
+	}
+
+	/**
+	 * Called while this replica has no group, when a replica connects whose group does
+	 * not number its members by their positions in the configured list.
+	 */
+	default void onRenumbered(String peerAddress) {
+	}
+
 	/**
 	 * Called when a newer process has replaced this one as the member.
 	 * @param reason a description of the problem and its remedy

@@ -49,7 +49,8 @@ public class DiagnosisTests {
 				new Condition.Superseded(0), new Condition.OtherGroup(id, 1, id), new Condition.OtherKind(true),
 				new Condition.BootstrapRefused(List.of(0), null), new Condition.BootstrapRefused(List.of(0), "damaged"),
 				new Condition.Discovering(true, Condition.Discovering.Reason.REFUSED, List.of("a")),
-				new Condition.Discovering(false, Condition.Discovering.Reason.MOVED, List.of("a")));
+				new Condition.Discovering(false, Condition.Discovering.Reason.OTHER_GROUP, List.of("a")),
+				new Condition.Fenced("A copy"));
 		assertThat(conditions).map(new ConditionText(true, OperatorCommands.GENERIC)::of)
 			.allMatch((text) -> text.contains(ConditionText.SAVE_DIRECTORY));
 	}
@@ -207,7 +208,8 @@ public class DiagnosisTests {
 				new Condition.DiskFailed("The disk is full", null), new Condition.UnderReplicated(2, 9, 5, List.of(1)),
 				new Condition.MissingEntries(6, 9, List.of(0)), new Condition.SeveralWitnesses(List.of(1, 2)),
 				new Condition.OtherKind(true), new Condition.OtherKind(false),
-				new Condition.GroupReplaced("The number is taken"), new Condition.GroupFull(3, 16)));
+				new Condition.GroupReplaced("The number is taken"), new Condition.GroupFull(3, 16),
+				new Condition.Fenced("A copy")));
 		Stream.of(Phase.values()).forEach((phase) -> conditions.add(new Condition.Recovering(phase)));
 		Stream.of(Condition.Failed.Activity.values())
 			.forEach((activity) -> conditions.add(new Condition.Failed(activity, 1, new IllegalStateException())));

@@ -4,8 +4,11 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.UUID;
 
 import dev.viewstamped.internal.protocol.model.Member;
+import dev.viewstamped.internal.protocol.replica.Entries;
+import dev.viewstamped.internal.protocol.replica.port.PolicySettings;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterEach;
@@ -171,6 +174,40 @@ class ChangingPeersTests {
 		first.transport.setPeers(List.of(new Member(3, "no address"), new Member(4, "localhost:0")));
 		eventually().untilAsserted(() -> assertThat(first.transport.connections()).extracting(ConnectionReport::problem)
 			.containsExactly("address not known yet", "address not known yet"));
+	}
+
+	@Test
+	void durablePeerIsAcceptedOnlyFromItsGroupAndItsKnownAddress() {
+		TransportNode first = withDirectory(0, TransportNode.GROUP_ID);
+		TransportNode foreign = withDirectory(1, new UUID(8, 8));
+		TransportNode moved = withDirectory(1, TransportNode.GROUP_ID);
+		first.transport.setPeers(List.of(foreign.member()));
+		moved.transport.setPeers(List.of(first.member()));
+		eventually().until(() -> problem(first, 1).contains("does not run that member"));
+		eventually().until(() -> problem(moved, 0).contains("is still known at"));
+		assertThat(first.peerAddresses).containsOnly(moved.member());
+		first.transport.setPeers(List.of(moved.member()));
+		awaitExchange(first, moved);
+		assertThat(moved.superseded).isEmpty();
+	}
+
+	@Test
+	void durablePeerIsAcceptedUnderAnotherNameOfItsAddress() {
+		TransportNode first = withDirectory(0, TransportNode.GROUP_ID);
+		TransportNode second = withDirectory(1, TransportNode.GROUP_ID);
+		first.transport.setPeers(List.of(new Member(1, "127.0.0.1:" + second.port)));
+		second.transport.setPeers(List.of(first.member()));
+		awaitExchange(first, second);
+	}
+
+	private TransportNode withDirectory(int memberId, UUID groupId) {
+		TransportNode node = newcomer(TransportSettings.NO_MEMBER);
+		node.transport.identifyPeersAs(Entries.options(0)
+			.withPolicy(PolicySettings.resolve(PolicySettings.Peers.DISCOVERED, true, PolicySettings.Bootstrap.AUTO,
+					null, null, false, false)));
+		node.transport.setGroup(groupId, false);
+		node.become(memberId);
+		return node;
 	}
 
 	private TransportNode member(int memberId, Ports ports) {

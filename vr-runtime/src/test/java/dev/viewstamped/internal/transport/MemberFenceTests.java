@@ -93,7 +93,8 @@ class MemberFenceTests {
 	}
 
 	private void completeProbe(int probe, UUID processId) {
-		this.probes.get(probe).complete(new Identity("test", 1, processId, 3, this.ports.describe(), "", ""));
+		this.probes.get(probe)
+			.complete(new Identity("test", 1, processId, 3, this.ports.describe(), "", "", Identity.Group.NONE));
 	}
 
 }

@@ -38,8 +38,8 @@ class ProbesTests {
 			new GroupSummary(new UUID(1, 2),
 					GroupAncestry.NONE.succeededBy(new UUID(1, 2), new UUID(3, 4), List.of(),
 							new Succession(new Viewstamp(1, 2, 3), false, 8, true, false)),
-					5, true, List.of(new Member(6, "b:1")), true, false, new Viewstamp(5, 0, 9),
-					Map.of(6, Lifecycle.STOPPING)));
+					5, true, List.of(new Member(6, "b:1")), 1, true, GroupSummary.Activity.RUNNING,
+					new Viewstamp(5, 0, 9), Map.of(6, Lifecycle.STOPPING)));
 
 	private static final Probe PROBE = new Probe("c:1", "shop.production");
 

@@ -58,6 +58,8 @@ class TransportNode implements AutoCloseable {
 
 	final Queue<Member> unknownPeers = new ConcurrentLinkedQueue<>();
 
+	final Queue<Member> peerAddresses = new ConcurrentLinkedQueue<>();
+
 	final Queue<String> superseded = new ConcurrentLinkedQueue<>();
 
 	volatile Runnable onPeerMessage = () -> {
@@ -248,6 +250,11 @@ class TransportNode implements AutoCloseable {
 		@Override
 		public void onUnknownPeer(Member unknownPeer) {
 			TransportNode.this.unknownPeers.add(unknownPeer);
+		}
+
+		@Override
+		public void onPeerAddress(Member peer) {
+			TransportNode.this.peerAddresses.add(peer);
 		}
 
 		@Override

@@ -12,7 +12,6 @@ import dev.viewstamped.internal.protocol.message.HelloResponse;
 import dev.viewstamped.internal.protocol.message.Join;
 import dev.viewstamped.internal.protocol.message.PeerMessage;
 import dev.viewstamped.internal.protocol.message.Ping;
-import dev.viewstamped.internal.protocol.message.Pong;
 import dev.viewstamped.internal.protocol.message.PrepareOk;
 import dev.viewstamped.internal.protocol.message.Propose;
 import dev.viewstamped.internal.protocol.model.Lifecycle;
@@ -236,7 +235,7 @@ class AutopilotLifeTests extends FleetStories {
 	}
 
 	@Test
-	void damagedJournalsOfAllMembersAreRecoveredOnRequest() {
+	void damagedJournalsOfAllMembersPreventANewGroup() {
 		new Fleet(DURABLE, false).run(4, (fleet) -> {
 			Instance stopping = fleet.member(0);
 			stopping.stop();
@@ -251,11 +250,7 @@ class AutopilotLifeTests extends FleetStories {
 			fleet.any().kill();
 			all.stream().filter((it) -> fleet.isFree(it.host())).forEach((it) -> fleet.resumeAt(it.host()));
 			fleet.later(30);
-			expectCondition(fleet.any(), "/actuator/vr/recovery");
-			new FleetOperator(fleet).intervene(0);
-			fleet.settle();
-			UUID successor = fleet.checker().id();
-			expect(fleet.checker().safety().canon(successor).size() > 40, "most commands are kept");
+			expectCondition(fleet.any(), "a new group is refused", "vr.restore.from");
 		});
 	}
 
@@ -269,7 +264,8 @@ class AutopilotLifeTests extends FleetStories {
 			fleet.start();
 			fleet.start();
 			fleet.later(20);
-			expectCondition(survivor, "a new group is refused");
+			expectCondition(survivor, "Waiting for 2 more of 3 members");
+			expect(fleet.groups().size() == 1, "no other group forms");
 		});
 	}
 
@@ -285,7 +281,7 @@ class AutopilotLifeTests extends FleetStories {
 			fleet.later(15);
 			fleet.packets().setFilter(null);
 			fleet.settle();
-			expect(fleet.volume(unheard.host()).hasOutdatedState(), "its state is set aside");
+
 		});
 	}
 
@@ -304,24 +300,6 @@ class AutopilotLifeTests extends FleetStories {
 			fleet.later(15);
 			fleet.packets().setFilter(null);
 			fleet.settle();
-		});
-	}
-
-	@Test
-	void standbyThatWasPromotedWhileItWasDownKeepsItsDisk() {
-		new Fleet(DURABLE, false).run(4, (fleet) -> {
-			fleet.later(2);
-			Instance standby = fleet.member(3);
-			fleet.packets()
-				.setFilter((packet) -> (packet.to() == standby.host() && !(packet.message() instanceof Pong))
-						? Verdict.DROP : Verdict.PASS);
-			Instance stopping = fleet.member(0);
-			stopping.stop();
-			fleet.until("the member has exited", () -> !stopping.isUp());
-			standby.kill();
-			fleet.member(2).kill();
-			fleet.packets().setFilter(null);
-			fleet.until("the former standby completes a quorum", fleet.resumeAt(standby.host())::isReady);
 		});
 	}
 

@@ -39,10 +39,14 @@ public final class AutopilotRun {
 
 	private final Zones zones;
 
+	private final VolumeEvents volumes;
+
+	private final boolean faulty;
+
 	private final List<Instance> ended = new ArrayList<>();
 
 	AutopilotRun(long seed, boolean printing) {
-		this(FleetOptions.fromSeed(seed), printing);
+		this(FleetOptions.fromSeed(seed).inMemory(), printing);
 	}
 
 	AutopilotRun(FleetOptions options, boolean printing) {
@@ -51,6 +55,8 @@ public final class AutopilotRun {
 		this.fleet = new Fleet(options, printing).spreadOver(this.zones);
 		this.template = this.fleet.template();
 		this.operator = new FleetOperator(this.fleet);
+		this.faulty = this.random.nextInt(5) > 0;
+		this.volumes = new VolumeEvents(this.fleet, this.random);
 	}
 
 	/**
@@ -80,14 +86,14 @@ public final class AutopilotRun {
 	 * @return the situations that it has reached
 	 */
 	Set<String> run() {
-		boolean faulty = this.random.nextInt(5) > 0;
+
 		SimulatedArbiter arbiter = this.template.arbiter;
 		PolicySettings settings = DeployedSettings.draw(this.random, this.fleet.options(),
 				(it) -> it.hasArbiter() == (arbiter != null));
 		this.fleet.use(settings);
-		this.template.usesFeatures = settings.continues();
+		this.template.usesFeatures = settings.continues() || settings.durable();
 		this.fleet.run(0, (empty) -> {
-			install(settings, faulty);
+			install(settings);
 			for (int steps = this.random.nextInt(6, 20); steps > 0 && !this.fleet.instances().isEmpty(); steps--) {
 				if (steps == 5 && this.fleet.options().seed() % 3 == 0) {
 					this.fleet.pauseLoad(2);
@@ -95,7 +101,10 @@ public final class AutopilotRun {
 						break;
 					}
 				}
-				if (faulty && this.random.nextInt(100) < 45) {
+				if (this.faulty && settings.durable() && this.random.nextInt(4) == 0) {
+					this.volumes.happen();
+				}
+				else if (this.faulty && this.random.nextInt(100) < 45) {
 					fault(this.random.nextInt(100));
 				}
 				else {
@@ -103,14 +112,14 @@ public final class AutopilotRun {
 				}
 				this.fleet.later(this.random.nextDouble(this.random.nextBoolean() ? 0.4 : 2.5));
 				noteVoters();
-				if (arbiter != null && faulty && this.random.nextInt(4) == 0) {
+				if (arbiter != null && this.faulty && this.random.nextInt(4) == 0) {
 					arbiter.setMode(Mode.values()[this.random.nextInt(Mode.values().length)]);
 				}
 			}
 			if (arbiter != null) {
 				arbiter.setMode(Mode.RELIABLE);
 			}
-			settle(faulty);
+			settle();
 		});
 		return this.fleet.seen();
 	}
@@ -118,14 +127,14 @@ public final class AutopilotRun {
 	/**
 	 * Form the first group as the guide says for each value of {@code vr.bootstrap}.
 	 */
-	private void install(PolicySettings settings, boolean faulty) {
+	private void install(PolicySettings settings) {
 		if (settings.isFirstRollout()) {
 			IntStream.range(0, this.random.nextInt(4)).forEach((index) -> this.fleet.startWithoutLibrary());
 		}
 		if (!settings.mayBootstrap()) {
 			this.template.bootstrap = Bootstrap.AUTO;
 		}
-		form(faulty);
+		form();
 		this.fleet.stopThoseWithoutLibrary();
 		if (!settings.mayBootstrap() && !this.fleet.groups().isEmpty()) {
 			// Roll out the setting, which is only for the time after the first start
@@ -137,10 +146,10 @@ public final class AutopilotRun {
 		}
 	}
 
-	private void form(boolean faulty) {
+	private void form() {
 		boolean small = this.template.minCount() < 3 && this.template.bootstrap == Bootstrap.AUTO
 				&& this.random.nextInt(5) == 0;
-		this.fleet.dns().slowLookups(0, (faulty && this.random.nextInt(3) == 0) ? 3 * SECOND : SECOND / 20);
+		this.fleet.dns().slowLookups(0, (this.faulty && this.random.nextInt(3) == 0) ? 3 * SECOND : SECOND / 20);
 		if (this.random.nextInt(4) == 0) {
 			this.fleet.note("SLOW_PROBES");
 			this.fleet.slowProbes(0, this.random.nextLong(SECOND, 8 * SECOND));
@@ -149,7 +158,7 @@ public final class AutopilotRun {
 				this.template.members + this.random.nextInt(4)); count > 0; count--) {
 			start();
 		}
-		if (faulty && this.random.nextInt(3) == 0) {
+		if (this.faulty && this.random.nextInt(3) == 0) {
 			this.fleet.note("FAULTS_DURING_FORMATION");
 			disturbPackets();
 			this.fleet.dns().staleAnswers(this.random.nextLong(3 * SECOND));
@@ -163,11 +172,11 @@ public final class AutopilotRun {
 		}
 		else {
 			this.fleet.until("the group is formed", this.fleet::isSettled);
-			if (faulty && this.random.nextBoolean()) {
+			if (this.faulty && this.random.nextBoolean()) {
 				disturbPackets();
 			}
 		}
-		if (!faulty || this.random.nextBoolean()) {
+		if (!this.faulty || this.random.nextBoolean()) {
 			this.fleet.slowProbes(0, SECOND / 100);
 		}
 		this.fleet.load(this.random.nextDouble(1, 8));
@@ -338,6 +347,11 @@ public final class AutopilotRun {
 	}
 
 	private void stop(Instance instance) {
+		if (this.fleet.options().durable() && !this.faulty && this.template.members > 1
+				&& !this.fleet.checker().toleratesStopOf(instance)) {
+			// A durable group does not shrink, so this stop would be an outage
+			return;
+		}
 		if (instance.isUp() && !instance.isStopping()
 				&& this.fleet.instances()
 					.stream()
@@ -365,7 +379,8 @@ public final class AutopilotRun {
 		boolean restart = this.random.nextInt(4) > 0;
 		boolean damage = restart && this.fleet.options().durable() && this.random.nextInt(4) > 0;
 		for (Instance victim : this.fleet.instances()) {
-			if (damage && victim.memberId() >= 0 && victim.replica().inside().commitNumber() > 3) {
+			if (damage && victim.memberId() >= 0 && victim.volume().machine().hasState()
+					&& victim.replica().inside().commitNumber() > 3) {
 				this.fleet.note("DAMAGED_DISK");
 				victim.damageJournal();
 			}
@@ -385,7 +400,7 @@ public final class AutopilotRun {
 		}
 	}
 
-	private void settle(boolean faulty) {
+	private void settle() {
 		this.fleet.heal();
 		this.fleet.dns().repair();
 		this.fleet.dns().slowLookups(0, SECOND / 20);
@@ -402,14 +417,17 @@ public final class AutopilotRun {
 		this.fleet.later(2);
 		this.fleet.until("the drains have ended",
 				() -> this.fleet.instances().stream().noneMatch(Instance::isStopping));
+		if (this.fleet.options().durable() && this.random.nextInt(8) > 0) {
+			this.volumes.bringBackVoters();
+		}
 		new ServiceRule(this.fleet).awaitService();
 		this.fleet.note((this.fleet.instances().size() < 3) ? "ENDS_WITH_FEW" : "ENDS_WITH_MANY");
 		this.fleet.settle();
-		if (!faulty) {
+		if (!this.faulty) {
 			this.fleet.checkSeamless();
 		}
 		if (this.zones != Zones.UNKNOWN && this.fleet.instances().size() >= this.template.members
-				&& this.random.nextInt(3) == 0) {
+				&& this.random.nextInt(this.fleet.options().durable() ? 12 : 3) == 0) {
 			checkSpread();
 		}
 	}

@@ -37,9 +37,8 @@ class AutopilotSimulatorTests {
 	private static final List<String> SITUATIONS = List.of("TOO_FEW", "STOPPING", "NEWER_RELEASE", "SILENT_MEMBER",
 			"SILENT_STANDBY", "STOPPED_STANDBY", "ONE_VOTER", "TWO_VOTERS", "ADDRESS_REUSED", "REJOINED", "NOT_READY",
 			"SPREAD", "BROKEN_RELEASE", "SLOW_PROBES", "FAULTS_DURING_FORMATION", "OTHER_INSTALLATION", "ALL_STOPPED",
-			"DAMAGED_DISK", "CONTINUED", "RECOVERED_BY_OPERATOR", "POD_WITHOUT_PROCESS", "YIELDED", "ENDS_WITH_FEW",
-			"PEERS_PLATFORM", "BOOTSTRAP_NEVER", "BOOTSTRAP_FIRST_ROLLOUT", "ON_STATE_LOSS_CONTINUE_WITH_PROOF",
-			"MIN_INSTANCES_1");
+			"CONTINUED", "RECOVERED_BY_OPERATOR", "POD_WITHOUT_PROCESS", "YIELDED", "ENDS_WITH_FEW", "PEERS_PLATFORM",
+			"BOOTSTRAP_NEVER", "BOOTSTRAP_FIRST_ROLLOUT", "ON_STATE_LOSS_CONTINUE_WITH_PROOF", "MIN_INSTANCES_1");
 
 	@Test
 	@DisabledIfSystemProperty(named = "seed", matches = ".+")
@@ -81,7 +80,7 @@ class AutopilotSimulatorTests {
 	@EnabledIfSystemProperty(named = "test", matches = ".*Autopilot.*")
 	void oneRun() {
 		long seed = Long.getLong("seed");
-		System.out.println(FleetOptions.fromSeed(seed));
+		System.out.println(FleetOptions.fromSeed(seed).inMemory());
 		System.out.println(new AutopilotRun(seed, true).run());
 	}
 

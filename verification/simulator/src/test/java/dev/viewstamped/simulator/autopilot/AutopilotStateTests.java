@@ -115,23 +115,6 @@ class AutopilotStateTests extends DefaultSettingsStories {
 		});
 	}
 
-	@Test
-	void diskAtAnotherAddressIsKeptUntilItsGroupHasAQuorum() {
-		new Fleet(DURABLE, false).run(3, (fleet) -> {
-			fleet.settle();
-			Instance down = fleet.member(1);
-			Instance moving = fleet.member(2);
-			List.of(down, moving).forEach(Instance::kill);
-			fleet.later(3);
-			fleet.moveVolume(moving.host(), 9);
-			Instance moved = fleet.resumeAt(9);
-			fleet.later(30);
-			expect(moved.state() instanceof NodeState.Discovering, "it does not join");
-			fleet.resumeAt(down.host());
-			fleet.settle();
-		});
-	}
-
 	private List<Instance> suspendSecondGroup() {
 		List<Instance> younger = formSecondGroup(this.fleet.member(0));
 		this.fleet.heal();

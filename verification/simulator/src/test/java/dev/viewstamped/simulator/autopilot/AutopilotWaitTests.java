@@ -49,10 +49,18 @@ class AutopilotWaitTests extends DefaultSettingsStories {
 
 	@Test
 	void guideListsTheExceptionsOfTheCheck() throws IOException {
-		String guide = Files.readString(SourceTree.ROOT.resolve("docs/operations/discovery.md"));
-		String section = guide.split("## When a group waits")[1].split("\n## ")[0];
+		assertListed("discovery.md", "When a group waits", ServiceRule.Wait.SILENT_REPLICA, ServiceRule.Wait.TWO_GROUPS,
+				ServiceRule.Wait.REPLACED_GROUP, ServiceRule.Wait.SETTINGS);
+		assertListed("volumes.md", "When an operator is needed", ServiceRule.Wait.MISSING_DIRECTORIES,
+				ServiceRule.Wait.COPY, ServiceRule.Wait.TWO_GROUPS, ServiceRule.Wait.SETTINGS);
+		assertThat(ServiceRule.Wait.values()).hasSize(6);
+	}
+
+	private static void assertListed(String page, String heading, ServiceRule.Wait... exceptions) throws IOException {
+		String guide = Files.readString(SourceTree.ROOT.resolve("docs/operations/" + page));
+		String section = guide.split("## " + heading)[1].split("\n## ")[0];
 		assertThat(Pattern.compile("(?m)^\\| \\*\\*(.+?)\\*\\*").matcher(section).results().map((row) -> row.group(1)))
-			.containsExactlyElementsOf(Stream.of(ServiceRule.Wait.values()).map(ServiceRule.Wait::label).toList());
+			.containsExactlyElementsOf(Stream.of(exceptions).map(ServiceRule.Wait::label).toList());
 	}
 
 	@Test
@@ -177,7 +185,8 @@ class AutopilotWaitTests extends DefaultSettingsStories {
 
 	@Test
 	void leavingStandbyThatRestartsFromItsDiskJoinsAgain() {
-		new Fleet(DURABLE, false).run(3, (fleet) -> {
+		new Fleet(DURABLE, false).run(4, (fleet) -> {
+			fleet.later(2);
 			Instance member = fleet.member(2);
 			fleet.packets()
 				.setFilter((packet) -> (packet.to() == member.host() && !(packet.message() instanceof Pong))

@@ -16,7 +16,8 @@ import static dev.viewstamped.simulator.autopilot.FleetOptions.SECOND;
 /**
  * The platform that runs a {@link Fleet} as a Kubernetes Deployment would. A pod is in
  * DNS before its process starts, a process restarts in its pod, and the address vanishes
- * with the pod.
+ * with the pod. In durable mode, the replacement of an evicted or stopped pod gets its
+ * volume, at a new address. All other new pods get empty ones.
  */
 final class Deployment {
 
@@ -56,7 +57,7 @@ final class Deployment {
 
 	void evict(Instance instance) {
 		if (delete(instance.host())) {
-			create();
+			replace(List.of(instance.host()));
 		}
 	}
 
@@ -72,6 +73,9 @@ final class Deployment {
 		boolean wanted = this.pods.remove(Integer.valueOf(instance.host()));
 		this.fleet.dns().pin(instance.host());
 		instance.kill();
+		if (this.fleet.options().durable()) {
+			instance.volume().machine().loseDisk();
+		}
 		after(FAULT_SECONDS, () -> {
 			this.fleet.dns().unpin(instance.host());
 			if (wanted) {
@@ -135,14 +139,17 @@ final class Deployment {
 	/**
 	 * Delete all pods, and create as many.
 	 * @param cutShort whether the time of the old ones ends just as a replacement has
-	 * fetched the state
+	 * fetched the state. In durable mode, they lose power at once
 	 */
 	void replaceAll(boolean cutShort) {
 		List<Instance> old = this.fleet.instances();
 		List<Integer> hosts = List.copyOf(this.pods);
 		hosts.forEach(this::delete);
-		hosts.forEach((host) -> create());
-		if (cutShort) {
+		replace(hosts);
+		if (cutShort && this.fleet.options().durable()) {
+			old.forEach(Instance::kill);
+		}
+		else if (cutShort) {
 			poll(0.001,
 					() -> old.stream().noneMatch(Instance::isUp)
 							|| this.fleet.instances().stream().anyMatch((it) -> it.hasState() && !old.contains(it)),
@@ -160,8 +167,23 @@ final class Deployment {
 		}
 	}
 
+	private void replace(List<Integer> deleted) {
+		if (!this.fleet.options().durable()) {
+			deleted.forEach((host) -> create());
+			return;
+		}
+		this.pending++;
+		when(() -> deleted.stream().allMatch(this.fleet::isFree), () -> {
+			this.pending--;
+			deleted.stream().map(this.fleet::detach).toList().forEach((volume) -> this.fleet.attach(volume, create()));
+		});
+	}
+
 	private int create() {
 		int host = this.fleet.createPod();
+		if (this.fleet.options().durable()) {
+			this.fleet.detach(host);
+		}
 		this.pods.add(host);
 		boot(host);
 		return host;
@@ -170,7 +192,7 @@ final class Deployment {
 	private void boot(int host) {
 		after(BOOT_SECONDS, () -> {
 			if (this.pods.contains(host) && this.fleet.isFree(host)) {
-				this.fleet.startAt(host);
+				this.fleet.resumeAt(host);
 			}
 		});
 	}

@@ -19,8 +19,11 @@ import java.util.stream.Stream;
 import dev.viewstamped.GroupCondition.Code;
 import dev.viewstamped.ReadOptions.Consistency;
 import dev.viewstamped.internal.node.NodeDiscovery;
+import dev.viewstamped.internal.protocol.discovery.Action;
 import dev.viewstamped.internal.protocol.discovery.Probe;
+import dev.viewstamped.internal.protocol.message.Header;
 import dev.viewstamped.internal.protocol.message.Message;
+import dev.viewstamped.internal.protocol.model.Configuration;
 import dev.viewstamped.internal.protocol.model.Member;
 import dev.viewstamped.internal.protocol.model.Membership;
 import dev.viewstamped.internal.protocol.replica.Replica;
@@ -144,9 +147,9 @@ final class Fleet {
 			steps.accept(this);
 		}
 		catch (AssertionError | RuntimeException ex) {
-			throw new SimulationFailure(
-					this.options.seed(), "-Psimulate -Dtest="
-							+ ((this.template.arbiter != null) ? "Arbiter" : "Autopilot") + "SimulatorTests",
+			throw new SimulationFailure(this.options.seed(),
+					"-Psimulate -Dtest=" + ((this.template.arbiter != null) ? "Arbiter"
+							: this.options.durable() ? "Volume" : "Autopilot") + "SimulatorTests",
 					this.options, this.log, this.time, ex);
 		}
 	}
@@ -187,7 +190,7 @@ final class Fleet {
 		return this.apiServers.computeIfAbsent(installation, (name) -> new ApiServer(this, name));
 	}
 
-	private int nextHost() {
+	int nextHost() {
 		do {
 			this.lastHost = (this.lastHost + 1) % HOSTS;
 		}
@@ -235,6 +238,18 @@ final class Fleet {
 	Instance startReady() {
 		Instance instance = start();
 		until("the new instance is ready", instance::isReady);
+		return instance;
+	}
+
+	/**
+	 * Form a group of one that is not provisional, as an instance without discovery does.
+	 */
+	Instance startSingle() {
+		Instance instance = start();
+		instance.process()
+			.command((node) -> node
+				.follow(new Action.Form(new Configuration(0, List.of(new Member(0, instance.address()))), 0, false)));
+		until("it serves", instance::isReady);
 		return instance;
 	}
 
@@ -396,14 +411,21 @@ final class Fleet {
 		for (Instance from : this.everyone) {
 			for (int memberId : List.copyOf(from.process().peers())) {
 				Instance to = connect(from, Objects.requireNonNull(from.process().peer(memberId)));
-				if (from.memberId() >= 0 && to != null && to.memberId() == memberId
-						&& to.process().peer(from.memberId()) == null) {
+				if (from.memberId() < 0 || to == null || to.memberId() != memberId || !acceptsGroup(from, to)) {
+					continue;
+				}
+				if (this.options.durable() && !from.groupId().equals(Header.NO_GROUP)
+						&& !from.address().equals(to.process().peer(from.memberId()))) {
+					Member peer = new Member(from.memberId(), from.address());
+					to.replica().input((it) -> it.onAddress(peer));
+				}
+				if (to.process().peer(from.memberId()) == null) {
 					this.events.after(0, () -> to.process()
 						.input((it) -> it.onUnknownPeer(new Member(from.memberId(), from.address()))));
 				}
 			}
 		}
-		this.events.after(2 * SECOND, this::reportUnknownPeers);
+		this.events.after(this.options.durable() ? SECOND / 2 : 2 * SECOND, this::reportUnknownPeers);
 	}
 
 	/**
@@ -428,8 +450,8 @@ final class Fleet {
 	@Nullable Instance receiver(Instance from, int memberId) {
 		Instance found = null;
 		for (Instance other : this.everyone) {
-			if (other.memberId() == memberId && accepts(from, other)
-					&& from.address().equals(other.process().peer(from.memberId()))
+			if (other.memberId() == memberId && accepts(from, other) && acceptsGroup(from, other)
+					&& acceptsAddress(from, other) && from.address().equals(other.process().peer(from.memberId()))
 					&& (found == null || other.address().equals(from.process().peer(memberId)))) {
 				found = other;
 			}
@@ -448,6 +470,21 @@ final class Fleet {
 	private static boolean accepts(Instance one, Instance other) {
 		return one.isBehindProxy() == other.isBehindProxy()
 				&& !Probe.differ(one.prober().discovery().installation(), other.prober().discovery().installation());
+	}
+
+	/** In every other run, the connections of a group outlast its forced recovery. */
+	private boolean acceptsGroup(Instance one, Instance other) {
+		return !this.options.durable() || !Header.differ(one.groupId(), other.groupId())
+				|| (this.options.seed() % 2 == 0 && (succeeds(one, other) || succeeds(other, one)));
+	}
+
+	private static boolean succeeds(Instance one, Instance other) {
+		return one.replica().inside().membership().ancestry().predecessors().contains(other.groupId());
+	}
+
+	private boolean acceptsAddress(Instance sender, Instance receiver) {
+		String known = sender.process().peer(receiver.memberId());
+		return !this.options.durable() || known == null || known.equals(receiver.address());
 	}
 
 	void send(Instance from, Instance to, Message message, Runnable delivery) {
@@ -588,8 +625,51 @@ final class Fleet {
 		}
 	}
 
-	void moveVolume(int from, int to) {
-		this.volumes.put(to, Objects.requireNonNull(this.volumes.remove(from)));
+	/** Move a volume that no process uses to a host, whose own volume takes its place. */
+	void attach(Volume volume, int host) {
+		int from = this.volumes.keySet()
+			.stream()
+			.filter((it) -> this.volumes.get(it) == volume)
+			.findFirst()
+			.orElseThrow();
+		check(isFree(from) && isFree(host), "STORY", "a process uses host %d or %d", from, host);
+		if (from != host) {
+			this.log.note("the volume at host " + from + " moves to host " + host);
+			note("DIRECTORY_MOVED");
+		}
+		this.volumes.put(from, volume(host));
+		this.volumes.put(host, volume);
+	}
+
+	Instance resumeAt(int host, Volume volume) {
+		attach(volume, host);
+		return resumeAt(host);
+	}
+
+	/** Start an instance with a volume at the next free address. */
+	Instance resume(Volume volume) {
+		return resumeAt(nextHost(), volume);
+	}
+
+	/** Return a snapshot of an instance's volume. */
+	Volume copyVolumeOf(Instance original) {
+		Volume copy = volume(HOSTS + nextNumber());
+		copy.machine().copyDiskOf(original.volume().machine());
+		return copy;
+	}
+
+	/**
+	 * Take the volume off a host without a process, so that a start there cannot erase
+	 * it.
+	 */
+	Volume detach(int host) {
+		Volume volume = volume(host);
+		this.volumes.put(HOSTS + nextNumber(), this.volumes.remove(host));
+		return volume;
+	}
+
+	List<Volume> unusedVolumes() {
+		return this.volumes.keySet().stream().sorted().filter(this::isFree).map(this::volume).toList();
 	}
 
 	Volume volume(int host) {

@@ -1,6 +1,8 @@
 package dev.viewstamped.simulator.autopilot;
 
+import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 
@@ -50,9 +52,16 @@ final class FleetOperator {
 	 */
 	void intervene(int attempt) {
 		List<Instance> instances = this.fleet.instances();
-		if (instances.stream().anyMatch((it) -> it.state() instanceof NodeState.Repairable)) {
+		if (instances.stream()
+			.anyMatch((it) -> it.state() instanceof NodeState.Repairable || it.state() instanceof NodeState.Fenced)) {
 			this.fleet.note("REPAIRED");
 			instances.forEach((it) -> it.process().command(Node::repair));
+		}
+		else if (!unwanted().isEmpty()) {
+			for (Instance instance : unwanted()) {
+				instance.kill();
+				this.fleet.startAt(instance.host());
+			}
 		}
 		else if (attempt < 3) {
 			for (Instance survivor : instances) {
@@ -74,6 +83,22 @@ final class FleetOperator {
 				this.fleet.start();
 			}
 		}
+	}
+
+	/**
+	 * Choose one of several durable groups, and return the instances with the directories
+	 * of the others.
+	 */
+	private List<Instance> unwanted() {
+		List<Instance> holders = this.fleet.instances()
+			.stream()
+			.filter((it) -> this.fleet.options().durable() && it.volume().machine().storedGroup() != null)
+			.sorted(Comparator.comparing((it) -> !it.isReady()))
+			.toList();
+		return holders.stream()
+			.filter((it) -> !Objects.equals(it.volume().machine().storedGroup(),
+					holders.get(0).volume().machine().storedGroup()))
+			.toList();
 	}
 
 	/**

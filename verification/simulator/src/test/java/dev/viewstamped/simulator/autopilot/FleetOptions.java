@@ -49,6 +49,12 @@ record FleetOptions(long seed, int members, long replaceAfterNanos, boolean dura
 				this.checkpointInterval);
 	}
 
+	/** Return the options in durable mode, where some groups have only one voter. */
+	FleetOptions onDisk() {
+		return new FleetOptions(this.seed, (this.seed % 11 == 0) ? 1 : this.members, this.replaceAfterNanos, true,
+				this.leases, this.checkpointInterval);
+	}
+
 	FleetOptions withMembers(int count) {
 		return new FleetOptions(this.seed, count, this.replaceAfterNanos, this.durable, this.leases,
 				this.checkpointInterval);

@@ -17,7 +17,15 @@ abstract class FleetStories {
 
 	static final FleetOptions DURABLE = new FleetOptions(1, 3, 10 * FleetOptions.SECOND, true, false, 10);
 
-	final Fleet fleet = new Fleet(FleetOptions.DEFAULTS, false);
+	final Fleet fleet;
+
+	FleetStories() {
+		this(FleetOptions.DEFAULTS);
+	}
+
+	FleetStories(FleetOptions options) {
+		this.fleet = new Fleet(options, false);
+	}
 
 	Instance restart(Instance instance) {
 		instance.kill();

@@ -80,6 +80,8 @@ final class GroupChecker {
 	/** The membership after the latest entry that any replica has applied. */
 	private @Nullable Membership membership;
 
+	private final Map<Integer, Volume> volumes = new HashMap<>();
+
 	private @Nullable String installation;
 
 	private long appliedNumber;
@@ -113,6 +115,9 @@ final class GroupChecker {
 		this.id = id;
 		this.safety = new StateChecker(fleet.callers().history(),
 				new StateChecker.Limits(FleetOptions.MAX_REQUESTS, FleetOptions.MAX_SESSIONS), Ballast.NONE);
+		if (fleet.options().durable()) {
+			this.safety.epochs().of(id).allowMoves();
+		}
 	}
 
 	UUID id() {
@@ -128,6 +133,9 @@ final class GroupChecker {
 		check(instance.installation().equals(this.installation), "S34-APART", "%s of %s is in a group of %s", instance,
 				instance.installation(), this.installation);
 		check(instance.policy().mayBootstrap() || !replica.isFounder(), "S37-NEVER", "%s forms a group", instance);
+		check(!this.fleet.options().durable() || (replica.inside().incarnation() == 0
+				&& this.volumes.computeIfAbsent(replica.memberId(), (it) -> instance.volume()) == instance.volume()),
+				"S38-ID-FROM-DIRECTORY", "%s takes over an ID without its directory", instance);
 		this.safety.started(replica.memberId(), replica.number(), replica.inside());
 		this.readyNanos.put(replica.memberId(), instance.isEligible() ? this.fleet.nowNanos() : Long.MAX_VALUE);
 		if (this.fleet.groups().size() > 1 && replica.inside().epoch() == 0 && replica.memberId() == 0
@@ -203,8 +211,12 @@ final class GroupChecker {
 		UUID other = yielded.otherGroupId();
 		check(Objects.equals(this.installation, this.fleet.group(other).installation), "S34-APART",
 				"a group of %s yields to another installation", this.installation);
-		check(!GroupAge.isProvisional(other) || GroupAge.formedMillis(other) <= GroupAge.formedMillis(this.id),
-				"S34-OLDER-STAYS", "a group yields to a younger, provisional one");
+		// A durable group is provisional only until its members have changed
+		boolean established = this.fleet.options().durable() && this.fleet.group(other).membership != null
+				&& Objects.requireNonNull(this.fleet.group(other).membership).epoch() > 0;
+		check(!GroupAge.isProvisional(other) || established
+				|| GroupAge.formedMillis(other) <= GroupAge.formedMillis(this.id), "S34-OLDER-STAYS",
+				"a group yields to a younger, provisional one");
 	}
 
 	private Set<Integer> silent() {
@@ -221,10 +233,15 @@ final class GroupChecker {
 
 			check(next.checkedEpoch() >= old.epoch(), "S31-ONE-CHANGE", "%s follows an incomplete change", next);
 			int size = this.fleet.template().members;
-			check(next.configuration().size() <= Math.max(size, old.size()), "S31-SIZE", "%s is too large", next);
+			check(next.configuration().size() <= Math
+				.max(Math.max(size, this.fleet.options().durable() ? this.fleet.options().members() : 0), old.size()),
+					"S31-SIZE", "%s is too large", next);
 			check(next.configuration().size() >= Math.min(size, old.size())
 					|| old.members().stream().anyMatch((it) -> this.stopped.contains(it.memberId())), "S31-SIZE",
 					"%s shrinks although no member stops", old);
+			check(!this.fleet.options().durable() || old.size() < 3
+					|| next.configuration().size() >= Math.min(size, old.size()), "S38-KEEPS-SIZE",
+					"the durable %s shrinks", old);
 		}
 		check(report.appliedNumber() <= this.takenOverNumber, "S30-PREDECESSOR-ENDS",
 				"op %d is committed after a takeover", report.appliedNumber());
@@ -335,16 +352,13 @@ final class GroupChecker {
 
 		this.fleet.continuity().onRecovered(outcome);
 		this.fleet.group(outcome.groupId()).inheritance = new Inheritance(this, own.position(), outcome.complete());
-		List<Entry> unapplied = (own.inside().status() != Status.RECOVERING) ? own.inside().unappliedCommands()
-				: this.fleet.volume(survivor.host()).unappliedCommands();
+		List<Entry> unapplied = own.inside().unappliedCommands();
 		CanonicalLog canon = this.safety.canon(this.id);
 		long lastCommitted = unapplied.isEmpty() ? outcome.lastOpNumber() : unapplied.get(0).opNumber() - 1;
-		if (own.inside().status() != Status.RECOVERING) {
-			// Later entries may differ from those that were committed
-			lastCommitted = Math.min(lastCommitted, own.replica().report().appliedNumber());
-			if (this.fleet.options().durable()) {
-				this.safety.diskLost(own.memberId(), this.fleet.volume(survivor.host()).machine().model().contents());
-			}
+		// Later entries may differ from those that were committed
+		lastCommitted = Math.min(lastCommitted, own.replica().report().appliedNumber());
+		if (this.fleet.options().durable()) {
+			this.safety.diskLost(own.memberId(), this.fleet.volume(survivor.host()).machine().model().contents());
 		}
 
 		List<Applied> kept = new ArrayList<>(canon.upTo(Math.min(lastCommitted, outcome.lastOpNumber())));
@@ -394,7 +408,7 @@ final class GroupChecker {
 				new String(call.reply(), StandardCharsets.UTF_8));
 	}
 
-	private boolean isNeeded(int memberId) {
+	boolean isNeeded(int memberId) {
 		return neededConfigurations().anyMatch((configuration) -> configuration.contains(memberId));
 	}
 
@@ -428,6 +442,32 @@ final class GroupChecker {
 	 */
 	boolean canServe() {
 		return this.membership != null && isWithinTolerance(null);
+	}
+
+	/** Return whether the running instances have the intact directories of a majority. */
+	boolean hasMajorityOfDirectories() {
+		return this.membership != null && neededConfigurations().allMatch((voters) -> voters.members()
+			.stream()
+			.filter((voter) -> this.fleet.instances()
+				.stream()
+				.anyMatch((it) -> it.volume().holds(this, voter.memberId())))
+			.count() >= voters.majority());
+	}
+
+	/**
+	 * Return whether a majority would remain if another instance stopped and kept its
+	 * vote.
+	 */
+	boolean toleratesStopOf(Instance instance) {
+		return neededConfigurations().allMatch((voters) -> voters.members()
+			.stream()
+			.map((it) -> withId(it.memberId()))
+			.filter((it) -> it != null && it != instance && !it.isStopping() && it.isReady())
+			.count() >= voters.majority());
+	}
+
+	boolean isOf(String name) {
+		return name.equals(this.installation);
 	}
 
 	/**

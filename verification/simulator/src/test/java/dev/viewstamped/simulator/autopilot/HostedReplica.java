@@ -1,6 +1,5 @@
 package dev.viewstamped.simulator.autopilot;
 
-import dev.viewstamped.simulator.PolicyCoverage;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
@@ -30,6 +29,8 @@ import dev.viewstamped.internal.protocol.replica.port.Storage;
 import dev.viewstamped.internal.protocol.replica.successor.RecoveryPhase;
 import dev.viewstamped.internal.protocol.state.Snapshot;
 import dev.viewstamped.internal.protocol.state.StateMachine;
+import dev.viewstamped.simulator.PolicyCoverage;
+import dev.viewstamped.simulator.disk.DiskModel;
 import dev.viewstamped.simulator.process.SimulatedNode;
 import dev.viewstamped.simulator.workload.Ballast;
 import dev.viewstamped.simulator.workload.MixedStateMachine;
@@ -54,6 +55,11 @@ final class HostedReplica implements Network, ClientNetwork {
 	private final int number;
 
 	private final boolean founder;
+
+	/** Whether the incarnation has begun as a new standby. */
+	private final boolean admitted;
+
+	private boolean stored;
 
 	private final RecordingStateMachine service;
 
@@ -83,6 +89,7 @@ final class HostedReplica implements Network, ClientNetwork {
 		this.process = instance.process();
 		this.memberId = options.start().memberId();
 		this.founder = options.start().mayBootstrap();
+		this.admitted = options.start().located() != null && !options.start().configuration().contains(this.memberId);
 		this.number = fleet.nextNumber();
 		this.service = new RecordingStateMachine(Ballast.NONE, false, true, random.split());
 		Features features = instance.features();
@@ -111,7 +118,8 @@ final class HostedReplica implements Network, ClientNetwork {
 	 */
 	@Nullable GroupChecker group() {
 		UUID groupId = this.inside.groupId();
-		if (this.up && !groupId.equals(Header.NO_GROUP) && (this.group == null || !this.group.id().equals(groupId))) {
+		if (this.up && !this.instance.runsCopy() && !groupId.equals(Header.NO_GROUP)
+				&& (this.group == null || !this.group.id().equals(groupId))) {
 			if (this.group != null) {
 				this.group.safety().crashed(this.memberId);
 			}
@@ -127,8 +135,7 @@ final class HostedReplica implements Network, ClientNetwork {
 
 	void leave() {
 		if (this.replica.ending() instanceof Ending.Recovered recovered) {
-			HostedReplica survivor = (this.group != null || this.fleet.options().durable()) ? this
-					: this.instance.lastWithState();
+			HostedReplica survivor = (this.group != null) ? this : this.instance.lastWithState();
 			this.fleet.group(recovered.successor().outcome().predecessor())
 				.continueAs(recovered.successor(), this.instance, survivor);
 		}
@@ -181,9 +188,29 @@ final class HostedReplica implements Network, ClientNetwork {
 		this.fleet.log().noteChange(this.last, report);
 		this.last = report;
 		GroupChecker current = group();
+		if (current != null && this.fleet.options().durable()) {
+			checkDirectory(report);
+		}
 		if (current != null) {
 			current.safety().observe(this.memberId, this.number, report, this.service.appliedHistory());
 			current.observe(this.inside, report);
+		}
+	}
+
+	/**
+	 * Check that a new replica stores no log that lacks its admission, and votes only
+	 * once it has stored one.
+	 */
+	private void checkDirectory(ReplicaReport report) {
+		DiskModel disk = this.instance.volume().machine().model();
+		check(!this.admitted || disk.isUsed() || !this.replica.isMember(), "S38-STORED-BEFORE-VOTE",
+				"%s votes before its directory knows its ID", this.instance);
+		if (this.admitted && disk.isUsed() && !this.stored) {
+			this.stored = true;
+			Replica.Retained state = this.replica.retain();
+			check(report.status() == Status.STOPPED
+					|| (state != null && state.log().lastMembership().nextMemberId() > this.memberId), "S38-STATE-KEPT",
+					"%s replaces its directory with a log that lacks its admission", this.instance);
 		}
 	}
 

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.UUID;
 
 import dev.viewstamped.internal.feature.kubernetes.SimulatedPods;
 import dev.viewstamped.internal.node.DrainRule;
@@ -13,6 +14,7 @@ import dev.viewstamped.internal.node.NodeState;
 import dev.viewstamped.internal.node.Transition;
 import dev.viewstamped.internal.protocol.client.ClientNetwork;
 import dev.viewstamped.internal.protocol.message.ClientMessage;
+import dev.viewstamped.internal.protocol.message.Header;
 import dev.viewstamped.internal.protocol.model.Member;
 import dev.viewstamped.internal.protocol.replica.Replica;
 import dev.viewstamped.internal.protocol.replica.port.AutopilotReport;
@@ -26,6 +28,7 @@ import dev.viewstamped.internal.protocol.replica.port.Role;
 import dev.viewstamped.internal.protocol.replica.port.Status;
 import dev.viewstamped.internal.protocol.replica.port.Storage;
 import dev.viewstamped.internal.spi.platform.ReplicaView;
+import dev.viewstamped.internal.storage.FenceFile;
 import dev.viewstamped.simulator.SimulatedTime;
 import dev.viewstamped.simulator.disk.SimulatedMachine;
 import dev.viewstamped.simulator.process.SimulatedNode;
@@ -174,6 +177,9 @@ final class Instance implements SimulatedNode.Environment {
 		if (group() != null) {
 			group().onEntered(report());
 		}
+		if (state instanceof NodeState.Fenced) {
+			this.fleet.note("FENCED");
+		}
 		if (state instanceof NodeState.Discovering) {
 			this.prober.hurry();
 		}
@@ -206,8 +212,13 @@ final class Instance implements SimulatedNode.Environment {
 		AutopilotReport autopilot = report.membership().autopilot();
 		Drain drain = (autopilot != null) ? autopilot.drain() : Drain.RETIRED;
 		this.drainDisturbed |= this.fleet.hasFaults();
-		if (this.drainRule.next(report, (memberId) -> true).kind() == DrainRule.Kind.DONE
-				&& !(hasCalls && drain == Drain.RETIRED)) {
+		DrainRule.Kind step = this.drainRule.next(report, (memberId) -> true).kind();
+		if (step == DrainRule.Kind.TRANSFER_LEADERSHIP) {
+			this.process.input(Replica::transferLeadership);
+		}
+		boolean finishesCalls = hasCalls
+				&& (drain == Drain.RETIRED || (drain == Drain.ON_DISK && report.quorum().hasQuorum()));
+		if (step == DrainRule.Kind.DONE && !finishesCalls) {
 			end((drain == Drain.RETIRED) ? Exit.RETIRED : Exit.WITH_ALL);
 		}
 		else if (this.fleet.nowNanos() - this.stoppingNanos > FleetOptions.DRAIN_TIMEOUT_NANOS) {
@@ -379,6 +390,26 @@ final class Instance implements SimulatedNode.Environment {
 
 	int host() {
 		return this.host;
+	}
+
+	Volume volume() {
+		return this.fleet.volume(this.host);
+	}
+
+	/**
+	 * Return whether the process has a copied directory, of which the checkers know
+	 * nothing.
+	 */
+	boolean runsCopy() {
+		return this.fleet.options().durable() && volume().machine().isCopy();
+	}
+
+	boolean isFenced() {
+		return this.fleet.options().durable() && volume().machine().files().contains(FenceFile.NAME);
+	}
+
+	UUID groupId() {
+		return (this.replica != null) ? this.replica.inside().groupId() : Header.NO_GROUP;
 	}
 
 	@Override

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -26,11 +27,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * Every pair of events on a platform, for one to five instances, and for two and three
- * with an arbiter that is slow, down or loses calls. This takes minutes, so it runs only
- * by name: {@code -Psimulate -Dtest=PairEnumerationTests}. To run a part, add
- * {@code -Dpairs=} with a regular expression for the start of its names, such as
- * {@code 3,EVICTION}. To see the events of one run, give its whole name in
- * {@code -Dpair}.
+ * with an arbiter that is slow, down or loses calls. Those in durable mode have names
+ * that start with {@code DURABLE}. This takes minutes, so it runs only by name:
+ * {@code -Psimulate -Dtest=PairEnumerationTests}. To run a part, add {@code -Dpairs=}
+ * with a regular expression for the start of its names, such as {@code 3,EVICTION}. To
+ * see the events of one run, give its whole name in {@code -Dpair}.
  */
 @Tag("thorough")
 @EnabledIfSystemProperty(named = "test", matches = ".*PairEnumeration.*")
@@ -58,10 +59,21 @@ class PairEnumerationTests {
 				ServiceRule.Wait.summary(count(results.stream().flatMap((result) -> result.situations().stream()))));
 
 		assertThat(String.join("\n", failures)).as("failing runs").isEmpty();
-		if (selected.pattern().isEmpty()) {
-			assertThat(Files.readAllLines(SourceTree.ROOT.resolve("docs/operations/platforms.md"))).containsSequence(
-					new SurvivalTable(results.stream().filter((result) -> result.run().arbiter() == null).toList())
-						.rows());
+		checkTable(results, pairs, false);
+		checkTable(results, pairs, true);
+	}
+
+	/** Compare the documentation's table of a mode, if all of its pairs have run. */
+	private static void checkTable(List<PairRun.Result> results, List<PairRun> selected, boolean durable)
+			throws IOException {
+		Predicate<PairRun> inTable = (run) -> run.arbiter() == null && run.durable() == durable;
+		if (selected.containsAll(pairs().filter(inTable).toList())) {
+			SurvivalTable table = new SurvivalTable(
+					results.stream().filter((result) -> inTable.test(result.run())).toList());
+			List<String> rows = durable ? table.durableRows() : table.rows();
+			assertThat(Files.readAllLines(SourceTree.ROOT.resolve("docs/operations/platforms.md")))
+				.withFailMessage("platforms.md lacks:%n%s", String.join("\n", rows))
+				.containsSequence(rows);
 		}
 	}
 
@@ -80,7 +92,11 @@ class PairEnumerationTests {
 	private static Stream<PairRun> pairs() {
 		return Stream
 			.of(IntStream.rangeClosed(1, MAX_INSTANCES).boxed().flatMap((instances) -> pairs(instances, null)),
-					pairs(2, Mode.SLOW), pairs(2, Mode.DOWN), pairs(2, Mode.LOSSY), pairs(3, Mode.LOSSY))
+					pairs(2, Mode.SLOW), pairs(2, Mode.DOWN), pairs(2, Mode.LOSSY), pairs(3, Mode.LOSSY),
+					IntStream.rangeClosed(1, MAX_INSTANCES)
+						.boxed()
+						.flatMap((instances) -> pairs(instances, null))
+						.map((it) -> new PairRun(it.instances(), it.first(), it.second(), 0, null, true)))
 			.flatMap(Function.identity());
 	}
 
@@ -89,7 +105,7 @@ class PairEnumerationTests {
 			.stream()
 			.flatMap((first) -> PlatformEvent.all(instances, true)
 				.stream()
-				.map((second) -> new PairRun(instances, first, second, 0, arbiter)));
+				.map((second) -> new PairRun(instances, first, second, 0, arbiter, false)));
 	}
 
 	private static Map<String, Long> count(Stream<String> names) {

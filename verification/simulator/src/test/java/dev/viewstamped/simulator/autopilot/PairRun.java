@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.IntStream;
 
 import dev.viewstamped.simulator.SimulationFailure;
 import dev.viewstamped.simulator.autopilot.SimulatedArbiter.Mode;
@@ -19,8 +20,10 @@ import static dev.viewstamped.simulator.check.InvariantViolation.check;
  * @param instances the number of instances at the start
  * @param offsetSeconds the time between the events
  * @param arbiter the arbiter's behaviour from the first event on, if there is one
+ * @param durable whether each pod has a volume
  */
-record PairRun(int instances, PlatformEvent first, PlatformEvent second, double offsetSeconds, @Nullable Mode arbiter) {
+record PairRun(int instances, PlatformEvent first, PlatformEvent second, double offsetSeconds, @Nullable Mode arbiter,
+		boolean durable) {
 
 	/**
 	 * An offset on each side of every timer: the heartbeat (0.1 s), the notice of a stop
@@ -49,11 +52,12 @@ record PairRun(int instances, PlatformEvent first, PlatformEvent second, double 
 	}
 
 	PairRun withOffset(double seconds) {
-		return new PairRun(this.instances, this.first, this.second, seconds, this.arbiter);
+		return new PairRun(this.instances, this.first, this.second, seconds, this.arbiter, this.durable);
 	}
 
 	Result run(boolean printing) {
-		Fleet fleet = new Fleet(new FleetOptions(toString().hashCode(), 3, 10 * SECOND, false, false, 1000), printing);
+		Fleet fleet = new Fleet(new FleetOptions(toString().hashCode(), 3, 10 * SECOND, this.durable, false, 1000),
+				printing);
 		fleet.template().useDefaults();
 		fleet.template().usesFeatures = true;
 		if (this.arbiter != null) {
@@ -61,7 +65,7 @@ record PairRun(int instances, PlatformEvent first, PlatformEvent second, double 
 		}
 		AtomicBoolean apart = new AtomicBoolean();
 		try {
-			fleet.run(this.instances, (settled) -> perform(fleet, apart));
+			fleet.run(this.durable ? 0 : this.instances, (settled) -> perform(fleet, apart));
 			return new Result(this, Outcome.of(fleet), apart.get(), fleet.seen(), null);
 		}
 		catch (SimulationFailure ex) {
@@ -70,6 +74,11 @@ record PairRun(int instances, PlatformEvent first, PlatformEvent second, double 
 	}
 
 	private void perform(Fleet fleet, AtomicBoolean apart) {
+		if (this.durable) {
+			// Grow from one, as the guide says
+			fleet.startSingle();
+			IntStream.range(1, this.instances).forEach((index) -> fleet.start());
+		}
 		fleet.settle();
 		fleet.load(4);
 		fleet.later(1.5);
@@ -92,11 +101,14 @@ record PairRun(int instances, PlatformEvent first, PlatformEvent second, double 
 			}
 		}
 		fleet.settle();
+		check(!this.durable || !fleet.continuity().hasLostWrites() || fleet.seen().contains("OPERATOR_NEEDED")
+				|| fleet.continuity().hasLostState(), "S38-NO-LOSS",
+				"acknowledged writes are lost without an operator");
 	}
 
 	@Override
 	public String toString() {
-		return ((this.arbiter != null) ? this.arbiter + "," : "")
+		return (this.durable ? "DURABLE," : "") + ((this.arbiter != null) ? this.arbiter + "," : "")
 				+ "%s,%s,%s,%s".formatted(this.instances, this.first, this.second, this.offsetSeconds);
 	}
 

@@ -1,6 +1,5 @@
 package dev.viewstamped.simulator.autopilot;
 
-import dev.viewstamped.simulator.PolicyCoverage;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -13,7 +12,6 @@ import java.util.function.Supplier;
 import dev.viewstamped.internal.node.NodeDiscovery;
 import dev.viewstamped.internal.protocol.discovery.Action;
 import dev.viewstamped.internal.protocol.discovery.Decision;
-import dev.viewstamped.internal.protocol.discovery.GroupSummary;
 import dev.viewstamped.internal.protocol.discovery.PlatformRules;
 import dev.viewstamped.internal.protocol.discovery.Probe;
 import dev.viewstamped.internal.protocol.discovery.ProbeResult;
@@ -23,6 +21,7 @@ import dev.viewstamped.internal.protocol.replica.port.BackgroundExecutor;
 import dev.viewstamped.internal.protocol.replica.port.InstanceInventory;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
 import dev.viewstamped.internal.spi.platform.Platform;
+import dev.viewstamped.simulator.PolicyCoverage;
 import dev.viewstamped.simulator.process.SimulatedBackground;
 import org.jspecify.annotations.Nullable;
 
@@ -110,7 +109,7 @@ final class Prober {
 
 	private void completeWithPods(Round round, Consumer<Round> next) {
 		Platform platform = this.instance.pods();
-		if (platform == null || GroupSummary.of(report()) != null || !PlatformRules.needsInstances(round)) {
+		if (platform == null || this.discovery.hasState(report()) || !PlatformRules.needsInstances(round)) {
 			next.accept(round);
 			return;
 		}

@@ -73,6 +73,9 @@ final class ServiceRule {
 	}
 
 	private @Nullable Wait reason(Instance instance) {
+		if (this.fleet.options().durable()) {
+			return durableReason(instance);
+		}
 		if (!this.fleet.template().policy().continues()) {
 			return waitsBySettings() ? Wait.SETTINGS : null;
 		}
@@ -92,6 +95,31 @@ final class ServiceRule {
 		}
 		return (awaitsSilentReplica() && this.fleet.instances().stream().noneMatch(this::mustTakeOver))
 				? Wait.SILENT_REPLICA : null;
+	}
+
+	private @Nullable Wait durableReason(Instance instance) {
+		List<GroupChecker> groups = this.fleet.groups()
+			.stream()
+			.filter((it) -> it.isOf(Template.INSTALLATION))
+			.toList();
+		if (instance.runsCopy()) {
+			return Wait.COPY;
+		}
+		if (groups.isEmpty()) {
+			return cannotForm() ? Wait.SETTINGS : null;
+		}
+		boolean meet = this.fleet.instances()
+			.stream()
+			.map((it) -> it.volume().machine().storedGroup())
+			.filter(Objects::nonNull)
+			.distinct()
+			.count() > 1;
+		boolean fenced = groups.size() > 1
+				&& this.fleet.instances().stream().anyMatch((it) -> it.isFenced() && !it.runsCopy());
+		if (meet || fenced) {
+			return Wait.TWO_GROUPS;
+		}
+		return groups.stream().noneMatch(GroupChecker::hasMajorityOfDirectories) ? Wait.MISSING_DIRECTORIES : null;
 	}
 
 	/**
@@ -176,7 +204,7 @@ final class ServiceRule {
 	}
 
 	/**
-	 * The exceptions. {@code docs/operations/discovery.md} lists the same ones.
+	 * The exceptions. {@code discovery.md} and {@code volumes.md} list the same ones.
 	 */
 	enum Wait {
 
@@ -192,7 +220,16 @@ final class ServiceRule {
 		REPLACED_GROUP("A replaced group"),
 
 		/** The settings forbid the instances to continue, or to form a group. */
-		SETTINGS("Other settings");
+		SETTINGS("Other settings"),
+
+		/**
+		 * In durable mode, the running instances lack the intact directories of a
+		 * majority of the voters.
+		 */
+		MISSING_DIRECTORIES("Missing directories"),
+
+		/** In durable mode, a directory is a copy. */
+		COPY("A copy");
 
 		private final String label;
 

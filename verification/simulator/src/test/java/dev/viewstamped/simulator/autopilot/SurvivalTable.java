@@ -46,6 +46,21 @@ final class SurvivalTable {
 				pair("All stop, and any other event", STOP, EnumSet.allOf(Type.class)));
 	}
 
+	List<String> durableRows() {
+		Set<Type> kept = EnumSet.complementOf(EnumSet.of(Type.LOST_NODE, Type.SCALE_DOWN, Type.ROLLOUT));
+		Set<Type> rollout = EnumSet.of(Type.ROLLOUT);
+		Set<Type> down = EnumSet.of(Type.SCALE_DOWN);
+		return List.of(
+				single("A crash, a move, growth or a network fault",
+						EnumSet.of(Type.CRASH, Type.EVICTION, Type.SCALE_UP, Type.PARTITION, Type.STALE_DNS)),
+				single("All stop or lose power, and start at new addresses", STOP),
+				pair("Any two of the above", kept, kept), single("A rollout onto empty volumes", rollout),
+				pair("That rollout and one of the first two rows", rollout, kept), single("A lost disk", LOST_NODE),
+				pair("A lost disk and one of the first two rows", LOST_NODE, kept),
+				pair("Two lost disks", LOST_NODE, LOST_NODE), single("Scaling down by up to two", down),
+				pair("Scaling down and any other event", down, EnumSet.allOf(Type.class)));
+	}
+
 	/**
 	 * Return the row of one event. Its runs are those in which the second only adds
 	 * instances, much later.

@@ -59,11 +59,11 @@ final class Template {
 	}
 
 	/**
-	 * Use the defaults of discovery in memory mode.
+	 * Use the defaults of discovery.
 	 */
 	void useDefaults() {
 		this.minInstances = null;
-		this.onStateLoss = OnStateLoss.CONTINUE;
+		this.onStateLoss = this.durable ? OnStateLoss.WAIT : OnStateLoss.CONTINUE;
 	}
 
 	void use(PolicySettings settings) {

@@ -1,17 +1,12 @@
 package dev.viewstamped.simulator.autopilot;
 
-import java.util.List;
-import java.util.Objects;
-
-import dev.viewstamped.internal.protocol.model.Entry;
-import dev.viewstamped.internal.storage.StorageIdentity;
 import dev.viewstamped.simulator.disk.DiskContents;
 import dev.viewstamped.simulator.disk.DiskOptions;
 import dev.viewstamped.simulator.disk.SimulatedMachine;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The disk at one address, which outlives the processes there.
+ * A disk, which outlives its processes and can move between addresses.
  */
 final class Volume implements SimulatedMachine.Listener {
 
@@ -22,7 +17,7 @@ final class Volume implements SimulatedMachine.Listener {
 	private @Nullable GroupChecker group;
 
 	Volume(Fleet fleet, int host) {
-		this.machine = new SimulatedMachine("host " + host, DiskOptions.quiet(), fleet.events(), fleet.log(),
+		this.machine = new SimulatedMachine("volume " + host, DiskOptions.quiet(), fleet.events(), fleet.log(),
 				fleet.random().split(), this);
 	}
 
@@ -36,13 +31,6 @@ final class Volume implements SimulatedMachine.Listener {
 		owner.safety().disks().watch(replica.memberId(), this.machine.model());
 	}
 
-	/**
-	 * Return the commands that the log has had after the applied ones.
-	 */
-	List<Entry> unappliedCommands() {
-		return Objects.requireNonNull(this.writer).inside().unappliedCommands();
-	}
-
 	@Override
 	public void onLost(DiskContents contents) {
 		if (this.group != null && this.writer != null) {
@@ -50,8 +38,8 @@ final class Volume implements SimulatedMachine.Listener {
 		}
 	}
 
-	boolean hasOutdatedState() {
-		return this.machine.files().stream().anyMatch((name) -> name.startsWith(StorageIdentity.OUTDATED));
+	boolean holds(GroupChecker owner, int memberId) {
+		return owner.id().equals(this.machine.storedGroup()) && this.machine.storedMember() == memberId;
 	}
 
 }

@@ -38,6 +38,8 @@ public final class GroupEpochs {
 
 	private final Map<Integer, String> addresses = new HashMap<>();
 
+	private boolean membersMove;
+
 	private final Set<Integer> everMembers = new HashSet<>();
 
 	/** The former members that stay as standbys, and so may vote again. */
@@ -185,10 +187,18 @@ public final class GroupEpochs {
 		bind(standby.memberId(), standby.address());
 	}
 
+	/**
+	 * Let IDs change their addresses. The caller must then check that each has one
+	 * directory.
+	 */
+	public void allowMoves() {
+		this.membersMove = true;
+	}
+
 	private void bind(int memberId, String address) {
 		String other = this.addresses.putIfAbsent(memberId, address);
-		check(other == null || other.equals(address), "S12-ID-REUSED", "member %d has two addresses: %s and %s",
-				memberId, other, address);
+		check(other == null || other.equals(address) || this.membersMove, "S12-ID-REUSED",
+				"member %d has two addresses: %s and %s", memberId, other, address);
 	}
 
 	@Override

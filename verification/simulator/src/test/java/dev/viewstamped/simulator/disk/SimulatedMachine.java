@@ -1,13 +1,17 @@
 package dev.viewstamped.simulator.disk;
 
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.Objects;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 
 import dev.viewstamped.internal.protocol.model.Versions;
+import dev.viewstamped.internal.protocol.replica.port.PersistentState;
 import dev.viewstamped.internal.protocol.replica.port.Storage;
 import dev.viewstamped.internal.storage.DurableStorage;
 import dev.viewstamped.internal.storage.StorageException;
@@ -39,7 +43,16 @@ public final class SimulatedMachine {
 
 	private final SimulatedStorage disk;
 
-	private final DiskModel model;
+	private DiskModel model;
+
+	/** The model of the former owner, whose state a crash may yet leave on the disk. */
+	private @Nullable DiskModel replaced;
+
+	/** The member that {@link #model} describes. */
+	private int owner;
+
+	/** Whether the files are a copy of another disk, which no model describes. */
+	private boolean copy;
 
 	private @Nullable SimulatedDirectory directory;
 
@@ -97,38 +110,48 @@ public final class SimulatedMachine {
 	 * @param stored called when a flush is durable
 	 * @param failed called when the disk fails
 	 */
-	public Storage open(StorageIdentity identity, Consumer<Runnable> process, LongConsumer stored,
+	public Storage open(StorageIdentity identity, boolean replacing, Consumer<Runnable> process, LongConsumer stored,
 			Consumer<String> failed) {
 		SimulatedDirectory opened = directory();
+		this.model = modelOfStoredOwner();
+		this.replaced = replacing ? this.model : null;
+		this.model = replacing ? new DiskModel(this.name) : this.model;
+		this.owner = identity.memberId();
+		this.copy &= !replacing;
 		SimulatedLanes threads = new SimulatedLanes(this.events, this.random.split(), this.options.meanNanos(),
 				process);
 		this.directory = opened;
 		this.lanes = threads;
 
-		Supplier<DurableStorage> open = () -> DurableStorage.open(opened, identity, this.options.options(), threads,
-				new StorageListener() {
+		StorageListener notified = new StorageListener() {
 
-					@Override
-					public void stored(long sequence) {
-						if (isAlive(threads)) {
-							SimulatedMachine.this.model.stored(sequence);
-							stored.accept(sequence);
-						}
-					}
+			@Override
+			public void stored(long sequence) {
+				if (isAlive(threads)) {
+					SimulatedMachine.this.model.stored(sequence);
+					stored.accept(sequence);
+				}
+			}
 
-					@Override
-					public void onFailure(String message) {
-						if (isAlive(threads)) {
-							failed.accept(message);
-						}
-					}
+			@Override
+			public void onFailure(String message) {
+				if (isAlive(threads)) {
+					failed.accept(message);
+				}
+			}
 
-					@Override
-					public void onNotice(String message) {
-						note(message);
-					}
+			@Override
+			public void onNotice(String message) {
+				note(message);
+			}
 
-				});
+		};
+		Supplier<DurableStorage> open = () -> replacing
+				? DurableStorage.openReplacing(opened, identity, this.options.options(), threads, notified)
+				: DurableStorage.open(opened, identity, this.options.options(), threads, notified);
+		if (this.copy) {
+			return open.get();
+		}
 		return this.model.watch(start(opened, open), () -> this.listener.count(Progress.Kind.RESUMED_FROM_DISK),
 				() -> this.listener.count(Progress.Kind.STATE_REWRITTEN), (previous) -> {
 					this.listener.count(Progress.Kind.DISK_NOT_TRUSTED);
@@ -216,7 +239,48 @@ public final class SimulatedMachine {
 	public void loseDisk() {
 		note("gets a new, empty disk");
 		this.disk.replace();
+		this.copy = false;
+		this.replaced = null;
 		this.model.damaged();
+	}
+
+	/** Replace the disk with a snapshot of another. No process may be running here. */
+	public void copyDiskOf(SimulatedMachine original) {
+		loseDisk();
+		note("gets a copy of the disk of " + original.name);
+		try {
+			for (String file : original.files()) {
+				this.disk.write(file, 0, original.disk.read(file, 0, original.disk.size(file)));
+				this.disk.sync(file);
+			}
+		}
+		catch (IOException ex) {
+			throw new UncheckedIOException(ex);
+		}
+		this.disk.syncDirectory();
+		this.copy = true;
+	}
+
+	public boolean isCopy() {
+		return this.copy;
+	}
+
+	/** Return the group whose state is certain to be intact on the disk, if any. */
+	public @Nullable UUID storedGroup() {
+		DiskModel stored = modelOfStoredOwner();
+		PersistentState state = stored.contents().persistentState();
+		return (state != null && !stored.isDamaged() && storedMember() >= 0) ? state.groupId() : null;
+	}
+
+	/** Return the owner of the state on the disk, or -1 if there is none. */
+	public int storedMember() {
+		StorageIdentity identity = StorageIdentity.peek(directory());
+		return (identity != null) ? identity.memberId() : -1;
+	}
+
+	private DiskModel modelOfStoredOwner() {
+		return (this.replaced != null && !this.model.isUsed() && storedMember() != this.owner) ? this.replaced
+				: this.model;
 	}
 
 	/**
@@ -245,6 +309,7 @@ public final class SimulatedMachine {
 	 */
 	public void corruptEnd(String prefix) {
 		note("has lost " + this.disk.corruptEnd(prefix));
+		modelOfStoredOwner().damaged();
 		this.model.damaged();
 	}
 

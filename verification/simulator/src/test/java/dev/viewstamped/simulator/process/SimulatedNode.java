@@ -110,7 +110,7 @@ public final class SimulatedNode implements NodeHost, NodeDisk, SimulatedLoop.Ho
 
 	private void start(ReplicaOptions options, int memberId, @Nullable NodeDiscovery discovery) {
 		this.node = new Node(options, memberId, memberId == Node.NO_MEMBER, discovery,
-				new NodeStorage("group", memberId, this), this, this.clock, this.random);
+				new NodeStorage("group", memberId, options, this), this, this.clock, this.random);
 		if (discovery == null) {
 			this.node.onReady();
 		}
@@ -218,11 +218,6 @@ public final class SimulatedNode implements NodeHost, NodeDisk, SimulatedLoop.Ho
 	}
 
 	@Override
-	public boolean adoptAddress(String address) {
-		return address.equals(address());
-	}
-
-	@Override
 	public void assumeIdentity(int memberId, UUID processId) {
 		this.environment.onIdentity(memberId);
 	}
@@ -279,8 +274,8 @@ public final class SimulatedNode implements NodeHost, NodeDisk, SimulatedLoop.Ho
 	}
 
 	@Override
-	public Storage open(StorageIdentity identity) {
-		this.storage = machine().open(identity, this.loop::later,
+	public Storage open(StorageIdentity identity, boolean replacing) {
+		this.storage = machine().open(identity, replacing, this.loop::later,
 				(sequence) -> post(() -> replica().onStored(sequence)),
 				(message) -> post(() -> node().stop(new Condition.DiskFailed(message, null))));
 		return this.storage;
@@ -299,7 +294,7 @@ public final class SimulatedNode implements NodeHost, NodeDisk, SimulatedLoop.Ho
 	}
 
 	@Override
-	public void onDiscarded(@Nullable String notice) {
+	public void onDiscarded() {
 		machine().onDiscarded();
 	}
 

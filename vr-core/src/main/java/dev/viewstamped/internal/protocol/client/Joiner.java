@@ -40,6 +40,8 @@ public final class Joiner {
 
 	private final UUID processId;
 
+	private final boolean newId;
+
 	private final UUID client;
 
 	/** The targets that have reported the group's location. */
@@ -81,12 +83,15 @@ public final class Joiner {
 	 * @param address the address of this process, in the form that the group's members
 	 * use
 	 * @param processId the unique ID of the joining incarnation
+	 * @param newId whether the process needs a new ID even at the address of a member
 	 */
-	public Joiner(ClientNetwork network, Time time, RandomGenerator random, String address, UUID processId) {
+	public Joiner(ClientNetwork network, Time time, RandomGenerator random, String address, UUID processId,
+			boolean newId) {
 		this.network = network;
 		this.time = time;
 		this.address = address;
 		this.processId = processId;
+		this.newId = newId;
 		this.client = new UUID(random.nextLong(), random.nextLong());
 		this.nextRequestNanos = time.monotonicNanos();
 	}
@@ -182,8 +187,8 @@ public final class Joiner {
 	 */
 	private void completeIfAdmitted(GroupLocation found, long now) {
 		Membership membership = found.membership();
-		Standby standby = membership.standbyAt(this.address);
-		if (this.joined == null && standby != null && standby.processId().equals(this.processId)) {
+		Standby standby = membership.standbyOf(this.processId);
+		if (this.joined == null && standby != null) {
 			this.joined = new Joined(found, standby.memberId(), true);
 		}
 		Member member = member(membership.configuration());
@@ -195,7 +200,7 @@ public final class Joiner {
 
 	private @Nullable Member member(Configuration configuration) {
 		for (Member member : configuration.members()) {
-			if (member.address().equals(this.address)) {
+			if (!this.newId && member.address().equals(this.address)) {
 				return member;
 			}
 		}
@@ -249,7 +254,8 @@ public final class Joiner {
 			chosen = (chosen < 0) ? candidate : chosen;
 		}
 		UUID replaced = (this.previousStandby != null) ? this.previousStandby.processId() : Join.NO_PROCESS;
-		if (chosen >= 0 && this.network.send(chosen, new Join(this.client, this.address, this.processId, replaced))) {
+		if (chosen >= 0 && this.network.send(chosen,
+				new Join(this.client, this.address, this.processId, replaced, this.newId))) {
 			this.joinTarget = (this.joins % 2 == 0) ? this.joinTarget : chosen;
 			this.joins++;
 		}

@@ -59,13 +59,13 @@ public sealed interface Action {
 
 	/**
 	 * Stop the replica but keep its state, because the application has formed two groups
-	 * and the other one takes precedence.
+	 * and the other one takes precedence, or because its directory is a copy.
 	 */
 	record Yield(Condition.Yielded condition) implements Action {
 	}
 
 	/**
-	 * Resume a replica that had stopped in favor of another group.
+	 * Resume a directory's replica, or one that had stopped in favor of another group.
 	 */
 	record Resume() implements Action {
 	}

@@ -35,10 +35,7 @@ record Contacts(List<String> named, Set<String> rivals, List<Member> voters, Lis
 	Contacts after(Observations seen) {
 		Round round = seen.round();
 		GroupSummary own = seen.local().group();
-		boolean slow = round.results()
-			.keySet()
-			.stream()
-			.anyMatch((it) -> round.hasFailed(it, ProbeResult.Unknown.Cause.SLOW));
+		boolean slow = round.hasSlowProbe();
 		boolean hasGroup = own != null || !round.runningGroups().isEmpty();
 		return new Contacts(addresses(round.groups().values()), (own != null) ? rivalsAfter(seen, own) : this.rivals,
 				seen.local().voters(), this.used,

@@ -23,11 +23,14 @@ public record Decision(Rule rule, Action action) {
 		// While the application is stopping, in Discoverer
 		AWAIT_REPLACEMENT, STOP_LAST,
 
+		// With a directory, in Resumption and Copies. RulesWithState gives their order
+		AWAIT_LOOKUP, FENCE_DUPLICATE, FENCE_OUTDATED_COPY, AWAIT_OTHER_GROUP, RESUME_DIRECTORY,
+
 		// With state, in RulesWithState
 		JOIN_SUCCESSOR, STAY_STOPPED, YIELD_FOR_GOOD, STAY_SUSPENDED, RESUME, YIELD, REJOIN, STAY_IN_GROUP,
 
 		// Without state, in RulesWithoutState
-		KEEP_DAMAGED_DISK, KEEP_FOUNDING, ABANDON_FOUNDING, KEEP_CONTINUING, KEEP_JOINING, KEEP_MOVED_DISK, JOIN,
+		KEEP_FOUNDING, ABANDON_FOUNDING, KEEP_CONTINUING, KEEP_JOINING, JOIN,
 
 		// Without state and without a group to join, in FirstGroup
 		AWAIT_ANSWERS, REFUSE_TO_FORM, AWAIT_MIN_INSTANCES, AWAIT_SILENT_REPLICAS, AWAIT_OTHERS, AWAIT_AGREEMENT,

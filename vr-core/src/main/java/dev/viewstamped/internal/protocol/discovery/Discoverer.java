@@ -5,6 +5,7 @@ import java.util.Set;
 import java.util.TreeSet;
 
 import dev.viewstamped.internal.protocol.discovery.Decision.Rule;
+import dev.viewstamped.internal.protocol.replica.port.PolicySettings;
 
 /**
  * Decides from rounds of probes whether an instance waits, forms a group, joins a group
@@ -27,7 +28,8 @@ public final class Discoverer {
 	 * probes.
 	 * @param addresses those that the lookup has returned, and those of recent callers
 	 */
-	public static Set<String> targets(Memory memory, Collection<String> addresses, LocalState local) {
+	public static Set<String> targets(Memory memory, Collection<String> addresses, LocalState local,
+			PolicySettings settings) {
 		Set<String> targets = new TreeSet<>(addresses);
 		targets.addAll(memory.contacts().named());
 		targets.addAll(memory.contacts().rivals());
@@ -36,7 +38,11 @@ public final class Discoverer {
 			form.founders().members().forEach((founder) -> targets.add(founder.address()));
 		}
 		if (own != null && own.hasQuorum()) {
-			own.addresses().forEach(targets::remove);
+			// Another directory may have moved to the address of a silent replica
+			own.replicas()
+				.stream()
+				.filter((replica) -> !settings.durable() || own.isConnectedTo(replica))
+				.forEach((replica) -> targets.remove(replica.address()));
 		}
 		else {
 			memory.known().replicas().forEach((replica) -> targets.add(replica.address()));
@@ -73,8 +79,7 @@ public final class Discoverer {
 			return (local.shutdown().foundedGroup() || mayHaveStartingInstance(memory, seen.round(), local.shutdown()))
 					? Decision.carryOn(Rule.AWAIT_REPLACEMENT) : new Decision(Rule.STOP_LAST, new Action.StopLast());
 		}
-		return (local.report() != null && local.group() != null)
-				? new RulesWithState(memory, seen, local.group(), local.report().memberId()).decide()
+		return (local.group() != null) ? new RulesWithState(memory, seen, local.group(), local.memberId()).decide()
 				: new RulesWithoutState(memory, seen).decide();
 	}
 
@@ -86,6 +91,7 @@ public final class Discoverer {
 	 */
 	private static boolean mayHaveStartingInstance(Memory memory, Round round, LocalState.Shutdown shutdown) {
 		return round.startedNanos() - shutdown.sinceNanos() < 0 || round.lookupProblem() != null
+				|| round.replicas().anyMatch((it) -> it.group().resuming())
 				|| round.answer()
 					.stream()
 					.anyMatch((address) -> round.results().get(address) instanceof ProbeResult.NoGroup

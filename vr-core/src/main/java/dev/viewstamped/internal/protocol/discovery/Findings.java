@@ -31,15 +31,14 @@ public record Findings(Set<Integer> vanished, List<Member> awaited, List<Member>
 		Debounce sameGone = this.stall.observe(gone, seen.nowNanos());
 		Set<Integer> ids = sameGone.hasLasted(PolicyTiming.PATIENCE_NANOS, seen.nowNanos())
 				? gone.stream().map(Member::memberId).collect(Collectors.toSet()) : Set.of();
-		return new Findings(ids, known.remaining(seen), (own != null) ? aheadOf(own, seen.round()) : List.of(),
-				sameGone);
+		return new Findings(ids, known.remaining(seen), (own != null) ? aheadOf(own, seen) : List.of(), sameGone);
 	}
 
-	private static List<Member> aheadOf(GroupSummary own, Round round) {
-		return round.replicas()
-			.filter((it) -> it.group().id().equals(own.id()) && !it.group().stopped()
-					&& it.group().logPosition().compareTo(own.logPosition()) > 0
-					&& !own.addresses().contains(it.address()))
+	private static List<Member> aheadOf(GroupSummary own, Observations seen) {
+		return seen.round()
+			.replicasOf(own.id())
+			.filter((it) -> it.group().logPosition().compareTo(own.logPosition()) > 0
+					&& !(seen.settings().durable() ? own.lists(it.memberId()) : own.addresses().contains(it.address())))
 			.map((it) -> new Member(it.memberId(), it.address()))
 			.toList();
 	}

@@ -108,8 +108,8 @@ final class FirstGroup {
 		}
 		Configuration members = new Configuration(0,
 				IntStream.range(0, founders.size()).mapToObj((id) -> new Member(id, founders.get(id))).toList());
-		boolean provisional = this.settings.formsSmallGroups()
-				&& (founders.size() < this.seen.autopilot().voters() || !vacant().isEmpty());
+		boolean provisional = mayOvertakeDirectories() || (this.settings.formsSmallGroups()
+				&& (founders.size() < this.seen.autopilot().voters() || !vacant().isEmpty()));
 		return new Decision(Rule.FORM,
 				new Action.Form(members, founders.indexOf(this.round.ownAddress()), provisional));
 	}
@@ -234,7 +234,16 @@ final class FirstGroup {
 		boolean hasWaitedForOthers = this.memory.formation()
 			.sameAnswer()
 			.hasLasted(PolicyTiming.SMALL_GROUP_NANOS, this.seen.nowNanos());
-		return this.heir == null && this.participants.size() < minInstances() && !hasWaitedForOthers;
+		return this.heir == null && (this.participants.size() < minInstances() || mayOvertakeDirectories())
+				&& !hasWaitedForOthers;
+	}
+
+	/**
+	 * Return whether so few instances are empty that those with the directories may just
+	 * be late.
+	 */
+	private boolean mayOvertakeDirectories() {
+		return this.settings.durable() && this.participants.size() < Configuration.MIN_FAULT_TOLERANT;
 	}
 
 	private int minInstances() {

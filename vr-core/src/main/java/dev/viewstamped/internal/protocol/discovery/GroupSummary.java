@@ -8,6 +8,7 @@ import java.util.UUID;
 
 import dev.viewstamped.Viewstamp;
 import dev.viewstamped.internal.protocol.message.Header;
+import dev.viewstamped.internal.protocol.model.Configuration;
 import dev.viewstamped.internal.protocol.model.GroupAge;
 import dev.viewstamped.internal.protocol.model.GroupAncestry;
 import dev.viewstamped.internal.protocol.model.GroupChange;
@@ -28,14 +29,15 @@ import org.jspecify.annotations.Nullable;
  * @param epoch the replica's epoch
  * @param checked whether the reconfiguration that started the epoch is complete
  * @param replicas the members, and the standbys that are not leaving
+ * @param voters how many of those replicas are members, which come first
  * @param hasQuorum whether the replica is in contact with a quorum
- * @param stopped whether the replica has stopped, and only keeps its state
+ * @param activity whether the replica runs
  * @param logPosition how recent its log is
  * @param lifecycles the stages of the replicas' applications by ID, as far as it knows
  * them
  */
 public record GroupSummary(UUID id, GroupAncestry ancestry, long epoch, boolean checked, List<Member> replicas,
-		boolean hasQuorum, boolean stopped, Viewstamp logPosition, Map<Integer, Lifecycle> lifecycles) {
+		int voters, boolean hasQuorum, Activity activity, Viewstamp logPosition, Map<Integer, Lifecycle> lifecycles) {
 
 	/**
 	 * Summarize a report.
@@ -61,7 +63,8 @@ public record GroupSummary(UUID id, GroupAncestry ancestry, long epoch, boolean 
 		AutopilotReport autopilot = membership.autopilot();
 		return new GroupSummary(report.groupId(), membership.recovery().ancestry(), report.configuration().epoch(),
 				report.configuration().epoch() == 0 || membership.change().phase() == GroupChange.Phase.COMPLETE,
-				replicas, report.status().hasLog() && report.quorum().hasQuorum(), report.status() == Status.STOPPED,
+				replicas, report.configuration().size(), report.status().hasLog() && report.quorum().hasQuorum(),
+				(report.status() == Status.STOPPED) ? Activity.STOPPED : Activity.RUNNING,
 				(autopilot != null) ? autopilot.logPosition() : Viewstamp.ZERO,
 				(autopilot != null) ? autopilot.lifecycles() : Map.of());
 	}
@@ -75,17 +78,20 @@ public record GroupSummary(UUID id, GroupAncestry ancestry, long epoch, boolean 
 
 	/**
 	 * Return why this group must yield to another. Of two running groups, exactly one
-	 * does.
+	 * does, but durable ones may first wait for a quorum.
 	 * @return the reason, or {@code null} if this group continues
 	 */
-	public Condition.Yielded.@Nullable Reason yieldsTo(GroupSummary other) {
-		if (other.stopped || other.id.equals(this.id) || succeeds(other.id)) {
+	public Condition.Yielded.@Nullable Reason yieldsTo(GroupSummary other, boolean durable) {
+		if (other.stopped() || other.id.equals(this.id) || succeeds(other.id)) {
 			return null;
 		}
 		if (other.succeeds(this.id)) {
 			return Condition.Yielded.Reason.PREDECESSOR;
 		}
 		boolean younger = GroupAge.OLDEST_FIRST.compare(this.id, other.id) > 0;
+		if (durable) {
+			return yieldsDirectoriesTo(other, younger);
+		}
 		// If only one group has a quorum, it wins. The exception is a younger group that
 		// formed with instances missing (provisional), which always yields to the older
 		// one
@@ -96,19 +102,90 @@ public record GroupSummary(UUID id, GroupAncestry ancestry, long epoch, boolean 
 	}
 
 	/**
+	 * Decide between unrelated durable groups. Their directories return in any order, so
+	 * neither a stale disk nor a stray instance may win just because the other group has
+	 * yet to regain its quorum.
+	 */
+	private Condition.Yielded.@Nullable Reason yieldsDirectoriesTo(GroupSummary other, boolean younger) {
+		boolean startTogether = this.voters == 1 && other.voters == 1 && !this.hasQuorum && !other.hasQuorum;
+		if (startTogether || (younger ? this : other).isStillProvisional()) {
+			return younger ? Condition.Yielded.Reason.YOUNGER : null;
+		}
+		if (!other.hasQuorum || other.isSmallerThan(this)) {
+			return null;
+		}
+		if (isSmallerThan(other)) {
+			return Condition.Yielded.Reason.SMALLER;
+		}
+		if (!this.hasQuorum) {
+			return Condition.Yielded.Reason.NO_QUORUM;
+		}
+		return younger ? Condition.Yielded.Reason.YOUNGER : null;
+	}
+
+	/** Return whether the group is provisional, and cannot have had three voters yet. */
+	boolean isStillProvisional() {
+		return GroupAge.isProvisional(this.id) && this.voters < Configuration.MIN_FAULT_TOLERANT && this.epoch <= 1;
+	}
+
+	/**
+	 * Return whether this group has fewer voters than another, and too few to lose one.
+	 */
+	boolean isSmallerThan(GroupSummary other) {
+		return this.voters < Math.min(other.voters, Configuration.MIN_FAULT_TOLERANT);
+	}
+
+	boolean isVoter(int memberId) {
+		return this.replicas.stream().limit(this.voters).anyMatch((it) -> it.memberId() == memberId);
+	}
+
+	boolean lists(int memberId) {
+		return this.replicas.stream().anyMatch((it) -> it.memberId() == memberId);
+	}
+
+	/**
+	 * Return whether a replica has been heard lately, and is not about to give up its
+	 * address.
+	 */
+	boolean isConnectedTo(Member replica) {
+		return !this.lifecycles.getOrDefault(replica.memberId(), Lifecycle.STOPPING).isStopping();
+	}
+
+	public boolean stopped() {
+		return this.activity == Activity.STOPPED;
+	}
+
+	boolean resuming() {
+		return this.activity == Activity.RESUMING;
+	}
+
+	/**
 	 * Return whichever of two summaries of one group comes from the better informed
 	 * replica.
 	 */
 	GroupSummary orBetter(GroupSummary other) {
-		Comparator<GroupSummary> order = Comparator.comparing((GroupSummary it) -> !it.stopped)
+		Comparator<GroupSummary> order = Comparator.comparing((GroupSummary it) -> !it.stopped())
 			.thenComparing(GroupSummary::hasQuorum)
 			.thenComparingLong(GroupSummary::epoch)
 			.thenComparing(GroupSummary::checked);
 		return (order.compare(other, this) > 0) ? other : this;
 	}
 
-	List<String> addresses() {
+	public List<String> addresses() {
 		return this.replicas.stream().map(Member::address).toList();
+	}
+
+	/** What a replica does with its state. */
+	public enum Activity {
+
+		/** It has read its directory, and probes the other instances before it starts. */
+		RESUMING,
+
+		RUNNING,
+
+		/** It only keeps its state. */
+		STOPPED
+
 	}
 
 }

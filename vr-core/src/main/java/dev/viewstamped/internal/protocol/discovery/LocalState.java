@@ -12,11 +12,12 @@ import org.jspecify.annotations.Nullable;
  *
  * @param waiting whether it neither runs a replica nor asks a group for admission
  * @param report the report of its replica, if it runs one
+ * @param memberId the ID of that replica, or of the one in its directory
  * @param group the group of that replica, if it has state
  * @param voters the replicas whose consent its automatic forced recovery is asking for
  * @param shutdown the application's shutdown, if it has begun
  */
-public record LocalState(boolean waiting, @Nullable ReplicaReport report, @Nullable GroupSummary group,
+public record LocalState(boolean waiting, @Nullable ReplicaReport report, int memberId, @Nullable GroupSummary group,
 		List<Member> voters, @Nullable Shutdown shutdown) {
 
 	@Nullable Condition condition() {

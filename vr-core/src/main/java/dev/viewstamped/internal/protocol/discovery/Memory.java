@@ -74,6 +74,12 @@ public record Memory(ProcessHistory history, Contacts contacts, KnownReplicas kn
 		return new Memory(this.history, this.contacts, this.known, this.findings, next, this.deferred, this.attempt);
 	}
 
+	/** Remember that the directory has held state, which forbids a new group. */
+	public Memory withUsedDirectory() {
+		return new Memory(new ProcessHistory(this.history.installation(), this.history.resolved(), true, true),
+				this.contacts, this.known, this.findings, this.formation, this.deferred, this.attempt);
+	}
+
 	/**
 	 * Defer a decision until consecutive rounds have made an observation for some time.
 	 */

@@ -1,9 +1,5 @@
 package dev.viewstamped.internal.protocol.discovery;
 
-import java.util.UUID;
-
-import org.jspecify.annotations.Nullable;
-
 /**
  * The facts about a process's own past that limit which groups it may form or join.
  *
@@ -13,20 +9,10 @@ import org.jspecify.annotations.Nullable;
  * own deployment from another that has taken over an address
  * @param hadState whether the process or its disk has ever had state
  * @param refuses whether it refuses to form a new group
- * @param moved the member on its disk, if that member has another address
- * @param damaged whether it has started with a damaged disk, and has had no state since
  */
-public record ProcessHistory(String installation, boolean resolved, boolean hadState, boolean refuses,
-		@Nullable StoredMember moved, boolean damaged) {
+public record ProcessHistory(String installation, boolean resolved, boolean hadState, boolean refuses) {
 
-	public static final ProcessHistory EMPTY = new ProcessHistory("", false, false, false, null, false);
-
-	/**
-	 * Return the history of a process whose disk a replica has used before.
-	 */
-	public static ProcessHistory ofDisk(@Nullable StoredMember moved, boolean damaged) {
-		return new ProcessHistory("", false, true, true, moved, damaged);
-	}
+	public static final ProcessHistory EMPTY = new ProcessHistory("", false, false, false);
 
 	/**
 	 * Return whether a probe names an installation, and this process has yet to learn
@@ -38,22 +24,18 @@ public record ProcessHistory(String installation, boolean resolved, boolean hadS
 
 	ProcessHistory afterLookup(String name) {
 		return (!name.isEmpty() && (this.installation.isEmpty() || !this.hadState))
-				? new ProcessHistory(name, this.resolved, this.hadState, this.refuses, this.moved, this.damaged) : this;
+				? new ProcessHistory(name, this.resolved, this.hadState, this.refuses) : this;
 	}
 
 	ProcessHistory after(Observations seen) {
 		boolean isResolved = this.resolved || seen.round().lookupProblem() == null;
 		boolean continues = seen.settings().continues();
 		if (seen.local().group() != null) {
-			return new ProcessHistory(this.installation, isResolved, true, !continues, null, false);
+			return new ProcessHistory(this.installation, isResolved, true, !continues);
 		}
 		boolean forbidden = !seen.settings().mayBootstrap() && seen.round().runningGroups().isEmpty();
 		return new ProcessHistory(this.installation, isResolved, this.hadState,
-				(this.hadState && !continues) || forbidden, this.moved, this.damaged);
-	}
-
-	/** The group and the address of the member whose state is on a disk. */
-	public record StoredMember(UUID groupId, String address) {
+				(this.hadState && !continues) || forbidden);
 	}
 
 }

@@ -1,6 +1,7 @@
 package dev.viewstamped.internal.protocol.discovery;
 
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -8,6 +9,8 @@ import java.util.UUID;
 import java.util.stream.Stream;
 
 import dev.viewstamped.internal.protocol.model.GroupAge;
+import dev.viewstamped.internal.protocol.model.Member;
+import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -74,8 +77,29 @@ public record Round(long startedNanos, List<String> answer, @Nullable String loo
 	public List<String> addressesOf(UUID groupId) {
 		return replicas().filter((it) -> it.group().id().equals(groupId))
 			.map(ProbeResult.InGroup::address)
+			.filter((address) -> !address.isEmpty())
 			.distinct()
 			.toList();
+	}
+
+	/**
+	 * Return where the other replicas of a replica's group have answered. If two claim
+	 * one ID, the better informed one comes last.
+	 */
+	public List<Member> peersOf(ReplicaReport own) {
+		return replicasOf(own.groupId()).filter((it) -> it.memberId() != own.memberId() && !it.address().isEmpty())
+			.sorted(Comparator.comparing(ProbeResult.InGroup::group, Copies.BY_STANDING))
+			.map((it) -> new Member(it.memberId(), it.address()))
+			.toList();
+	}
+
+	/** Return the answers of a group's replicas that have not stopped. */
+	Stream<ProbeResult.InGroup> replicasOf(UUID groupId) {
+		return replicas().filter((it) -> it.group().id().equals(groupId) && !it.group().stopped());
+	}
+
+	boolean hasSlowProbe() {
+		return this.results.keySet().stream().anyMatch((it) -> hasFailed(it, ProbeResult.Unknown.Cause.SLOW));
 	}
 
 	Stream<ProbeResult.InGroup> replicas() {

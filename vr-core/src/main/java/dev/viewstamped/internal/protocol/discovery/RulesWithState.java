@@ -16,10 +16,18 @@ import dev.viewstamped.internal.protocol.replica.port.PolicyTiming;
 record RulesWithState(Memory memory, Observations seen, GroupSummary local, int memberId) {
 
 	Decision decide() {
-		return joinSuccessor().or(this::whileStopped)
-			.or(this::yieldToOtherGroup)
-			.or(this::rejoin)
-			.orElse(Decision.carryOn(Rule.STAY_IN_GROUP));
+		Copies copies = new Copies(this.memory, this.seen, this.local, this.memberId);
+		if (this.local.resuming()) {
+			Resumption resumption = new Resumption(this.memory, this.seen, bestInformed(), this.memberId);
+			return resumption.awaitLookup()
+				.or(copies::decide)
+				.or(this::joinSuccessor)
+				.or(this::yieldToOtherGroup)
+				.orElseGet(resumption::decide);
+		}
+		Optional<Decision> first = this.seen.settings().durable()
+				? whileStopped().or(copies::decide).or(this::joinSuccessor) : joinSuccessor().or(this::whileStopped);
+		return first.or(this::yieldToOtherGroup).or(this::rejoin).orElse(Decision.carryOn(Rule.STAY_IN_GROUP));
 	}
 
 	/**
@@ -28,8 +36,9 @@ record RulesWithState(Memory memory, Observations seen, GroupSummary local, int 
 	 */
 	private Optional<Decision> joinSuccessor() {
 		return groups().stream()
-			.filter((other) -> this.seen.settings().continues() && other.hasQuorum()
-					&& other.ancestry().hasInherited(this.local.id(), this.local.logPosition()))
+			.filter((other) -> this.seen.settings().durable() ? !other.stopped()
+					: this.seen.settings().continues() && other.hasQuorum())
+			.filter((other) -> other.ancestry().hasInherited(this.local.id(), this.local.logPosition()))
 			.findFirst()
 			.map((successor) -> new Decision(Rule.JOIN_SUCCESSOR, this.seen.round().join(successor)));
 	}
@@ -66,10 +75,11 @@ record RulesWithState(Memory memory, Observations seen, GroupSummary local, int 
 	private Optional<Decision> yieldToOtherGroup() {
 		GroupSummary own = bestInformed();
 		for (GroupSummary other : groups()) {
-			Yielded.Reason reason = own.yieldsTo(other);
+			Yielded.Reason reason = own.yieldsTo(other, this.seen.settings().durable());
 			if (reason != null) {
-				return Optional.of(this.memory.onceLasted(other.id(), own.hasQuorum() ? 0 : PolicyTiming.PATIENCE_NANOS,
-						this.seen, new Decision(Rule.YIELD, yieldTo(other, reason))));
+				return Optional.of(this.memory.onceLasted(other.id(),
+						(own.hasQuorum() || this.local.resuming()) ? 0 : PolicyTiming.PATIENCE_NANOS, this.seen,
+						new Decision(Rule.YIELD, yieldTo(other, reason))));
 			}
 		}
 		return Optional.empty();
@@ -81,8 +91,7 @@ record RulesWithState(Memory memory, Observations seen, GroupSummary local, int 
 	private Optional<Decision> rejoin() {
 		GroupSummary own = bestInformed();
 		boolean replaced = !this.local.hasQuorum() && own.epoch() >= this.local.epoch() && own.checked()
-				&& own.hasQuorum()
-				&& own.replicas().stream().noneMatch((replica) -> replica.memberId() == this.memberId);
+				&& own.hasQuorum() && !own.lists(this.memberId);
 		return replaced ? Optional.of(this.memory.onceLasted(own.id(), PolicyTiming.PATIENCE_NANOS, this.seen,
 				new Decision(Rule.REJOIN, this.seen.round().join(own)))) : Optional.empty();
 	}

@@ -31,7 +31,7 @@ final class RulesWithoutState {
 			.runningGroups()
 			.stream()
 			.filter(memory::isOfOwnInstallation)
-			.reduce((one, other) -> (one.yieldsTo(other) != null) ? other : one)
+			.reduce((one, other) -> isPreferred(other, one, seen.settings().durable()) ? other : one)
 			.orElse(null);
 	}
 
@@ -48,10 +48,6 @@ final class RulesWithoutState {
 			return wanted();
 		}
 		Action attempt = this.memory.attempt();
-		if (attempt == null && this.memory.history().damaged() && (this.found == null || !this.found.hasQuorum())) {
-			// An operator may yet force a recovery from the readable part of the disk
-			return Decision.carryOn(Rule.KEEP_DAMAGED_DISK);
-		}
 		if (this.found == null && attempt instanceof Action.Form form) {
 			return asFounder(form);
 		}
@@ -67,21 +63,16 @@ final class RulesWithoutState {
 	 * Return what the process would do if it had no attempt in progress.
 	 */
 	private Decision wanted() {
-		ProcessHistory.StoredMember moved = this.memory.history().moved();
-		if (moved != null && !servesWithout(moved)) {
-			// Joining would discard a state that the member's group may need
-			return Decision.waiting(Rule.KEEP_MOVED_DISK,
-					new Discovering(false, Reason.MOVED, List.of(moved.address())));
-		}
 		if (this.found != null && !this.seen.round().ownAddress().isEmpty()) {
 			return new Decision(Rule.JOIN, this.seen.round().join(this.found));
 		}
 		return new FirstGroup(this.memory, this.seen).decide();
 	}
 
-	private boolean servesWithout(ProcessHistory.StoredMember member) {
-		return this.found != null && this.found.hasQuorum()
-				&& (this.found.id().equals(member.groupId()) || this.found.succeeds(member.groupId()));
+	/** If neither durable group yields yet, do not let the smaller one grow. */
+	private static boolean isPreferred(GroupSummary group, GroupSummary other, boolean durable) {
+		return other.yieldsTo(group, durable) != null
+				|| (group.yieldsTo(other, durable) == null && other.isSmallerThan(group));
 	}
 
 	/**
@@ -90,6 +81,11 @@ final class RulesWithoutState {
 	 */
 	private boolean canSucceed(Decision wanted) {
 		ReplicaReport report = this.seen.local().report();
+		if (this.seen.settings().durable() && this.memory.attempt() instanceof Action.Form && this.found != null
+				&& this.found.hasQuorum()) {
+			// A founder that has missed the bootstrap has no directory for its ID
+			return false;
+		}
 		return (report != null && this.found != null)
 				? this.found.replicas().contains(new Member(report.memberId(), this.seen.round().ownAddress()))
 				: wanted.action().equals(this.memory.attempt());

@@ -29,4 +29,9 @@ public record Header(UUID groupId, long epoch, long view, int from, long incarna
 		return groupId.toString().replace("-", "");
 	}
 
+	/** Return whether two replicas have groups, and those differ. */
+	public static boolean differ(UUID groupId, UUID other) {
+		return !groupId.equals(NO_GROUP) && !other.equals(NO_GROUP) && !groupId.equals(other);
+	}
+
 }

@@ -12,12 +12,19 @@ import java.util.UUID;
  * @param replaced the process ID of the last known standby at that address, which this
  * process replaces, or {@link #NO_PROCESS} if there is none. This prevents a delayed
  * request from displacing a process that started later
+ * @param newId whether the process needs an ID of its own, even at the address of a
+ * member or a standby, whose directory may be elsewhere
  */
-public record Join(UUID client, String address, UUID processId, UUID replaced) implements ClientMessage {
+public record Join(UUID client, String address, UUID processId, UUID replaced, boolean newId) implements ClientMessage {
 
 	/**
 	 * The process ID that represents no process.
 	 */
 	public static final UUID NO_PROCESS = new UUID(0, 0);
+
+	/** Create the request of a process that its address identifies. */
+	public Join(UUID client, String address, UUID processId, UUID replaced) {
+		this(client, address, processId, replaced, false);
+	}
 
 }

@@ -1,6 +1,8 @@
 package dev.viewstamped.internal.protocol.model;
 
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 import org.jspecify.annotations.Nullable;
 
@@ -19,6 +21,9 @@ public record Configuration(long epoch, List<Member> members, int replicationQuo
 
 	/** The largest number of members that a reconfiguration accepts. */
 	public static final int MAX_MEMBERS = 31;
+
+	/** The smallest number of members that survives the loss of one (§7.1). */
+	public static final int MIN_FAULT_TOLERANT = 3;
 
 	/** The {@link #replicationQuorumMax()} of a group whose quorums are majorities. */
 	public static final int MAJORITIES = 0;
@@ -101,6 +106,10 @@ public record Configuration(long epoch, List<Member> members, int replicationQuo
 
 	public boolean contains(int memberId) {
 		return member(memberId) != null;
+	}
+
+	public Set<String> addresses() {
+		return this.members.stream().map(Member::address).collect(Collectors.toSet());
 	}
 
 	public @Nullable Member member(int memberId) {

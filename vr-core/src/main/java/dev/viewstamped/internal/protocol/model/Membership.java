@@ -3,6 +3,8 @@ package dev.viewstamped.internal.protocol.model;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.UUID;
+import java.util.stream.Stream;
 
 import dev.viewstamped.Viewstamp;
 import org.jspecify.annotations.Nullable;
@@ -63,6 +65,14 @@ public record Membership(Configuration configuration, List<Long> incarnations, @
 		return this.configuration.epoch();
 	}
 
+	/** Return the members, followed by the standbys. */
+	public List<Member> replicas() {
+		return Stream
+			.concat(this.configuration.members().stream(),
+					this.standbys.stream().map((it) -> new Member(it.memberId(), it.address())))
+			.toList();
+	}
+
 	/**
 	 * Return the incarnations with which the members started this epoch.
 	 * @return the incarnations by member ID
@@ -114,6 +124,10 @@ public record Membership(Configuration configuration, List<Long> incarnations, @
 			}
 		}
 		return null;
+	}
+
+	public @Nullable Standby standbyOf(UUID processId) {
+		return this.standbys.stream().filter((it) -> it.processId().equals(processId)).findFirst().orElse(null);
 	}
 
 	public boolean isLeaving(int memberId) {

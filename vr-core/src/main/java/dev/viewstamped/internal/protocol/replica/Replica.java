@@ -13,6 +13,7 @@ import dev.viewstamped.internal.protocol.model.CrashVector;
 import dev.viewstamped.internal.protocol.model.GroupLocation;
 import dev.viewstamped.internal.protocol.model.Lifecycle;
 import dev.viewstamped.internal.protocol.model.Member;
+import dev.viewstamped.internal.protocol.replica.core.Participants;
 import dev.viewstamped.internal.protocol.replica.core.ReplicaState;
 import dev.viewstamped.internal.protocol.replica.port.BackgroundExecutor;
 import dev.viewstamped.internal.protocol.replica.port.CapturedState;
@@ -203,6 +204,20 @@ public final class Replica {
 	}
 
 	/**
+	 * Handle a hint that a replica of this group, which may be this one, is at an
+	 * address. It never displaces a working connection.
+	 */
+	public void onAddress(Member replica) {
+		int id = replica.memberId();
+		Participants participants = this.state.participants();
+		this.state.readClock();
+		if (this.state.identifiesByDirectory()
+				&& !(participants.isKnown(id) && this.protocols.failureDetector.isInContact(id))) {
+			participants.foundAt(replica);
+		}
+	}
+
+	/**
 	 * Handle a connection from a replica that is not a known peer. That replica may have
 	 * been replaced without knowing it. Conversely, if this replica has no state or lacks
 	 * a quorum, the other replica may know the group's location, so this replica connects
@@ -236,7 +251,9 @@ public final class Replica {
 			if (this.state.options().start().located() == null) {
 				this.protocols.bootstrap.tick();
 			}
-			if (this.state.status() == Status.RECOVERING && !this.protocols.bootstrap.isBound()) {
+			// A member that is its directory is replaced instead of being recovered
+			if (this.state.status() == Status.RECOVERING && !this.protocols.bootstrap.isBound()
+					&& !this.state.identifiesByDirectory()) {
 				this.protocols.recovery.tick();
 			}
 		}

@@ -44,8 +44,9 @@ final class ReportBuilder {
 		QuorumReport quorum = this.protocols.failureDetector.quorum();
 		return new ReplicaReport(this.state.groupId(), this.state.self(), role(), status, this.state.view(),
 				this.state.isNormal() ? this.state.primary() : -1, this.state.log().opNumber(),
-				this.state.commitNumber(), this.protocols.applier.appliedNumber(), this.state.configuration(), quorum,
-				condition, peers, statistics(), membership());
+				this.state.commitNumber(), this.protocols.applier.appliedNumber(),
+				this.state.addresses().current(this.state.configuration()), quorum, condition, peers, statistics(),
+				membership());
 	}
 
 	private ReplicaStatistics statistics() {
@@ -60,7 +61,7 @@ final class ReportBuilder {
 	}
 
 	private MembershipReport membership() {
-		Membership membership = this.state.participants().membership();
+		Membership membership = this.state.addresses().current(this.state.participants().membership());
 		return new MembershipReport(this.protocols.bootstrap.hasFormed(),
 				this.protocols.reconfigurationProgress.current(), membership.oldConfiguration(), membership.standbys(),
 				membership.versions(), this.protocols.upgrade.report(), this.state.options().backup() != null,

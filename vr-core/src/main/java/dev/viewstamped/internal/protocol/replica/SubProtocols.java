@@ -212,7 +212,8 @@ final class SubProtocols implements Transitions.Listener {
 		if (this.state.durability().condition() != null) {
 			return Obstacle.DISK;
 		}
-		boolean warmingUp = this.state.hasAutopilot() && this.state.isStandby() && !this.applier.hasCaughtUp();
+		boolean warmingUp = this.state.hasAutopilot() && this.state.isStandby()
+				&& (!this.applier.hasCaughtUp() || this.state.durability().awaitsFirstWrite());
 		if (this.stateTransfer.report() != null || warmingUp) {
 			return Obstacle.STATE_TRANSFER;
 		}

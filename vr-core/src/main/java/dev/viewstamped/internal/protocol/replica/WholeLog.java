@@ -42,6 +42,15 @@ public final class WholeLog {
 		return Instant.ofEpochSecond(0, this.state.timestampNanos());
 	}
 
+	/** Return the membership after the last entry. */
+	public Membership lastMembership() {
+		return this.state.lastMembership();
+	}
+
+	public long lastOpNumber() {
+		return this.state.last().opNumber();
+	}
+
 	/**
 	 * Build the backup. This is slow. Equal logs give equal digests.
 	 * @param omitted selects the maps to leave out

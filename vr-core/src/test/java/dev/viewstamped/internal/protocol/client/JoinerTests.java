@@ -224,7 +224,7 @@ class JoinerTests {
 				throw new IllegalStateException("A joiner needs no wall clock");
 			}
 
-		}, new SplittableRandom(1), address, PROCESS_ID);
+		}, new SplittableRandom(1), address, PROCESS_ID, false);
 	}
 
 	private void advance(long millis) {

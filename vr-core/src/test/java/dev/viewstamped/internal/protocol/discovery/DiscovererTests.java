@@ -44,6 +44,8 @@ class DiscovererTests {
 
 	private static final ProbeResult REFUSES = new ProbeResult.Unknown("refused", ProbeResult.Unknown.Cause.REFUSED);
 
+	private static final ProbeResult SLOW = new ProbeResult.Unknown("slow", ProbeResult.Unknown.Cause.SLOW);
+
 	private static final ProbeResult UNMARKED = new ProbeResult.Unmarked(404);
 
 	// @formatter:off
@@ -56,6 +58,24 @@ class DiscovererTests {
 		new Row(member(serving(OLD)).withFailedLookup().stoppingAfter(0).rounds(1),           Rule.AWAIT_REPLACEMENT,     "carry on"),
 		new Row(member(serving(OLD)).stoppingAfter(500).rounds(1),                            Rule.AWAIT_REPLACEMENT,     "carry on"),
 		new Row(member(serving(OLD)).stoppingAsFounder().rounds(1),                           Rule.AWAIT_REPLACEMENT,     "carry on"),
+		// With a directory
+		new Row(directory(OLD, 1).withFailedLookup().rounds(99),                              Rule.AWAIT_LOOKUP,          "wait LOOKUP_FAILED [down]"),
+		new Row(directory(OLD, 3).sees("x", twin(voters(OLD, 3, false))).rounds(1),           Rule.FENCE_DUPLICATE,       "yield DUPLICATE"),
+		new Row(onDisk(stalled(OLD)).sees("x", twin(serving(OLD))).rounds(5),                 Rule.FENCE_DUPLICATE,       "defer"),
+		new Row(onDisk(stalled(OLD)).sees("x", twin(serving(OLD))).rounds(6),                 Rule.FENCE_DUPLICATE,       "yield DUPLICATE"),
+		new Row(onDisk(serving(OLD)).sees("x", twin(serving(OLD))).rounds(99),                Rule.STAY_IN_GROUP,         "carry on"),
+		new Row(directory(OLD, 1).sees("x", movedOn(true, false)).rounds(1),                  Rule.FENCE_OUTDATED_COPY,   "yield OUTDATED_COPY"),
+		new Row(directory(OLD, 3).sees("x", successor(true)).rounds(1),                       Rule.JOIN_SUCCESSOR,        "join [x]"),
+		new Row(directory(OLD, 3).sees("x", successor(false)).rounds(1),                      Rule.YIELD,                 "yield PREDECESSOR"),
+		new Row(directory(OLD, 3).sees("x", voters(YOUNG, 3, true)).rounds(1),                Rule.YIELD,                 "yield NO_QUORUM"),
+		new Row(onDisk(voters(OLD, 1, true)).sees("x", voters(YOUNG, 3, true)).rounds(1),     Rule.YIELD,                 "yield SMALLER"),
+		new Row(onDisk(voters(YOUNG, 3, false)).sees("x", voters(OLD, 1, true)).rounds(99),   Rule.STAY_IN_GROUP,         "carry on"),
+		new Row(directory(OLD, 1).sees("x", voters(YOUNG, 3, false)).rounds(99),              Rule.AWAIT_OTHER_GROUP,     "wait OTHER_GROUP [x]"),
+		new Row(directory(OLD, 3).sees("x", voters(YOUNG, 1, true)).rounds(99),               Rule.AWAIT_OTHER_GROUP,     "wait OTHER_GROUP [x]"),
+		new Row(directory(YOUNG, 3).sees("x", voters(OLD, 3, false)).rounds(1),               Rule.RESUME_DIRECTORY,      "resume"),
+		new Row(directory(OLD, 3).withFailedLookup().rounds(1),                               Rule.RESUME_DIRECTORY,      "resume"),
+		new Row(directory(OLD, 3).sees("x", SLOW).rounds(5),                                  Rule.RESUME_DIRECTORY,      "defer"),
+		new Row(directory(OLD, 3).sees("x", SLOW).rounds(6),                                  Rule.RESUME_DIRECTORY,      "resume"),
 		// With state
 		new Row(member(stalled(OLD)).sees("x", successor(true)).rounds(1),                    Rule.JOIN_SUCCESSOR,        "join [x]"),
 		new Row(yielded(Yielded.Reason.PREDECESSOR).rounds(99),                               Rule.STAY_STOPPED,          "carry on"),
@@ -75,8 +95,6 @@ class DiscovererTests {
 		new Row(member(stalled(OLD)).rounds(99),                                              Rule.STAY_IN_GROUP,         "carry on"),
 		new Row(member(serving(OLD)).sees("x", serving(YOUNG)).rounds(99),                    Rule.STAY_IN_GROUP,         "carry on"),
 		// Without state
-		new Row(damaged().sees("x", movedOn(true, false)).rounds(99),                         Rule.KEEP_DAMAGED_DISK,     "carry on"),
-		new Row(damaged().sees("x", movedOn(true, true)).rounds(6),                           Rule.JOIN,                  "join [x]"),
 		new Row(founder().sees("c", SILENT).rounds(99),                                       Rule.KEEP_FOUNDING,         "carry on"),
 		new Row(founder().drops("c").rounds(5),                                               Rule.ABANDON_FOUNDING,      "defer"),
 		new Row(founder().drops("c").rounds(6),                                               Rule.ABANDON_FOUNDING,      "wait UNSETTLED [c]"),
@@ -84,9 +102,6 @@ class DiscovererTests {
 		new Row(joining().rounds(99),                                                         Rule.KEEP_JOINING,          "carry on"),
 		new Row(joining().sees("x", successor(false)).rounds(5),                              Rule.JOIN,                  "defer"),
 		new Row(joining().sees("x", successor(false)).rounds(6),                              Rule.JOIN,                  "join [x]"),
-		new Row(moved().sees("x", serving(YOUNG)).rounds(99),                                 Rule.KEEP_MOVED_DISK,       "wait MOVED [z]"),
-		new Row(moved().sees("x", stalled(OLD)).rounds(99),                                   Rule.KEEP_MOVED_DISK,       "wait MOVED [z]"),
-		new Row(moved().sees("x", successor(false)).rounds(1),                                Rule.JOIN,                  "join [x]"),
 		new Row(empty().sees("x", serving(YOUNG)).sees("y", serving(OLD)).rounds(1),          Rule.JOIN,                  "join [y]"),
 		// Without a group to join
 		new Row(empty().sees("x", serving(OLD)).withFailedLookup().rounds(1),                 Rule.AWAIT_ANSWERS,         "wait LOOKUP_FAILED [down]"),
@@ -95,7 +110,7 @@ class DiscovererTests {
 		new Row(three().sees("x", REFUSES).rounds(30),                                        Rule.AWAIT_ANSWERS,         "wait BLOCKED [x (refused)]"),
 		new Row(three().sees("x", UNMARKED).rounds(99),                                       Rule.AWAIT_ANSWERS,         "wait UNMARKED [x (HTTP status 404)]"),
 		new Row(with(Bootstrap.NEVER).beside("b", "c").rounds(99),                            Rule.REFUSE_TO_FORM,        "wait REFUSED [a], no group"),
-		new Row(waitingForOperator().withDisk(null, false).beside("b", "c").rounds(99),       Rule.REFUSE_TO_FORM,        "wait REFUSED [a], no group"),
+		new Row(waitingForOperator().withUsedDirectory().beside("b", "c").rounds(99),         Rule.REFUSE_TO_FORM,        "wait REFUSED [a], no group"),
 		new Row(three().sees("c", withoutPlan("c", false, true)).rounds(99),                  Rule.REFUSE_TO_FORM,        "wait REFUSED [c], no group"),
 		new Row(needing(2).rounds(99),                                                        Rule.AWAIT_MIN_INSTANCES,   "wait TOO_FEW [a], no group"),
 		new Row(with(Bootstrap.FIRST_ROLLOUT).sees("x", UNMARKED).rounds(99),                 Rule.AWAIT_MIN_INSTANCES,   "wait TOO_FEW [a], no group"),
@@ -181,8 +196,8 @@ class DiscovererTests {
 	}
 
 	private static void assertYields(GroupSummary loser, GroupSummary winner, Yielded.Reason reason) {
-		assertThat(loser.yieldsTo(winner)).isEqualTo(reason);
-		assertThat(winner.yieldsTo(loser)).isNull();
+		assertThat(loser.yieldsTo(winner, false)).isEqualTo(reason);
+		assertThat(winner.yieldsTo(loser, false)).isNull();
 	}
 
 	private static String describe(Action action) {
@@ -238,12 +253,28 @@ class DiscovererTests {
 		return empty().sees("b", serving(OLD)).rounds(1).joining();
 	}
 
-	private static Rounds damaged() {
-		return waitingForOperator().withDisk(null, true).running(null, null);
+	private static Rounds directory(UUID id, int voters) {
+		return new Rounds(true, Bootstrap.AUTO, null, null)
+			.resuming(summary(id, voters, false, GroupSummary.Activity.RESUMING));
 	}
 
-	private static Rounds moved() {
-		return waitingForOperator().withDisk(new ProcessHistory.StoredMember(OLD, "z"), false);
+	private static Rounds onDisk(GroupSummary group) {
+		return new Rounds(true, Bootstrap.AUTO, null, null).running(group, null);
+	}
+
+	/** Return the answer of another process with the ID of "a". */
+	private static ProbeResult twin(GroupSummary group) {
+		return new ProbeResult.InGroup("x", 0, group);
+	}
+
+	private static GroupSummary voters(UUID id, int voters, boolean hasQuorum) {
+		return summary(id, voters, hasQuorum, GroupSummary.Activity.RUNNING);
+	}
+
+	private static GroupSummary summary(UUID id, int voters, boolean hasQuorum, GroupSummary.Activity activity) {
+		List<Member> members = List.of(new Member(0, "a"), new Member(1, "b"), new Member(2, "c"));
+		return new GroupSummary(id, GroupAncestry.NONE, 0, true, members.subList(0, voters), voters, hasQuorum,
+				activity, POSITION, Map.of());
 	}
 
 	private static Rounds member(GroupSummary group) {
@@ -272,19 +303,20 @@ class DiscovererTests {
 	}
 
 	private static GroupSummary group(UUID id, boolean hasQuorum, boolean stopped) {
-		return new GroupSummary(id, GroupAncestry.NONE, 0, true, A_AND_B, hasQuorum, stopped, POSITION, Map.of());
+		return summary(id, 2, hasQuorum, stopped ? GroupSummary.Activity.STOPPED : GroupSummary.Activity.RUNNING);
 	}
 
 	/** Return the old group in an epoch without "a". */
 	private static GroupSummary movedOn(boolean complete, boolean hasQuorum) {
-		return new GroupSummary(OLD, GroupAncestry.NONE, 1, complete, List.of(), hasQuorum, false, POSITION, Map.of());
+		return new GroupSummary(OLD, GroupAncestry.NONE, 1, complete, List.of(), 0, hasQuorum,
+				GroupSummary.Activity.RUNNING, POSITION, Map.of());
 	}
 
 	private static GroupSummary successor(boolean hasWholeLog) {
 		return new GroupSummary(YOUNG,
 				GroupAncestry.NONE.succeededBy(YOUNG, OLD, List.of(),
 						new Succession(hasWholeLog ? POSITION : Viewstamp.ZERO, false, 0, false, false)),
-				1, true, List.of(), true, false, POSITION, Map.of());
+				1, true, List.of(), 0, true, GroupSummary.Activity.RUNNING, POSITION, Map.of());
 	}
 
 	record Row(Rounds rounds, Rule rule, String action) {

@@ -42,7 +42,7 @@ final class Rounds {
 
 	private Memory memory = Memory.of(ProcessHistory.EMPTY);
 
-	private LocalState local = new LocalState(true, null, null, List.of(), null);
+	private LocalState local = new LocalState(true, null, -1, null, List.of(), null);
 
 	private UnaryOperator<Round> platform = UnaryOperator.identity();
 
@@ -51,7 +51,11 @@ final class Rounds {
 	private long nowNanos;
 
 	Rounds(Bootstrap bootstrap, @Nullable OnStateLoss onStateLoss, @Nullable Integer minInstances) {
-		this.settings = PolicySettings.resolve(Peers.DISCOVERED, false, bootstrap, onStateLoss, minInstances, false,
+		this(false, bootstrap, onStateLoss, minInstances);
+	}
+
+	Rounds(boolean durable, Bootstrap bootstrap, @Nullable OnStateLoss onStateLoss, @Nullable Integer minInstances) {
+		this.settings = PolicySettings.resolve(Peers.DISCOVERED, durable, bootstrap, onStateLoss, minInstances, false,
 				false);
 		beside("a");
 	}
@@ -82,9 +86,15 @@ final class Rounds {
 		return this;
 	}
 
-	Rounds withDisk(ProcessHistory.@Nullable StoredMember moved, boolean damaged) {
-		this.memory = Memory.of(ProcessHistory.ofDisk(moved, damaged));
+	Rounds withUsedDirectory() {
+		this.memory = this.memory.withUsedDirectory();
 		return this;
+	}
+
+	/** Have the directory of member 0, without running it. */
+	Rounds resuming(GroupSummary group) {
+		this.local = new LocalState(false, null, 0, group, List.of(), null);
+		return withUsedDirectory().sees("a", group);
 	}
 
 	Rounds withRecordedGroup() {
@@ -105,7 +115,7 @@ final class Rounds {
 	}
 
 	Rounds joining() {
-		this.local = new LocalState(false, null, null, List.of(), null);
+		this.local = new LocalState(false, null, -1, null, List.of(), null);
 		return this;
 	}
 
@@ -114,7 +124,7 @@ final class Rounds {
 		ReplicaReport report = new ReplicaReport(Header.NO_GROUP, 0, Role.NONE, Status.RECOVERING, 0, 0, 0, 0, 0,
 				new Configuration(0, List.of(new Member(0, "a"))), new QuorumReport(1, 0), condition, List.of(),
 				ReplicaStatistics.NONE, false);
-		this.local = new LocalState(false, report, group, List.of(), null);
+		this.local = new LocalState(false, report, 0, group, List.of(), null);
 		return (group != null) ? sees("a", group) : this;
 	}
 
@@ -128,7 +138,8 @@ final class Rounds {
 	}
 
 	private Rounds stopping(LocalState.Shutdown shutdown) {
-		this.local = new LocalState(false, this.local.report(), this.local.group(), List.of(), shutdown);
+		this.local = new LocalState(false, this.local.report(), this.local.memberId(), this.local.group(), List.of(),
+				shutdown);
 		return this;
 	}
 
@@ -157,7 +168,7 @@ final class Rounds {
 	}
 
 	Set<String> targets() {
-		return Discoverer.targets(this.memory, this.answers.keySet(), this.local);
+		return Discoverer.targets(this.memory, this.answers.keySet(), this.local, this.settings);
 	}
 
 }

@@ -126,10 +126,11 @@ public final class VrPropertiesCheck {
 		checkTransport(this.properties.transport(), sslBundles);
 	}
 
-	private static void checkDiscovery(VrProperties.Discovery discovery) {
-		if (!List.of(3, 5, 7).contains(discovery.voters())) {
+	private void checkDiscovery(VrProperties.Discovery discovery) {
+		boolean single = discovery.voters() == 1 && StorageChoice.of(this.properties.storage()).durable();
+		if (!single && !List.of(3, 5, 7).contains(discovery.voters())) {
 			throw StartupException.ofProperty("vr.discovery.voters", discovery.voters(),
-					"the number of instances that vote must be 3, 5 or 7",
+					"the number of instances that vote must be 3, 5 or 7, or 1 in durable mode",
 					"Use one of these. To start with fewer instances, set 'vr.discovery.min-instances'.");
 		}
 		if (discovery.minInstances() != null) {

@@ -125,7 +125,7 @@ class RestoreSourceTests {
 	@Test
 	void directoryWithoutStateIsRefused() {
 		assertRefused("holds no state");
-		TestDisk.use(this.directory, (storage, disk) -> disk.open(new StorageIdentity("test", 1)).load());
+		TestDisk.use(this.directory, (storage, disk) -> disk.open(new StorageIdentity("test", 1), false).load());
 		assertRefused("holds no state");
 	}
 
@@ -180,7 +180,7 @@ class RestoreSourceTests {
 
 	private void store(@Nullable Checkpoint checkpoint, String... maps) {
 		TestDisk.use(this.directory, (node, disk) -> {
-			Storage storage = disk.open(new StorageIdentity("test", 1));
+			Storage storage = disk.open(new StorageIdentity("test", 1), false);
 			storage.load();
 			if (checkpoint != null) {
 				storage.install(checkpoint, List.of(), STORED);

@@ -84,6 +84,8 @@ public final class Durability {
 
 	private long storedSequence;
 
+	private boolean resumed;
+
 	/** Sequence number of the flush that persists the view and the last normal view. */
 	private long viewSequence;
 
@@ -123,6 +125,11 @@ public final class Durability {
 	 */
 	public boolean isInstallingState() {
 		return this.pending.hasWholeState();
+	}
+
+	/** Return whether a restart would not find this replica on the disk yet. */
+	public boolean awaitsFirstWrite() {
+		return this.durable && !this.resumed && this.storedSequence == 0;
 	}
 
 	/**
@@ -291,6 +298,7 @@ public final class Durability {
 	 * Record that the replica has resumed from the state on its disk.
 	 */
 	public void resumed(PersistentState persistentState) {
+		this.resumed = true;
 		this.written = persistentState;
 		this.protocol = Math.max(this.protocol, persistentState.protocol());
 		this.durableOpNumber = this.state.log().opNumber();

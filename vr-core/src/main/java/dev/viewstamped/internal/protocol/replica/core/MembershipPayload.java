@@ -46,8 +46,9 @@ public final class MembershipPayload {
 	 * @param absent the ID under which the process is
 	 * {@linkplain dev.viewstamped.internal.protocol.model.GroupAncestry#absent() absent},
 	 * or -1 if it is not a member that is missing since a forced recovery
+	 * @param newId whether the process gets a new ID even at the address of a standby
 	 */
-	public record NewStandby(String address, UUID processId, int displaced, int absent) {
+	public record NewStandby(String address, UUID processId, int displaced, int absent, boolean newId) {
 
 		/**
 		 * Return the membership after this entry. A new process at the address of an
@@ -56,7 +57,8 @@ public final class MembershipPayload {
 		 */
 		Membership applyTo(Membership before) {
 			List<Standby> standbys = new ArrayList<>(before.standbys());
-			Standby known = (this.absent >= 0) ? before.standby(this.absent) : before.standbyAt(this.address);
+			Standby same = this.newId ? before.standbyOf(this.processId) : before.standbyAt(this.address);
+			Standby known = (this.absent >= 0) ? before.standby(this.absent) : same;
 			if (known != null && known.processId().equals(this.processId)) {
 				return before;
 			}
@@ -85,12 +87,13 @@ public final class MembershipPayload {
 			out.writeUuid(this.processId);
 			out.writeInt(this.displaced);
 			out.writeInt(this.absent);
+			out.writeBoolean(this.newId);
 			return out.toByteArray();
 		}
 
 		public static NewStandby decode(byte[] payload) {
-			return read(payload,
-					(in) -> new NewStandby(ModelCodec.readAddress(in), in.readUuid(), in.readInt(), in.readInt()));
+			return read(payload, (in) -> new NewStandby(ModelCodec.readAddress(in), in.readUuid(), in.readInt(),
+					in.readInt(), in.readBoolean()));
 		}
 
 	}

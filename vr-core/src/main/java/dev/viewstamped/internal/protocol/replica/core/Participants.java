@@ -117,6 +117,13 @@ public final class Participants {
 		return this.moving != null;
 	}
 
+	/** Use the address at which a replica has been found instead of the logged one. */
+	public void foundAt(Member replica) {
+		if (this.state.addresses().record(replica)) {
+			this.othersOf = null;
+		}
+	}
+
 	/**
 	 * Inform the network if the agreed protocol version or the membership has changed.
 	 * This is cheap enough to call for every message.
@@ -168,7 +175,7 @@ public final class Participants {
 			addStandbys(this.moving, byId);
 			current.ancestry().absent().forEach((member) -> byId.putIfAbsent(member.memberId(), member));
 			byId.remove(this.state.self());
-			this.others = List.copyOf(byId.values());
+			this.others = byId.values().stream().map(this.state.addresses()::current).toList();
 		}
 		return this.others;
 	}

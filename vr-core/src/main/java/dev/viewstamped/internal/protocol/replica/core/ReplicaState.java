@@ -55,6 +55,8 @@ public final class ReplicaState {
 
 	private final Witnesses witnesses = new Witnesses(this);
 
+	private final Addresses addresses = new Addresses();
+
 	private final int self;
 
 	private final Participants participants;
@@ -192,6 +194,10 @@ public final class ReplicaState {
 		return this.witnesses;
 	}
 
+	public Addresses addresses() {
+		return this.addresses;
+	}
+
 	public MemberKind kind() {
 		return this.options.kind();
 	}
@@ -233,6 +239,7 @@ public final class ReplicaState {
 	 */
 	public void forgetDeparted() {
 		this.peers.keySet().removeIf(this.participants::hasDeparted);
+		this.addresses.forget(this.participants::hasDeparted);
 		this.crashVector = this.crashVector.without(this.participants::hasDeparted);
 	}
 
@@ -242,6 +249,10 @@ public final class ReplicaState {
 	 */
 	public boolean hasAutopilot() {
 		return this.options.autopilot() != null;
+	}
+
+	public boolean identifiesByDirectory() {
+		return this.options.policy().identifiesByDirectory();
 	}
 
 	public Configuration configuration() {

@@ -63,8 +63,9 @@ public final class Transitions {
 	 * Start as a standby with an empty log. The standby learns from the members which
 	 * view to enter.
 	 */
-	public void startAsStandby(UUID group, long incarnation, CrashVector known) {
+	public void startAsStandby(UUID group, long incarnation, CrashVector known, long minView) {
 		join(group, incarnation, known);
+		this.state.setView(minView, 0);
 		this.state.setStatus(Status.VIEW_CHANGE);
 	}
 

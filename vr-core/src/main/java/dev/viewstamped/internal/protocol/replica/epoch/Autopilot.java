@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.UUID;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 import dev.viewstamped.internal.protocol.message.Join;
 import dev.viewstamped.internal.protocol.model.Configuration;
@@ -130,10 +130,7 @@ public final class Autopilot {
 		Membership membership = this.state.participants().membership();
 		if (membership != this.watched) {
 			this.watched = membership;
-			Set<Integer> ids = Stream
-				.concat(membership.configuration().members().stream().map(Member::memberId),
-						membership.standbys().stream().map(Standby::memberId))
-				.collect(Collectors.toSet());
+			Set<Integer> ids = membership.replicas().stream().map(Member::memberId).collect(Collectors.toSet());
 			if (!ids.equals(this.instances)) {
 				this.instances = ids;
 				this.spreadNanos = this.state.nowNanos() + SETTLED_NANOS;
@@ -142,12 +139,12 @@ public final class Autopilot {
 	}
 
 	private MembershipPolicy policy(AutopilotOptions options) {
-		Membership membership = this.state.participants().membership();
+		Membership membership = this.state.addresses().current(this.state.participants().membership());
 		List<Observed> standbys = membership.standbys()
 			.stream()
 			.map((standby) -> observe(new Member(standby.memberId(), standby.address())))
 			.toList();
-		return new MembershipPolicy(options, this.state.timing(),
+		return new MembershipPolicy(options, this.state.timing(), this.leaving.keepsSize(options),
 				membership.configuration().members().stream().map(this::observe).toList(), standbys);
 	}
 
@@ -168,11 +165,12 @@ public final class Autopilot {
 	}
 
 	private Placement placement(Member replica) {
-		return new Placement(this.failureDetector.location(replica.memberId()), replica.address());
+		return new Placement(this.failureDetector.location(replica.memberId()),
+				this.state.addresses().current(replica).address());
 	}
 
 	private void append(MembershipDecision decision) {
-		Membership membership = this.state.participants().membership();
+		Membership membership = this.state.addresses().current(this.state.participants().membership());
 		Member subject = decision.subject();
 		if (subject != null && decision.reason().dismisses()) {
 			this.normalCase.propose(Operation.DISMISS, new MembershipPayload.Dismissal(subject, decision.reason())
@@ -196,7 +194,7 @@ public final class Autopilot {
 	 */
 	public void applied(Entry entry) {
 		MembershipDecision decision = switch (entry.operation()) {
-			case ADMIT -> admission(MembershipPayload.NewStandby.decode(entry.payload()).address());
+			case ADMIT -> admission(MembershipPayload.NewStandby.decode(entry.payload()).processId());
 			case RECONFIGURE -> MembershipPayload.Change.decode(entry.payload()).decision();
 			case DISMISS -> MembershipPayload.Dismissal.decode(entry.payload()).decision();
 			default -> null;
@@ -211,10 +209,11 @@ public final class Autopilot {
 		}
 	}
 
-	private @Nullable MembershipDecision admission(String address) {
-		Standby standby = this.state.participants().appliedMembership().standbyAt(address);
+	private @Nullable MembershipDecision admission(UUID processId) {
+		Standby standby = this.state.participants().appliedMembership().standbyOf(processId);
 		return (standby != null)
-				? new MembershipDecision(Reason.JOINED, new Member(standby.memberId(), address), List.of()) : null;
+				? new MembershipDecision(Reason.JOINED, new Member(standby.memberId(), standby.address()), List.of())
+				: null;
 	}
 
 	public @Nullable AutopilotReport report() {

@@ -93,6 +93,9 @@ public final class JoinRequests {
 
 	private boolean isKnown(Join message) {
 		Membership membership = this.state.participants().membership();
+		if (message.newId()) {
+			return membership.standbyOf(message.processId()) != null;
+		}
 		Standby standby = membership.standbyAt(message.address());
 		if (standby != null) {
 			return standby.processId().equals(message.processId());
@@ -105,9 +108,10 @@ public final class JoinRequests {
 
 	private void admit(long origin, Join message) {
 		Membership membership = this.applier.lastMembership();
-		Standby existing = membership.standbyAt(message.address());
+		Standby existing = message.newId() ? membership.standbyOf(message.processId())
+				: membership.standbyAt(message.address());
 		boolean isAdmitting = existing != null && existing.processId().equals(message.processId());
-		if (!this.requests.acceptsEntries() || !this.normalCase.hasCapacity() || isAdmitting
+		if (!this.requests.acceptsEntries() || !this.normalCase.hasCapacity() || isAdmitting || isDelayed(message)
 				|| membership.standbys().size() > Membership.MAX_STANDBYS) {
 			return;
 		}
@@ -133,10 +137,20 @@ public final class JoinRequests {
 		}
 	}
 
+	/** Return whether a replica already runs at the address of a request for a new ID. */
+	private boolean isDelayed(Join message) {
+		return message.newId() && location().membership()
+			.replicas()
+			.stream()
+			.filter((replica) -> replica.address().equals(message.address()))
+			.map(Member::memberId)
+			.anyMatch((id) -> id == this.state.self() || this.failureDetector.isInContact(id));
+	}
+
 	private void propose(Join message, int displaced) {
 		this.normalCase.propose(Operation.ADMIT,
 				new MembershipPayload.NewStandby(message.address(), message.processId(), displaced,
-						absentAt(message.address()))
+						message.newId() ? -1 : absentAt(message.address()), message.newId())
 					.encode(this.state.participants().membership().versions().protocol()));
 	}
 
@@ -165,7 +179,8 @@ public final class JoinRequests {
 	}
 
 	private GroupLocation location() {
-		return new GroupLocation(this.state.groupId(), this.state.participants().membership(), this.state.view());
+		return new GroupLocation(this.state.groupId(),
+				this.state.addresses().current(this.state.participants().membership()), this.state.view());
 	}
 
 }

@@ -1,5 +1,6 @@
 package dev.viewstamped.internal.protocol.replica.epoch;
 
+import dev.viewstamped.internal.protocol.model.Configuration;
 import dev.viewstamped.internal.protocol.model.GroupLocation;
 import dev.viewstamped.internal.protocol.model.Lifecycle;
 import dev.viewstamped.internal.protocol.model.Member;
@@ -9,6 +10,7 @@ import dev.viewstamped.internal.protocol.replica.core.Peer;
 import dev.viewstamped.internal.protocol.replica.core.ReplicaState;
 import dev.viewstamped.internal.protocol.replica.port.AutopilotOptions;
 import dev.viewstamped.internal.protocol.replica.port.AutopilotReport.Drain;
+import dev.viewstamped.internal.protocol.replica.port.MemberHealth;
 import dev.viewstamped.internal.protocol.replica.port.Status;
 import org.jspecify.annotations.Nullable;
 
@@ -59,8 +61,11 @@ public final class Leaving {
 		if (isStranded()) {
 			return Drain.STRANDED;
 		}
+		if (this.state.identifiesByDirectory() && mayExitUnrelieved(options)) {
+			return Drain.ON_DISK;
+		}
 		if (areAllOthersLeaving(options)) {
-			return Drain.ALL_STOPPING;
+			return this.state.identifiesByDirectory() ? Drain.ON_DISK : Drain.ALL_STOPPING;
 		}
 		if (this.state.isMember()) {
 			return Drain.VOTING;
@@ -72,6 +77,54 @@ public final class Leaving {
 		// proves that the group works without this replica
 		return this.state.participants().appliedMembership().isLeaving(this.state.self()) ? Drain.RETIRED
 				: Drain.UNANNOUNCED;
+	}
+
+	/**
+	 * Return whether a stop must not reduce the number of voters. A durable group would
+	 * otherwise shrink onto the last directory, and a stop would be worse than a crash.
+	 */
+	boolean keepsSize(AutopilotOptions options) {
+		int size = this.state.configuration().size();
+		return this.state.identifiesByDirectory() && size >= Configuration.MIN_FAULT_TOLERANT
+				&& size <= options.voters();
+	}
+
+	/**
+	 * Return whether a durable replica gains nothing by waiting, because no instance is
+	 * about to take its vote or to complete the quorum.
+	 */
+	private boolean mayExitUnrelieved(AutopilotOptions options) {
+		// Leave a part of the timeout for the transfer of the leadership
+		boolean overdue = stoppingNanos() > options.drainTimeoutNanos() / 4 * 3;
+		if (!overdue && !hasAnnouncedLast()) {
+			return false;
+		}
+		if (!this.failureDetector.quorum().hasQuorum()) {
+			return this.state.status().hasLog();
+		}
+		Participants participants = this.state.participants();
+		boolean settled = this.state.isNormal() && participants.isChecked() && !participants.endsEpoch();
+		return keepsSize(options) && this.state.isMember() && settled
+				&& (overdue || participants.others().stream().map(Member::memberId).noneMatch(this::isWorthAwaiting));
+	}
+
+	/**
+	 * Return whether another replica is a running standby, or a member that is catching
+	 * up.
+	 */
+	private boolean isWorthAwaiting(int memberId) {
+		return !this.failureDetector.isSilent(memberId) && !this.failureDetector.isStopping(memberId)
+				&& !this.state.participants().isReplaced(memberId)
+				&& !(this.state.isMember(memberId) && this.failureDetector.health(memberId) == MemberHealth.HEALTHY);
+	}
+
+	/**
+	 * Return whether a ping has had the time to announce {@link Lifecycle#STOPPING_LAST}.
+	 * If this replica exited earlier, the other members would keep waiting for it.
+	 */
+	private boolean hasAnnouncedLast() {
+		return this.lastSinceNanos != Peer.NEVER
+				&& this.state.nowNanos() - this.lastSinceNanos > this.state.timing().heartbeatIntervalNanos();
 	}
 
 	/**
@@ -93,17 +146,13 @@ public final class Leaving {
 	 */
 	private boolean areAllOthersLeaving(AutopilotOptions options) {
 		Participants participants = this.state.participants();
-		// Allow one heartbeat for a ping to announce that this replica is stopping. If it
-		// exited earlier, the other members would keep waiting for it
-		boolean hasPinged = this.lastSinceNanos != Peer.NEVER
-				&& this.state.nowNanos() - this.lastSinceNanos > this.state.timing().heartbeatIntervalNanos();
 		long stopping = this.state.configuration()
 			.members()
 			.stream()
 			.map(Member::memberId)
 			.filter((id) -> id == this.state.self() || this.failureDetector.isStopping(id))
 			.count();
-		return hasPinged && stopping >= this.state.quorums().majority()
+		return hasAnnouncedLast() && stopping >= this.state.quorums().majority()
 				&& participants.others()
 					.stream()
 					.map(Member::memberId)

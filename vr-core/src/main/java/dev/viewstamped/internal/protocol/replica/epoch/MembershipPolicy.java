@@ -25,9 +25,7 @@ import org.jspecify.annotations.Nullable;
  * Decides the next change that keeps a group at its size. It is a pure function of what
  * the primary observes. Not in the paper, where an operator decides.
  * <p>
- * A change takes the vote from at most one member, and never from the only one.
- * Successive configurations therefore share a member, through which the others find the
- * new epoch even after all have restarted from their disks.
+ * A change takes the vote from at most one member.
  * <p>
  * Sets of voters are always ranked by the same criteria, so no change undoes another. In
  * order: more healthy replicas, more eligible ones, at least one with the newest release,
@@ -35,11 +33,12 @@ import org.jspecify.annotations.Nullable;
  *
  * @param options the size to keep, and how long a replica may be silent
  * @param timing the intervals and timeouts
+ * @param keepsSize whether a stopping member keeps its vote if no standby can take it
  * @param members the members, in ascending order of ID
  * @param standbys the replicas without a vote, of which the one with the highest ID
  * started last
  */
-record MembershipPolicy(AutopilotOptions options, ReplicaTiming timing, List<Observed> members,
+record MembershipPolicy(AutopilotOptions options, ReplicaTiming timing, boolean keepsSize, List<Observed> members,
 		List<Observed> standbys) {
 
 	/**
@@ -142,7 +141,7 @@ record MembershipPolicy(AutopilotOptions options, ReplicaTiming timing, List<Obs
 		if (successor.isPresent()) {
 			return change(Reason.STOPPING, stopping, List.of(successor.get()));
 		}
-		if (this.members.stream().noneMatch((member) -> isReliable(member) && !member.isStopping())) {
+		if (this.keepsSize || this.members.stream().noneMatch((member) -> isReliable(member) && !member.isStopping())) {
 			return Optional.empty();
 		}
 		// Remove the stopping member. If that leaves no quorum, remove a silent one first

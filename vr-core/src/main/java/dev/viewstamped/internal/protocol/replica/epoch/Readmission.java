@@ -63,7 +63,7 @@ public final class Readmission {
 				this.failureDetector.recordAlive(memberId);
 				this.normalCase.propose(Operation.ADMIT,
 						new MembershipPayload.NewStandby(absent(membership, memberId).address(), request.processId(),
-								-1, memberId)
+								-1, memberId, false)
 							.encode(membership.versions().protocol()));
 			}
 		}

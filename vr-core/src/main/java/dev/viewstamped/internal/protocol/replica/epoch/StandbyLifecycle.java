@@ -46,7 +46,12 @@ public final class StandbyLifecycle {
 		GroupLocation located = this.state.options().start().located();
 		Standby self = (located != null) ? located.membership().standby(this.state.self()) : null;
 		if (located != null && self != null) {
-			this.transitions.startAsStandby(located.groupId(), self.incarnation(), located.membership().crashVector());
+			// The first log that a standby fetches replaces the contents of its
+			// directory, so
+			// it must not be that of a view from before the admission
+			long view = this.state.identifiesByDirectory() ? located.view() : 0;
+			this.transitions.startAsStandby(located.groupId(), self.incarnation(), located.membership().crashVector(),
+					view);
 		}
 	}
 

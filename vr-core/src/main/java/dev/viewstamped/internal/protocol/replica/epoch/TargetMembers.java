@@ -5,7 +5,6 @@ import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.function.IntPredicate;
 import java.util.stream.Collectors;
 
@@ -25,9 +24,6 @@ import org.jspecify.annotations.Nullable;
  * addresses and the quorums at the primary, and builds the payload of the log entry.
  */
 public final class TargetMembers {
-
-	/** The smallest group that survives a failure (§7.1). */
-	private static final int MIN_MEMBERS = 3;
 
 	private final ReplicaState state;
 
@@ -63,7 +59,7 @@ public final class TargetMembers {
 	 * Return whether this is the given configuration, with the members in any order.
 	 */
 	boolean matches(Configuration configuration) {
-		return new HashSet<>(this.addresses).equals(addresses(configuration))
+		return new HashSet<>(this.addresses).equals(configuration.addresses())
 				&& this.replicationQuorumMax == configuration.replicationQuorumMax();
 	}
 
@@ -95,10 +91,10 @@ public final class TargetMembers {
 			return "This group manages its own members, and its quorums are majorities. Start or stop instances, "
 					+ "and the group follows.";
 		}
-		if (this.addresses.size() < MIN_MEMBERS) {
-			return "A group needs at least " + MIN_MEMBERS + " members to tolerate a failure, but the request lists "
-					+ this.addresses.size() + ": " + list(this.addresses)
-					+ ". List all members of the new group, including those that remain.";
+		if (this.addresses.size() < Configuration.MIN_FAULT_TOLERANT) {
+			return "A group needs at least " + Configuration.MIN_FAULT_TOLERANT
+					+ " members to tolerate a failure, but the request lists " + this.addresses.size() + ": "
+					+ list(this.addresses) + ". List all members of the new group, including those that remain.";
 		}
 		if (this.addresses.size() > Configuration.MAX_MEMBERS) {
 			return "A group can have at most " + Configuration.MAX_MEMBERS + " members, but the request lists "
@@ -209,7 +205,7 @@ public final class TargetMembers {
 	}
 
 	static MembershipPayload.Change change(ReplicaState state, List<Member> members, int replicationQuorumMax) {
-		Configuration before = state.participants().membership().configuration();
+		Configuration before = state.addresses().current(state.participants().membership().configuration());
 		List<Member> sorted = members.stream().sorted(Comparator.comparingInt(Member::memberId)).toList();
 		return new MembershipPayload.Change(new Configuration(before.epoch() + 1, sorted, replicationQuorumMax),
 				sorted.stream().map((member) -> incarnation(state, member.memberId())).toList(), before);
@@ -239,10 +235,6 @@ public final class TargetMembers {
 
 	public static String list(List<String> addresses) {
 		return addresses.stream().collect(Collectors.joining(","));
-	}
-
-	private static Set<String> addresses(Configuration configuration) {
-		return configuration.members().stream().map(Member::address).collect(Collectors.toCollection(TreeSet::new));
 	}
 
 }

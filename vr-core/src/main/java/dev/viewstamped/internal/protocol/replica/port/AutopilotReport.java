@@ -50,6 +50,9 @@ public record AutopilotReport(AutopilotOptions options, SortedMap<Long, Membersh
 		/** The replica has no state and cannot obtain any, so it may exit. */
 		STRANDED,
 
+		/** The replica keeps its place in the group with its directory, and may exit. */
+		ON_DISK,
+
 		/** No replica remains that could take over, so the replica may exit. */
 		ALL_STOPPING
 

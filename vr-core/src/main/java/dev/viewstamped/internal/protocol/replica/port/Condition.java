@@ -167,6 +167,9 @@ public sealed interface Condition {
 
 		@Override
 		public Code code() {
+			if (this.reason == Reason.OTHER_GROUP) {
+				return Code.GROUP_MISMATCH;
+			}
 			return (this.reason == Reason.REFUSED || this.reason == Reason.RETAINED) ? Code.STATE_LOST
 					: Code.RECOVERING;
 		}
@@ -217,24 +220,32 @@ public sealed interface Condition {
 			/** Other instances are forming the group, and this one waits for them. */
 			OTHERS_FORM,
 
-			/** The disk has the state of a member with another address. */
-			MOVED
+			/**
+			 * The directory does not resume, because other instances have an unrelated
+			 * group.
+			 */
+			OTHER_GROUP
 
 		}
 
 	}
 
 	/**
-	 * Discovery has found another group of the same name, which takes precedence.
+	 * Discovery has found another group of the same name, which takes precedence, or the
+	 * original of this replica's directory.
 	 */
 	record Yielded(UUID ownGroupId, UUID otherGroupId, List<String> addresses, Reason reason) implements Condition {
 
 		public enum Reason {
 
-			PREDECESSOR, NO_QUORUM, YOUNGER
+			PREDECESSOR, NO_QUORUM, YOUNGER, SMALLER, DUPLICATE, OUTDATED_COPY
 
 		}
 
+	}
+
+	/** The directory must not resume, for the reason that is recorded in it. */
+	record Fenced(String reason) implements Condition {
 	}
 
 	/**

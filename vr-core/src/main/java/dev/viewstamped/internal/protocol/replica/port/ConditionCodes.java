@@ -26,7 +26,8 @@ final class ConditionCodes {
 				Condition.OtherMembers.class);
 		assign(Code.RETIRED, Condition.Retired.class, Condition.NotAMember.class);
 		assign(Code.SUPERSEDED, Condition.Superseded.class);
-		assign(Code.GROUP_MISMATCH, Condition.OtherGroup.class, Condition.Succeeded.class, Condition.Yielded.class);
+		assign(Code.GROUP_MISMATCH, Condition.OtherGroup.class, Condition.Succeeded.class, Condition.Yielded.class,
+				Condition.Fenced.class);
 		assign(Code.GROUP_REPLACED, Condition.GroupReplaced.class);
 		assign(Code.DIVERGED, Condition.DigestMismatch.class, Condition.LogMismatch.class);
 		assign(Code.OUTDATED, Condition.Outdated.class);

@@ -43,6 +43,14 @@ public record PolicySettings(Peers peers, boolean durable, Bootstrap bootstrap, 
 	}
 
 	/**
+	 * Return whether a member is its storage directory, wherever that runs. No address
+	 * then confers a member ID.
+	 */
+	public boolean identifiesByDirectory() {
+		return this.durable && this.peers.areDiscovered();
+	}
+
+	/**
 	 * Return whether the operator has confirmed that unrecognized answers to probes come
 	 * from a release without this library.
 	 */

@@ -28,7 +28,8 @@ public record StartOptions(int memberId, UUID processId, Configuration configura
 
 	public StartOptions {
 		boolean standby = located != null && located.membership().standby(memberId) != null;
-		if (!standby && !configuration.contains(memberId)) {
+		// A replica that resumes from its disk may have no vote
+		if ((mayBootstrap || located != null) && !standby && !configuration.contains(memberId)) {
 			throw new IllegalArgumentException("Member " + memberId + " is not in " + configuration.members());
 		}
 	}

@@ -344,7 +344,8 @@ public final class ForcedRecovery {
 	 */
 	public void on(Join join) {
 		Standby standby = this.state.participants().membership().standbyAt(join.address());
-		if (phase() instanceof Electing it && standby != null && standby.processId().equals(join.replaced())) {
+		if (phase() instanceof Electing it && !join.newId() && standby != null
+				&& standby.processId().equals(join.replaced())) {
 			on(new SuccessorVote(new Header(Header.NO_GROUP, 0, 0, standby.memberId(), 0),
 					it.election().proposal().successor(), VoterState.NO_STATE, Viewstamp.ZERO, 0));
 		}

@@ -91,8 +91,8 @@ record SuccessorBuilder(ReplicaState state, StateLayout layout) {
 			// new addresses and join as standbys, which are then promoted
 			absent.clear();
 		}
-		Configuration alone = new Configuration(latest.epoch() + 1,
-				List.of(new Member(this.state.self(), ownAddress())));
+		Configuration alone = new Configuration(latest.epoch() + 1, List.of(new Member(this.state.self(),
+				this.state.addresses().of(this.state.self()).orElseGet(this::ownAddress))));
 		return new Membership(alone, List.of(0L), null, new Viewstamp(latest.epoch(), 0, opNumber), List.of(),
 				Math.max(last.nextMemberId(), Math.max(latest.maxMemberId(), this.state.self()) + 1), latest.epoch(),
 				last.versions(),

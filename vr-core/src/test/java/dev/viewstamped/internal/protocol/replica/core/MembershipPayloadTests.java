@@ -24,8 +24,8 @@ class MembershipPayloadTests {
 
 	@Test
 	void admissionHasTheRecordedBytes() {
-		String hex = "0103663a3100000000000000030000000000000004ffffffffffffffff";
-		NewStandby admission = new NewStandby("f:1", new UUID(3, 4), -1, -1);
+		String hex = "0103663a3100000000000000030000000000000004ffffffffffffffff00";
+		NewStandby admission = new NewStandby("f:1", new UUID(3, 4), -1, -1, false);
 		assertThat(HEX.formatHex(admission.encode(1))).isEqualTo(hex);
 		assertThat(NewStandby.decode(HEX.parseHex(hex))).isEqualTo(admission);
 	}
@@ -48,7 +48,7 @@ class MembershipPayloadTests {
 
 	@Test
 	void payloadOfAnUnknownProtocolIsRejected() {
-		byte[] payload = new NewStandby("f:1", new UUID(3, 4), -1, -1).encode(Versions.NEWEST_PROTOCOL + 1);
+		byte[] payload = new NewStandby("f:1", new UUID(3, 4), -1, -1, false).encode(Versions.NEWEST_PROTOCOL + 1);
 		assertThatIllegalArgumentException().isThrownBy(() -> NewStandby.decode(payload))
 			.withMessageContaining("cannot read protocol version " + (Versions.NEWEST_PROTOCOL + 1));
 	}

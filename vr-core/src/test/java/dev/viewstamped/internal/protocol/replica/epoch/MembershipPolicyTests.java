@@ -45,7 +45,7 @@ class MembershipPolicyTests {
 					new MembershipPolicy.Traits(true, false, true, new Placement("", member(id).address()))))
 			.toList();
 		return new MembershipPolicy(new AutopilotOptions(3, 100, 200, "", false, null, null),
-				new ReplicaTiming(1, 10, false), members, List.of())
+				new ReplicaTiming(1, 10, false), false, members, List.of())
 			.decide(false);
 	}
 

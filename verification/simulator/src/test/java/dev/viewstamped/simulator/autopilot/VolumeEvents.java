@@ -1,0 +1,134 @@
+package dev.viewstamped.simulator.autopilot;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Random;
+import java.util.SplittableRandom;
+import java.util.UUID;
+
+import dev.viewstamped.internal.node.Node;
+import dev.viewstamped.internal.node.NodeState;
+import dev.viewstamped.internal.storage.FenceFile;
+import org.jspecify.annotations.Nullable;
+
+import static dev.viewstamped.simulator.check.InvariantViolation.check;
+
+/**
+ * What happens to the directories in a random run: they move, are copied and are lost.
+ */
+record VolumeEvents(Fleet fleet, SplittableRandom random) {
+
+	void happen() {
+		switch (this.random.nextInt(6)) {
+			case 0, 1 -> stopAndMove(this.fleet.instances());
+			case 2 -> stopAndMove(List.of(this.fleet.any()));
+			case 3 -> startCopy();
+			default -> shuffled(usableVolumes()).stream().findFirst().ifPresent(this::resume);
+		}
+	}
+
+	/**
+	 * End instances one by one or together, and start most of them at shuffled or new
+	 * addresses.
+	 */
+	private void stopAndMove(List<Instance> instances) {
+		this.fleet.note((instances.size() > 1) ? "FULL_STOP" : "SINGLE_MOVE");
+		int manner = this.random.nextInt(3);
+		for (Instance instance : shuffled(instances)) {
+			if (instance.isUp() && manner == 0) {
+				instance.kill();
+			}
+			else if (instance.isUp() && !instance.isStopping()) {
+				instance.stop();
+			}
+			if (manner == 1) {
+				this.fleet.until("it has exited", () -> !instance.isUp());
+			}
+		}
+		this.fleet.until("all have exited", () -> instances.stream().noneMatch(Instance::isUp));
+		List<Volume> volumes = shuffled(instances.stream().map(Instance::volume).toList());
+		if (volumes.size() > 2 && this.random.nextInt(3) == 0) {
+			this.fleet.note("DIRECTORY_LOST");
+			volumes.get(this.random.nextInt(volumes.size())).machine().loseDisk();
+		}
+		boolean sameAddresses = this.random.nextBoolean();
+		for (int i = 0; i < volumes.size(); i++) {
+			this.fleet.later(this.random.nextDouble(this.random.nextBoolean() ? 0.02 : 4));
+			this.fleet.resumeAt(sameAddresses ? instances.get(i).host() : this.fleet.nextHost(), volumes.get(i));
+		}
+	}
+
+	/**
+	 * Start a copy where it can reach its original. Then repair it, or leave it for a
+	 * later start.
+	 */
+	private void startCopy() {
+		Instance original = this.fleet.any();
+		if (!original.isReady() || original.isStopping()) {
+			return;
+		}
+		int memberId = original.memberId();
+		Volume volume = this.fleet.copyVolumeOf(original);
+		this.fleet.heal();
+		this.fleet.dns().repair();
+		this.fleet.dns().staleAnswers(0);
+		this.fleet.slowProbes(0, FleetOptions.SECOND / 100);
+		this.fleet.later(12);
+		if (original.memberId() != memberId || !original.isReady() || !this.fleet.isSettled()
+				|| this.fleet.groups().size() > 1 || volume.machine().storedMember() != memberId) {
+			return;
+		}
+		this.fleet.note("DIRECTORY_COPIED");
+		Instance copy = this.fleet.resume(volume);
+		this.fleet.until("the copy has probed", () -> !(copy.state() instanceof NodeState.Resuming));
+		check(copy.state() instanceof NodeState.Fenced && !original.isFenced(), "S38-COPY-FENCED", "%s is a copy of %s",
+				copy, original);
+		if (this.random.nextBoolean()) {
+			copy.process().command(Node::repair);
+		}
+		else {
+			copy.kill();
+		}
+	}
+
+	/**
+	 * Start the directories of the missing voters, as the condition of a group without a
+	 * quorum asks.
+	 */
+	void bringBackVoters() {
+		for (Volume volume : shuffled(usableVolumes())) {
+			GroupChecker group = this.fleet.checker();
+			if (!group.hasMajorityOfDirectories() && group.id().equals(volume.machine().storedGroup())
+					&& group.isNeeded(volume.machine().storedMember())) {
+				this.fleet.resume(volume);
+			}
+		}
+	}
+
+	private void resume(Volume volume) {
+		if (this.fleet.instances().size() < this.fleet.template().members + 3) {
+			this.fleet.note("OLD_DIRECTORY_RETURNS");
+			this.fleet.resume(volume);
+		}
+	}
+
+	private List<Volume> usableVolumes() {
+		return this.fleet.unusedVolumes()
+			.stream()
+			.filter((it) -> (it.machine().files().contains(FenceFile.NAME) && it.machine().isCopy())
+					|| isOwn(it.machine().storedGroup()))
+			.toList();
+	}
+
+	private boolean isOwn(@Nullable UUID groupId) {
+		return groupId != null && this.fleet.group(groupId).isOf(Template.INSTALLATION);
+	}
+
+	private <T> List<T> shuffled(List<T> items) {
+		List<T> shuffled = new ArrayList<>(items);
+		Collections.shuffle(shuffled, new Random(this.random.nextLong()));
+		return shuffled;
+	}
+
+}

@@ -1,0 +1,57 @@
+package dev.viewstamped.simulator.autopilot;
+
+import java.util.List;
+
+import dev.viewstamped.simulator.autopilot.AutopilotMutationTests.Mutation;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.FieldSource;
+
+/**
+ * Simpler rules for a durable group with discovery, which {@link VolumeStoryTests} must
+ * reject.
+ */
+@DisabledIfSystemProperty(named = "seed", matches = ".+")
+class VolumeMutationTests {
+
+	private static final String REJOINING = "rejoiningReplicaKeepsItsDirectoryAndHasNoVoteUntilItsNewStateIsStored";
+
+	static final List<Mutation> MUTATIONS = List.of(
+			new Mutation("takes an ID from its address", "processId, this.directory != null)", "processId, false)",
+					"emptyDirectoryAtTheAddressOfAMemberGetsANewId", "STORY"),
+			new Mutation("resumes only as a voter", "if (stored == null || log == null) {",
+					"if (stored == null || log == null || !stored.persistentState().configuration().contains(this.storage.formerMember())) {",
+					"standbyThatHasMissedItsPromotionCompletesTheQuorum", "L13-"),
+			new Mutation("never probes a logged address", "!settings.durable() || own.isConnectedTo(replica)", "true",
+					"directoryAtTheAddressOfASilentReplicaIsFound", "L13-"),
+			new Mutation("ignores groups in the handshake", "&& !groupId.equals(other);", "&& false;",
+					"memberOfAnotherGroupIsNoPeer", "STORY"),
+			new Mutation("forgets its fence", "String reason = this.storage.fenceFile().read();",
+					"String reason = null;", "copyStaysFencedAfterItsOriginalHasStopped", "STORY"),
+			new Mutation("skips the first probe", "return resumption.awaitLookup()",
+					"return Optional.of(new Decision(Rule.RESUME_DIRECTORY, new Action.Resume()))",
+					"firstSingleInstanceToServeContinues", "STORY"),
+			new Mutation("shrinks the group as it stops", "&& size <= options.voters();", "&& false;",
+					"anyTwoDirectoriesResumeAfterStopsInTurn", "S38-KEEPS-SIZE"),
+			new Mutation("discards its state before it rejoins",
+					"identifiesByDirectory() && transition != Transition.REPAIRED", "false", REJOINING, "STORY"),
+			new Mutation("is promoted before its state is stored",
+					"return this.durable && !this.resumed && this.storedSequence == 0;", "return false;", REJOINING,
+					"STORY", "S38-STORED-BEFORE-VOTE"),
+			new Mutation("forms a small group by default", "return !this.durable && this.minInstances == null;",
+					"return this.minInstances == null;", "twoEmptyInstancesWaitForTheDirectory", "STORY"),
+			new Mutation("resumes beside a larger group", "return this.own.isSmallerThan(other) ||", "return",
+					"strayInstanceDoesNotWinWhileProductionHasNoQuorum", "STORY"),
+			new Mutation("stays provisional for good",
+					"&& this.voters < Configuration.MIN_FAULT_TOLERANT && this.epoch <= 1", "",
+					"provisionalGroupThatHasHadThreeVotersIgnoresAStaleDisk", "STORY"));
+
+	@ParameterizedTest
+	@FieldSource("MUTATIONS")
+	@Tag("mutation")
+	void mutationIsCaughtByItsStory(Mutation mutation) {
+		mutation.rule().isCaughtBy(VolumeStoryTests.class, mutation.story(), mutation.checks());
+	}
+
+}

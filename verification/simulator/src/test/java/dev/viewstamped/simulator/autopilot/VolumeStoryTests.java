@@ -1,0 +1,369 @@
+package dev.viewstamped.simulator.autopilot;
+
+import java.util.List;
+import java.util.Set;
+import java.util.stream.IntStream;
+
+import dev.viewstamped.internal.node.Node;
+import dev.viewstamped.internal.node.NodeState;
+import dev.viewstamped.internal.protocol.message.Pong;
+import dev.viewstamped.simulator.network.PacketSimulator.Verdict;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
+
+/** Stories of a durable group with discovery, in which a member is its directory. */
+@DisabledIfSystemProperty(named = "seed", matches = ".+")
+class VolumeStoryTests extends FleetStories {
+
+	VolumeStoryTests() {
+		super(DURABLE);
+		this.fleet.template().minInstances = null;
+	}
+
+	@Test
+	void anyTwoDirectoriesResumeAfterStopsInTurn() {
+		this.fleet.run(3, (fleet) -> {
+			fleet.settle();
+			List<Instance> all = fleet.instances();
+			all.forEach((it) -> expect(stop(it) < 5, "the stop waits for no timeout"));
+			fleet.resume(all.get(0).volume());
+			fleet.resume(all.get(1).volume());
+			fleet.settle();
+			expectVoters(0, 1, 2);
+		});
+	}
+
+	@Test
+	void primaryThatKeepsItsVoteTransfersTheLeadership() {
+		this.fleet.run(3, (fleet) -> {
+			fleet.load(50);
+			fleet.later(2);
+			for (Instance instance : fleet.instances()) {
+				stop(instance);
+				fleet.silence(instance.host());
+				expect(fleet.instances().stream().noneMatch((it) -> it.report().primary() == instance.host()),
+						"another member leads");
+				fleet.until("it is back", fleet.resume(instance.volume())::isReady);
+			}
+			fleet.checkSeamless();
+			expectVoters(0, 1, 2);
+		});
+	}
+
+	@Test
+	void singleInstanceMovesGrowsAndShrinksAgain() {
+		this.fleet.run(0, (fleet) -> {
+			fleet.resume(volumeOfSingleInstance());
+			fleet.settle();
+			IntStream.range(0, 4).forEach((index) -> fleet.start());
+			fleet.settle();
+			fleet.template().members = 1;
+			for (Instance instance : fleet.instances()) {
+				stop(instance);
+				fleet.until("it is back", fleet.resume(instance.volume())::isReady);
+			}
+			fleet.settle();
+			fleet.instances().stream().limit(4).forEach(this::stop);
+			fleet.settle();
+			expect(fleet.groups().size() == 1, "it is still the first group");
+		});
+	}
+
+	@Test
+	void emptyDirectoryAtTheAddressOfAMemberGetsANewId() {
+		this.fleet.run(3, (fleet) -> {
+			Instance third = fleet.member(2);
+			Volume volume = takeVolume(third);
+			Instance empty = fleet.startAt(third.host());
+			fleet.until("it has an ID", () -> empty.memberId() >= 0);
+			expect(empty.memberId() == 3, "the ID is new");
+			fleet.member(0).kill();
+			fleet.resume(volume);
+			fleet.settle();
+		});
+	}
+
+	@Test
+	void standbyThatHasMissedItsPromotionCompletesTheQuorum() {
+		this.fleet.run(4, (fleet) -> {
+			fleet.later(2);
+			Instance standby = fleet.member(3);
+			fleet.packets()
+				.setFilter((packet) -> (packet.to() == standby.host() && !(packet.message() instanceof Pong))
+						? Verdict.DROP : Verdict.PASS);
+			stop(fleet.member(0));
+			expectVoters(1, 2, 3);
+			fleet.member(2).kill();
+			List<Volume> volumes = List.of(takeVolume(fleet.member(1)), takeVolume(standby));
+			fleet.packets().setFilter(null);
+			volumes.forEach(fleet::resume);
+			fleet.settle();
+		});
+	}
+
+	@Test
+	void newInstanceIsReadyOnlyOnceItHasReplacedASilentVoter() {
+		new Fleet(new FleetOptions(1, 3, 30 * FleetOptions.SECOND, true, false, 10), false).run(3, (fleet) -> {
+			fleet.member(2).kill();
+			expect(fleet.startReady().replica().replica().isMember(), "it votes");
+		});
+	}
+
+	@Test
+	void directoryAtTheAddressOfASilentReplicaIsFound() {
+		this.fleet.run(3, (fleet) -> {
+			Volume lost = takeVolume(fleet.member(2));
+			List.of(takeVolume(fleet.member(0)), takeVolume(fleet.member(1))).forEach(fleet::resume);
+			fleet.settle();
+			// Its lookup and its stored addresses both miss the others
+			fleet.instances().forEach(fleet.dns()::hide);
+			Volume copy = fleet.copyVolumeOf(fleet.member(1));
+			Instance stray = fleet.resumeAt(2, copy);
+			fleet.until("the group has probed it", stray::isFenced);
+			stray.kill();
+			fleet.resume(lost);
+			fleet.settle();
+		});
+	}
+
+	@Test
+	void memberOfAnotherGroupIsNoPeer() {
+		this.fleet.run(3, (fleet) -> {
+			Volume foreign = takeVolume(fleet.member(1));
+			fleet.instances().forEach(this::takeVolume);
+			IntStream.range(0, 3).forEach(fleet::startAt);
+			fleet.until("another group serves", () -> fleet.instances().stream().allMatch(Instance::isReady));
+			Volume real = takeVolume(fleet.member(1));
+			fleet.member(2).kill();
+			fleet.later(3);
+			Instance stale = fleet.resumeAt(1, foreign);
+			fleet.later(20);
+			expect(stale.memberId() == 1 && fleet.receiver(fleet.member(0), 1) == null, "it gets no messages");
+			fleet.until("the younger group serves again", fleet.resume(real)::isReady);
+			fleet.until("the stale directory is fenced", stale::isFenced);
+		});
+	}
+
+	@Test
+	void copyStaysFencedAfterItsOriginalHasStopped() {
+		this.fleet.run(3, (fleet) -> {
+			Instance original = fleet.member(1);
+			Instance copy = fleet.resume(fleet.copyVolumeOf(original));
+			fleet.later(3);
+			expectCondition(copy, "is a copy", "vr.restore.from");
+			expect(original.isReady(), "the original serves");
+			original.kill();
+			Instance again = fleet.resume(takeVolume(copy));
+			fleet.later(10);
+			expect(again.state() instanceof NodeState.Fenced, "the copy is still fenced");
+			again.process().command(Node::repair);
+			fleet.settle();
+			expect(!again.isFenced(), "the fence is gone");
+		});
+	}
+
+	@Test
+	void copyThatStartsWithItsOriginalIsFencedForItsOlderLog() {
+		this.fleet.run(3, (fleet) -> {
+			Volume old = fleet.copyVolumeOf(fleet.member(1));
+			fleet.settle();
+			List<Volume> volumes = fleet.instances().stream().map(this::takeVolume).toList();
+			Instance copy = fleet.resume(old);
+			List<Instance> originals = volumes.stream().map(fleet::resume).toList();
+			fleet.until("the originals serve", () -> copy.isFenced() && originals.stream().allMatch(Instance::isReady));
+		});
+	}
+
+	@Test
+	void ofTwoRunningDuplicatesTheOneWithAQuorumContinues() {
+		this.fleet.run(3, (fleet) -> {
+			Instance original = fleet.resume(takeVolume(fleet.member(1)));
+			fleet.settle();
+			Instance copy = fleet.resumeAt(1, fleet.copyVolumeOf(original));
+			fleet.isolate(copy);
+			fleet.until("the copy runs", () -> copy.memberId() == 1);
+			fleet.heal();
+			fleet.later(30);
+			expect(copy.isFenced() && original.isReady(), "only the copy is fenced");
+		});
+	}
+
+	@Test
+	void copyOfASingleInstanceIsFencedOnceTheGroupHasGrown() {
+		this.fleet.run(0, (fleet) -> {
+			Instance first = fleet.resume(volumeOfSingleInstance());
+			fleet.settle();
+			Volume old = fleet.copyVolumeOf(first);
+			fleet.start();
+			fleet.start();
+			fleet.settle();
+			first.kill();
+			Instance copy = fleet.resume(old);
+			fleet.later(4);
+			expectCondition(copy, "outdated copy");
+		});
+	}
+
+	@Test
+	void firstSingleInstanceToServeContinues() {
+		this.fleet.run(0, (fleet) -> {
+			Volume older = volumeOfSingleInstance();
+			Instance production = fleet.resume(volumeOfSingleInstance());
+			fleet.until("it serves", production::isReady);
+			Instance stray = fleet.resume(older);
+			fleet.later(20);
+			expect(production.isReady() && stray.isFenced(), "the later one is fenced");
+		});
+	}
+
+	@Test
+	void oldestOfSingleInstancesThatStartTogetherContinues() {
+		this.fleet.run(0, (fleet) -> {
+			List<Volume> volumes = List.of(volumeOfSingleInstance(), volumeOfSingleInstance(),
+					volumeOfSingleInstance());
+			List<Instance> all = volumes.stream().map(fleet::resume).toList();
+			fleet.later(20);
+			expect(all.get(0).isReady() && all.get(1).isFenced() && all.get(2).isFenced(), "only the oldest serves");
+		});
+	}
+
+	@Test
+	void strayInstanceDoesNotWinWhileProductionHasNoQuorum() {
+		this.fleet.run(0, (fleet) -> {
+			Volume old = volumeOfSingleInstance();
+			List<Volume> production = volumesOfThree();
+			fleet.resume(production.get(0));
+			fleet.later(5);
+			Instance stray = fleet.resume(old);
+			fleet.later(30);
+			expectCondition(stray, "does not resume");
+			fleet.until("production serves", fleet.resume(production.get(1))::isReady);
+			fleet.until("the stray is fenced", stray::isFenced);
+		});
+	}
+
+	@Test
+	void strayInstanceThatStartedFirstYieldsToAMajorityButNotToOneDisk() {
+		this.fleet.run(0, (fleet) -> {
+			Volume old = volumeOfSingleInstance();
+			List<Volume> production = volumesOfThree();
+			Instance stray = fleet.resume(old);
+			fleet.until("it serves", stray::isReady);
+			Instance first = fleet.resume(production.get(0));
+			fleet.later(30);
+			expect(stray.isReady(), "one disk stops nothing");
+			expectCondition(first, "does not resume");
+			fleet.resume(production.get(1));
+			fleet.until("production serves alone", () -> first.isReady() && stray.isFenced());
+		});
+	}
+
+	@Test
+	void provisionalGroupYieldsToALateDirectory() {
+		this.fleet.run(0, (fleet) -> {
+			Volume late = volumeOfSingleInstance();
+			fleet.template().minInstances = 1;
+			Instance empty = fleet.start();
+			expect(fleet.until("it serves", empty::isReady) >= 15, "it has waited for late directories");
+			Instance original = fleet.resume(late);
+			fleet.until("the original serves alone", () -> original.isReady() && empty.isFenced());
+		});
+	}
+
+	@Test
+	void provisionalGroupThatHasHadThreeVotersIgnoresAStaleDisk() {
+		this.fleet.run(0, (fleet) -> {
+			Volume old = volumesOfThree().get(0);
+			fleet.template().minInstances = 1;
+			List<Instance> production = List.of(fleet.startReady(), fleet.startReady(), fleet.startReady());
+			Instance stale = fleet.resume(old);
+			fleet.later(20);
+			expect(stale.isFenced() && production.stream().allMatch(Instance::isReady), "production serves");
+		});
+	}
+
+	@Test
+	void twoEmptyInstancesWaitForTheDirectory() {
+		this.fleet.run(0, (fleet) -> {
+			Volume late = volumeOfSingleInstance();
+			fleet.start();
+			fleet.start();
+			fleet.later(60);
+			expectCondition(fleet.any(), "vr.discovery.min-instances");
+			fleet.resume(late);
+			fleet.settle();
+		});
+	}
+
+	@Test
+	void onlyAGroupOfSeveralResumesWhileDnsIsDown() {
+		this.fleet.run(3, (fleet) -> {
+			List<Instance> all = fleet.instances();
+			all.forEach(Instance::kill);
+			Volume single = volumeOfSingleInstance();
+			fleet.dns().setDown(true);
+			Instance alone = fleet.resume(single);
+			all.forEach((it) -> fleet.resumeAt(it.host()));
+			fleet.later(10);
+			expectCondition(alone, "Cannot look up");
+			alone.kill();
+			fleet.settle();
+		});
+	}
+
+	@Test
+	void rejoiningReplicaKeepsItsDirectoryAndHasNoVoteUntilItsNewStateIsStored() {
+		this.fleet.run(4, (fleet) -> {
+			fleet.settle();
+			Volume volume = takeVolume(fleet.member(2));
+			fleet.settle();
+			Instance removed = fleet.resume(volume);
+			fleet.packets()
+				.setFilter((packet) -> (packet.to() == removed.host() && removed.memberId() == 4) ? Verdict.DROP
+						: Verdict.PASS);
+			fleet.until("it has a new ID", () -> removed.memberId() == 4);
+			volume.machine().hang();
+			fleet.packets().setFilter(null);
+			fleet.member(1).stop();
+			fleet.later(0.5);
+			expect(removed.hasState() && !removed.isReady(), "it has the state only in memory");
+			fleet.later(15);
+			expect(volume.holds(fleet.checker(), 2), "the directory has the old state");
+			fleet.resume(takeVolume(removed));
+			fleet.settle();
+		});
+	}
+
+	@Test
+	void directoryThatASuccessorHasInheritedJoinsIt() {
+		this.fleet.run(3, (fleet) -> {
+			Volume behind = takeVolume(fleet.member(0));
+			fleet.settle();
+			fleet.member(1).kill();
+			Instance survivor = fleet.resume(takeVolume(fleet.member(2)));
+			fleet.later(5);
+			survivor.recover(Set.of(0, 1));
+			fleet.until("the successor serves", survivor::isReady);
+			fleet.resume(behind);
+			fleet.settle();
+		});
+	}
+
+	private Volume volumeOfSingleInstance() {
+		Instance instance = this.fleet.startSingle();
+		this.fleet.settle();
+		return takeVolume(instance);
+	}
+
+	private List<Volume> volumesOfThree() {
+		List<Instance> all = List.of(this.fleet.start(), this.fleet.start(), this.fleet.start());
+		this.fleet.settle();
+		return all.stream().map(this::takeVolume).toList();
+	}
+
+	private Volume takeVolume(Instance instance) {
+		instance.kill();
+		return this.fleet.detach(instance.host());
+	}
+
+}

@@ -1,0 +1,64 @@
+package dev.viewstamped.internal.protocol.discovery;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+import dev.viewstamped.internal.protocol.discovery.Decision.Rule;
+import dev.viewstamped.internal.protocol.replica.port.Condition.Discovering;
+import dev.viewstamped.internal.protocol.replica.port.Condition.Discovering.Reason;
+import dev.viewstamped.internal.protocol.replica.port.PolicyTiming;
+
+/**
+ * The rules for when a directory resumes, unless it is fenced.
+ *
+ * @param own its group, as the best informed replica sees it
+ */
+record Resumption(Memory memory, Observations seen, GroupSummary own, int memberId) {
+
+	/**
+	 * Wait for a lookup that lists this instance. A group of several may use its stored
+	 * addresses instead, but an only voter would serve without having asked anyone.
+	 */
+	Optional<Decision> awaitLookup() {
+		Round round = this.seen.round();
+		boolean hasAddress = !round.ownAddress().isEmpty();
+		if (round.lookupProblem() != null && (!hasAddress || this.own.voters() == 1)) {
+			return Optional.of(Decision.waiting(Rule.AWAIT_LOOKUP,
+					new Discovering(false, Reason.LOOKUP_FAILED, List.of(round.lookupProblem()))));
+		}
+		return hasAddress ? Optional.empty() : Optional
+			.of(Decision.waiting(Rule.AWAIT_LOOKUP, new Discovering(false, Reason.NOT_LISTED, round.answer())));
+	}
+
+	Decision decide() {
+		Round round = this.seen.round();
+		for (GroupSummary other : round.rivalsOf(this.own)) {
+			if (this.memory.isOfOwnInstallation(other) && mustWaitFor(other)) {
+				return Decision.waiting(Rule.AWAIT_OTHER_GROUP,
+						new Discovering(false, Reason.OTHER_GROUP, round.addressesOf(other.id())));
+			}
+		}
+		// An instance that is slow to answer may be the original of this directory
+		return this.memory.onceLasted(Rule.RESUME_DIRECTORY, round.hasSlowProbe() ? PolicyTiming.PATIENCE_NANOS : 0,
+				this.seen, new Decision(Rule.RESUME_DIRECTORY, new Action.Resume()));
+	}
+
+	/**
+	 * Return whether another group leaves it open which of the two is meant. A larger one
+	 * may be about to regain its quorum. Beside one that serves, a minority may be stale.
+	 */
+	private boolean mustWaitFor(GroupSummary other) {
+		if (this.own.hasQuorum() || other.yieldsTo(this.own, true) != null) {
+			return false;
+		}
+		long present = Stream
+			.concat(Stream.of(this.memberId),
+					this.seen.round().replicasOf(this.own.id()).map(ProbeResult.InGroup::memberId))
+			.distinct()
+			.filter(this.own::isVoter)
+			.count();
+		return this.own.isSmallerThan(other) || (other.hasQuorum() && present <= this.own.voters() / 2);
+	}
+
+}
