@@ -83,18 +83,27 @@ public final class VrHealthContributorAutoConfiguration {
 				GroupReadyPublisher ready = group.extension(GroupReadyPublisher.class).orElseThrow();
 				MapWarnings maps = new MapWarnings(group);
 				return new CatchUpReadiness(availability.getObject(), group,
-						() -> (group.monitor().status().available() || ready.wasAvailable())
+						() -> (group.monitor().status().available() || (ready.wasAvailable() && hasLog(group.node())))
 								&& obstacle(group.node(), maps, ready) == null);
 			}
 
 		};
 	}
 
+	/**
+	 * A replica that has resumed from its directory may be available, and then join
+	 * again.
+	 */
+	private static boolean hasLog(VrNode node) {
+		ReplicaReport replica = node.report().replica();
+		return replica != null && replica.status().hasLog();
+	}
+
 	private static @Nullable String obstacle(VrNode node, @Nullable MapWarnings maps,
 			@Nullable GroupReadyPublisher ready) {
 		ReplicaReport replica = node.report().replica();
 		if (replica != null && replica.awaitsVote()) {
-			return "The group lacks a voter. Once its application is ready, this standby waits up to 10 s for its vote";
+			return "The group lacks a voter, or has yet to take this standby back. Once its application is ready, it waits for that, in memory mode for up to 10 s";
 		}
 		String missing = (maps != null) ? maps.missingMigration() : null;
 		String initializer = (ready != null) ? ready.pendingInitializer() : null;

@@ -115,8 +115,13 @@ public final class ConditionText {
 			case UNSETTLED -> "The first group forms once all instances have seen the same addresses for some seconds, "
 					+ "and have the same vr.discovery.voters. Waiting for " + subjects;
 			case OTHERS_FORM -> "Waiting for " + subjects + " to form the group";
+			case OTHERS_START -> "This instance resumes once " + subjects
+					+ " have read their directories and resolved vr.discovery.dns, because they may have a larger group";
+			case DUPLICATE -> "This instance resumes once the instance at " + subjects
+					+ " has stopped, which has an older copy of the same directory. If that one keeps running, stop whichever of the two is not the original. "
+					+ SAVE_DIRECTORY;
 			case OTHER_GROUP -> "This instance does not resume, because the instances at " + subjects
-					+ " have the data of another group of the same name. The data of both is intact. The group with more voters continues once a majority of its directories runs. Otherwise, stop the instances of the group that you do not want, or give them an empty vr.storage.directory. "
+					+ " have the data of another group of the same name. Neither overwrites the other. The group with more voters continues once a majority of its directories runs. Otherwise, stop the instances of the group that you do not want, or give them an empty vr.storage.directory. "
 					+ SAVE_DIRECTORY;
 		};
 	}

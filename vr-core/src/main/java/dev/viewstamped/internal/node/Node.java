@@ -170,7 +170,7 @@ public final class Node {
 	 * Finish a round of discovery, and carry out its decision.
 	 */
 	public Decision onRound(Round round) {
-		if (this.state instanceof Stopped) {
+		if (this.state instanceof Stopped || this.state instanceof Fenced) {
 			return new Decision(Decision.Rule.STAY_STOPPED, new Action.CarryOn());
 		}
 		long nowNanos = this.time.monotonicNanos();
@@ -319,6 +319,9 @@ public final class Node {
 			return;
 		}
 		leave(Transition.REPAIRED);
+		if (this.directory != null) {
+			this.directory.onRepaired();
+		}
 		if (this.discovery != null) {
 			// Discover the group again, because the old one may have yielded to another
 			this.incarnations.dropIdentity();
@@ -340,8 +343,10 @@ public final class Node {
 		else if (this.state instanceof Joining it && it.joiner().joined() != null) {
 			Joiner.Joined joined = it.joiner().joined();
 			this.host.disconnect();
-			enter(new Running(
-					this.incarnations.startIn(joined.location(), joined.memberId(), it.joiner().processId())));
+			enter((this.directory == null || this.directory.accepts(joined.location()))
+					? new Running(
+							this.incarnations.startIn(joined.location(), joined.memberId(), it.joiner().processId()))
+					: new Discovering(Condition.Discovering.STARTED));
 		}
 	}
 

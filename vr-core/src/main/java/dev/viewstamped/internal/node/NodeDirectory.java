@@ -1,9 +1,8 @@
 package dev.viewstamped.internal.node;
 
-import java.util.Objects;
-
 import dev.viewstamped.internal.diagnostics.ConditionText;
 import dev.viewstamped.internal.protocol.discovery.StoredReplica;
+import dev.viewstamped.internal.protocol.model.GroupLocation;
 import dev.viewstamped.internal.protocol.replica.WholeLog;
 import dev.viewstamped.internal.protocol.replica.port.Condition;
 import dev.viewstamped.internal.protocol.replica.port.StoredState;
@@ -19,18 +18,34 @@ record NodeDirectory(NodeStorage storage, NodeDiscovery discovery) {
 		StoredState stored = this.storage.current().readAhead();
 		WholeLog log = (stored != null) ? WholeLog.of(stored).orElse(null) : null;
 		if (this.storage.isUsed()) {
-			this.discovery.recordUsedDirectory();
+			this.discovery.recordUsedDirectory(
+					(stored != null) ? stored.persistentState().groupId() : this.storage.damagedGroup());
 		}
-		if (stored == null || log == null) {
-			this.storage.close();
-			this.storage.fenceFile().delete();
-			return new NodeState.Discovering(Condition.Discovering.STARTED);
+		if (stored != null && log != null) {
+			this.discovery.setStored(StoredReplica.of(this.storage.formerMember(), stored.persistentState(),
+					log.lastMembership(), log.lastOpNumber()));
 		}
-		this.discovery.setStored(StoredReplica.of(this.storage.formerMember(), stored.persistentState(),
-				log.lastMembership(), log.lastOpNumber()));
 		String reason = this.storage.fenceFile().read();
-		return (reason != null) ? fenced(new Condition.Fenced(reason))
-				: new NodeState.Resuming(Condition.Discovering.STARTED);
+		if (reason != null) {
+			return fenced(new Condition.Fenced(reason));
+		}
+		if (log != null) {
+			return new NodeState.Resuming(Condition.Discovering.STARTED);
+		}
+		this.storage.close();
+		return new NodeState.Discovering(Condition.Discovering.STARTED);
+	}
+
+	/**
+	 * Return whether the group that has admitted the node may replace the directory's
+	 * state.
+	 */
+	boolean accepts(GroupLocation location) {
+		return this.discovery.memory().history().mayJoin(location.groupId(), location.membership().ancestry());
+	}
+
+	void onRepaired() {
+		this.discovery.recordUsedDirectory(null);
 	}
 
 	/** Fence a directory whose replica has not been started. */
@@ -42,7 +57,8 @@ record NodeDirectory(NodeStorage storage, NodeDiscovery discovery) {
 
 	private NodeState fenced(Condition.Fenced condition) {
 		this.storage.close();
-		this.discovery.setStored(Objects.requireNonNull(this.discovery.stored()).fenced());
+		StoredReplica stored = this.discovery.stored();
+		this.discovery.setStored((stored != null) ? stored.fenced() : null);
 		return new NodeState.Fenced(condition);
 	}
 

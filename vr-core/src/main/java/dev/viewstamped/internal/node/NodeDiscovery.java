@@ -104,7 +104,8 @@ public final class NodeDiscovery {
 		StoredReplica own = withState(report);
 		if (own != null) {
 			// Show the group to no instance that may belong to another installation
-			return history.cannotPlace(probe) ? new ProbeResult.Unknown("has not resolved its name yet")
+			return history.cannotPlace(probe)
+					? new ProbeResult.Unknown("has not resolved its name yet", ProbeResult.Unknown.Cause.STARTING)
 					: new ProbeResult.InGroup(ownAddress, own.memberId(), own.group());
 		}
 		Replica.Retained copy = this.retained;
@@ -130,8 +131,8 @@ public final class NodeDiscovery {
 		this.stored = replica;
 	}
 
-	void recordUsedDirectory() {
-		this.memory = memory().withUsedDirectory();
+	void recordUsedDirectory(@Nullable UUID groupId) {
+		this.memory = memory().withUsedDirectory(groupId);
 	}
 
 	Set<String> startRound(String name, List<String> answer, NodeState state) {
@@ -173,7 +174,7 @@ public final class NodeDiscovery {
 		this.memory = memory().afterIncarnation(ending.report(), transition == Transition.REPAIRED, nowNanos);
 		this.stored = null;
 		if (this.settings.durable() && GroupSummary.of(ending.report()) != null) {
-			recordUsedDirectory();
+			recordUsedDirectory(ending.report().groupId());
 		}
 		Replica.Retained copy = (transition.retainsState() && this.settings.continues()) ? ending.retain() : null;
 		if (copy != null) {

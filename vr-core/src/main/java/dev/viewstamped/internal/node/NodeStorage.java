@@ -1,12 +1,14 @@
 package dev.viewstamped.internal.node;
 
 import java.util.Objects;
+import java.util.UUID;
 import java.util.function.Function;
 
 import dev.viewstamped.internal.diagnostics.ConditionText;
 import dev.viewstamped.internal.protocol.model.Configuration;
 import dev.viewstamped.internal.protocol.model.GroupLocation;
 import dev.viewstamped.internal.protocol.model.Member;
+import dev.viewstamped.internal.protocol.replica.port.PersistentState;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaOptions;
 import dev.viewstamped.internal.protocol.replica.port.StartOptions;
 import dev.viewstamped.internal.protocol.replica.port.Storage;
@@ -65,7 +67,8 @@ public final class NodeStorage {
 		if (owner == null || owner.memberId() == configured.memberId()) {
 			return null;
 		}
-		Configuration stored = StorageIdentity.peekMembers(directory);
+		PersistentState state = StorageIdentity.peekState(directory);
+		Configuration stored = (state != null) ? state.configuration() : null;
 		if (stored == null || !stored.contains(owner.memberId())) {
 			return null;
 		}
@@ -169,7 +172,12 @@ public final class NodeStorage {
 		StorageDirectory directory = this.disk.directory();
 		if (directory != null) {
 			StorageIdentity.markLost(directory);
-			fenceFile().delete();
+			if (fenceFile().read() != null) {
+				// After a restart, the journal's group would keep the directory out of
+				// any other
+				StorageIdentity.deleteState(directory);
+				fenceFile().delete();
+			}
 			this.disk.onDiscarded();
 		}
 	}
@@ -185,6 +193,12 @@ public final class NodeStorage {
 
 	boolean isUsed() {
 		return StorageIdentity.isUsed(Objects.requireNonNull(this.disk.directory()));
+	}
+
+	/** Return the group of a damaged directory, if that can still be read. */
+	@Nullable UUID damagedGroup() {
+		PersistentState state = StorageIdentity.peekState(Objects.requireNonNull(this.disk.directory()));
+		return (state != null) ? state.groupId() : null;
 	}
 
 	FenceFile fenceFile() {

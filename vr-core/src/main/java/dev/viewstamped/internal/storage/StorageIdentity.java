@@ -1,10 +1,9 @@
 package dev.viewstamped.internal.storage;
 
 import java.io.IOException;
-import java.util.List;
 
 import dev.viewstamped.internal.diagnostics.ConditionText;
-import dev.viewstamped.internal.protocol.model.Configuration;
+import dev.viewstamped.internal.protocol.replica.port.PersistentState;
 import dev.viewstamped.internal.protocol.replica.port.StoredState;
 import org.jspecify.annotations.Nullable;
 
@@ -89,10 +88,21 @@ public record StorageIdentity(String groupName, int memberId) {
 			return;
 		}
 		try {
-			List<String> names = directory.list();
 			directory.delete(SuperblockFile.FILE);
 			directory.syncDirectory();
-			for (String name : names) {
+		}
+		catch (IOException ex) {
+			throw StorageException.unwritable(directory, ex);
+		}
+		deleteState(directory);
+	}
+
+	/**
+	 * Delete the journal and the checkpoints of a directory that is no longer trusted.
+	 */
+	public static void deleteState(StorageDirectory directory) {
+		try {
+			for (String name : directory.list()) {
 				if (holdsState(name)) {
 					directory.delete(name);
 				}
@@ -139,10 +149,10 @@ public record StorageIdentity(String groupName, int memberId) {
 	}
 
 	/**
-	 * Return the latest members that a directory's journal names, even if it is damaged,
+	 * Return the latest persistent state in a directory's journal, even if it is damaged,
 	 * without loading the state or modifying the directory.
 	 */
-	public static @Nullable Configuration peekMembers(StorageDirectory directory) {
+	public static @Nullable PersistentState peekState(StorageDirectory directory) {
 		Superblock superblock = read(directory, DirectoryFormat.NEWEST);
 		if (superblock == null) {
 			return null;
@@ -157,7 +167,7 @@ public record StorageIdentity(String groupName, int memberId) {
 			throw StorageException.unreadable(directory, ex);
 		}
 		StoredState state = replay.state(null);
-		return (state != null) ? state.persistentState().configuration() : null;
+		return (state != null) ? state.persistentState() : null;
 	}
 
 	static boolean holdsState(String name) {

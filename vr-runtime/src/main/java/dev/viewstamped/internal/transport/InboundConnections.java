@@ -213,7 +213,7 @@ final class InboundConnections {
 					&& !peer.address().isEmpty()) {
 				this.listener.onRenumbered(peer.address());
 			}
-			return null;
+			return (expected && !own.hasGroup() && book.isRenumbered(peer)) ? refuseIfKnownElsewhere(other) : null;
 		}
 		if (!expected || Header.differ(own.joined().id(), other.joined().id())) {
 			return new Refusal(Refusal.Reason.NOT_THERE, "Expected member " + introduction.expectedMemberId() + " at "
@@ -222,9 +222,16 @@ final class InboundConnections {
 		if (other.hasGroup() && peer.memberId() != own.memberId()) {
 			this.listener.onPeerAddress(peer);
 		}
-		// Accept a member only from the address from which its messages are received, so
-		// that
-		// a copy of its directory cannot displace it
+		return refuseIfKnownElsewhere(other);
+	}
+
+	/**
+	 * Accept a member only from the address at which this replica expects it, so that
+	 * neither of two processes with one ID displaces or supersedes the other.
+	 */
+	private @Nullable Refusal refuseIfKnownElsewhere(Identity other) {
+		AddressBook book = this.context.addressBook();
+		Member peer = other.member();
 		String known = book.describeAddress(peer.memberId());
 		boolean same = known.equals(peer.address()) || this.fence.isKnown(peer.memberId(), other.processId());
 		return (book.contains(peer.memberId()) && !same)

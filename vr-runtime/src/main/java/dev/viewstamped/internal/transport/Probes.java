@@ -115,7 +115,8 @@ public final class Probes {
 			return (status < 500) ? new ProbeResult.Unmarked(status) : new ProbeResult.Unknown("HTTP status " + status);
 		}
 		if (status != Response.OK) {
-			return new ProbeResult.Unknown(Response.describe(status));
+			return new ProbeResult.Unknown(Response.describe(status),
+					(status == Response.STARTING) ? Cause.STARTING : Cause.OTHER);
 		}
 		ByteReader in = new ByteReader(body(socket, head));
 		byte[] answer = in.readBytes();

@@ -92,12 +92,12 @@ final class FleetOperator {
 	private List<Instance> unwanted() {
 		List<Instance> holders = this.fleet.instances()
 			.stream()
-			.filter((it) -> this.fleet.options().durable() && it.volume().machine().storedGroup() != null)
+			.filter((it) -> this.fleet.options().durable() && it.volume().machine().formerGroup() != null)
 			.sorted(Comparator.comparing((it) -> !it.isReady()))
 			.toList();
 		return holders.stream()
-			.filter((it) -> !Objects.equals(it.volume().machine().storedGroup(),
-					holders.get(0).volume().machine().storedGroup()))
+			.filter((it) -> !Objects.equals(it.volume().machine().formerGroup(),
+					holders.get(0).volume().machine().formerGroup()))
 			.toList();
 	}
 

@@ -110,7 +110,7 @@ final class ServiceRule {
 		}
 		boolean meet = this.fleet.instances()
 			.stream()
-			.map((it) -> it.volume().machine().storedGroup())
+			.map((it) -> it.volume().machine().formerGroup())
 			.filter(Objects::nonNull)
 			.distinct()
 			.count() > 1;

@@ -20,8 +20,8 @@ class VolumeMutationTests {
 	static final List<Mutation> MUTATIONS = List.of(
 			new Mutation("takes an ID from its address", "processId, this.directory != null)", "processId, false)",
 					"emptyDirectoryAtTheAddressOfAMemberGetsANewId", "STORY"),
-			new Mutation("resumes only as a voter", "if (stored == null || log == null) {",
-					"if (stored == null || log == null || !stored.persistentState().configuration().contains(this.storage.formerMember())) {",
+			new Mutation("resumes only as a voter", "WholeLog log = (stored != null)",
+					"WholeLog log = (stored != null && stored.persistentState().configuration().contains(this.storage.formerMember()))",
 					"standbyThatHasMissedItsPromotionCompletesTheQuorum", "L13-"),
 			new Mutation("never probes a logged address", "!settings.durable() || own.isConnectedTo(replica)", "true",
 					"directoryAtTheAddressOfASilentReplicaIsFound", "L13-"),

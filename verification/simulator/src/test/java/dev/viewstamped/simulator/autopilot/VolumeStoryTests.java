@@ -6,6 +6,7 @@ import java.util.stream.IntStream;
 
 import dev.viewstamped.internal.node.Node;
 import dev.viewstamped.internal.node.NodeState;
+import dev.viewstamped.internal.protocol.message.Join;
 import dev.viewstamped.internal.protocol.message.Pong;
 import dev.viewstamped.simulator.network.PacketSimulator.Verdict;
 import org.junit.jupiter.api.Test;
@@ -171,6 +172,60 @@ class VolumeStoryTests extends FleetStories {
 			Instance copy = fleet.resume(old);
 			List<Instance> originals = volumes.stream().map(fleet::resume).toList();
 			fleet.until("the originals serve", () -> copy.isFenced() && originals.stream().allMatch(Instance::isReady));
+		});
+	}
+
+	@Test
+	void copyThatRunsWithoutAQuorumGivesWayToItsOriginal() {
+		this.fleet.run(3, (fleet) -> {
+			Volume old = fleet.copyVolumeOf(fleet.member(1));
+			fleet.settle();
+			List<Volume> volumes = fleet.instances().stream().map(this::takeVolume).toList();
+			Instance copy = fleet.resume(old);
+			fleet.until("the copy runs", () -> copy.memberId() == 1);
+			Instance original = fleet.resume(volumes.get(1));
+			fleet.until("the original runs", () -> original.memberId() == 1);
+			expect(copy.isFenced(), "the copy was fenced first");
+		});
+	}
+
+	@Test
+	void copyFromBeforeTheGrowthDoesNotFenceItsOriginal() {
+		this.fleet.run(0, (fleet) -> {
+			Volume old = fleet.copyVolumeOf(fleet.startSingle());
+			fleet.start();
+			fleet.start();
+			fleet.settle();
+			List<Volume> volumes = fleet.instances().stream().map(this::takeVolume).toList();
+			Instance copy = fleet.resume(old);
+			fleet.until("the copy serves", copy::isReady);
+			Instance original = fleet.resume(volumes.get(0));
+			fleet.later(10);
+			fleet.resume(volumes.get(1));
+			fleet.until("the original serves", () -> original.isReady() && copy.isFenced());
+		});
+	}
+
+	@Test
+	void unrelatedGroupOverwritesNoRejoiningOrDamagedDirectory() {
+		this.fleet.run(0, (fleet) -> {
+			Volume stray = volumeOfSingleInstance();
+			IntStream.range(0, 4).forEach((index) -> fleet.start());
+			fleet.settle();
+			Volume replaced = takeVolume(fleet.member(2));
+			fleet.settle();
+			Instance rejoining = fleet.resume(replaced);
+			fleet.packets().setFilter((packet) -> (packet.message() instanceof Join) ? Verdict.DROP : Verdict.PASS);
+			fleet.until("it asks for a new ID", () -> rejoining.state() instanceof NodeState.Joining);
+			Instance first = fleet.member(0);
+			Instance second = fleet.member(1);
+			second.damageJournal();
+			List.of(first, fleet.member(3)).forEach(Instance::kill);
+			fleet.packets().setFilter(null);
+			Instance damaged = fleet.resumeAt(second.host());
+			fleet.resumeAt(first.host(), stray);
+			fleet.later(40);
+			List.of(rejoining, damaged).forEach((it) -> expectCondition(it, "the data of another group"));
 		});
 	}
 

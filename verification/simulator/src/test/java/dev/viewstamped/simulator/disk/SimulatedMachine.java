@@ -272,6 +272,12 @@ public final class SimulatedMachine {
 		return (state != null && !stored.isDamaged() && storedMember() >= 0) ? state.groupId() : null;
 	}
 
+	/** Return the group whose state is on the disk, even if it is damaged. */
+	public @Nullable UUID formerGroup() {
+		PersistentState state = modelOfStoredOwner().contents().persistentState();
+		return (state != null && StorageIdentity.isUsed(directory())) ? state.groupId() : null;
+	}
+
 	/** Return the owner of the state on the disk, or -1 if there is none. */
 	public int storedMember() {
 		StorageIdentity identity = StorageIdentity.peek(directory());

@@ -23,10 +23,10 @@ record Copies(Memory memory, Observations seen, GroupSummary local, int memberId
 	 * Orders two replicas with one ID, so that the lesser is fenced. Both must come to
 	 * the same result, so logs are compared only while they cannot grow.
 	 */
-	static final Comparator<GroupSummary> BY_STANDING = Comparator.comparing((GroupSummary it) -> !it.resuming())
-		.thenComparing(GroupSummary::hasQuorum)
+	static final Comparator<GroupSummary> BY_STANDING = Comparator.comparing(GroupSummary::hasQuorum)
 		.thenComparingLong(GroupSummary::epoch)
-		.thenComparing((it) -> it.hasQuorum() ? Viewstamp.ZERO : it.logPosition());
+		.thenComparing((it) -> it.hasQuorum() ? Viewstamp.ZERO : it.logPosition())
+		.thenComparing((it) -> !it.resuming());
 
 	Optional<Decision> decide() {
 		return fence(this::isPreferredDuplicate, Decision.Rule.FENCE_DUPLICATE, Condition.Yielded.Reason.DUPLICATE)
@@ -35,9 +35,11 @@ record Copies(Memory memory, Observations seen, GroupSummary local, int memberId
 	}
 
 	private boolean isPreferredDuplicate(ProbeResult.InGroup other) {
+		// An only voter has a quorum by itself, even as an outdated copy
+		boolean outdated = other.group().voters() == 1 && other.group().epoch() < this.local.epoch();
 		int standing = BY_STANDING.compare(other.group(), this.local);
-		return other.memberId() == this.memberId
-				&& (standing > 0 || (standing == 0 && other.address().compareTo(this.seen.round().ownAddress()) < 0));
+		boolean winsTie = !other.address().isEmpty() && other.address().compareTo(this.seen.round().ownAddress()) < 0;
+		return other.memberId() == this.memberId && !outdated && (standing > 0 || (standing == 0 && winsTie));
 	}
 
 	/** No epoch can start without the only voter, once that has applied its own log. */

@@ -75,8 +75,8 @@ public record Memory(ProcessHistory history, Contacts contacts, KnownReplicas kn
 	}
 
 	/** Remember that the directory has held state, which forbids a new group. */
-	public Memory withUsedDirectory() {
-		return new Memory(new ProcessHistory(this.history.installation(), this.history.resolved(), true, true),
+	public Memory withUsedDirectory(@Nullable UUID groupId) {
+		return new Memory(new ProcessHistory(this.history.installation(), this.history.resolved(), true, true, groupId),
 				this.contacts, this.known, this.findings, this.formation, this.deferred, this.attempt);
 	}
 

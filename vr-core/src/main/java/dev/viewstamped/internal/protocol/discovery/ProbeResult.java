@@ -83,6 +83,12 @@ public sealed interface ProbeResult {
 			 */
 			REFUSED,
 
+			/**
+			 * This library runs there, but is reading its directory or resolving its
+			 * name.
+			 */
+			STARTING,
+
 			OTHER
 
 		}

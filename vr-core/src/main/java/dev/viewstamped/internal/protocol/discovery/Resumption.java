@@ -5,6 +5,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 import dev.viewstamped.internal.protocol.discovery.Decision.Rule;
+import dev.viewstamped.internal.protocol.model.Configuration;
 import dev.viewstamped.internal.protocol.replica.port.Condition.Discovering;
 import dev.viewstamped.internal.protocol.replica.port.Condition.Discovering.Reason;
 import dev.viewstamped.internal.protocol.replica.port.PolicyTiming;
@@ -33,15 +34,31 @@ record Resumption(Memory memory, Observations seen, GroupSummary own, int member
 
 	Decision decide() {
 		Round round = this.seen.round();
+		List<String> duplicates = round.replicasOf(this.own.id())
+			.filter((it) -> it.memberId() == this.memberId)
+			.map(ProbeResult.InGroup::address)
+			.toList();
+		if (!duplicates.isEmpty()) {
+			return Decision.waiting(Rule.AWAIT_DUPLICATE, new Discovering(false, Reason.DUPLICATE, duplicates));
+		}
 		for (GroupSummary other : round.rivalsOf(this.own)) {
 			if (this.memory.isOfOwnInstallation(other) && mustWaitFor(other)) {
 				return Decision.waiting(Rule.AWAIT_OTHER_GROUP,
 						new Discovering(false, Reason.OTHER_GROUP, round.addressesOf(other.id())));
 			}
 		}
-		// An instance that is slow to answer may be the original of this directory
-		return this.memory.onceLasted(Rule.RESUME_DIRECTORY, round.hasSlowProbe() ? PolicyTiming.PATIENCE_NANOS : 0,
-				this.seen, new Decision(Rule.RESUME_DIRECTORY, new Action.Resume()));
+		// An instance that has yet to answer may have a larger group, or the original of
+		// this directory
+		List<String> starting = round.answer()
+			.stream()
+			.filter((it) -> round.hasFailed(it, ProbeResult.Unknown.Cause.STARTING))
+			.toList();
+		if (!starting.isEmpty() && this.own.voters() < Configuration.MIN_FAULT_TOLERANT && !this.own.hasQuorum()) {
+			return Decision.waiting(Rule.AWAIT_OTHER_GROUP, new Discovering(false, Reason.OTHERS_START, starting));
+		}
+		return this.memory.onceLasted(Rule.RESUME_DIRECTORY,
+				(round.hasSlowProbe() || !starting.isEmpty()) ? PolicyTiming.PATIENCE_NANOS : 0, this.seen,
+				new Decision(Rule.RESUME_DIRECTORY, new Action.Resume()));
 	}
 
 	/**

@@ -31,6 +31,7 @@ final class RulesWithoutState {
 			.runningGroups()
 			.stream()
 			.filter(memory::isOfOwnInstallation)
+			.filter((group) -> memory.history().mayJoin(group.id(), group.ancestry()))
 			.reduce((one, other) -> isPreferred(other, one, seen.settings().durable()) ? other : one)
 			.orElse(null);
 	}
@@ -65,6 +66,12 @@ final class RulesWithoutState {
 	private Decision wanted() {
 		if (this.found != null && !this.seen.round().ownAddress().isEmpty()) {
 			return new Decision(Rule.JOIN, this.seen.round().join(this.found));
+		}
+		for (GroupSummary other : this.seen.round().runningGroups()) {
+			if (!this.memory.history().mayJoin(other.id(), other.ancestry())) {
+				return Decision.waiting(Rule.KEEP_DIRECTORY,
+						new Discovering(false, Reason.OTHER_GROUP, this.seen.round().addressesOf(other.id())));
+			}
 		}
 		return new FirstGroup(this.memory, this.seen).decide();
 	}

@@ -46,6 +46,8 @@ class DiscovererTests {
 
 	private static final ProbeResult SLOW = new ProbeResult.Unknown("slow", ProbeResult.Unknown.Cause.SLOW);
 
+	private static final ProbeResult STARTING = new ProbeResult.Unknown("starting", ProbeResult.Unknown.Cause.STARTING);
+
 	private static final ProbeResult UNMARKED = new ProbeResult.Unmarked(404);
 
 	// @formatter:off
@@ -76,6 +78,10 @@ class DiscovererTests {
 		new Row(directory(OLD, 3).withFailedLookup().rounds(1),                               Rule.RESUME_DIRECTORY,      "resume"),
 		new Row(directory(OLD, 3).sees("x", SLOW).rounds(5),                                  Rule.RESUME_DIRECTORY,      "defer"),
 		new Row(directory(OLD, 3).sees("x", SLOW).rounds(6),                                  Rule.RESUME_DIRECTORY,      "resume"),
+		new Row(directory(OLD, 3).sees("x", twin(resuming(OLD, 3))).rounds(99),               Rule.AWAIT_DUPLICATE,       "wait DUPLICATE [x]"),
+		new Row(directory(OLD, 1).sees("x", STARTING).rounds(99),                             Rule.AWAIT_OTHER_GROUP,     "wait OTHERS_START [x]"),
+		new Row(empty().withUsedDirectory(OLD).sees("x", serving(YOUNG)).rounds(99),          Rule.KEEP_DIRECTORY,        "wait OTHER_GROUP [x]"),
+		new Row(empty().withUsedDirectory(OLD).sees("x", successor(false)).rounds(1),         Rule.JOIN,                  "join [x]"),
 		// With state
 		new Row(member(stalled(OLD)).sees("x", successor(true)).rounds(1),                    Rule.JOIN_SUCCESSOR,        "join [x]"),
 		new Row(yielded(Yielded.Reason.PREDECESSOR).rounds(99),                               Rule.STAY_STOPPED,          "carry on"),
@@ -110,7 +116,7 @@ class DiscovererTests {
 		new Row(three().sees("x", REFUSES).rounds(30),                                        Rule.AWAIT_ANSWERS,         "wait BLOCKED [x (refused)]"),
 		new Row(three().sees("x", UNMARKED).rounds(99),                                       Rule.AWAIT_ANSWERS,         "wait UNMARKED [x (HTTP status 404)]"),
 		new Row(with(Bootstrap.NEVER).beside("b", "c").rounds(99),                            Rule.REFUSE_TO_FORM,        "wait REFUSED [a], no group"),
-		new Row(waitingForOperator().withUsedDirectory().beside("b", "c").rounds(99),         Rule.REFUSE_TO_FORM,        "wait REFUSED [a], no group"),
+		new Row(waitingForOperator().withUsedDirectory(OLD).beside("b", "c").rounds(99),      Rule.REFUSE_TO_FORM,        "wait REFUSED [a], no group"),
 		new Row(three().sees("c", withoutPlan("c", false, true)).rounds(99),                  Rule.REFUSE_TO_FORM,        "wait REFUSED [c], no group"),
 		new Row(needing(2).rounds(99),                                                        Rule.AWAIT_MIN_INSTANCES,   "wait TOO_FEW [a], no group"),
 		new Row(with(Bootstrap.FIRST_ROLLOUT).sees("x", UNMARKED).rounds(99),                 Rule.AWAIT_MIN_INSTANCES,   "wait TOO_FEW [a], no group"),
@@ -254,8 +260,11 @@ class DiscovererTests {
 	}
 
 	private static Rounds directory(UUID id, int voters) {
-		return new Rounds(true, Bootstrap.AUTO, null, null)
-			.resuming(summary(id, voters, false, GroupSummary.Activity.RESUMING));
+		return new Rounds(true, Bootstrap.AUTO, null, null).resuming(resuming(id, voters));
+	}
+
+	private static GroupSummary resuming(UUID id, int voters) {
+		return summary(id, voters, false, GroupSummary.Activity.RESUMING);
 	}
 
 	private static Rounds onDisk(GroupSummary group) {

@@ -86,15 +86,15 @@ final class Rounds {
 		return this;
 	}
 
-	Rounds withUsedDirectory() {
-		this.memory = this.memory.withUsedDirectory();
+	Rounds withUsedDirectory(UUID groupId) {
+		this.memory = this.memory.withUsedDirectory(groupId);
 		return this;
 	}
 
 	/** Have the directory of member 0, without running it. */
 	Rounds resuming(GroupSummary group) {
 		this.local = new LocalState(false, null, 0, group, List.of(), null);
-		return withUsedDirectory().sees("a", group);
+		return withUsedDirectory(group.id()).sees("a", group);
 	}
 
 	Rounds withRecordedGroup() {

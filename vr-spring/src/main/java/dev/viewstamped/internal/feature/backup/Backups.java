@@ -203,8 +203,13 @@ public final class Backups {
 		GroupCondition condition = report.condition();
 		String problem = (replica.status() == Status.STOPPED)
 				? "This replica has stopped, and its state cannot be trusted" : "This replica has no state to back up";
-		throw new ReplicaUnavailableException(problem + ". Ask another replica" + ((condition != null)
-				? ". Its condition is '%s': %s".formatted(condition.code().label(), condition.message()) : ""));
+		boolean onDisk = replica.condition() instanceof Condition.Fenced
+				|| (replica.condition() instanceof Condition.Discovering && report.storage() != null);
+		throw new ReplicaUnavailableException(
+				(onDisk ? "This instance has not resumed from its directory" : problem + ". Ask another replica")
+						+ ((condition != null)
+								? ". Its condition is '%s': %s".formatted(condition.code().label(), condition.message())
+								: ""));
 	}
 
 	/**

@@ -224,7 +224,16 @@ public sealed interface Condition {
 			 * The directory does not resume, because other instances have an unrelated
 			 * group.
 			 */
-			OTHER_GROUP
+			OTHER_GROUP,
+
+			/** The directory does not resume until a lesser copy of it has stopped. */
+			DUPLICATE,
+
+			/**
+			 * The directory of a small group does not resume until starting instances
+			 * have answered.
+			 */
+			OTHERS_START
 
 		}
 
