@@ -102,6 +102,7 @@ class VolumesVerification extends ShopProcesses {
 		publishAll();
 		awaitCondition(13, "one of the two directories is a copy");
 		assertThat(this.directory.resolve("copy-of-b/fenced")).content().contains(PrivateNetwork.address(11));
+		assertThat(status(13).get("storage").toString()).doesNotContain("memory");
 		operate(13, "repair");
 		serve(13);
 		assertThat(members(13)).containsExactlyInAnyOrder(10, 11, 12);

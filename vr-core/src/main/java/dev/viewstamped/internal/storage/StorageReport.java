@@ -25,4 +25,9 @@ public record StorageReport(String location, boolean stateLost, boolean failed, 
 		long syncCount, long totalSyncNanos, long lastSyncNanos, long checkpointOpNumber, long checkpointBytes,
 		long checkpointAgeMillis, long writingOpNumber, long writtenBytes, long losses) {
 
+	/** Return the report of a directory that no replica has open. */
+	public static StorageReport closed(String location) {
+		return new StorageReport(location, false, false, 0, 0, 0, 0, 0, 0, 0, -1, 0, 0, 0);
+	}
+
 }

@@ -95,12 +95,14 @@ final class ReplicaDisk implements NodeDisk {
 
 	/**
 	 * Return the storage status for operators. May be called on any thread.
-	 * @return the report, or {@code null} in memory mode or while the member ID is
-	 * unknown
+	 * @return the report, or {@code null} in memory mode
 	 */
 	@Nullable StorageReport report() {
 		DurableStorage current = this.durable;
-		return (current != null) ? current.report() : null;
+		if (current != null) {
+			return current.report();
+		}
+		return (this.directory != null) ? StorageReport.closed(this.directory.location()) : null;
 	}
 
 	void onLoopStopped(Supplier<@Nullable CapturedState> state) {

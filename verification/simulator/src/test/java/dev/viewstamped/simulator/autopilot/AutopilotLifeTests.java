@@ -307,10 +307,11 @@ class AutopilotLifeTests extends FleetStories {
 	void repairDiscardsOnlyAReplicaThatHasStopped() {
 		new Fleet(DURABLE, false).run(3, (fleet) -> {
 			fleet.instances().forEach((it) -> it.process().command(Node::repair));
-			Instance survivor = fleet.member(2);
+			// The others go on in a later view, so the successor does not have their logs
+			Instance survivor = fleet.member(0);
 			fleet.isolate(survivor);
 			fleet.later(3);
-			survivor.recover(Set.of(0, 1));
+			survivor.recover(Set.of(1, 2));
 			fleet.later(5);
 			fleet.heal();
 			fleet.until("the others have stopped",

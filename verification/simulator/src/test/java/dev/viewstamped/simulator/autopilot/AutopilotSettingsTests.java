@@ -181,7 +181,8 @@ class AutopilotSettingsTests extends DefaultSettingsStories {
 	@Test
 	void durableMemberThatHasNeverResolvedItsNameYieldsToNoOtherInstallation() {
 		new Fleet(DURABLE, false).run(3, (fleet) -> {
-			fleet.template().minInstances = 1;
+			fleet.startNeighborAt(8);
+			fleet.startNeighborAt(9);
 			expect(restartBesideNeighborWithoutDns(fleet).isReady(), "the neighbor has a group of its own");
 			expect(fleet.member(0).state() instanceof NodeState.Running, "the member waits for its quorum");
 		});
@@ -191,7 +192,7 @@ class AutopilotSettingsTests extends DefaultSettingsStories {
 		fleet.settle();
 		fleet.instances().forEach(Instance::kill);
 		Instance neighbor = fleet.startNeighborAt(2);
-		fleet.later(10);
+		fleet.later(20);
 		fleet.dns().setDown(true);
 		fleet.resumeAt(0);
 		fleet.later(30);

@@ -208,6 +208,10 @@ final class GroupChecker {
 		this.ended = true;
 		this.hasYielded = true;
 		this.fleet.note("YIELDED");
+		checkYield(yielded);
+	}
+
+	void checkYield(Condition.Yielded yielded) {
 		UUID other = yielded.otherGroupId();
 		check(Objects.equals(this.installation, this.fleet.group(other).installation), "S34-APART",
 				"a group of %s yields to another installation", this.installation);

@@ -10,6 +10,7 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 import dev.viewstamped.internal.node.NodeDiscovery;
+import dev.viewstamped.internal.node.NodeState;
 import dev.viewstamped.internal.protocol.discovery.Action;
 import dev.viewstamped.internal.protocol.discovery.Decision;
 import dev.viewstamped.internal.protocol.discovery.PlatformRules;
@@ -134,6 +135,9 @@ final class Prober {
 		this.instance.hearsay().onRound(round);
 		this.instance.process().command((node) -> {
 			Decision decision = node.onRound(round);
+			if (decision.action() instanceof Action.Yield it && node.state() instanceof NodeState.Fenced) {
+				this.fleet.group(it.condition().ownGroupId()).checkYield(it.condition());
+			}
 			if (!(decision.action() instanceof Action.Defer)) {
 				PolicyCoverage.reach(decision.rule());
 			}

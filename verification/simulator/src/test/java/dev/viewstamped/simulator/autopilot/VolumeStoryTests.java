@@ -1,6 +1,7 @@
 package dev.viewstamped.simulator.autopilot;
 
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.stream.IntStream;
 
@@ -8,7 +9,11 @@ import dev.viewstamped.internal.node.Node;
 import dev.viewstamped.internal.node.NodeState;
 import dev.viewstamped.internal.protocol.message.Join;
 import dev.viewstamped.internal.protocol.message.Pong;
+import dev.viewstamped.internal.protocol.replica.WholeLog;
+import dev.viewstamped.internal.protocol.replica.port.StoredState;
+import dev.viewstamped.internal.storage.StorageIdentity;
 import dev.viewstamped.simulator.network.PacketSimulator.Verdict;
+import org.junit.jupiter.api.Assertions;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
 
@@ -401,6 +406,23 @@ class VolumeStoryTests extends FleetStories {
 			fleet.until("the successor serves", survivor::isReady);
 			fleet.resume(behind);
 			fleet.settle();
+		});
+	}
+
+	@Test
+	void wholeLogOfADirectoryHasTheWriteFromJustBeforeAPowerFailure() {
+		this.fleet.run(0, (fleet) -> {
+			Instance single = fleet.startSingle();
+			fleet.settle();
+			fleet.callers().write(single);
+			fleet.awaitCalls();
+			long acknowledged = single.report().commitNumber();
+			StoredState stored = takeVolume(single).machine()
+				.open(new StorageIdentity("group", 0), false, Runnable::run, (sequence) -> {
+				}, Assertions::fail)
+				.load();
+			expect(WholeLog.of(Objects.requireNonNull(stored)).orElseThrow().lastOpNumber() >= acknowledged,
+					"a restore would have the write");
 		});
 	}
 

@@ -204,7 +204,8 @@ public final class Backups {
 		String problem = (replica.status() == Status.STOPPED)
 				? "This replica has stopped, and its state cannot be trusted" : "This replica has no state to back up";
 		boolean onDisk = replica.condition() instanceof Condition.Fenced
-				|| (replica.condition() instanceof Condition.Discovering && report.storage() != null);
+				|| (replica.condition() instanceof Condition.Discovering it
+						&& it.reason() == Condition.Discovering.Reason.OTHER_GROUP);
 		throw new ReplicaUnavailableException(
 				(onDisk ? "This instance has not resumed from its directory" : problem + ". Ask another replica")
 						+ ((condition != null)
