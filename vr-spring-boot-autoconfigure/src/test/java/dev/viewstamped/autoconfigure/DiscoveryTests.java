@@ -13,6 +13,7 @@ import dev.viewstamped.ReadOptions;
 import dev.viewstamped.ReplicaUnavailableException;
 import dev.viewstamped.autoconfigure.ThreeApplicationsTests.Application;
 import dev.viewstamped.autoconfigure.ThreeApplicationsTests.Read;
+import dev.viewstamped.internal.protocol.model.Member;
 import dev.viewstamped.internal.protocol.replica.port.RecoveryOutcome;
 import dev.viewstamped.internal.status.TimelineEvent;
 import dev.viewstamped.internal.transport.KeyStores;
@@ -110,7 +111,7 @@ class DiscoveryTests extends DiscoveringApplications {
 
 	@Test
 	@Tag("thorough")
-	void durableMembersResumeWithoutLookupAndOneThatHasMovedWaitsForThem() {
+	void durableMemberWithoutLookupAndOneThatHasMovedResumeTogether() {
 		IntStream.range(0, 3).forEach((index) -> start(index, DURABLE));
 		IntStream.range(0, 3).forEach((index) -> append(index, "a"));
 		killAll();
@@ -120,9 +121,8 @@ class DiscoveryTests extends DiscoveringApplications {
 		};
 		start(3, DURABLE, ALONE, "--vr.storage.directory=" + this.directory.resolve("2"));
 		start(0, DURABLE);
-		awaitCondition(3, "holds the state of the member at " + address(2));
-		start(1, DURABLE);
 		assertThat(append(3, "b")).isEqualTo("aaab");
+		assertThat(replica(0).configuration().members()).contains(new Member(2, address(3)));
 	}
 
 	@Test

@@ -80,8 +80,8 @@ class ProbesTests {
 	void instanceThatCannotAnswerYetCountsAsUnknown() {
 		serve(true, (request) -> probes(new SharedSecret("secret")).answer(request,
 				(probe) -> new ProbeResult.Unknown("")));
-		assertThat(ask("secret"))
-			.isEqualTo(new ProbeResult.Unknown("is starting, or has yet to resolve vr.discovery.dns"));
+		assertThat(ask("secret")).isEqualTo(new ProbeResult.Unknown(
+				"is starting, or has yet to resolve vr.discovery.dns", ProbeResult.Unknown.Cause.STARTING));
 	}
 
 	@Test
