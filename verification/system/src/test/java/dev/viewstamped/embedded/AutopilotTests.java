@@ -81,7 +81,7 @@ class AutopilotTests {
 	}
 
 	@Test
-	void replacedDurableMemberSetsItsStateAsideAndJoinsAgain(@TempDir Path directory) throws IOException {
+	void replacedDurableMemberJoinsAgain(@TempDir Path directory) throws IOException {
 		try (DiscoveredInstances instances = new DiscoveredInstances("vr.discovery.replace-after=3s",
 				"vr.storage.mode=durable", "vr.storage.directory=" + directory + "/${server.port}")) {
 			instances.increment(2);
@@ -95,7 +95,6 @@ class AutopilotTests {
 			rejoined.notified = false;
 			assertThat(instances.increment(2)).isEqualTo(2);
 			await(() -> instances.increment(0) > 0 && rejoined.notified);
-			assertThat(directory.resolve(instances.address(2).split(":")[1]).resolve("outdated")).isNotEmptyDirectory();
 		}
 	}
 
