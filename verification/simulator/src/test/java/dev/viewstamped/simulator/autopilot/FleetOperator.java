@@ -42,6 +42,11 @@ final class FleetOperator {
 			.stream()
 			.filter((it) -> it.group() != null && it.replica().hasState())
 			.forEach((it) -> gone.remove(it.memberId()));
+		// An instance that is about to resume is not gone
+		this.fleet.instances()
+			.stream()
+			.filter((it) -> it.state() instanceof NodeState.Resuming)
+			.forEach((it) -> gone.remove(it.volume().machine().storedMember()));
 		survivor.recover(gone);
 	}
 

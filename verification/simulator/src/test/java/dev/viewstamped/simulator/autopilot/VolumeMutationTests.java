@@ -44,6 +44,8 @@ class VolumeMutationTests {
 			new Mutation("restores only up to the commit-number", "List<Entry> entries = stored.entries();",
 					"List<Entry> entries = stored.entries().stream().filter((it) -> it.opNumber() <= persistent.commitNumber()).toList();",
 					"wholeLogOfADirectoryHasTheWriteFromJustBeforeAPowerFailure", "STORY"),
+			new Mutation("waits for a first primary that has stopped", "|| hasAbsentFirstPrimary()", "",
+					"epochWhoseFirstPrimaryHasStoppedWaitsForNoTimeout", "L13-LIVENESS-SEAMLESS"),
 			new Mutation("resumes beside a larger group", "return this.own.isSmallerThan(other) ||", "return",
 					"strayInstanceDoesNotWinWhileProductionHasNoQuorum", "STORY"),
 			new Mutation("stays provisional for good",

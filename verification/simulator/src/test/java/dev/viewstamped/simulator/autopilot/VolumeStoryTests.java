@@ -57,6 +57,29 @@ class VolumeStoryTests extends FleetStories {
 	}
 
 	@Test
+	void epochWhoseFirstPrimaryHasStoppedWaitsForNoTimeout() {
+		new Fleet(DURABLE.withMembers(5), false).run(5, (fleet) -> {
+			fleet.load(50);
+			for (Instance stopping : List.of(fleet.member(0), fleet.member(1))) {
+				stopping.stop();
+				fleet.until("it has exited", () -> !stopping.isUp());
+			}
+			fleet.start();
+			fleet.later(5);
+			fleet.checkSeamless();
+		});
+	}
+
+	@Test
+	void onlyVoterEndsItsDrainAlthoughAnInstanceNeverStarts() {
+		this.fleet.run(0, (fleet) -> {
+			Instance single = fleet.startSingle();
+			fleet.createPod();
+			expect(stop(single) < 16, "the drain does not time out");
+		});
+	}
+
+	@Test
 	void singleInstanceMovesGrowsAndShrinksAgain() {
 		this.fleet.run(0, (fleet) -> {
 			fleet.resume(volumeOfSingleInstance());

@@ -104,8 +104,8 @@ public final class Leaving {
 		}
 		Participants participants = this.state.participants();
 		boolean settled = this.state.isNormal() && participants.isChecked() && !participants.endsEpoch();
-		return keepsSize(options) && this.state.isMember() && settled
-				&& (overdue || participants.others().stream().map(Member::memberId).noneMatch(this::isWorthAwaiting));
+		return this.state.isMember() && settled && (overdue || (keepsSize(options)
+				&& participants.others().stream().map(Member::memberId).noneMatch(this::isWorthAwaiting)));
 	}
 
 	/**

@@ -288,7 +288,8 @@ public final class ViewChange {
 			tickStandby();
 		}
 		else if (this.state.isBackup()) {
-			if (isPrimaryDown() || this.suspectsPrimary || this.normalCase.isPrimarySilent()) {
+			if (isPrimaryDown() || this.suspectsPrimary || this.normalCase.isPrimarySilent()
+					|| hasAbsentFirstPrimary()) {
 				voteToLeave();
 			}
 		}
@@ -298,6 +299,21 @@ public final class ViewChange {
 		else if (this.state.status() == Status.VIEW_CHANGE) {
 			tickViewChange();
 		}
+	}
+
+	/**
+	 * Return whether the epoch has begun with a primary that was already gone, so that
+	 * there is no need to wait for it. In a durable group, a member that has stopped
+	 * keeps its vote.
+	 */
+	private boolean hasAbsentFirstPrimary() {
+		if (this.state.view() > 0 || this.state.epoch() == 0 || !this.state.identifiesByDirectory()) {
+			return false;
+		}
+		int primary = this.state.primary();
+		long timeoutNanos = this.state.timing().viewChangeTimeoutNanos();
+		return this.failureDetector
+			.silentNanos(primary) > (this.failureDetector.isStopping(primary) ? timeoutNanos / 4 : timeoutNanos);
 	}
 
 	private boolean isPrimaryDown() {
