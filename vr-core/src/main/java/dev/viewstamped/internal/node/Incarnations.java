@@ -54,7 +54,7 @@ final class Incarnations {
 		return this.options;
 	}
 
-	boolean identifiesByDirectory() {
+	private boolean identifiesByDirectory() {
 		return this.options.policy().identifiesByDirectory();
 	}
 
@@ -79,8 +79,7 @@ final class Incarnations {
 	}
 
 	/**
-	 * Start the first incarnation of a process without discovery, as the configured
-	 * member or the one on disk.
+	 * Start the first incarnation, as the configured member or the one on disk.
 	 * @return the replica, or {@code null} if the process has to ask for a member ID
 	 */
 	@Nullable Replica startFirst() {

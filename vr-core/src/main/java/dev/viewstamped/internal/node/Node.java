@@ -184,7 +184,9 @@ public final class Node {
 		if (this.state instanceof WithReplica it) {
 			Findings findings = (shutdown == null) ? findings() : Findings.NONE;
 			it.replica().onDiscovered(findings.vanished(), findings.ahead());
-			round.peersOf(it.replica().report()).forEach(it.replica()::onAddress);
+			if (this.directory != null && !round.results().isEmpty()) {
+				round.peersOf(it.replica().report()).forEach(it.replica()::onAddress);
+			}
 		}
 		return decision;
 	}

@@ -48,8 +48,7 @@ public record DirectoryContents(StorageIdentity owner, StoredState state, @Nulla
 	private static DirectoryContents read(StorageDirectory directory, boolean salvage, SizeCheck check,
 			Consumer<String> notices) throws IOException {
 		Superblock found = new SuperblockFile(directory, DirectoryFormat.NEWEST).read();
-		if ((found != null) ? found.state() == Superblock.State.EMPTY
-				: directory.list().stream().noneMatch(StorageIdentity::holdsState)) {
+		if (!StorageIdentity.isUsed(directory)) {
 			throw new IOException(
 					"The directory holds no state of a replica. Name a backup file, or the directory that has a replica's files 'superblock' and 'journal-*'");
 		}

@@ -46,10 +46,8 @@ public record FenceFile(StorageDirectory directory) {
 
 	public void delete() {
 		try {
-			if (this.directory.size(NAME) >= 0) {
-				this.directory.delete(NAME);
-				this.directory.syncDirectory();
-			}
+			this.directory.delete(NAME);
+			this.directory.syncDirectory();
 		}
 		catch (IOException ex) {
 			throw StorageException.unwritable(this.directory, ex);

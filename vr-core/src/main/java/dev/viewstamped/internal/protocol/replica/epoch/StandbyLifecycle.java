@@ -46,9 +46,8 @@ public final class StandbyLifecycle {
 		GroupLocation located = this.state.options().start().located();
 		Standby self = (located != null) ? located.membership().standby(this.state.self()) : null;
 		if (located != null && self != null) {
-			// The first log that a standby fetches replaces the contents of its
-			// directory, so
-			// it must not be that of a view from before the admission
+			// A standby's first log replaces the contents of its directory, so it must
+			// not be that of a view from before the admission
 			long view = this.state.identifiesByDirectory() ? located.view() : 0;
 			this.transitions.startAsStandby(located.groupId(), self.incarnation(), located.membership().crashVector(),
 					view);
