@@ -44,6 +44,12 @@ final class LocalLockRequests {
 	/** The maximum time for which a release waits for the group. */
 	private static final long RELEASE_MILLIS = 1000;
 
+	/**
+	 * The maximum time for which a stop waits for the confirmation of releases. It covers
+	 * a failover. The last instance of a group has no quorum, and would wait in vain.
+	 */
+	private static final long RELEASE_AT_STOP_MILLIS = 5000;
+
 	private static final long POLL_MILLIS = 10;
 
 	private final VrOperations operations;
@@ -420,6 +426,9 @@ final class LocalLockRequests {
 		for (long left = timeout.toMillis(); left > 0 && !Thread.currentThread().isInterrupted(); left -= POLL_MILLIS) {
 			if (this.requests.values().stream().noneMatch(LocalLockRequest::isBusy)) {
 				return;
+			}
+			if (busyLocks((request) -> !request.isAbandoned()).isEmpty()) {
+				left = Math.min(left, RELEASE_AT_STOP_MILLIS);
 			}
 			LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(POLL_MILLIS));
 		}

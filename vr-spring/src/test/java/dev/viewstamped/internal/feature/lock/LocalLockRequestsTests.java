@@ -88,11 +88,12 @@ class LocalLockRequestsTests {
 
 	@Test
 	@ExtendWith(OutputCaptureExtension.class)
-	void stopWithoutAQuorumNamesTheUnconfirmedRelease(CapturedOutput output) throws Exception {
+	@Timeout(60)
+	void stopWithoutAQuorumGivesUpAndNamesTheUnconfirmedRelease(CapturedOutput output) throws Exception {
 		HeldLock lock = Objects.requireNonNull(this.process.locks.tryLock("job", Duration.ZERO, Duration.ofHours(1)));
 		this.process.cutOff = true;
 		lock.close();
-		this.process.requests.stop(Duration.ofMillis(20));
+		this.process.requests.stop(Duration.ofDays(1));
 		assertThat(output).contains("has not confirmed the release of the locks [job]").doesNotContain("still uses");
 	}
 
