@@ -3,6 +3,7 @@ package dev.viewstamped.internal.storage;
 import java.io.IOException;
 import java.util.List;
 
+import dev.viewstamped.internal.protocol.replica.port.PersistentState;
 import dev.viewstamped.internal.protocol.replica.port.StoredState;
 import dev.viewstamped.internal.protocol.state.Checkpoint;
 import dev.viewstamped.internal.spi.codec.MalformedDataException;
@@ -16,8 +17,17 @@ final class Salvage {
 
 	private final StorageDirectory directory;
 
-	Salvage(StorageDirectory directory) {
+	private final List<String> names;
+
+	private final long[] segments;
+
+	private final SyncedMark mark;
+
+	Salvage(StorageDirectory directory) throws IOException {
 		this.directory = directory;
+		this.names = directory.list();
+		this.segments = this.names.stream().mapToLong(SegmentHeader::segment).filter((it) -> it > 0).sorted().toArray();
+		this.mark = SyncedMark.read(directory);
 	}
 
 	/**
@@ -27,33 +37,50 @@ final class Salvage {
 	 * @throws IOException if an I/O error occurs
 	 */
 	@Nullable StoredState read(Superblock superblock) throws IOException {
-		List<String> names = this.directory.list();
-		long[] segments = names.stream().mapToLong(SegmentHeader::segment).filter((it) -> it > 0).sorted().toArray();
-		if (segments.length == 0) {
-			return null;
-		}
-		SyncedMark mark = SyncedMark.read(this.directory);
-		long known = Math.max(superblock.generation(), mark.generation());
-		long generation = (known > 0) ? known : latestGeneration(segments);
-		Checkpoint checkpoint = newestCheckpoint(names, generation);
+		long generation = generation(superblock.generation());
+		Checkpoint checkpoint = newestCheckpoint(generation);
 		long base = (checkpoint != null) ? checkpoint.opNumber() : 0;
-		LogReplay replay = new LogReplay(base, base);
-		new JournalScan(this.directory, generation, mark, replay).read(segments[0]);
-		StoredState state = replay.state(checkpoint);
+		StoredState state = scan(generation, new LogReplay(base, base)).state(checkpoint);
 		return (state != null && (checkpoint != null || !state.entries().isEmpty())) ? state : null;
 	}
 
-	private long latestGeneration(long[] segments) throws IOException {
-		long generation = 0;
-		for (long segment : segments) {
+	/**
+	 * Read the latest intact persistent state, without loading a checkpoint or the log.
+	 * @param superblock the superblock, or {@code null} if it is unreadable
+	 */
+	@Nullable PersistentState readPersistentState(@Nullable Superblock superblock) throws IOException {
+		LogReplay replay = new LogReplay(0, Long.MAX_VALUE);
+		if (superblock != null && superblock.state() == Superblock.State.STORED) {
+			new JournalScan(this.directory, superblock.generation(), this.mark, replay).read(superblock.firstSegment());
+		}
+		else {
+			scan(generation((superblock != null) ? superblock.generation() : 0), replay);
+		}
+		StoredState state = replay.state(null);
+		return (state != null) ? state.persistentState() : null;
+	}
+
+	private LogReplay scan(long generation, LogReplay replay) throws IOException {
+		if (this.segments.length > 0) {
+			new JournalScan(this.directory, generation, this.mark, replay).read(this.segments[0]);
+		}
+		return replay;
+	}
+
+	private long generation(long storedGeneration) throws IOException {
+		long generation = Math.max(storedGeneration, this.mark.generation());
+		if (generation > 0) {
+			return generation;
+		}
+		for (long segment : this.segments) {
 			SegmentHeader header = SegmentHeader.read(this.directory, segment);
 			generation = Math.max(generation, (header != null) ? header.generation() : 0);
 		}
 		return generation;
 	}
 
-	private @Nullable Checkpoint newestCheckpoint(List<String> names, long generation) throws IOException {
-		long[] opNumbers = names.stream()
+	private @Nullable Checkpoint newestCheckpoint(long generation) throws IOException {
+		long[] opNumbers = this.names.stream()
 			.mapToLong((name) -> CheckpointFile.opNumber(name, generation))
 			.sorted()
 			.toArray();

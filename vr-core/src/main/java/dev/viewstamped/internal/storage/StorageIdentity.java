@@ -4,7 +4,6 @@ import java.io.IOException;
 
 import dev.viewstamped.internal.diagnostics.ConditionText;
 import dev.viewstamped.internal.protocol.replica.port.PersistentState;
-import dev.viewstamped.internal.protocol.replica.port.StoredState;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -154,20 +153,12 @@ public record StorageIdentity(String groupName, int memberId) {
 	 */
 	public static @Nullable PersistentState peekState(StorageDirectory directory) {
 		Superblock superblock = read(directory, DirectoryFormat.NEWEST);
-		if (superblock == null) {
-			return null;
-		}
-		// Retain no entries, as if a checkpoint covered them all
-		LogReplay replay = new LogReplay(0, Long.MAX_VALUE);
 		try {
-			new JournalScan(directory, superblock.generation(), SyncedMark.read(directory), replay)
-				.read(superblock.firstSegment());
+			return new Salvage(directory).readPersistentState(superblock);
 		}
 		catch (IOException ex) {
 			throw StorageException.unreadable(directory, ex);
 		}
-		StoredState state = replay.state(null);
-		return (state != null) ? state.persistentState() : null;
 	}
 
 	static boolean holdsState(String name) {
