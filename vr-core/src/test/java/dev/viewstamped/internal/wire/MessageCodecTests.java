@@ -184,7 +184,7 @@ class MessageCodecTests {
 	@Test
 	void readWhenAddressIsTooLongThrows() {
 		Join join = new Join(new UUID(1, 2), "x".repeat(ModelCodec.MAX_ADDRESS_BYTES + 1), new UUID(3, 4),
-				Join.NO_PROCESS);
+				Join.NO_PROCESS, false);
 		assertThatExceptionOfType(MalformedDataException.class)
 			.isThrownBy(() -> this.clientCodec.read(frame(this.clientCodec, List.of(join))));
 	}

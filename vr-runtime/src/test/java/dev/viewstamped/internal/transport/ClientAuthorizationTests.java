@@ -67,7 +67,7 @@ class ClientAuthorizationTests {
 		for (OperatorCommand command : OperatorCommand.values()) {
 			assertThatRefused(client, new OperatorRequest(CLIENT, 1, command, 0, List.of()));
 		}
-		assertThatRefused(client, new Join(CLIENT, "localhost:1", UUID.randomUUID(), Join.NO_PROCESS));
+		assertThatRefused(client, new Join(CLIENT, "localhost:1", UUID.randomUUID(), Join.NO_PROCESS, false));
 		assertThat(this.member.clientMessages).hasSize(1);
 	}
 
@@ -96,7 +96,7 @@ class ClientAuthorizationTests {
 	@Test
 	void joiningReplicaMayOnlyLocateAndJoinGroup() {
 		ClientTransport newcomer = newcomer(MEMBER_SECRET);
-		Join join = new Join(CLIENT, "localhost:1", UUID.randomUUID(), Join.NO_PROCESS);
+		Join join = new Join(CLIENT, "localhost:1", UUID.randomUUID(), Join.NO_PROCESS, false);
 		send(newcomer, new LocateGroup(CLIENT));
 		send(newcomer, join);
 		eventually().until(() -> this.member.clientMessages.size() == 2);

@@ -175,14 +175,17 @@ final class Deployment {
 		this.pending++;
 		when(() -> deleted.stream().allMatch(this.fleet::isFree), () -> {
 			this.pending--;
-			deleted.stream().map(this.fleet::detach).toList().forEach((volume) -> this.fleet.attach(volume, create()));
+			deleted.stream()
+				.map(this.fleet.volumes()::detach)
+				.toList()
+				.forEach((volume) -> this.fleet.volumes().attach(volume, create()));
 		});
 	}
 
 	private int create() {
 		int host = this.fleet.createPod();
 		if (this.fleet.options().durable()) {
-			this.fleet.detach(host);
+			this.fleet.volumes().detach(host);
 		}
 		this.pods.add(host);
 		boot(host);

@@ -20,8 +20,6 @@ import dev.viewstamped.GroupCondition.Code;
 import dev.viewstamped.ReadOptions.Consistency;
 import dev.viewstamped.internal.node.NodeDiscovery;
 import dev.viewstamped.internal.protocol.discovery.Action;
-import dev.viewstamped.internal.protocol.discovery.Probe;
-import dev.viewstamped.internal.protocol.message.Header;
 import dev.viewstamped.internal.protocol.message.Message;
 import dev.viewstamped.internal.protocol.model.Configuration;
 import dev.viewstamped.internal.protocol.model.Member;
@@ -97,7 +95,9 @@ final class Fleet {
 
 	private final ContinuityChecker continuity = new ContinuityChecker(this);
 
-	private final Map<Integer, Volume> volumes = new HashMap<>();
+	private final Volumes volumes = new Volumes(this);
+
+	private final Handshakes handshakes = new Handshakes(this);
 
 	private final Map<String, ApiServer> apiServers = new HashMap<>();
 
@@ -137,7 +137,7 @@ final class Fleet {
 	 */
 	void run(int count, Consumer<Fleet> steps) {
 		try {
-			reportUnknownPeers();
+			this.handshakes.reportUnknownPeers();
 			call();
 			checkConditions();
 			IntStream.range(0, count).forEach((index) -> start());
@@ -202,9 +202,7 @@ final class Fleet {
 	 * Start an instance with an empty volume.
 	 */
 	Instance startAt(int host) {
-		if (this.volumes.containsKey(host)) {
-			volume(host).machine().loseDisk();
-		}
+		this.volumes.erase(host);
 		return resumeAt(host);
 	}
 
@@ -276,6 +274,14 @@ final class Fleet {
 
 	Dns dns() {
 		return this.dns;
+	}
+
+	Volumes volumes() {
+		return this.volumes;
+	}
+
+	Handshakes handshakes() {
+		return this.handshakes;
 	}
 
 	/**
@@ -407,27 +413,6 @@ final class Fleet {
 				: STEP_NANOS, this::call);
 	}
 
-	private void reportUnknownPeers() {
-		for (Instance from : this.everyone) {
-			for (int memberId : List.copyOf(from.process().peers())) {
-				Instance to = connect(from, Objects.requireNonNull(from.process().peer(memberId)));
-				if (from.memberId() < 0 || to == null || to.memberId() != memberId || !acceptsGroup(from, to)) {
-					continue;
-				}
-				if (this.options.durable() && !from.groupId().equals(Header.NO_GROUP)
-						&& !from.address().equals(to.process().peer(from.memberId()))) {
-					Member peer = new Member(from.memberId(), from.address());
-					to.replica().input((it) -> it.onAddress(peer));
-				}
-				if (to.process().peer(from.memberId()) == null) {
-					this.events.after(0, () -> to.process()
-						.input((it) -> it.onUnknownPeer(new Member(from.memberId(), from.address()))));
-				}
-			}
-		}
-		this.events.after(this.options.durable() ? SECOND / 2 : 2 * SECOND, this::reportUnknownPeers);
-	}
-
 	/**
 	 * Check that nobody reports a loss before any process has ended.
 	 */
@@ -442,67 +427,9 @@ final class Fleet {
 		}
 	}
 
-	/**
-	 * Return the instance that gets a replica's messages for an ID. It has connected to
-	 * the sender's address, and if several claim the ID, it is the one at the expected
-	 * address.
-	 */
-	@Nullable Instance receiver(Instance from, int memberId) {
-		Instance found = null;
-		for (Instance other : this.everyone) {
-			if (other.memberId() == memberId && accepts(from, other) && acceptsGroup(from, other)
-					&& acceptsAddress(from, other) && from.address().equals(other.process().peer(from.memberId()))
-					&& (found == null || other.address().equals(from.process().peer(memberId)))) {
-				found = other;
-			}
-		}
-		return found;
-	}
-
-	/**
-	 * Return the instance at an address, if a handshake with it succeeds.
-	 */
-	@Nullable Instance connect(Instance from, String address) {
-		Instance other = reach(from, address);
-		return (other != null && accepts(from, other)) ? other : null;
-	}
-
-	private static boolean accepts(Instance one, Instance other) {
-		return one.isBehindProxy() == other.isBehindProxy()
-				&& !Probe.differ(one.prober().discovery().installation(), other.prober().discovery().installation());
-	}
-
-	/** In every other run, the connections of a group outlast its forced recovery. */
-	private boolean acceptsGroup(Instance one, Instance other) {
-		return !this.options.durable() || !Header.differ(one.groupId(), other.groupId())
-				|| (this.options.seed() % 2 == 0 && (succeeds(one, other) || succeeds(other, one)));
-	}
-
-	private static boolean succeeds(Instance one, Instance other) {
-		return one.replica().inside().membership().ancestry().predecessors().contains(other.groupId());
-	}
-
-	private boolean acceptsAddress(Instance sender, Instance receiver) {
-		String known = sender.process().peer(receiver.memberId());
-		return !this.options.durable() || known == null || known.equals(receiver.address());
-	}
-
 	void send(Instance from, Instance to, Message message, Runnable delivery) {
 		this.packets.send(new Packet(from.host(), to.host(), message, PacketCounts.isRepeatable(message),
 				(arrived) -> delivery.run()));
-	}
-
-	/**
-	 * Return the instance at an address, if a connection to it is possible.
-	 */
-	@Nullable Instance reach(Instance from, String address) {
-		for (Instance other : this.everyone) {
-			if (other.address().equals(address) && !this.packets.isBlocked(from.host(), other.host())
-					&& !this.packets.isBlocked(other.host(), from.host())) {
-				return other;
-			}
-		}
-		return null;
 	}
 
 	@Nullable Instance withId(int memberId) {
@@ -577,7 +504,8 @@ final class Fleet {
 					.allMatch((it) -> !it.isStopping() && it.group() == checker()
 							&& membership.incarnation(it.memberId()) >= 0
 							&& it.replica().inside().epoch() == membership.epoch() && it.isReady()
-							&& !it.replica().inside().hasOpenClaim() && !it.replica().inside().isAtEndOfEpoch());
+							&& this.handshakes.isFoundByAll(it) && !it.replica().inside().hasOpenClaim()
+							&& !it.replica().inside().isAtEndOfEpoch());
 	}
 
 	/**
@@ -625,55 +553,14 @@ final class Fleet {
 		}
 	}
 
-	/** Move a volume that no process uses to a host, whose own volume takes its place. */
-	void attach(Volume volume, int host) {
-		int from = this.volumes.keySet()
-			.stream()
-			.filter((it) -> this.volumes.get(it) == volume)
-			.findFirst()
-			.orElseThrow();
-		check(isFree(from) && isFree(host), "STORY", "a process uses host %d or %d", from, host);
-		if (from != host) {
-			this.log.note("the volume at host " + from + " moves to host " + host);
-			note("DIRECTORY_MOVED");
-		}
-		this.volumes.put(from, volume(host));
-		this.volumes.put(host, volume);
-	}
-
 	Instance resumeAt(int host, Volume volume) {
-		attach(volume, host);
+		this.volumes.attach(volume, host);
 		return resumeAt(host);
 	}
 
 	/** Start an instance with a volume at the next free address. */
 	Instance resume(Volume volume) {
 		return resumeAt(nextHost(), volume);
-	}
-
-	/** Return a snapshot of an instance's volume. */
-	Volume copyVolumeOf(Instance original) {
-		Volume copy = volume(HOSTS + nextNumber());
-		copy.machine().copyDiskOf(original.volume().machine());
-		return copy;
-	}
-
-	/**
-	 * Take the volume off a host without a process, so that a start there cannot erase
-	 * it.
-	 */
-	Volume detach(int host) {
-		Volume volume = volume(host);
-		this.volumes.put(HOSTS + nextNumber(), this.volumes.remove(host));
-		return volume;
-	}
-
-	List<Volume> unusedVolumes() {
-		return this.volumes.keySet().stream().sorted().filter(this::isFree).map(this::volume).toList();
-	}
-
-	Volume volume(int host) {
-		return this.volumes.computeIfAbsent(host, (it) -> new Volume(this, host));
 	}
 
 	GroupChecker group(UUID groupId) {

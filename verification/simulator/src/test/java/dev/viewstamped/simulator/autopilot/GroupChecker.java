@@ -184,7 +184,10 @@ final class GroupChecker {
 		}
 		if (report.role() == Role.PRIMARY && inside.opNumber() > report.appliedNumber()
 				&& inside.entry(inside.opNumber()).operation() == Operation.RECONFIGURE) {
-			this.silentAtProposal.computeIfAbsent(inside.epoch() + 1, (epoch) -> silent());
+			// After a restart, the entry may be the one that has started the current
+			// epoch
+			this.silentAtProposal.computeIfAbsent(inside.entry(inside.opNumber()).viewstamp().epoch() + 1,
+					(epoch) -> silent());
 		}
 		if (report.appliedNumber() > this.appliedNumber) {
 			onApplied(inside.membership(), report);
@@ -326,8 +329,9 @@ final class GroupChecker {
 		}
 		this.fleet.note("REJOINED");
 		Standby standby = this.membership.standby(replica.memberId());
-		boolean listed = (standby != null) ? standby.incarnation() == replica.inside().incarnation()
-				: isNeeded(replica.memberId());
+		// A leaving standby is allowed to exit, so the group cannot depend on it
+		boolean listed = (standby != null) ? !this.membership.isLeaving(replica.memberId())
+				&& standby.incarnation() == replica.inside().incarnation() : isNeeded(replica.memberId());
 		check(!listed, "S31-LEAVES-EARLY", "member %d discards its state in %s", replica.memberId(), this.membership);
 	}
 
@@ -362,7 +366,7 @@ final class GroupChecker {
 		// Later entries may differ from those that were committed
 		lastCommitted = Math.min(lastCommitted, own.replica().report().appliedNumber());
 		if (this.fleet.options().durable()) {
-			this.safety.diskLost(own.memberId(), this.fleet.volume(survivor.host()).machine().model().contents());
+			this.safety.diskLost(own.memberId(), this.fleet.volumes().at(survivor.host()).machine().model().contents());
 		}
 
 		List<Applied> kept = new ArrayList<>(canon.upTo(Math.min(lastCommitted, outcome.lastOpNumber())));

@@ -126,7 +126,7 @@ final class HostedReplica implements Network, ClientNetwork {
 			this.group = this.fleet.group(groupId);
 			this.sinceNanos = this.fleet.nowNanos();
 			if (this.fleet.options().durable()) {
-				this.fleet.volume(this.instance.host()).onWrittenBy(this, this.group);
+				this.fleet.volumes().at(this.instance.host()).onWrittenBy(this, this.group);
 			}
 			this.group.started(this.instance, this);
 		}
@@ -276,7 +276,7 @@ final class HostedReplica implements Network, ClientNetwork {
 		if (own != null) {
 			own.safety().sent(message);
 		}
-		Instance other = this.fleet.receiver(this.instance, to);
+		Instance other = this.fleet.handshakes().receiver(this.instance, to);
 		if (other != null) {
 			HostedReplica receiver = other.replica();
 			this.fleet.send(this.instance, other, message,
@@ -301,7 +301,7 @@ final class HostedReplica implements Network, ClientNetwork {
 			later(() -> this.client.onMessage(0, message));
 			return;
 		}
-		Instance other = this.fleet.reach(this.instance, this.fleet.address((int) origin - 1));
+		Instance other = this.fleet.handshakes().reach(this.instance, this.fleet.address((int) origin - 1));
 		if (other != null) {
 			this.fleet.send(this.instance, other, message, () -> other.receive(this.instance.host(), message));
 		}

@@ -393,7 +393,7 @@ final class Instance implements SimulatedNode.Environment {
 	}
 
 	Volume volume() {
-		return this.fleet.volume(this.host);
+		return this.fleet.volumes().at(this.host);
 	}
 
 	/**
@@ -419,7 +419,7 @@ final class Instance implements SimulatedNode.Environment {
 
 	@Override
 	public @Nullable SimulatedMachine machine() {
-		return this.fleet.options().durable() ? this.fleet.volume(this.host).machine() : null;
+		return this.fleet.options().durable() ? this.fleet.volumes().at(this.host).machine() : null;
 	}
 
 	SimulatedNode process() {
@@ -532,7 +532,7 @@ final class Instance implements SimulatedNode.Environment {
 		}
 
 		private @Nullable Instance at(int target) {
-			return this.fleet.connect(Instance.this, this.addresses.get(target));
+			return this.fleet.handshakes().connect(Instance.this, this.addresses.get(target));
 		}
 
 	}

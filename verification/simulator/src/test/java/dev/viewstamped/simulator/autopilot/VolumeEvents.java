@@ -69,7 +69,7 @@ record VolumeEvents(Fleet fleet, SplittableRandom random) {
 			return;
 		}
 		int memberId = original.memberId();
-		Volume volume = this.fleet.copyVolumeOf(original);
+		Volume volume = this.fleet.volumes().copyOf(original);
 		this.fleet.heal();
 		this.fleet.dns().repair();
 		this.fleet.dns().staleAnswers(0);
@@ -114,7 +114,8 @@ record VolumeEvents(Fleet fleet, SplittableRandom random) {
 	}
 
 	private List<Volume> usableVolumes() {
-		return this.fleet.unusedVolumes()
+		return this.fleet.volumes()
+			.unused()
 			.stream()
 			.filter((it) -> (it.machine().files().contains(FenceFile.NAME) && it.machine().isCopy())
 					|| isOwn(it.machine().storedGroup()))

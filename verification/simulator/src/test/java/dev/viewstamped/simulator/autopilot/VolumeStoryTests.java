@@ -146,7 +146,7 @@ class VolumeStoryTests extends FleetStories {
 			fleet.settle();
 			// Its lookup and its stored addresses both miss the others
 			fleet.instances().forEach(fleet.dns()::hide);
-			Volume copy = fleet.copyVolumeOf(fleet.member(1));
+			Volume copy = fleet.volumes().copyOf(fleet.member(1));
 			Instance stray = fleet.resumeAt(2, copy);
 			fleet.until("the group has probed it", stray::isFenced);
 			stray.kill();
@@ -167,7 +167,8 @@ class VolumeStoryTests extends FleetStories {
 			fleet.later(3);
 			Instance stale = fleet.resumeAt(1, foreign);
 			fleet.later(20);
-			expect(stale.memberId() == 1 && fleet.receiver(fleet.member(0), 1) == null, "it gets no messages");
+			expect(stale.memberId() == 1 && fleet.handshakes().receiver(fleet.member(0), 1) == null,
+					"it gets no messages");
 			fleet.until("the younger group serves again", fleet.resume(real)::isReady);
 			fleet.until("the stale directory is fenced", stale::isFenced);
 		});
@@ -177,7 +178,7 @@ class VolumeStoryTests extends FleetStories {
 	void copyStaysFencedAfterItsOriginalHasStopped() {
 		this.fleet.run(3, (fleet) -> {
 			Instance original = fleet.member(1);
-			Instance copy = fleet.resume(fleet.copyVolumeOf(original));
+			Instance copy = fleet.resume(fleet.volumes().copyOf(original));
 			fleet.later(3);
 			expectCondition(copy, "is a copy", "vr.restore.from");
 			expect(original.isReady(), "the original serves");
@@ -194,7 +195,7 @@ class VolumeStoryTests extends FleetStories {
 	@Test
 	void copyThatStartsWithItsOriginalIsFencedForItsOlderLog() {
 		this.fleet.run(3, (fleet) -> {
-			Volume old = fleet.copyVolumeOf(fleet.member(1));
+			Volume old = fleet.volumes().copyOf(fleet.member(1));
 			fleet.settle();
 			List<Volume> volumes = fleet.instances().stream().map(this::takeVolume).toList();
 			Instance copy = fleet.resume(old);
@@ -206,7 +207,7 @@ class VolumeStoryTests extends FleetStories {
 	@Test
 	void copyThatRunsWithoutAQuorumGivesWayToItsOriginal() {
 		this.fleet.run(3, (fleet) -> {
-			Volume old = fleet.copyVolumeOf(fleet.member(1));
+			Volume old = fleet.volumes().copyOf(fleet.member(1));
 			fleet.settle();
 			List<Volume> volumes = fleet.instances().stream().map(this::takeVolume).toList();
 			Instance copy = fleet.resume(old);
@@ -220,7 +221,7 @@ class VolumeStoryTests extends FleetStories {
 	@Test
 	void copyFromBeforeTheGrowthDoesNotFenceItsOriginal() {
 		this.fleet.run(0, (fleet) -> {
-			Volume old = fleet.copyVolumeOf(fleet.startSingle());
+			Volume old = fleet.volumes().copyOf(fleet.startSingle());
 			fleet.start();
 			fleet.start();
 			fleet.settle();
@@ -258,11 +259,28 @@ class VolumeStoryTests extends FleetStories {
 	}
 
 	@Test
+	void unrelatedGroupOverwritesNoDirectoryWithAnUnreadableSuperblock() {
+		this.fleet.run(0, (fleet) -> {
+			Volume stray = volumeOfSingleInstance();
+			Volume damaged = volumeOfSingleInstance();
+			damaged.machine().corrupt("superblock");
+			fleet.resume(stray);
+			Instance first = fleet.resume(damaged);
+			fleet.later(20);
+			expectCondition(first, "the data of another group");
+			first.kill();
+			Instance second = fleet.resume(damaged);
+			fleet.later(20);
+			expectCondition(second, "the data of another group");
+		});
+	}
+
+	@Test
 	void ofTwoRunningDuplicatesTheOneWithAQuorumContinues() {
 		this.fleet.run(3, (fleet) -> {
 			Instance original = fleet.resume(takeVolume(fleet.member(1)));
 			fleet.settle();
-			Instance copy = fleet.resumeAt(1, fleet.copyVolumeOf(original));
+			Instance copy = fleet.resumeAt(1, fleet.volumes().copyOf(original));
 			fleet.isolate(copy);
 			fleet.until("the copy runs", () -> copy.memberId() == 1);
 			fleet.heal();
@@ -276,7 +294,7 @@ class VolumeStoryTests extends FleetStories {
 		this.fleet.run(0, (fleet) -> {
 			Instance first = fleet.resume(volumeOfSingleInstance());
 			fleet.settle();
-			Volume old = fleet.copyVolumeOf(first);
+			Volume old = fleet.volumes().copyOf(first);
 			fleet.start();
 			fleet.start();
 			fleet.settle();
@@ -463,7 +481,7 @@ class VolumeStoryTests extends FleetStories {
 
 	private Volume takeVolume(Instance instance) {
 		instance.kill();
-		return this.fleet.detach(instance.host());
+		return this.fleet.volumes().detach(instance.host());
 	}
 
 }

@@ -157,7 +157,7 @@ final class World {
 
 	void askToJoin(int at, int memberId, UUID processId, UUID replaced) {
 		machine(at).input((replica) -> replica.onClientMessage(1,
-				new Join(processId, RecoveryOptions.address(memberId), processId, replaced)));
+				new Join(processId, RecoveryOptions.address(memberId), processId, replaced, false)));
 	}
 
 	/**

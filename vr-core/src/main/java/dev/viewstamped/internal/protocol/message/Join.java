@@ -22,9 +22,4 @@ public record Join(UUID client, String address, UUID processId, UUID replaced, b
 	 */
 	public static final UUID NO_PROCESS = new UUID(0, 0);
 
-	/** Create the request of a process that its address identifies. */
-	public Join(UUID client, String address, UUID processId, UUID replaced) {
-		this(client, address, processId, replaced, false);
-	}
-
 }

@@ -71,7 +71,7 @@ class JoinerTests {
 		advance(1);
 		Sent sent = this.network.next();
 		assertThat(sent.target()).isEqualTo(1);
-		assertThat(sent.message()).isEqualTo(new Join(identity(), ADDRESS, PROCESS_ID, Join.NO_PROCESS));
+		assertThat(sent.message()).isEqualTo(new Join(identity(), ADDRESS, PROCESS_ID, Join.NO_PROCESS, false));
 		assertThat(ConditionMessages.of(this.joiner.waitingFor())).contains("epoch 0", "host0:9000", "accept new:9000",
 				"the condition of a surviving member");
 		assertThat(this.joiner.joined()).isNull();
@@ -101,7 +101,8 @@ class JoinerTests {
 		found(0, Groups.location(GROUP, 0, 0, List.of(new Standby(3, ADDRESS, new UUID(6, 6), 0)), 0, 1, 2));
 		assertThat(this.joiner.joined()).isNull();
 		advance(1);
-		assertThat(this.network.next().message()).isEqualTo(new Join(identity(), ADDRESS, PROCESS_ID, new UUID(6, 6)));
+		assertThat(this.network.next().message())
+			.isEqualTo(new Join(identity(), ADDRESS, PROCESS_ID, new UUID(6, 6), false));
 		found(0, Groups.location(GROUP, 0, 0, List.of(new Standby(3, ADDRESS, PROCESS_ID, 1)), 0, 1, 2));
 		assertThat(this.joiner.joined()).extracting(Joiner.Joined::memberId).isEqualTo(3);
 	}
@@ -112,11 +113,13 @@ class JoinerTests {
 		found(0, Groups.location(GROUP, 0, 0, List.of(new Standby(3, ADDRESS, new UUID(6, 6), 1)), 0, 1, 2));
 		found(1, Groups.location(GROUP, 0, 0, List.of(new Standby(3, ADDRESS, new UUID(4, 4), 0)), 0, 1, 2));
 		advance(1);
-		assertThat(this.network.next().message()).isEqualTo(new Join(identity(), ADDRESS, PROCESS_ID, new UUID(6, 6)));
+		assertThat(this.network.next().message())
+			.isEqualTo(new Join(identity(), ADDRESS, PROCESS_ID, new UUID(6, 6), false));
 		found(1, Groups.location(GROUP, 0, 0, List.of(new Standby(4, ADDRESS, new UUID(7, 7), 0)), 0, 1, 2));
 		found(2, Groups.location(GROUP, 0, 0, 0, 1, 2));
 		advance(200);
-		assertThat(this.network.next().message()).isEqualTo(new Join(identity(), ADDRESS, PROCESS_ID, new UUID(7, 7)));
+		assertThat(this.network.next().message())
+			.isEqualTo(new Join(identity(), ADDRESS, PROCESS_ID, new UUID(7, 7), false));
 	}
 
 	@Test

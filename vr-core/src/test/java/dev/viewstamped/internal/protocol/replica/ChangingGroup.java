@@ -135,7 +135,7 @@ public final class ChangingGroup extends TickedProcesses {
 				requestedNanos[0] = nowNanos();
 				Standby before = locate(via).location().membership().standbyAt(address(address));
 				send(via, new Join(processId, address(address), processId,
-						(before != null) ? before.processId() : Join.NO_PROCESS));
+						(before != null) ? before.processId() : Join.NO_PROCESS, false));
 			}
 			GroupFound location = latest(GroupFound.class);
 			found[0] = (location != null) ? location.location().membership().standbyAt(address(address)) : null;

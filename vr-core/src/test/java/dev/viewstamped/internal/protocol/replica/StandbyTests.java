@@ -64,7 +64,7 @@ class StandbyTests {
 	void repeatedJoinIsIdempotent() {
 		UUID processId = new UUID(3, 3);
 		for (int i = 0; i < 20; i++) {
-			this.group.send(i % 3, new Join(processId, "h3:1", processId, Join.NO_PROCESS));
+			this.group.send(i % 3, new Join(processId, "h3:1", processId, Join.NO_PROCESS, false));
 			this.group.runTick();
 		}
 		this.group.runUntil(() -> this.group.latest(GroupFound.class) != null);
@@ -78,7 +78,7 @@ class StandbyTests {
 
 	@Test
 	void joinFromMemberAddressReturnsGroupWithoutAddingStandby() {
-		this.group.send(1, new Join(new UUID(3, 3), "h2:1", new UUID(3, 3), Join.NO_PROCESS));
+		this.group.send(1, new Join(new UUID(3, 3), "h2:1", new UUID(3, 3), Join.NO_PROCESS, false));
 		GroupFound found = Objects.requireNonNull(this.group.latest(GroupFound.class));
 		assertThat(found.location().membership().standbys()).isEmpty();
 	}
@@ -86,7 +86,7 @@ class StandbyTests {
 	@Test
 	void joinWithInvalidAddressIsRejected() {
 		for (String address : List.of("", "nothing", "a b:1", "h:99999999", "x".repeat(400) + ":1")) {
-			this.group.send(0, new Join(new UUID(3, 3), address, new UUID(3, 3), Join.NO_PROCESS));
+			this.group.send(0, new Join(new UUID(3, 3), address, new UUID(3, 3), Join.NO_PROCESS, false));
 		}
 		this.group.run(ChangingGroup.TIMEOUT_NANOS);
 		assertThat(this.group.report(0).membership().standbys()).isEmpty();
@@ -109,7 +109,7 @@ class StandbyTests {
 		this.group.join(3, 0);
 		this.group.runUntil(() -> this.group.hasCaughtUp(3));
 		UUID stale = new UUID(9, 9);
-		this.group.send(0, new Join(stale, "h3:1", stale, standby()));
+		this.group.send(0, new Join(stale, "h3:1", stale, standby(), false));
 		this.group.run(ChangingGroup.TIMEOUT_NANOS);
 		assertThat(this.group.report(0).membership().standbys()).extracting(Standby::processId).doesNotContain(stale);
 		assertThat(this.group.replica(3).ending()).isNull();
@@ -152,7 +152,7 @@ class StandbyTests {
 		this.group.deliverOnly((from, to, message) -> from != 3);
 		this.group.run(3 * ChangingGroup.TIMEOUT_NANOS);
 		UUID later = new UUID(9, 9);
-		this.group.send(0, new Join(later, "h3:1", later, standby()));
+		this.group.send(0, new Join(later, "h3:1", later, standby(), false));
 		this.group.runUntil(() -> this.group.replica(3).ending() != null);
 		assertThat(((Ending.Relocated) Objects.requireNonNull(this.group.replica(3).ending())).location()
 			.membership()
@@ -170,11 +170,11 @@ class StandbyTests {
 		this.group.run(3 * ChangingGroup.TIMEOUT_NANOS);
 		UUID current = standby();
 		for (UUID replaced : List.of(Join.NO_PROCESS, new UUID(8, 8))) {
-			this.group.send(0, new Join(dead, "h3:1", dead, replaced));
+			this.group.send(0, new Join(dead, "h3:1", dead, replaced, false));
 		}
 		this.group.run(ChangingGroup.TIMEOUT_NANOS);
 		assertThat(standby()).isEqualTo(current);
-		this.group.send(0, new Join(dead, "h3:1", dead, current));
+		this.group.send(0, new Join(dead, "h3:1", dead, current, false));
 		this.group.run(ChangingGroup.TIMEOUT_NANOS);
 		assertThat(standby()).isEqualTo(dead);
 	}
@@ -222,7 +222,7 @@ class StandbyTests {
 	 */
 	private void requestJoin(int id) {
 		UUID processId = new UUID(9, id);
-		this.group.send(0, new Join(processId, "h" + id + ":1", processId, Join.NO_PROCESS));
+		this.group.send(0, new Join(processId, "h" + id + ":1", processId, Join.NO_PROCESS, false));
 	}
 
 	@Test
@@ -261,7 +261,7 @@ class StandbyTests {
 		this.group.crash(3);
 		this.group.run(3 * ChangingGroup.TIMEOUT_NANOS);
 		UUID restarted = new UUID(9, 3);
-		this.group.send(0, new Join(restarted, "h3:1", restarted, standby()));
+		this.group.send(0, new Join(restarted, "h3:1", restarted, standby(), false));
 		this.group.run(ChangingGroup.TIMEOUT_NANOS / 2);
 		requestJoin(19);
 		this.group.run(ChangingGroup.TIMEOUT_NANOS / 2);
@@ -278,7 +278,7 @@ class StandbyTests {
 		this.group.run(4 * ChangingGroup.TIMEOUT_NANOS);
 		UUID before = standbyAt(4);
 		UUID later = new UUID(9, 9);
-		this.group.send(0, new Join(later, "h4:1", later, before));
+		this.group.send(0, new Join(later, "h4:1", later, before, false));
 		this.group.run(ChangingGroup.TIMEOUT_NANOS);
 		assertThat(standbyAt(4)).isEqualTo(before);
 	}
@@ -292,7 +292,7 @@ class StandbyTests {
 		this.group.replica(0).onLongPause();
 		requestJoin(19);
 		UUID restarted = new UUID(9, 3);
-		this.group.send(0, new Join(restarted, "h3:1", restarted, standby()));
+		this.group.send(0, new Join(restarted, "h3:1", restarted, standby(), false));
 		this.group.run(ChangingGroup.TIMEOUT_NANOS);
 		assertThat(this.group.report(0).membership().standbys()).hasSize(16).isEqualTo(before);
 	}
