@@ -1,7 +1,15 @@
 spring.data.redis.repositories.enabled: false
 spring.cloud.gateway.server.webflux:
   redis-rate-limiter.requested-tokens-header: X-Cost
+  redis-rate-limiter.config.by_Property:
+    replenish-rate: 2
+    burst-capacity: 7
   routes:
+    - id: by_Property
+      uri: forward:/service
+      predicates: [Path=/property]
+      filters:
+        - name: RequestRateLimiter
     - id: hourly
       uri: forward:/service
       predicates: [Path=/hourly]

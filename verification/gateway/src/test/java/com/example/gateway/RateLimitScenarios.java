@@ -69,6 +69,12 @@ abstract class RateLimitScenarios {
 	}
 
 	@Test
+	void limitComesFromJavaOrFromTheLimitersProperties() {
+		assertThat(describe(get("/java", newKey()))).isEqualTo("200 19 of 20, rate 10, cost 1");
+		assertThat(describe(get("/property", newKey()))).isEqualTo("200 6 of 7, rate 2, cost 1");
+	}
+
+	@Test
 	void bucketThatIsTooSmallDeniesEverything() {
 		assertThat(describe(get("/closed", newKey()))).isEqualTo("429 0 of 0, rate 1, cost 1");
 		assertThat(describe(get("/expensive", newKey()))).isEqualTo("429 5 of 5, rate 1, cost 6");

@@ -7,14 +7,18 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 
+import dev.viewstamped.gateway.VrRateLimiter;
+import dev.viewstamped.gateway.VrRateLimiter.Config;
 import dev.viewstamped.internal.feature.gateway.BucketStore.Request;
 import dev.viewstamped.internal.feature.gateway.Limit.Decision;
 import dev.viewstamped.internal.spi.codec.Sha256;
 import dev.viewstamped.internal.spi.log.NonBlockingLog;
 import org.apache.commons.logging.Log;
+import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Mono;
 import reactor.core.scheduler.Schedulers;
 
+import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 import org.springframework.boot.context.properties.source.MapConfigurationPropertySource;
@@ -27,8 +31,7 @@ import org.springframework.util.Assert;
  * A {@link RateLimiter} with the arguments, the headers and the decisions of the
  * gateway's {@code RedisRateLimiter}, whose buckets are in the replicated state.
  */
-public final class ReplicatedRateLimiter
-		implements RateLimiter<ReplicatedRateLimiter.Arguments>, ApplicationListener<FilterArgsEvent> {
+public final class ReplicatedRateLimiter implements VrRateLimiter, ApplicationListener<FilterArgsEvent> {
 
 	private static final Log logger = NonBlockingLog.of(ReplicatedRateLimiter.class);
 
@@ -36,7 +39,19 @@ public final class ReplicatedRateLimiter
 
 	private static final long MAX_CAPACITY = (1L << 53) - 1;
 
-	private final Map<String, Arguments> routes = new ConcurrentHashMap<>();
+	private static final String PREFIX = "spring.cloud.gateway.server.webflux." + NAME;
+
+	/** The limits by route. The gateway itself adds those of routes in Java. */
+	@SuppressWarnings("serial")
+	private final Map<String, Config> routes = new ConcurrentHashMap<>() {
+
+		@Override
+		public Config put(String routeId, Config config) {
+			check(routeId, limitOf(config), get(routeId));
+			return super.put(routeId, config);
+		}
+
+	};
 
 	private final BucketClient buckets;
 
@@ -44,36 +59,47 @@ public final class ReplicatedRateLimiter
 
 	public ReplicatedRateLimiter(BucketClient buckets, Binder properties) {
 		this.buckets = buckets;
-		this.headers = properties.bindOrCreate("spring.cloud.gateway.server.webflux." + NAME, Headers.class);
+		this.headers = properties.bindOrCreate(PREFIX, Headers.class);
+		properties.bind(PREFIX + ".config", Bindable.mapOf(String.class, Config.class))
+			.ifBound((limits) -> limits.forEach(this.routes::put));
 	}
 
 	/** Read the arguments of a route's filter, whenever the gateway loads the route. */
 	@Override
 	public void onApplicationEvent(FilterArgsEvent event) {
 		if (event.getArgs().keySet().stream().anyMatch((key) -> key.startsWith(NAME + "."))) {
-			Arguments arguments = new Binder(new MapConfigurationPropertySource(event.getArgs())).bindOrCreate(NAME,
-					Arguments.class);
-			Assert.isTrue(arguments.isValid(),
-					() -> ("The route '%s' has the '%s' %s. Set a replenishRate and "
-							+ "requestedTokens of at least 1, and a burstCapacity from 0 to %s")
-						.formatted(event.getRouteId(), NAME, arguments, MAX_CAPACITY));
-			if (!arguments.equals(this.routes.put(event.getRouteId(), arguments)) && arguments.limit().isAlwaysFull()
-					&& arguments.burstCapacity() >= arguments.requestedTokens()) {
-				logger
-					.warn("As with Redis, the route '%s' is not limited by its %s. Raise burstCapacity to replenishRate"
-						.formatted(event.getRouteId(), arguments));
-			}
+			this.routes.put(event.getRouteId(),
+					new Binder(new MapConfigurationPropertySource(event.getArgs())).bindOrCreate(NAME, Config.class));
 		}
+	}
+
+	private static void check(String routeId, Limit limit, @Nullable Config previous) {
+		String values = "replenishRate %s, burstCapacity %s and requestedTokens %s".formatted(limit.rate(),
+				limit.capacity(), limit.cost());
+		Assert.isTrue(
+				limit.rate() >= 1 && limit.cost() >= 1 && limit.capacity() >= 0 && limit.capacity() <= MAX_CAPACITY,
+				() -> "The route '%s' has the %s. Set a replenishRate and requestedTokens of at least 1, and a burstCapacity from 0 to %s"
+					.formatted(routeId, values, MAX_CAPACITY));
+		if ((previous == null || !limit.equals(limitOf(previous))) && limit.isAlwaysFull()
+				&& limit.capacity() >= limit.cost()) {
+			logger.warn("As with Redis, the route '%s' is not limited by its %s. Raise burstCapacity to replenishRate"
+				.formatted(routeId, values));
+		}
+	}
+
+	private static Limit limitOf(Config config) {
+		return new Limit(config.getReplenishRate(), config.getBurstCapacity(), config.getRequestedTokens());
 	}
 
 	@Override
 	public Mono<Response> isAllowed(String routeId, String id) {
-		Arguments arguments = this.routes.getOrDefault(routeId, this.routes.get("defaultFilters"));
-		if (arguments == null) {
+		Config config = this.routes.getOrDefault(routeId, this.routes.get("defaultFilters"));
+		if (config == null) {
 			throw new IllegalArgumentException(
-					"The route '%s' has no rate limit. Set its argument '%s.replenishRate'".formatted(routeId, NAME));
+					"The route '%s' has no rate limit. Set its argument '%s.replenishRate', or in Java call rateLimiter(VrRateLimiter.class, ...)"
+						.formatted(routeId, NAME));
 		}
-		Limit limit = arguments.limit();
+		Limit limit = limitOf(config);
 		return Mono.defer(() -> {
 			CompletableFuture<Decision> decision = limit.isAlwaysFull()
 					? CompletableFuture.completedFuture(limit.take(limit.capacity()))
@@ -90,31 +116,18 @@ public final class ReplicatedRateLimiter
 	}
 
 	@Override
-	public Map<String, Arguments> getConfig() {
+	public Map<String, Config> getConfig() {
 		return this.routes;
 	}
 
 	@Override
-	public Class<Arguments> getConfigClass() {
-		return Arguments.class;
+	public Class<Config> getConfigClass() {
+		return Config.class;
 	}
 
 	@Override
-	public Arguments newConfig() {
-		return new Arguments(1, 1, 1);
-	}
-
-	record Arguments(int replenishRate, @DefaultValue("1") long burstCapacity, @DefaultValue("1") int requestedTokens) {
-
-		boolean isValid() {
-			return this.replenishRate >= 1 && this.requestedTokens >= 1 && this.burstCapacity >= 0
-					&& this.burstCapacity <= MAX_CAPACITY;
-		}
-
-		Limit limit() {
-			return new Limit(this.replenishRate, this.burstCapacity, this.requestedTokens);
-		}
-
+	public Config newConfig() {
+		return new Config();
 	}
 
 	record Headers(@DefaultValue("true") boolean includeHeaders,
