@@ -18,18 +18,27 @@ import dev.viewstamped.PartitionedMap;
 import dev.viewstamped.ReplicatedQuery;
 import dev.viewstamped.ReplicatedState;
 import dev.viewstamped.VrException;
+import dev.viewstamped.autoconfigure.VrAutoConfiguration;
+import dev.viewstamped.cache.autoconfigure.VrCacheAutoConfiguration;
 import dev.viewstamped.embedded.EmbeddedVrCluster;
+import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.MeterRegistry;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import reactor.core.publisher.Mono;
 
 import org.springframework.boot.WebApplicationType;
+import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.builder.SpringApplicationBuilder;
+import org.springframework.boot.cache.autoconfigure.RedisCacheManagerBuilderCustomizer;
+import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.cache.Cache;
 import org.springframework.cache.CacheManager;
 import org.springframework.context.ApplicationContext;
@@ -125,7 +134,7 @@ class SharedCacheTests extends CacheScenarios {
 			MeterRegistry meters = instance(this.cluster.primary()).getBean(MeterRegistry.class);
 			await()
 				.untilAsserted(() -> assertThat(meters.get("vr.cache.shared.size").tag("cache", "huge").gauge().value())
-					.isBetween(1_500_000.0, 1_800_000.0));
+					.isBetween(400_000.0, 420_000.0));
 			Browser browser = new Browser(this.cluster.runningMembers().stream().map(this.cluster::baseUrl).toList())
 				.logIn("ann");
 			browser.post("/put/cart");
@@ -136,6 +145,44 @@ class SharedCacheTests extends CacheScenarios {
 		finally {
 			huge.clear();
 		}
+	}
+
+	@Test
+	void eachCacheHasItsRoomWhileTheOthersAreFull() {
+		List<Cache> caches = List.of(cache(0, "huge"), cache(0, "store2"), store(0));
+		try {
+			caches.forEach(Cache::clear);
+			for (Cache cache : caches) {
+				assertThatExceptionOfType(CommandRejectedException.class)
+					.isThrownBy(() -> IntStream.range(0, 1000).forEach((key) -> cache.put(key, new byte[10_000])));
+				assertThat(cache.get(38)).isNotNull();
+			}
+			cache(0, "brief").put("all", new byte[410_000]);
+		}
+		finally {
+			caches.forEach(Cache::clear);
+		}
+	}
+
+	@Test
+	void standardMetersCountLookups() {
+		FunctionCounter misses = instance(0).getBean(MeterRegistry.class)
+			.get("cache.gets")
+			.tags("cache", "store", "result", "miss")
+			.functionCounter();
+		double before = misses.count();
+		store(0).get("missing");
+		assertThat(misses.count()).isEqualTo(before + 1);
+	}
+
+	@Test
+	@ExtendWith(OutputCaptureExtension.class)
+	void customizerForRedisIsReported(CapturedOutput output) {
+		new ApplicationContextRunner()
+			.withConfiguration(AutoConfigurations.of(VrAutoConfiguration.class, VrCacheAutoConfiguration.class))
+			.withPropertyValues("vr.cache.enabled=true")
+			.withBean(RedisCacheManagerBuilderCustomizer.class, () -> (builder) -> builder.enableStatistics())
+			.run((context) -> assertThat(output).contains("RedisCacheManagerBuilderCustomizer", "are ignored"));
 	}
 
 	@Test

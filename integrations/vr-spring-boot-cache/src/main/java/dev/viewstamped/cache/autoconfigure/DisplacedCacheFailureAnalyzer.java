@@ -1,6 +1,7 @@
 package dev.viewstamped.cache.autoconfigure;
 
 import dev.viewstamped.internal.spi.StartupException;
+import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.beans.factory.NoSuchBeanDefinitionException;
@@ -28,24 +29,34 @@ final class DisplacedCacheFailureAnalyzer extends AbstractFailureAnalyzer<NoSuch
 
 	private static final String JCACHE_CUSTOMIZER = "org.springframework.boot.cache.autoconfigure.JCacheManagerCustomizer";
 
+	private static final String REDIS_CUSTOMIZER = "org.springframework.boot.cache.autoconfigure.RedisCacheManagerBuilderCustomizer";
+
 	private final @Nullable Environment environment;
 
 	DisplacedCacheFailureAnalyzer(@Nullable Environment environment) {
 		this.environment = environment;
 	}
 
-	/** Fail the start if the application configures JCache, which would be ignored. */
-	static void refuseJCacheSettings(ConfigurableListableBeanFactory beans) {
-		ClassLoader loader = beans.getBeanClassLoader();
+	/** Report the settings for JCache and Redis, which are ignored. */
+	static void checkIgnoredSettings(ConfigurableListableBeanFactory beans) {
 		Environment environment = beans.getBean(Environment.class);
-		boolean customized = ClassUtils.isPresent("javax.cache.CacheManager", loader)
-				&& ClassUtils.isPresent(JCACHE_CUSTOMIZER, loader)
-				&& beans.getBeanNamesForType(ClassUtils.resolveClassName(JCACHE_CUSTOMIZER, loader), true,
-						false).length > 0;
-		if (customized || environment.containsProperty("spring.cache.jcache.config")
+		if (hasBean(beans, REDIS_CUSTOMIZER)
+				|| hasBean(beans, "org.springframework.data.redis.cache.RedisCacheConfiguration")
+				|| environment.containsProperty("spring.cache.redis.time-to-live")) {
+			LogFactory.getLog(VrCacheAutoConfiguration.class)
+				.warn("With 'vr.cache.enabled', a RedisCacheManagerBuilderCustomizer, a RedisCacheConfiguration and 'spring.cache.redis' are ignored. "
+						+ "Remove them, and set 'vr.cache.shared.<name>.time-to-live' for each cache whose values all instances must share");
+		}
+		if (hasBean(beans, JCACHE_CUSTOMIZER) || environment.containsProperty("spring.cache.jcache.config")
 				|| environment.containsProperty("spring.cache.jcache.provider")) {
 			throw new StartupException(DESCRIPTION.formatted("JCache"), ACTION);
 		}
+	}
+
+	private static boolean hasBean(ConfigurableListableBeanFactory beans, String type) {
+		ClassLoader loader = beans.getBeanClassLoader();
+		return ClassUtils.isPresent(type, loader)
+				&& beans.getBeanNamesForType(ClassUtils.resolveClassName(type, loader), true, false).length > 0;
 	}
 
 	@Override

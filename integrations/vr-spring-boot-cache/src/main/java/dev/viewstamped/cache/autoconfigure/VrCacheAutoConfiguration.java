@@ -13,11 +13,14 @@ import dev.viewstamped.cache.autoconfigure.VrCacheProperties.Shared;
 import dev.viewstamped.internal.feature.cache.CacheExtension;
 import dev.viewstamped.internal.feature.cache.CacheSettings;
 import dev.viewstamped.internal.feature.cache.ReactiveTransactions;
+import dev.viewstamped.internal.feature.cache.SharedCache;
+import dev.viewstamped.internal.feature.cache.SharedCacheMeters;
 import dev.viewstamped.internal.spi.GroupContext;
 import dev.viewstamped.internal.spi.GroupExtension;
 import dev.viewstamped.internal.spi.StartupException;
 import dev.viewstamped.internal.spi.actuate.MeterContributor;
 import dev.viewstamped.internal.spi.actuate.Meters;
+import io.micrometer.core.instrument.binder.MeterBinder;
 import org.apache.commons.logging.LogFactory;
 
 import org.springframework.beans.factory.ObjectProvider;
@@ -33,6 +36,7 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean
 import org.springframework.boot.cache.autoconfigure.CacheManagerCustomizer;
 import org.springframework.boot.cache.autoconfigure.CacheManagerCustomizers;
 import org.springframework.boot.cache.autoconfigure.CacheProperties;
+import org.springframework.boot.cache.metrics.CacheMeterBinderProvider;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.cache.CacheManager;
 import org.springframework.cache.caffeine.CaffeineCacheManager;
@@ -99,8 +103,15 @@ public final class VrCacheAutoConfiguration {
 				throw StartupException.ofProperty("vr.cache.max-entries", properties.maxEntries(),
 						"a cache must have room for an entry", "Set a positive number.");
 			}
+			List<Long> bounds = properties.shared()
+				.values()
+				.stream()
+				.map((it) -> it.maxSize().toBytes())
+				.sorted()
+				.toList();
 			Map<String, CacheSettings.Shared> shared = new HashMap<>();
-			properties.shared().forEach((name, own) -> shared.put(name, checked("vr.cache.shared." + name, own)));
+			properties.shared()
+				.forEach((name, own) -> shared.put(name, checked("vr.cache.shared." + name, own, bounds)));
 			CacheSettings settings = new CacheSettings(checked("vr.cache.time-to-live", properties.timeToLive()),
 					properties.maxEntries(), checked("vr.cache.max-staleness", properties.maxStaleness()), shared,
 					context.getClassLoader());
@@ -114,15 +125,16 @@ public final class VrCacheAutoConfiguration {
 				.ifPresent((caches) -> {
 					bindCaches(meters, caches);
 					if (group.hasFullReplica()) {
-						properties.shared().forEach((name, own) -> bindShared(meters, caches, name, own));
+						properties.shared().keySet().forEach((name) -> bindShared(meters, caches, name));
 					}
 				});
 		}
 
-		private static void bindShared(Meters meters, CacheExtension caches, String name, Shared settings) {
+		private static void bindShared(Meters meters, CacheExtension caches, String name) {
 			Meters bytes = meters.tagged("cache", name).in("bytes");
 			bytes.gauge("vr.cache.shared.size", "Size of a shared cache", () -> caches.sharedBytes(name));
-			bytes.gauge("vr.cache.shared.limit", "Size at which it refuses entries", settings.maxSize()::toBytes);
+			bytes.gauge("vr.cache.shared.limit", "Size at which it is full",
+					() -> caches.caches().sharedLimitBytes(name));
 		}
 
 		private static void bindCaches(Meters meters, CacheExtension caches) {
@@ -136,7 +148,7 @@ public final class VrCacheAutoConfiguration {
 					caches, (it) -> it.statistics().failures());
 		}
 
-		private static CacheSettings.Shared checked(String prefix, Shared cache) {
+		private static CacheSettings.Shared checked(String prefix, Shared cache, List<Long> bounds) {
 			if (cache.timeToLive() == null) {
 				throw StartupException.ofProperty(prefix + ".time-to-live", null,
 						"a shared cache drops an entry only when it expires", "Set a duration, such as '10m'.");
@@ -146,7 +158,7 @@ public final class VrCacheAutoConfiguration {
 						"Set a size with its unit, such as '4MB'.");
 			}
 			return new CacheSettings.Shared(checked(prefix + ".time-to-live", cache.timeToLive()),
-					cache.maxSize().toBytes());
+					cache.maxSize().toBytes(), cache.reloadable(), bounds);
 		}
 
 		private static Duration checked(String property, Duration value) {
@@ -163,8 +175,19 @@ public final class VrCacheAutoConfiguration {
 		}
 
 		@Bean
-		static BeanFactoryPostProcessor vrDisplacedJCacheCheck() {
-			return DisplacedCacheFailureAnalyzer::refuseJCacheSettings;
+		static BeanFactoryPostProcessor vrDisplacedCacheCheck() {
+			return DisplacedCacheFailureAnalyzer::checkIgnoredSettings;
+		}
+
+		@Configuration(proxyBeanMethods = false)
+		@ConditionalOnClass({ MeterBinder.class, CacheMeterBinderProvider.class })
+		static class SharedCacheMetersConfiguration {
+
+			@Bean
+			CacheMeterBinderProvider<SharedCache> vrSharedCacheMeterBinderProvider() {
+				return SharedCacheMeters::new;
+			}
+
 		}
 
 		@Configuration(proxyBeanMethods = false)

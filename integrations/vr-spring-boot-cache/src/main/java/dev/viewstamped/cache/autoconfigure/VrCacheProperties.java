@@ -23,8 +23,9 @@ import org.springframework.util.unit.DataSize;
  * eviction. An instance that has had no contact with the group for that long bypasses its
  * caches.
  * @param shared Caches whose values are in the replicated state, by name. Each needs a
- * 'time-to-live', and may have a 'max-size' (4MB). An expired entry can count towards
- * that size for a further sixteenth of the time to live.
+ * 'time-to-live', may have a 'max-size' (4MB), and may be 'reloadable' (false), so that
+ * it evicts entries instead of refusing new ones. An expired entry can count towards that
+ * size for a further sixteenth of the time to live.
  */
 @ConfigurationProperties(prefix = "vr.cache", ignoreUnknownFields = false)
 public record VrCacheProperties(@Nullable Boolean enabled, @DefaultValue("10m") Duration timeToLive,
@@ -35,9 +36,11 @@ public record VrCacheProperties(@Nullable Boolean enabled, @DefaultValue("10m") 
 	 * A shared cache.
 	 *
 	 * @param timeToLive How long a value is kept after it was stored. Required.
-	 * @param maxSize Size at which the cache refuses further entries.
+	 * @param maxSize Size at which the cache is full.
+	 * @param reloadable Whether the values can be loaded again, so that a full cache
+	 * evicts entries instead of refusing new ones.
 	 */
-	public record Shared(@Nullable Duration timeToLive, @DefaultValue("4MB") DataSize maxSize) {
+	public record Shared(@Nullable Duration timeToLive, @DefaultValue("4MB") DataSize maxSize, boolean reloadable) {
 	}
 
 }

@@ -1,5 +1,6 @@
 package dev.viewstamped.internal.feature.cache;
 
+import java.time.Duration;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 
@@ -33,14 +34,15 @@ final class CacheCommands {
 	record Measure(String cache) implements LocalQuery<Long> {
 	}
 
-	/** Command that stores a value. Its result is the entry that prevented that. */
+	/** Command that stores a value. */
 	@UsesGlobalState
-	record Put(String cache, UUID key, byte[] value, boolean ifAbsent, long timeToLiveMillis, long maxBytes,
-			Invalidation invalidation) implements Command<@Nullable Entry>, BinaryValue {
+	record Put(String cache, UUID key, byte[] value, boolean ifAbsent, CacheSettings.Shared settings,
+			Invalidation invalidation) implements Command<Stored>, BinaryValue {
 
 		Put(ByteReader in) throws MalformedDataException {
-			this(in.readString(in.remaining()), in.readUuid(), in.readBytes(), in.readBoolean(), in.readNumber(),
-					in.readNumber(),
+			this(in.readString(in.remaining()), in.readUuid(), in.readBytes(), in.readBoolean(),
+					new CacheSettings.Shared(Duration.ofMillis(in.readNumber()), in.readNumber(), in.readBoolean(),
+							in.readList(in.remaining(), ByteReader::readNumber)),
 					new Invalidation(in.readUuid(), in.readInt(), in.readOptional(ByteReader::readLong)));
 		}
 
@@ -50,11 +52,35 @@ final class CacheCommands {
 			out.writeUuid(this.key);
 			out.writeBytes(this.value);
 			out.writeBoolean(this.ifAbsent);
-			out.writeNumber(this.timeToLiveMillis);
-			out.writeNumber(this.maxBytes);
+			out.writeNumber(this.settings.timeToLive().toMillis());
+			out.writeNumber(this.settings.maxBytes());
+			out.writeBoolean(this.settings.reloadable());
+			out.writeList(this.settings.allMaxBytes(), ByteWriter::writeNumber);
 			out.writeUuid(this.invalidation.origin());
 			out.writeInt(this.invalidation.cache());
 			out.writeOptional(this.invalidation.key(), ByteWriter::writeLong);
+		}
+
+	}
+
+	/**
+	 * The result of a {@link Put}.
+	 *
+	 * @param existing the entry that has prevented it, if any
+	 * @param usedBytes the size of the cache if the command has enlarged it, or else 0
+	 */
+	record Stored(@Nullable Entry existing, long evictions, long usedBytes, long limitBytes) implements BinaryValue {
+
+		Stored(ByteReader in) throws MalformedDataException {
+			this(in.readOptional(Entry::new), in.readNumber(), in.readNumber(), in.readNumber());
+		}
+
+		@Override
+		public void writeTo(ByteWriter out) {
+			out.writeOptional(this.existing, (writer, entry) -> entry.writeTo(writer));
+			out.writeNumber(this.evictions);
+			out.writeNumber(this.usedBytes);
+			out.writeNumber(this.limitBytes);
 		}
 
 	}

@@ -1,6 +1,7 @@
 package dev.viewstamped.internal.feature.cache;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 
 import org.jspecify.annotations.Nullable;
@@ -18,8 +19,33 @@ import org.jspecify.annotations.Nullable;
 public record CacheSettings(Duration timeToLive, long maxEntries, Duration maxStaleness, Map<String, Shared> shared,
 		@Nullable ClassLoader classLoader) {
 
-	/** The settings of a shared cache. */
-	public record Shared(Duration timeToLive, long maxBytes) {
+	/**
+	 * The settings of a shared cache.
+	 *
+	 * @param allMaxBytes the bounds of all shared caches, in ascending order
+	 */
+	public record Shared(Duration timeToLive, long maxBytes, boolean reloadable, List<Long> allMaxBytes) {
+
+		/** Room for the sums by period, which the size of a cache does not include. */
+		private static final int BOOKKEEPING_BYTES = 8 * 1024;
+
+		/**
+		 * Return this cache's part of the share of the quota. If the bounds exceed that
+		 * share, the largest are lowered to the same size.
+		 */
+		long limitBytes(long shareBytes) {
+			long left = shareBytes;
+			int caches = this.allMaxBytes.size();
+			for (long bound : this.allMaxBytes) {
+				long equalPart = Math.max(0, left / caches-- - BOOKKEEPING_BYTES);
+				if (bound > equalPart) {
+					return Math.min(this.maxBytes, equalPart);
+				}
+				left -= bound + BOOKKEEPING_BYTES;
+			}
+			return this.maxBytes;
+		}
+
 	}
 
 }

@@ -3,6 +3,7 @@ package dev.viewstamped.internal.feature.cache;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.List;
+import java.util.Objects;
 import java.util.UUID;
 
 import dev.viewstamped.CommandContext;
@@ -17,6 +18,7 @@ import dev.viewstamped.internal.feature.cache.CacheCommands.Measure;
 import dev.viewstamped.internal.feature.cache.CacheCommands.Put;
 import dev.viewstamped.internal.feature.cache.CacheCommands.Remove;
 import dev.viewstamped.internal.feature.cache.CacheCommands.Removed;
+import dev.viewstamped.internal.feature.cache.CacheCommands.Stored;
 import dev.viewstamped.internal.spi.GroupExtension;
 import dev.viewstamped.internal.spi.HandlerRefusal;
 import dev.viewstamped.internal.spi.InternalCommandContext;
@@ -33,6 +35,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class CacheStore implements GroupExtension {
 
+	private static final String ENTRIES = "vr.cache.shared.entries";
+
 	private static final int PERIODS_PER_TIME_TO_LIVE = 16;
 
 	/** The most entries that one command removes, so that it does not hold up others. */
@@ -48,7 +52,7 @@ public final class CacheStore implements GroupExtension {
 	private final InvalidationLog log;
 
 	public CacheStore(ReplicatedState state) {
-		this.entries = state.map("vr.cache.shared.entries", Key.class, Entry.class);
+		this.entries = state.map(ENTRIES, Key.class, Entry.class);
 		this.sizes = state.map("vr.cache.shared.sizes", Period.class, Long.class);
 		this.log = new InvalidationLog(state);
 	}
@@ -69,44 +73,86 @@ public final class CacheStore implements GroupExtension {
 	}
 
 	@ReplicatedCommand("vr.cache.put")
-	@Nullable Entry put(Put command, CommandContext context) {
+	Stored put(Put command, CommandContext context) {
+		InternalCommandContext internal = InternalCommandContext.of(context);
+		CacheSettings.Shared settings = command.settings();
+		long limit = settings.limitBytes(internal.shareBytes(ENTRIES));
 		Key key = new Key(command.cache(), command.key());
 		Entry before = this.entries.get(key);
 		if (before != null && command.ifAbsent()) {
-			return before;
+			return new Stored(before, 0, 0, limit);
 		}
-		Instant expiry = context.time().plusMillis(command.timeToLiveMillis());
-		long periodMillis = command.timeToLiveMillis() / PERIODS_PER_TIME_TO_LIVE + 1;
+		Instant expiry = context.time().plus(settings.timeToLive());
+		long periodMillis = settings.timeToLive().toMillis() / PERIODS_PER_TIME_TO_LIVE + 1;
 		Entry entry = new Entry(expiry.toEpochMilli() / periodMillis * periodMillis, command.value());
-		long growth = bytesOf(key, entry) - ((before != null) ? bytesOf(key, before) : 0);
-		if (growth > 0) {
-			checkRoom(command, growth, bytesOf(key, entry));
-		}
-		else {
+		store(key, entry, expiry);
+		this.log.append(command.invalidation());
+		long bytes = bytesOf(key, entry);
+		if (before != null && bytes <= bytesOf(key, before)) {
 			// A full quota must not stop a counter, whose new period adds a few bytes
-			InternalCommandContext.of(context).useQuotaReserve();
+			internal.useQuotaReserve();
+			return new Stored(null, 0, 0, limit);
 		}
+		long used = measure(new Measure(command.cache()));
+		if (settings.reloadable() && bytes > limit) {
+			remove(key);
+			return new Stored(null, 1, 0, limit);
+		}
+		if (settings.reloadable()) {
+			return new Stored(null, makeRoom(key, Math.max(used - limit, internal.quotaExcessBytes())), 0, limit);
+		}
+		if (used > limit) {
+			// A message listener waits for a full cache, so it must learn if that is
+			// futile
+			throw new HandlerRefusal(
+					"The shared cache '%s' is full: the entry would bring it to %s bytes, and its limit is %s. Nothing was changed. %s"
+						.formatted(command.cache(), used, limit, remedy(command.cache(), settings, limit)),
+					(bytes > limit) ? Reason.TOO_LARGE : Reason.STATE_FULL);
+		}
+		return new Stored(null, 0, used, limit);
+	}
+
+	private void store(Key key, Entry entry, Instant expiry) {
 		remove(key);
 		this.entries.putUntil(key, entry, expiry);
 		Period period = new Period(key.cache(), entry.period());
 		Instant end = this.sizes.expiresAt(period);
 		this.sizes.putUntil(period, this.sizes.getOrDefault(period, 0L) + bytesOf(key, entry),
 				(end != null && end.isAfter(expiry)) ? end : expiry);
-		this.log.append(command.invalidation());
-		return null;
 	}
 
-	private void checkRoom(Put command, long growth, long bytes) {
-		long used = measure(new Measure(command.cache()));
-		if (used + growth > command.maxBytes()) {
-			// A message listener waits for a full cache, so it must learn if that is
-			// futile
-			Reason reason = (bytes > command.maxBytes()) ? Reason.TOO_LARGE : Reason.STATE_FULL;
-			throw new HandlerRefusal(("The shared cache '%1$s' is full: it has %2$s bytes, its limit is %3$s, and the "
-					+ "entry would add %4$s. Nothing was changed. Shorten its time to live, or increase "
-					+ "vr.cache.shared.%1$s.max-size")
-				.formatted(command.cache(), used, command.maxBytes(), growth), reason);
+	/**
+	 * Evict the entries that follow a new one, which are random because keys are digests.
+	 * If those do not suffice, evict the new one too.
+	 * @return the number of evictions
+	 */
+	private int makeRoom(Key added, long excessBytes) {
+		int evictions = 0;
+		for (long left = excessBytes; left > 0; evictions++) {
+			Key victim = this.entries.range(added, null)
+				.keys()
+				.skip(1)
+				.findFirst()
+				.filter((next) -> next.cache().equals(added.cache()))
+				.or(() -> this.entries.startingWith(added.cache()).keys().findFirst())
+				.orElseThrow();
+			if (victim.equals(added) || evictions == MAX_REMOVED) {
+				remove(added);
+				return evictions + 1;
+			}
+			left -= bytesOf(victim, Objects.requireNonNull(this.entries.get(victim)));
+			remove(victim);
 		}
+		return evictions;
+	}
+
+	static String remedy(String cache, CacheSettings.Shared settings, long limitBytes) {
+		String prefix = "vr.cache.shared" + (cache.matches("[\\w-]+") ? "." + cache : "[" + cache + "]");
+		return "If its values can be loaded again, set %s.reloadable=true, so that it evicts entries. Otherwise, shorten its time to live, or increase %s"
+			.formatted(prefix,
+					(limitBytes < settings.maxBytes())
+							? "vr.limits.state-shares.caches, which is too small for the sizes of all shared caches"
+							: prefix + ".max-size");
 	}
 
 	@ReplicatedCommand("vr.cache.remove")

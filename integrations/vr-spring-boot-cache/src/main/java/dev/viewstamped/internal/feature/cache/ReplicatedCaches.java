@@ -4,6 +4,7 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongSupplier;
@@ -155,6 +156,10 @@ public final class ReplicatedCaches extends CaffeineCacheManager {
 		}
 		return new Statistics(entries, total.hitCount(), total.missCount(), failures,
 				!this.invalidations.isCurrent(this.nanoTime.getAsLong()));
+	}
+
+	public long sharedLimitBytes(String name) {
+		return Objects.requireNonNull(this.shared.get(name)).limitBytes();
 	}
 
 	/** The totals of all caches of this instance. */

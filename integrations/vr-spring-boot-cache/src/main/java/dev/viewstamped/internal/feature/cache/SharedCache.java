@@ -16,6 +16,7 @@ import dev.viewstamped.internal.feature.cache.CacheCommands.Entry;
 import dev.viewstamped.internal.feature.cache.CacheCommands.Get;
 import dev.viewstamped.internal.feature.cache.CacheCommands.Put;
 import dev.viewstamped.internal.feature.cache.CacheCommands.Remove;
+import dev.viewstamped.internal.feature.cache.CacheCommands.Stored;
 import dev.viewstamped.internal.feature.cache.InvalidationLog.Invalidation;
 import dev.viewstamped.internal.spi.CallRetry;
 import dev.viewstamped.internal.spi.JavaSerialization;
@@ -35,9 +36,11 @@ import org.springframework.core.serializer.support.SerializationFailedException;
  * it takes no part in transactions, because a failed login must be counted even though
  * its transaction rolls back.
  */
-final class SharedCache extends AbstractValueAdaptingCache {
+public final class SharedCache extends AbstractValueAdaptingCache {
 
 	private static final Log logger = NonBlockingLog.of(SharedCache.class);
+
+	private static final int WARNING_PERCENT = 80;
 
 	private final String name;
 
@@ -61,11 +64,21 @@ final class SharedCache extends AbstractValueAdaptingCache {
 
 	private final AtomicBoolean warned = new AtomicBoolean();
 
+	private final LongAdder puts = new LongAdder();
+
+	private final LongAdder evictions = new LongAdder();
+
+	private final AtomicBoolean nearlyFull = new AtomicBoolean();
+
+	/** The limit that the group has applied to the latest put. */
+	private volatile long limitBytes;
+
 	SharedCache(String name, CacheSettings.Shared settings, VrOperations operations, UUID origin,
 			JavaSerialization serialization, LateFailures lateFailures) {
 		super(true);
 		this.name = name;
 		this.settings = settings;
+		this.limitBytes = settings.maxBytes();
 		this.operations = operations;
 		this.origin = origin;
 		this.serialization = serialization;
@@ -120,7 +133,7 @@ final class SharedCache extends AbstractValueAdaptingCache {
 				? CompletableFuture.completedFuture(valueOr(found, null)) : loader.get().thenCompose((loaded) -> {
 					Put put = putOf(key, loaded, true);
 					return after(put.key(), () -> this.operations.submit(put))
-						.thenApply((result) -> valueOr(toValueWrapper(read(result.value())), loaded));
+						.thenApply((result) -> valueOr(toValueWrapper(read(onStored(result.value()))), loaded));
 				}));
 	}
 
@@ -134,19 +147,20 @@ final class SharedCache extends AbstractValueAdaptingCache {
 	public void put(Object key, @Nullable Object value) {
 		Put put = putOf(key, value, false);
 		if (NonBlockingThreads.isCurrent()) {
-			writeLater(put.key(), put.value().length, () -> this.operations.submit(put),
+			writeLater(put.key(), put.value().length,
+					() -> this.operations.submit(put).thenAccept((result) -> onStored(result.value())),
 					(handler, ex) -> handler.handleCachePutError(ex, this, key, value));
 			return;
 		}
 		awaitPending(put.key());
-		CallRetry.call(() -> this.operations.execute(put));
+		onStored(CallRetry.call(() -> this.operations.execute(put)));
 	}
 
 	@Override
 	public @Nullable ValueWrapper putIfAbsent(Object key, @Nullable Object value) {
 		Put put = putOf(key, value, true);
 		awaitPending(put.key());
-		return toValueWrapper(read(CallRetry.call(() -> this.operations.execute(put))));
+		return toValueWrapper(read(onStored(CallRetry.call(() -> this.operations.execute(put)))));
 	}
 
 	@Override
@@ -219,8 +233,8 @@ final class SharedCache extends AbstractValueAdaptingCache {
 	}
 
 	private Put putOf(Object key, @Nullable Object value, boolean ifAbsent) {
-		return new Put(this.name, KeyDigest.of(key), write(toStoreValue(value)), ifAbsent,
-				this.settings.timeToLive().toMillis(), this.settings.maxBytes(), invalidationOf(key));
+		return new Put(this.name, KeyDigest.of(key), write(toStoreValue(value)), ifAbsent, this.settings,
+				invalidationOf(key));
 	}
 
 	/** Serialize a value, and check that it does not make each read of its key fail. */
@@ -253,8 +267,38 @@ final class SharedCache extends AbstractValueAdaptingCache {
 		return entry;
 	}
 
+	/**
+	 * Count a put, and warn once each time that the cache fills up.
+	 * @return the entry that has prevented the put, if any
+	 */
+	private @Nullable Entry onStored(Stored stored) {
+		this.puts.add((stored.existing() == null) ? 1 : 0);
+		this.evictions.add(stored.evictions());
+		this.limitBytes = stored.limitBytes();
+		if (stored.usedBytes() > 0) {
+			long percent = 100 * stored.usedBytes() / stored.limitBytes();
+			if (percent < WARNING_PERCENT / 2) {
+				this.nearlyFull.set(false);
+			}
+			else if (percent >= WARNING_PERCENT && !this.nearlyFull.getAndSet(true)) {
+				logger.warn("The shared cache '%s' is %s %% full, and will refuse new entries at %s bytes. %s"
+					.formatted(this.name, percent, stored.limitBytes(),
+							CacheStore.remedy(this.name, this.settings, stored.limitBytes())));
+			}
+		}
+		return stored.existing();
+	}
+
+	long limitBytes() {
+		return this.limitBytes;
+	}
+
+	long puts() {
+		return this.puts.sum();
+	}
+
 	CacheStats lookups() {
-		return CacheStats.of(this.hits.sum(), this.misses.sum(), 0, 0, 0, 0, 0);
+		return CacheStats.of(this.hits.sum(), this.misses.sum(), 0, 0, 0, this.evictions.sum(), 0);
 	}
 
 	long failures() {

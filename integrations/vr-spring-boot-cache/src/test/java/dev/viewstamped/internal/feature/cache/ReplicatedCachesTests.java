@@ -348,7 +348,7 @@ class ReplicatedCachesTests {
 	}
 
 	@Test
-	void fullSharedCacheRefusesUntilEntriesLeave() {
+	void fullSharedCacheRefusesUntilEntriesLeave(CapturedOutput output) {
 		Cache cache = shared("full", 3500);
 		cache.put(0, new byte[800]);
 		cluster.clock().advance(Duration.ofMinutes(30));
@@ -366,6 +366,8 @@ class ReplicatedCachesTests {
 		cluster.clock().advance(Duration.ofMinutes(30));
 		assertThat(cache.get(0)).isNull();
 		cache.put(4, new byte[800]);
+		Awaitility.await()
+			.untilAsserted(() -> assertThat(output).containsOnlyOnce("vr.cache.shared.full.reloadable=true"));
 		assertFull(cache);
 	}
 
@@ -376,6 +378,22 @@ class ReplicatedCachesTests {
 			.withMessageContaining("vr.cache.shared.small.max-size")
 			.extracting(CommandRejectedException::getReason)
 			.isEqualTo(CommandRejectedException.Reason.TOO_LARGE);
+	}
+
+	@Test
+	void reloadableCacheEvictsOnlyItsOwnEntries() {
+		List<Cache> neighbors = List.of(shared("user", 3500), shared("users2", 3500));
+		neighbors.forEach((neighbor) -> neighbor.put("a", "kept"));
+		Cache cache = new Instance("users", 3500, true).caches.getCache("users");
+		for (int key = 0; key < 40; key++) {
+			cache.get(key, () -> new byte[800]);
+			assertThat(cache.get(key)).isNotNull();
+		}
+		assertThat(IntStream.range(0, 40).filter((key) -> cache.get(key) != null)).hasSize(3);
+		cache.put(39, new byte[4000]);
+		assertThat(cache.get(39)).as("a value that cannot fit still replaces the old one").isNull();
+		assertThat(IntStream.range(0, 40).filter((key) -> cache.get(key) != null)).hasSize(2);
+		assertThat(neighbors).allMatch((neighbor) -> neighbor.get("a") != null);
 	}
 
 	private static void assertFull(Cache cache) {
@@ -629,8 +647,14 @@ class ReplicatedCachesTests {
 		}
 
 		Instance(String sharedCache, long maxBytes) {
+			this(sharedCache, maxBytes, false);
+		}
+
+		Instance(String sharedCache, long maxBytes, boolean reloadable) {
 			this(new CacheSettings(SETTINGS.timeToLive(), SETTINGS.maxEntries(), SETTINGS.maxStaleness(),
-					Map.of(sharedCache, new CacheSettings.Shared(Duration.ofHours(1), maxBytes)), null));
+					Map.of(sharedCache,
+							new CacheSettings.Shared(Duration.ofHours(1), maxBytes, reloadable, List.of(maxBytes))),
+					null));
 		}
 
 		private Instance(CacheSettings settings) {
