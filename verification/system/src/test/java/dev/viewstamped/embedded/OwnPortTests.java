@@ -9,11 +9,18 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.security.KeyStore;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLSession;
+import javax.net.ssl.SSLSocket;
+
 import dev.viewstamped.internal.transport.KeyStores;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -21,7 +28,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.builder.SpringApplicationBuilder;
+import org.springframework.boot.ssl.SslBundle;
 import org.springframework.boot.ssl.SslBundles;
+import org.springframework.boot.ssl.SslStoreBundle;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Configuration;
 
@@ -71,6 +80,32 @@ class OwnPortTests {
 			for (Socket socket : idle) {
 				socket.close();
 			}
+		}
+	}
+
+	@Test
+	@SuppressWarnings("try")
+	void outgoingConnectionHasTheOptionsOfItsBundle(@TempDir Path folder) throws Exception {
+		Path keys = folder.resolve("keys.p12");
+		KeyStores.create("vr", keys);
+		SSLContext permissive = SslBundle
+			.of(SslStoreBundle.of(KeyStore.getInstance(keys.toFile(), KeyStores.PASSWORD.toCharArray()),
+					KeyStores.PASSWORD, null))
+			.createSslContext();
+		String bundle = "--spring.ssl.bundle.jks.vr.";
+		try (ServerSocket server = permissive.getServerSocketFactory().createServerSocket(0);
+				ConfigurableApplicationContext client = worker("--vr.mode=client",
+						"--vr.members=localhost:" + server.getLocalPort(), "--vr.transport.ssl-bundle=vr",
+						bundle + "truststore.location=" + keys, bundle + "truststore.password=" + KeyStores.PASSWORD,
+						bundle + "options.enabled-protocols=TLSv1.2",
+						bundle + "options.ciphers=TLS_AES_128_GCM_SHA256,TLS_ECDHE_RSA_WITH_AES_128_GCM_SHA256,TLS_ECDHE_ECDSA_WITH_AES_128_GCM_SHA256")) {
+			SSLSession session = Awaitility.await().atMost(Duration.ofMinutes(1)).until(() -> {
+				try (SSLSocket socket = (SSLSocket) server.accept()) {
+					return socket.getSession();
+				}
+			}, (it) -> !it.getProtocol().equals("NONE"));
+			assertThat(session.getProtocol()).isEqualTo("TLSv1.2");
+			assertThat(session.getCipherSuite()).endsWith("AES_128_GCM_SHA256");
 		}
 	}
 

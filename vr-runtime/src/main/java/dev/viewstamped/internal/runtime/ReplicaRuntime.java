@@ -172,7 +172,7 @@ public final class ReplicaRuntime implements NodeRuntime, AutoCloseable {
 	private static ClientTransport joinTransport(TransportSettings settings, MemberAddresses seeds, Mailbox mailbox,
 			RandomGenerator random, Time time, GroupThreads threads) {
 		TransportSettings client = new TransportSettings(settings.group(), TransportSettings.NO_MEMBER,
-				settings.processId(), seeds.peers().size(), settings.secret(), settings.secret(), settings.sslContext(),
+				settings.processId(), seeds.peers().size(), settings.secret(), settings.secret(), settings.tlsEngines(),
 				settings.maxCommandBytes(), settings.maxQueueBytes(), settings.ioTimeout());
 		return ClientTransport.ofJoiningReplica(client, seeds, mailbox, mailbox.selector(), random,
 				time::monotonicNanos, threads);

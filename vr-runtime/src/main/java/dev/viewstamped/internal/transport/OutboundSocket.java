@@ -14,7 +14,7 @@ import java.security.cert.CertificateExpiredException;
 import java.security.cert.CertificateNotYetValidException;
 import java.util.List;
 import java.util.Locale;
-import java.util.function.Supplier;
+import java.util.function.BiFunction;
 
 import javax.net.ssl.SNIHostName;
 import javax.net.ssl.SSLContext;
@@ -72,7 +72,7 @@ final class OutboundSocket implements AutoCloseable {
 	}
 
 	private TlsSocket secured(String host, int port) throws IOException {
-		SSLEngine engine = sslContext().createSSLEngine(host, port);
+		SSLEngine engine = createEngine(host, port);
 		engine.setUseClientMode(true);
 		SSLParameters parameters = engine.getSSLParameters();
 		parameters.setEndpointIdentificationAlgorithm("HTTPS");
@@ -88,10 +88,11 @@ final class OutboundSocket implements AutoCloseable {
 		return secured;
 	}
 
-	private SSLContext sslContext() throws SSLException {
-		Supplier<SSLContext> configured = this.context.settings().sslContext();
+	private SSLEngine createEngine(String host, int port) throws SSLException {
+		BiFunction<String, Integer, SSLEngine> configured = this.context.settings().tlsEngines();
 		try {
-			return (configured != null) ? configured.get() : SSLContext.getDefault();
+			return (configured != null) ? configured.apply(host, port)
+					: SSLContext.getDefault().createSSLEngine(host, port);
 		}
 		catch (NoSuchAlgorithmException | RuntimeException ex) {
 			throw new SSLException(ex.getMessage(), ex);

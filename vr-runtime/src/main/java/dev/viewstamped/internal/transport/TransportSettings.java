@@ -2,9 +2,9 @@ package dev.viewstamped.internal.transport;
 
 import java.time.Duration;
 import java.util.UUID;
-import java.util.function.Supplier;
+import java.util.function.BiFunction;
 
-import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLEngine;
 
 import dev.viewstamped.internal.protocol.message.QueryReply;
 import dev.viewstamped.internal.protocol.model.Member;
@@ -22,16 +22,16 @@ import org.jspecify.annotations.Nullable;
  * @param secret the shared secret that authenticates connections between members
  * @param clientSecret the shared secret for client connections, which do not need the
  * members' secret
- * @param sslContext the context for outbound {@code wss} connections, or {@code null} for
- * the JVM's default. Consulted on every connect attempt, since certificates may be
- * rotated at runtime
+ * @param tlsEngines creates the engine of a {@code wss} connection to a host and port, or
+ * {@code null} for the JVM's default. Consulted on every connect attempt, since
+ * certificates may be rotated at runtime
  * @param maxCommandBytes the maximum size of a command, in bytes
  * @param maxQueueBytes the maximum size of a connection's send queue, in bytes
  * @param ioTimeout how long a running process may take to read or answer
  */
 public record TransportSettings(String group, int memberId, UUID processId, int memberCount, SharedSecret secret,
-		SharedSecret clientSecret, @Nullable Supplier<SSLContext> sslContext, int maxCommandBytes, int maxQueueBytes,
-		Duration ioTimeout) {
+		SharedSecret clientSecret, @Nullable BiFunction<String, Integer, SSLEngine> tlsEngines, int maxCommandBytes,
+		int maxQueueBytes, Duration ioTimeout) {
 
 	/**
 	 * The member ID of a process that is not a member.
@@ -73,7 +73,7 @@ public record TransportSettings(String group, int memberId, UUID processId, int 
 	 */
 	public TransportSettings forClientOf(String otherGroup, int addressCount) {
 		return new TransportSettings(otherGroup, NO_MEMBER, this.processId, addressCount, this.secret,
-				this.clientSecret, this.sslContext, this.maxCommandBytes, this.maxQueueBytes, this.ioTimeout);
+				this.clientSecret, this.tlsEngines, this.maxCommandBytes, this.maxQueueBytes, this.ioTimeout);
 	}
 
 	/**

@@ -120,8 +120,8 @@ class TlsConnectionTests {
 
 	private TransportNode node(int memberId, String host, @Nullable SSLContext trusted) {
 		TransportSettings settings = new TransportSettings("test", memberId, UUID.randomUUID(), 2,
-				new SharedSecret("a secret"), new SharedSecret("a secret"), (trusted != null) ? () -> trusted : null,
-				1 << 20, 1 << 22, Duration.ofSeconds(2));
+				new SharedSecret("a secret"), new SharedSecret("a secret"),
+				(trusted != null) ? trusted::createSSLEngine : null, 1 << 20, 1 << 22, Duration.ofSeconds(2));
 		TransportNode node = new TransportNode(settings,
 				() -> List.of(address(host, this.ports.get(0)), address(host, this.ports.get(1))),
 				"server.ssl.key-store=" + store(this.serverStore),

@@ -9,9 +9,9 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
-import java.util.function.Supplier;
+import java.util.function.BiFunction;
 
-import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLEngine;
 
 import dev.viewstamped.autoconfigure.VrConnectionDetails;
 import dev.viewstamped.autoconfigure.VrProperties;
@@ -437,7 +437,7 @@ class NodeSettings {
 		SharedSecret clientSecret = (client.secret() != null && !client.secret().equals(transport.secret()))
 				? new SharedSecret(client.secret(), client.acceptedSecret())
 				: new SharedSecret(transport.secret(), transport.acceptedSecret(), client.acceptedSecret());
-		return new TransportSettings(group(), memberId, processId, memberCount, secret, clientSecret, sslContext(),
+		return new TransportSettings(group(), memberId, processId, memberCount, secret, clientSecret, tlsEngines(),
 				commandBytes(), queueBytes, ioTimeout);
 	}
 
@@ -498,10 +498,11 @@ class NodeSettings {
 		return sameAsPort ? this.environment.getProperty("server.ssl.bundle") : bundle;
 	}
 
-	private @Nullable Supplier<SSLContext> sslContext() {
+	private @Nullable BiFunction<String, Integer, SSLEngine> tlsEngines() {
 		String bundle = sslBundle();
 		SslBundles bundles = this.sslBundles;
-		return (bundle != null && bundles != null) ? () -> bundles.getBundle(bundle).createSslContext() : null;
+		return (bundle != null && bundles != null)
+				? (host, port) -> PortTls.createClientEngine(bundles.getBundle(bundle), host, port) : null;
 	}
 
 }

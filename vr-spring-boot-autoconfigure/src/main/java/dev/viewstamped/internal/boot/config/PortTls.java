@@ -1,5 +1,6 @@
 package dev.viewstamped.internal.boot.config;
 
+import java.util.List;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -16,6 +17,7 @@ import org.springframework.boot.ssl.SslOptions;
 import org.springframework.boot.web.server.Ssl;
 import org.springframework.boot.web.server.WebServerSslBundle;
 import org.springframework.core.env.Environment;
+import org.springframework.util.Assert;
 import org.springframework.util.function.SingletonSupplier;
 
 /**
@@ -89,14 +91,37 @@ public final class PortTls {
 		SSLEngine engine = this.loaded.context().createSSLEngine();
 		engine.setUseClientMode(false);
 		engine.setNeedClientAuth(needsClientCertificate());
-		SslOptions options = current.getOptions();
+		return restrict(engine, current.getOptions());
+	}
+
+	/**
+	 * Create the engine for a connection to another instance's port.
+	 */
+	static SSLEngine createClientEngine(SslBundle bundle, String host, int port) {
+		SSLEngine engine = bundle.createSslContext().createSSLEngine(host, port);
+		engine.setUseClientMode(true);
+		return restrict(engine, bundle.getOptions());
+	}
+
+	private static SSLEngine restrict(SSLEngine engine, SslOptions options) {
 		if (options.getEnabledProtocols() != null) {
-			engine.setEnabledProtocols(options.getEnabledProtocols());
+			engine.setEnabledProtocols(supported(options.getEnabledProtocols(), engine.getSupportedProtocols()));
 		}
 		if (options.getCiphers() != null) {
-			engine.setEnabledCipherSuites(options.getCiphers());
+			engine.setEnabledCipherSuites(supported(options.getCiphers(), engine.getSupportedCipherSuites()));
 		}
 		return engine;
+	}
+
+	/**
+	 * Skip the names that the JDK lacks, as Tomcat does with the same bundle.
+	 */
+	private static String[] supported(String[] wanted, String[] known) {
+		String[] names = Stream.of(wanted).filter(List.of(known)::contains).toArray(String[]::new);
+		Assert.isTrue(names.length > 0,
+				() -> "The JDK supports none of %s in the SSL bundle's options. Use the standard names of JSSE"
+					.formatted(List.of(wanted)));
+		return names;
 	}
 
 	private record Loaded(SslBundle bundle, SSLContext context) {
