@@ -65,6 +65,7 @@
 		<nullaway.version>0.14.3</nullaway.version>
 		<shedlock.version>7.2.1</shedlock.version>
 		<spring-cloud-gateway.version>5.1.0</spring-cloud-gateway.version>
+		<spring-cloud-stream.version>5.1.0</spring-cloud-stream.version>
 		<uplot.version>1.6.30</uplot.version>
 		<spring-boot.run.skip>true</spring-boot.run.skip>
 		<!-- Each published jar sets its own. -->

@@ -80,6 +80,8 @@ class BrokersVerification {
 
 	private RemoteStock stock;
 
+	private String requestTimeout = "5s";
+
 	BrokersVerification() throws IOException {
 	}
 
@@ -99,8 +101,33 @@ class BrokersVerification {
 		counts.keySet().removeIf((article) -> article.startsWith("returns"));
 		assertThat(counts.values()).as("applications with the code of the guide").containsOnly(1);
 		assertEventsArrive();
-		assertThat(allLogs()).doesNotContain("poll timeout has expired");
+		assertThat(allLogs()).doesNotContain("poll timeout has expired", "does not wait for the group");
 		System.out.printf("%s messages applied, %s of them with the guide's code%n", this.sent.size(), counts.size());
+	}
+
+	@Test
+	void listenerWithoutAKeyCountsEachMessageOnceThroughLossesOfTheQuorum() throws Exception {
+		startBrokers();
+		this.requestTimeout = "1s";
+		for (int id = 0; id < 3; id++) {
+			start(id, "next");
+		}
+		IntStream.range(0, 3).forEach(this::awaitReady);
+		for (int loss = 0; loss < 20; loss++) {
+			List<ChildProcess> paused = List.of(this.workers[loss % 3], this.workers[(loss + 1) % 3]);
+			send("returns", "before" + loss, 10);
+			for (ChildProcess worker : paused) {
+				worker.signal("STOP");
+			}
+			send("returns", "during" + loss, 10);
+			Thread.sleep(2500);
+			for (ChildProcess worker : paused) {
+				worker.signal("CONT");
+			}
+			awaitApplied();
+		}
+		assertThat(counts().values()).hasSameSizeAs(this.sent).containsOnly(1);
+		assertThat(allLogs()).contains("has had no reply yet");
 	}
 
 	private void startBrokers() throws Exception {
@@ -108,7 +135,7 @@ class BrokersVerification {
 		this.rabbit = closeLater(new RabbitServer());
 		this.artemis = new ArtemisServer();
 		this.resources.add(0, this.artemis::stop);
-		for (String name : List.of("deliveries", "returns", "received")) {
+		for (String name : List.of("deliveries", "returns", "received", "stream")) {
 			this.kafka.createTopic(name, name.equals("received") ? 1 : 6);
 			this.rabbit.createQueue(name);
 		}
@@ -265,6 +292,10 @@ class BrokersVerification {
 		});
 		if (!name.equals(Warehouse.DAMAGED)) {
 			List.of("kafka-", "jms-", "rabbit-").forEach((broker) -> this.sent.add(prefix + broker + name));
+			if (destination.equals("deliveries")) {
+				this.rabbit.template().convertAndSend("stream", "rabbit-" + name);
+				this.sent.addAll(List.of("stream-kafka-" + name, "stream-rabbit-" + name));
+			}
 		}
 	}
 
@@ -293,9 +324,9 @@ class BrokersVerification {
 	private void start(int id, String release) throws IOException {
 		Path log = this.directory.resolve("%02d-worker-%s.log".formatted(this.started.size(), id));
 		this.workers[id] = Programs.java(log, WorkerApplication.class.getName(), "--spring.application.name=worker",
-				"--spring.profiles.active=" + release, "--vr.members=" + members(),
-				"--vr.transport.port=" + (this.firstPort + id), "--vr.storage.mode=durable",
-				"--vr.storage.directory=" + this.directory.resolve("data-" + id),
+				"--spring.profiles.active=stream," + release, "--vr.timing.request-timeout=" + this.requestTimeout,
+				"--vr.members=" + members(), "--vr.transport.port=" + (this.firstPort + id),
+				"--vr.storage.mode=durable", "--vr.storage.directory=" + this.directory.resolve("data-" + id),
 				"--spring.kafka.bootstrap-servers=" + this.kafka.address(), "--spring.kafka.consumer.group-id=workers",
 				"--spring.kafka.consumer.auto-offset-reset=earliest", "--spring.artemis.mode=native",
 				"--spring.artemis.broker-url=" + this.artemis.url(), "--spring.rabbitmq.port=" + this.rabbit.port(),

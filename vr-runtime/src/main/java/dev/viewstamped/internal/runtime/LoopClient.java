@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 
 import dev.viewstamped.CommandRejectedException;
@@ -88,7 +89,12 @@ final class LoopClient implements VrClient {
 
 	@Override
 	public CompletableFuture<Reply> submit(byte[] command, Duration timeout) {
-		return put(command.length, timeout,
+		return submit(command, timeout, () -> false);
+	}
+
+	@Override
+	public CompletableFuture<Reply> submit(byte[] command, Duration timeout, BooleanSupplier awaited) {
+		return put(command.length, timeout, awaited,
 				(sessions, nanos, call) -> (this.secondSession ? sessions.second() : sessions.forCommand(command))
 					.submit(command, nanos, call));
 	}
@@ -96,7 +102,7 @@ final class LoopClient implements VrClient {
 	@Override
 	public CompletableFuture<QueryReply> query(byte[] query, Consistency consistency, long afterOpNumber,
 			Duration timeout) {
-		return put(query.length, timeout,
+		return put(query.length, timeout, () -> false,
 				(sessions, nanos, call) -> (this.secondSession ? sessions.second() : sessions.first()).query(query,
 						consistency, afterOpNumber, nanos, call));
 	}
@@ -111,7 +117,7 @@ final class LoopClient implements VrClient {
 	CompletableFuture<OperatorReply> operate(OperatorCommand command, long expectedEpoch, List<String> members,
 			int replicationQuorumMax, Duration timeout) {
 		List<String> copy = List.copyOf(members);
-		return put(0, timeout, (sessions, nanos, call) -> sessions.first()
+		return put(0, timeout, () -> false, (sessions, nanos, call) -> sessions.first()
 			.operate(command, expectedEpoch, copy, replicationQuorumMax, nanos, call));
 	}
 
@@ -130,8 +136,8 @@ final class LoopClient implements VrClient {
 		return this.time.monotonicNanos() + nanos - Math.min(nanos / LEAD_DIVISOR, MAX_LEAD_NANOS);
 	}
 
-	private <T> CompletableFuture<T> put(int bytes, Duration timeout, Start<T> start) {
-		QueuedCall<T> call = new QueuedCall<>(bytes, deadline(timeout), start);
+	private <T> CompletableFuture<T> put(int bytes, Duration timeout, BooleanSupplier awaited, Start<T> start) {
+		QueuedCall<T> call = new QueuedCall<>(bytes, deadline(timeout), awaited, start);
 		if (!this.mailbox.test(call)) {
 			call.future.completeExceptionally(new CommandRejectedException(
 					"Too many calls are queued, so this call was not executed. Try again later", true));
@@ -174,11 +180,18 @@ final class LoopClient implements VrClient {
 
 		private final AtomicBoolean claimed = new AtomicBoolean();
 
-		QueuedCall(int bytes, long deadlineNanos, Start<T> start) {
+		private final BooleanSupplier awaited;
+
+		QueuedCall(int bytes, long deadlineNanos, BooleanSupplier awaited, Start<T> start) {
 			this.bytes = bytes;
 			this.deadlineNanos = deadlineNanos;
-
+			this.awaited = awaited;
 			this.start = start;
+		}
+
+		@Override
+		public boolean isAwaited() {
+			return this.awaited.getAsBoolean();
 		}
 
 		@Override

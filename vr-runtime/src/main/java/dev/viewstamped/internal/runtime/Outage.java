@@ -2,6 +2,7 @@ package dev.viewstamped.internal.runtime;
 
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
@@ -87,6 +88,11 @@ public final class Outage implements Consumer<NodeReport> {
 		@Override
 		public CompletableFuture<Reply> submit(byte[] command, Duration timeout) {
 			return isLasting(timeout) ? refuse() : this.delegate.submit(command, timeout);
+		}
+
+		@Override
+		public CompletableFuture<Reply> submit(byte[] command, Duration timeout, BooleanSupplier awaited) {
+			return isLasting(timeout) ? refuse() : this.delegate.submit(command, timeout, awaited);
 		}
 
 		@Override

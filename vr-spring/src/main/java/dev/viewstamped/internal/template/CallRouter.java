@@ -4,16 +4,19 @@ import java.time.Duration;
 import java.util.BitSet;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 
 import dev.viewstamped.ReadOptions.Consistency;
 import dev.viewstamped.ReadToken;
 import dev.viewstamped.internal.handler.execution.PartialResult;
 import dev.viewstamped.internal.map.Footprint;
-import dev.viewstamped.internal.support.LibraryNames;
 import dev.viewstamped.internal.protocol.client.VrClient;
 import dev.viewstamped.internal.protocol.message.QueryReply;
 import dev.viewstamped.internal.protocol.message.Reply;
 import dev.viewstamped.internal.shard.routing.Router;
+import dev.viewstamped.internal.spi.CallRetry;
+import dev.viewstamped.internal.support.LibraryNames;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.util.Assert;
@@ -51,8 +54,10 @@ public final class CallRouter {
 
 	CompletableFuture<Reply> submit(Call call, Footprint footprint, byte[] payload, Duration timeout,
 			boolean blocking) {
-		return dependsOnPartitions(call) ? byPartition().submit(footprint, payload, timeout, blocking)
-				: groupOf(call).submit(payload, timeout, blocking);
+		Function<BooleanSupplier, CompletableFuture<Reply>> command = (awaited) -> dependsOnPartitions(call)
+				? byPartition().submit(footprint, payload, timeout, blocking, awaited)
+				: groupOf(call).submit(payload, timeout, blocking, awaited);
+		return blocking ? CallRetry.send(timeout, command) : command.apply(() -> false);
 	}
 
 	CompletableFuture<QueryReply> query(Call call, Footprint footprint, byte[] payload, Consistency consistency,

@@ -3,15 +3,16 @@ package dev.viewstamped.internal.template;
 import java.time.Duration;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
 
 import dev.viewstamped.ReadOptions.Consistency;
 import dev.viewstamped.ReadToken;
-import dev.viewstamped.internal.support.LibraryNames;
 import dev.viewstamped.internal.protocol.client.VrClient;
 import dev.viewstamped.internal.protocol.message.Header;
 import dev.viewstamped.internal.protocol.message.QueryReply;
 import dev.viewstamped.internal.protocol.message.Reply;
 import dev.viewstamped.internal.shard.routing.Topology;
+import dev.viewstamped.internal.support.LibraryNames;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -34,9 +35,10 @@ final class GroupClient {
 	/**
 	 * Send a command.
 	 * @param blocking whether the caller only blocks on the future
+	 * @param awaited whether the caller waits beyond the timeout
 	 */
-	CompletableFuture<Reply> submit(byte[] command, Duration timeout, boolean blocking) {
-		return client(blocking).submit(command, timeout);
+	CompletableFuture<Reply> submit(byte[] command, Duration timeout, boolean blocking, BooleanSupplier awaited) {
+		return client(blocking).submit(command, timeout, awaited);
 	}
 
 	/**

@@ -9,9 +9,13 @@ import dev.viewstamped.internal.feature.messaging.JmsBroker;
 import dev.viewstamped.internal.feature.messaging.KafkaBroker;
 import dev.viewstamped.internal.feature.messaging.ListenerContainers;
 import dev.viewstamped.internal.feature.messaging.RabbitBroker;
+import dev.viewstamped.internal.feature.messaging.StreamBinders;
 import dev.viewstamped.internal.spi.actuate.MeterContributor;
 import dev.viewstamped.messaging.ListenerContainerConfigurer;
+
 import org.springframework.beans.factory.ListableBeanFactory;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.AnyNestedCondition;
@@ -20,6 +24,7 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Conditional;
+import org.springframework.context.annotation.Configuration;
 
 /**
  * {@link EnableAutoConfiguration Auto-configuration} that makes the listeners of Kafka,
@@ -67,6 +72,22 @@ public final class VrMessagingAutoConfiguration {
 	@ConditionalOnClass(name = RABBIT)
 	Broker vrRabbitBroker(ListableBeanFactory beans) {
 		return new RabbitBroker(beans);
+	}
+
+	@Bean
+	SmartInitializingSingleton vrAsyncListenerCheck(ListableBeanFactory beans) {
+		return () -> ListenerContainers.warnOfAsyncMethods(beans);
+	}
+
+	@Configuration(proxyBeanMethods = false)
+	@ConditionalOnClass(name = "org.springframework.cloud.stream.binder.DefaultBinderFactory")
+	static class StreamConfiguration {
+
+		@Bean
+		StreamBinders vrStreamBinders(ObjectProvider<ListenerContainers> containers) {
+			return new StreamBinders(containers::getObject);
+		}
+
 	}
 
 	static class OnAnyBroker extends AnyNestedCondition {

@@ -3,11 +3,19 @@ package dev.viewstamped.messaging.autoconfigure;
 import dev.viewstamped.GroupMonitor;
 import dev.viewstamped.internal.feature.messaging.Broker;
 import dev.viewstamped.messaging.ListenerContainerConfigurer;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.test.context.FilteredClassLoader;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.jms.annotation.JmsListener;
 import org.springframework.jms.listener.DefaultMessageListenerContainer;
+import org.springframework.scheduling.annotation.Async;
+import org.springframework.scheduling.annotation.EnableAsync;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
@@ -50,6 +58,29 @@ class VrMessagingAutoConfigurationTests {
 				.isThrownBy(() -> configurer.configure(new DefaultMessageListenerContainer()))
 				.withMessageContaining("Set the listener first");
 		});
+	}
+
+	@Test
+	@ExtendWith(OutputCaptureExtension.class)
+	void listenerWithAsyncIsReported(CapturedOutput output) {
+		this.runner.withUserConfiguration(Listeners.class)
+			.run((context) -> Awaitility.await()
+				.untilAsserted(() -> assertThat(output).contains("Listeners.later is asynchronous")
+					.doesNotContain("Listeners.now")));
+	}
+
+	@EnableAsync
+	static class Listeners {
+
+		@JmsListener(destination = "a")
+		void now(String message) {
+		}
+
+		@Async
+		@JmsListener(destination = "b")
+		void later(String message) {
+		}
+
 	}
 
 }

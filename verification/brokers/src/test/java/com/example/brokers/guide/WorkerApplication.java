@@ -1,9 +1,13 @@
 package com.example.brokers.guide;
 
+import java.util.function.Consumer;
+
 import dev.viewstamped.ReplicatedCommand;
+
 import org.springframework.amqp.rabbit.annotation.RabbitListener;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.SpringBootApplication;
+import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Profile;
 import org.springframework.jms.annotation.JmsListener;
 import org.springframework.kafka.annotation.KafkaListener;
@@ -17,6 +21,16 @@ public class WorkerApplication {
 
 	public static void main(String[] args) {
 		SpringApplication.run(WorkerApplication.class, args);
+	}
+
+	@Bean
+	Consumer<String> kafkaStream(Stock stock) {
+		return (article) -> stock.receive("stream-" + article, "stream-" + article);
+	}
+
+	@Bean
+	Consumer<String> rabbitStream(Stock stock) {
+		return (article) -> stock.receive("stream-" + article, "stream-" + article);
 	}
 
 	/**

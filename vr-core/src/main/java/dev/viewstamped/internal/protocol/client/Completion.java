@@ -20,4 +20,13 @@ public interface Completion<T> {
 	 */
 	void failed(VrException ex);
 
+	/**
+	 * Return whether the caller of a command still waits, although its timeout has
+	 * passed. A command that may have been executed is then retransmitted instead of
+	 * failed.
+	 */
+	default boolean isAwaited() {
+		return false;
+	}
+
 }

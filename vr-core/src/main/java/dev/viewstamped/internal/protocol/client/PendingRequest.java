@@ -47,9 +47,15 @@ final class PendingRequest extends PendingOperation<Reply> {
 
 	@Override
 	Request message(long now) {
+		// An awaited command gets its whole timeout again, or the primary would shed it
+		long timeoutMillis = remainingMillis(super.isExpired(now) ? submittedNanos() : now);
 		return new Request(this.registration.groupId(), this.registration.client(), this.registration.session(),
-				number(), this.completedUpTo.getAsLong(), attempts(), remainingMillis(now), Operation.COMMAND,
-				this.payload);
+				number(), this.completedUpTo.getAsLong(), attempts(), timeoutMillis, Operation.COMMAND, this.payload);
+	}
+
+	@Override
+	boolean isExpired(long now) {
+		return super.isExpired(now) && (isCertainlyNotLogged() || !completion().isAwaited());
 	}
 
 	byte[] payload() {

@@ -2,6 +2,7 @@ package dev.viewstamped.internal.protocol.client;
 
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
 
 import dev.viewstamped.ReadOptions.Consistency;
 import dev.viewstamped.internal.protocol.message.QueryReply;
@@ -20,6 +21,15 @@ public interface VrClient {
 	 * @return a future for the reply, whose outcome is {@code EXECUTED}
 	 */
 	CompletableFuture<Reply> submit(byte[] command, Duration timeout);
+
+	/**
+	 * Execute a command exactly once, for a caller that may wait beyond the timeout to
+	 * learn an outcome that is still unknown then.
+	 * @param awaited whether the caller still waits
+	 */
+	default CompletableFuture<Reply> submit(byte[] command, Duration timeout, BooleanSupplier awaited) {
+		return submit(command, timeout);
+	}
 
 	/**
 	 * Send a query.

@@ -10,6 +10,7 @@ import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.random.RandomGenerator;
@@ -22,9 +23,9 @@ import dev.viewstamped.ReadToken;
 import dev.viewstamped.ReplicaUnavailableException;
 import dev.viewstamped.internal.handler.CallEnvelope;
 import dev.viewstamped.internal.handler.CallRouting;
-import dev.viewstamped.internal.map.Footprint;
 import dev.viewstamped.internal.handler.execution.Deferral;
 import dev.viewstamped.internal.handler.execution.PartialResult;
+import dev.viewstamped.internal.map.Footprint;
 import dev.viewstamped.internal.map.key.Partition;
 import dev.viewstamped.internal.protocol.client.VrClient;
 import dev.viewstamped.internal.protocol.message.QueryReply;
@@ -81,10 +82,12 @@ public final class Router {
 	 * Execute a command at the lowest-numbered group that it involves.
 	 * @param timeout the time for all requests together
 	 * @param blocking whether the caller only blocks on the future
+	 * @param awaited whether the caller waits beyond the timeout
 	 * @return the reply, or a failure as {@link VrClient#submit} describes it
 	 */
-	public CompletableFuture<Reply> submit(Footprint footprint, byte[] payload, Duration timeout, boolean blocking) {
-		CommandCall call = new CommandCall(footprint, payload, timeout, blocking, false);
+	public CompletableFuture<Reply> submit(Footprint footprint, byte[] payload, Duration timeout, boolean blocking,
+			BooleanSupplier awaited) {
+		CommandCall call = new CommandCall(footprint, payload, timeout, blocking, awaited, false);
 		call.send();
 		return call.result;
 	}
@@ -285,13 +288,17 @@ public final class Router {
 
 		private final boolean blocking;
 
+		private final BooleanSupplier awaited;
+
 		private final boolean query;
 
 		private CallRouting.@Nullable Retry first;
 
-		CommandCall(Footprint footprint, byte[] payload, Duration timeout, boolean blocking, boolean query) {
+		CommandCall(Footprint footprint, byte[] payload, Duration timeout, boolean blocking, BooleanSupplier awaited,
+				boolean query) {
 			super(footprint, payload, timeout);
 			this.blocking = blocking;
+			this.awaited = awaited;
 			this.query = query;
 		}
 
@@ -301,17 +308,17 @@ public final class Router {
 			if (postponeIfUnreachable(target)) {
 				return;
 			}
-			when(target.client(this.blocking).submit(target.route(this.payload, this.first, this.query), remaining()),
-					(reply) -> {
-						Deferral deferral = Deferral.in(reply.result());
-						if (deferral == null) {
-							this.result.complete(reply);
-						}
-						else {
-							this.first = deferral.retry();
-							retry(deferral);
-						}
-					});
+			when(target.client(this.blocking)
+				.submit(target.route(this.payload, this.first, this.query), remaining(), this.awaited), (reply) -> {
+					Deferral deferral = Deferral.in(reply.result());
+					if (deferral == null) {
+						this.result.complete(reply);
+					}
+					else {
+						this.first = deferral.retry();
+						retry(deferral);
+					}
+				});
 		}
 
 	}
@@ -366,7 +373,8 @@ public final class Router {
 		}
 
 		private void sendAsCommand() {
-			CommandCall command = new CommandCall(this.footprint, this.payload, remaining(), this.blocking, true);
+			CommandCall command = new CommandCall(this.footprint, this.payload, remaining(), this.blocking, () -> false,
+					true);
 			command.send();
 			when(command.result.exceptionallyCompose(
 					(failure) -> CompletableFuture.failedFuture((failure instanceof CommandOutcomeUnknownException)

@@ -2,16 +2,23 @@ package dev.viewstamped.internal.feature.messaging;
 
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
+import org.aopalliance.aop.Advice;
 import org.apache.kafka.clients.consumer.ConsumerConfig;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.jspecify.annotations.Nullable;
+
 import org.springframework.aop.framework.ProxyFactory;
 import org.springframework.aop.support.DefaultIntroductionAdvisor;
 import org.springframework.aop.support.DelegatingIntroductionInterceptor;
 import org.springframework.beans.factory.ListableBeanFactory;
+import org.springframework.boot.context.properties.bind.Bindable;
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.core.env.Environment;
 import org.springframework.kafka.config.AbstractKafkaListenerContainerFactory;
 import org.springframework.kafka.config.KafkaListenerEndpointRegistry;
 import org.springframework.kafka.core.ConsumerFactory;
@@ -52,16 +59,27 @@ public final class KafkaBroker implements Broker {
 
 	/**
 	 * Return a container's {@code max.poll.interval.ms}. A container does not expose its
-	 * consumer factory, so the shortest interval of all factories applies.
+	 * consumer factory, so the shortest interval of all factories and binders applies.
 	 */
 	private Duration maxPollInterval(AbstractMessageListenerContainer<?, ?> container) {
 		Object own = container.getContainerProperties().getKafkaConsumerProperties().get(POLL_INTERVAL);
 		Object standard = ConsumerConfig.configDef().defaultValues().get(POLL_INTERVAL);
-		Stream<Object> intervals = (own != null) ? Stream.of(own) : consumerFactories()
-			.map((factory) -> factory.getConfigurationProperties().getOrDefault(POLL_INTERVAL, standard));
+		Stream<Object> intervals = (own != null) ? Stream.of(own)
+				: Stream.concat(intervalsOfBinders(), consumerFactories()
+					.map((factory) -> factory.getConfigurationProperties().getOrDefault(POLL_INTERVAL, standard)));
 		return Duration.ofMillis(intervals.mapToLong((millis) -> Long.parseLong(millis.toString().strip()))
 			.min()
 			.orElse(((Number) Objects.requireNonNull(standard)).longValue()));
+	}
+
+	private Stream<String> intervalsOfBinders() {
+		return Binder.get(this.beans.getBean(Environment.class))
+			.bind("spring.cloud.stream", Bindable.mapOf(String.class, String.class))
+			.orElseGet(Map::of)
+			.entrySet()
+			.stream()
+			.filter((property) -> property.getKey().contains(POLL_INTERVAL))
+			.map(Map.Entry::getValue);
 	}
 
 	private Stream<ConsumerFactory<?, ?>> consumerFactories() {
@@ -79,7 +97,7 @@ public final class KafkaBroker implements Broker {
 
 		private final long patienceNanos;
 
-		/** How long each consumer thread has waited since it last returned a record. */
+		/** How long each consumer thread has waited since its last poll, at most. */
 		@SuppressWarnings("ThreadLocalUsage") // A thread belongs to one container
 		private final ThreadLocal<Long> waitedNanos = ThreadLocal.withInitial(() -> 0L);
 
@@ -119,6 +137,19 @@ public final class KafkaBroker implements Broker {
 		}
 
 		@Override
+		public void installLater(WaitingListener advice) {
+			new KafkaRedelivery(advice).install(this.container);
+			ContainerProperties properties = this.container.getContainerProperties();
+			properties
+				.setAdviceChain(
+						Stream
+							.concat(Stream.of(advice),
+									Stream.of(properties.getAdviceChain())
+										.filter((it) -> !(it instanceof WaitingListener)))
+							.toArray(Advice[]::new));
+		}
+
+		@Override
 		public Object keyOf(Object message) {
 			Object first = (message instanceof Iterable<?> batch && batch.iterator().hasNext())
 					? batch.iterator().next() : message;
@@ -129,7 +160,21 @@ public final class KafkaBroker implements Broker {
 		@Override
 		public boolean allowsWaiting(long nanos) {
 			this.waitedNanos.set(this.waitedNanos.get() + nanos);
+			if (this.waitedNanos.get() >= this.patienceNanos) {
+				this.waitedNanos.set(Math.min(this.waitedNanos.get(), nanosSinceOldestPoll()));
+			}
 			return this.container.isRunning() && this.waitedNanos.get() < this.patienceNanos;
+		}
+
+		private long nanosSinceOldestPoll() {
+			return this.container.metrics()
+				.values()
+				.stream()
+				.flatMap((metrics) -> metrics.values().stream())
+				.filter((metric) -> metric.metricName().name().equals("last-poll-seconds-ago"))
+				.mapToLong((metric) -> TimeUnit.SECONDS.toNanos(((Number) metric.metricValue()).longValue() + 1))
+				.max()
+				.orElse(Long.MAX_VALUE);
 		}
 
 		@Override

@@ -44,19 +44,18 @@ final class KafkaRedelivery {
 
 	<K, V> void install(AbstractMessageListenerContainer<K, V> container) {
 		boolean transactional = isTransactional(container.getContainerProperties());
-		if (container.getAfterRollbackProcessor() instanceof WaitingListener.Installed) {
-			return;
-		}
 		CommonErrorHandler handler = container.getCommonErrorHandler();
 		if (handler == null && !transactional) {
 			// The container would create this default when it starts
 			handler = new DefaultErrorHandler();
 		}
-		if (handler != null) {
+		if (handler != null && !(handler instanceof WaitingListener.Installed)) {
 			container.setCommonErrorHandler(override(handler, new ErrorHandler(handler, transactional)));
 		}
 		AfterRollbackProcessor<? super K, ? super V> processor = container.getAfterRollbackProcessor();
-		container.setAfterRollbackProcessor(override(processor, new RollbackProcessor<>(processor)));
+		if (!(processor instanceof WaitingListener.Installed)) {
+			container.setAfterRollbackProcessor(override(processor, new RollbackProcessor<>(processor)));
+		}
 	}
 
 	@SuppressWarnings("removal") // The container still honours the deprecated property

@@ -20,6 +20,15 @@ public interface ListenerContainer {
 	void install(Object listener, WaitingListener advice);
 
 	/**
+	 * Arrange for the advice to intercept the listener that the container will be given,
+	 * unless that has been done.
+	 */
+	default void installLater(WaitingListener advice) {
+		throw new IllegalArgumentException(
+				"The container for %s has no listener. Set the listener first".formatted(describe()));
+	}
+
+	/**
 	 * Return a value that stays the same when a message is delivered again.
 	 * @param message the first argument of the listener, which may be a batch
 	 */

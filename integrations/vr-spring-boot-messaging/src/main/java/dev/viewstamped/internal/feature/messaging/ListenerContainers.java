@@ -2,15 +2,25 @@ package dev.viewstamped.internal.feature.messaging;
 
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 import dev.viewstamped.GroupMonitor;
 import dev.viewstamped.internal.spi.log.NonBlockingLog;
 import dev.viewstamped.messaging.ListenerContainerConfigurer;
 import org.apache.commons.logging.Log;
+
+import org.springframework.aop.framework.Advised;
+import org.springframework.aop.support.AopUtils;
+import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.context.SmartLifecycle;
-import org.springframework.util.Assert;
+import org.springframework.core.annotation.AnnotatedElementUtils;
+import org.springframework.core.annotation.MergedAnnotations;
+import org.springframework.scheduling.annotation.Async;
+import org.springframework.util.ClassUtils;
+import org.springframework.util.ReflectionUtils;
 
 /**
  * Gives each listener container a {@link WaitingListener}. It does so in the first
@@ -20,11 +30,15 @@ public final class ListenerContainers implements ListenerContainerConfigurer, Sm
 
 	private static final Log logger = NonBlockingLog.of(ListenerContainers.class);
 
+	private static final Pattern LISTENER_ANNOTATION = Pattern.compile("(Kafka|Jms|Rabbit)(Listeners?|Handler)");
+
 	private final List<Broker> brokers;
 
 	private final GroupMonitor monitor;
 
 	private final AtomicInteger waitingThreads = new AtomicInteger();
+
+	private final AtomicBoolean prepared = new AtomicBoolean();
 
 	private volatile boolean running;
 
@@ -39,9 +53,28 @@ public final class ListenerContainers implements ListenerContainerConfigurer, Sm
 			.orElseThrow(() -> new IllegalArgumentException(
 					"%s is not a listener container of Spring for Kafka, JMS or RabbitMQ"
 						.formatted(container.getClass().getName())));
-		Assert.isTrue(adapted.listener() != null,
-				() -> "The container for %s has no listener. Set the listener first".formatted(adapted.describe()));
-		install(adapted);
+		if (adapted.listener() != null) {
+			install(adapted);
+		}
+		else {
+			adapted.installLater(newAdvice(adapted));
+			this.prepared.set(true);
+		}
+	}
+
+	boolean supports(Object container) {
+		return adapt(container).findAny().isPresent();
+	}
+
+	/**
+	 * Return whether a container without a listener was configured since the last call.
+	 */
+	boolean takePrepared() {
+		return this.prepared.getAndSet(false);
+	}
+
+	private WaitingListener newAdvice(ListenerContainer container) {
+		return new WaitingListener(container, this.monitor, this.waitingThreads, System::nanoTime, Thread::sleep);
 	}
 
 	private Stream<ListenerContainer> adapt(Object container) {
@@ -52,14 +85,32 @@ public final class ListenerContainers implements ListenerContainerConfigurer, Sm
 		Object listener = container.listener();
 		if (listener != null && !(listener instanceof WaitingListener.Installed)) {
 			if (container.isAsynchronous()) {
-				logger.warn(
-						("The listener of %s is asynchronous, so it can lose a message whose command fails during an outage. "
-								+ "If it sends commands, wait for their results in the listener")
-							.formatted(container.describe()));
+				warnOfAsynchronous("of " + container.describe());
 			}
-			container.install(listener,
-					new WaitingListener(container, this.monitor, this.waitingThreads, System::nanoTime, Thread::sleep));
+			container.install(listener, newAdvice(container));
 		}
+	}
+
+	/**
+	 * Warn of listener methods with {@link Async}, which their containers cannot see.
+	 */
+	public static void warnOfAsyncMethods(ListableBeanFactory beans) {
+		Stream.of(beans.getBeanNamesForType(Advised.class, false, false))
+			.map((name) -> AopUtils.getTargetClass(beans.getBean(name)))
+			.forEach((type) -> ReflectionUtils.doWithMethods(type,
+					(method) -> warnOfAsynchronous(ClassUtils.getQualifiedMethodName(method)),
+					(method) -> (AnnotatedElementUtils.hasAnnotation(method, Async.class)
+							|| AnnotatedElementUtils.hasAnnotation(type, Async.class))
+							&& MergedAnnotations.from(method, MergedAnnotations.SearchStrategy.TYPE_HIERARCHY)
+								.stream()
+								.anyMatch(
+										(it) -> LISTENER_ANNOTATION.matcher(it.getType().getSimpleName()).matches())));
+	}
+
+	private static void warnOfAsynchronous(String listener) {
+		logger.warn("The listener " + listener
+				+ " is asynchronous, so it can lose a message whose command fails during an outage. "
+				+ "If it sends commands, wait for their results in the listener, and do not use @Async");
 	}
 
 	public int waitingThreads() {

@@ -2,10 +2,12 @@ package dev.viewstamped.internal.feature.messaging;
 
 import java.io.IOException;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Stream;
 
 import com.rabbitmq.client.Channel;
 import org.jspecify.annotations.Nullable;
+
 import org.springframework.amqp.ImmediateRequeueAmqpException;
 import org.springframework.amqp.core.MessageListener;
 import org.springframework.amqp.rabbit.listener.AbstractMessageListenerContainer;
@@ -53,6 +55,21 @@ public final class RabbitBroker implements Broker {
 		@Override
 		public void install(Object listener, WaitingListener advice) {
 			this.container.setupMessageListener((MessageListener) advice.proxyFactory(listener).getProxy());
+		}
+
+		/**
+		 * The container's advice chain cannot be extended, but only replaced. So install
+		 * the advice just before the first message.
+		 */
+		@Override
+		public void installLater(WaitingListener advice) {
+			this.container.addAfterReceivePostProcessors((message) -> {
+				Object listener = Objects.requireNonNull(listener());
+				if (!(listener instanceof WaitingListener.Installed)) {
+					install(listener, advice);
+				}
+				return message;
+			});
 		}
 
 		@Override

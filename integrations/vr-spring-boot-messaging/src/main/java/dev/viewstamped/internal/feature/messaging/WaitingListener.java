@@ -2,11 +2,14 @@ package dev.viewstamped.internal.feature.messaging;
 
 import java.time.Duration;
 import java.util.Objects;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
+import dev.viewstamped.CommandOutcomeUnknownException;
 import dev.viewstamped.GroupMonitor;
 import dev.viewstamped.GroupStatus;
 import dev.viewstamped.VrException;
@@ -17,6 +20,7 @@ import org.aopalliance.intercept.MethodInterceptor;
 import org.aopalliance.intercept.MethodInvocation;
 import org.apache.commons.logging.Log;
 import org.jspecify.annotations.Nullable;
+
 import org.springframework.aop.ProxyMethodInvocation;
 import org.springframework.aop.framework.ProxyFactory;
 import org.springframework.transaction.support.TransactionSynchronization;
@@ -27,10 +31,12 @@ import org.springframework.util.ConcurrentLruCache;
  * Advice that makes a message listener wait while the group cannot serve it.
  * <p>
  * A blocking call that fails is retried where it is, so the listener's code notices only
- * a delay. A call fails instead if the listener has a transaction open, which must not
- * hold its connection and locks for an outage. The wait then follows the rollback, and
- * the listener is invoked again. The same happens for any other transient failure that
- * the listener throws, such as that of a future or a lock.
+ * a delay. A command that may have been applied is never sent as a new one: its call
+ * waits for the reply, and fails if the client session ends. A call also fails if the
+ * listener has a transaction open, which must not hold its connection and locks for an
+ * outage. The wait then follows the rollback, and the listener is invoked again. The same
+ * happens for any other transient failure that the listener throws, such as that of a
+ * future or a lock.
  */
 public final class WaitingListener implements MethodInterceptor {
 
@@ -101,12 +107,22 @@ public final class WaitingListener implements MethodInterceptor {
 		VrException failure = transientCause(thrown);
 		Delivery delivery = new Delivery(message);
 		try {
-			return failure != null && delivery.await(failure) != Next.GIVE_UP;
+			return failure != null && delivery.await(failure, () -> false) != Next.GIVE_UP;
 		}
 		finally {
 			delivery.endWait();
 			this.container.onRedelivery();
 		}
+	}
+
+	/**
+	 * Offer a failure to the delivery on the calling thread, on behalf of error handling
+	 * that runs inside the listener.
+	 * @return whether the message will be retried, so that the caller must ignore the
+	 * failure
+	 */
+	static boolean takesOver(Throwable thrown) {
+		return CallRetry.current() instanceof Delivery delivery && delivery.takesOver(thrown);
 	}
 
 	static @Nullable VrException transientCause(Throwable thrown) {
@@ -188,7 +204,7 @@ public final class WaitingListener implements MethodInterceptor {
 		 * @return {@code false} to give up
 		 */
 		private boolean awaitInvocation(VrException failure, MethodInvocation invocation) throws Exception {
-			Next next = await(failure);
+			Next next = await(failure, () -> false);
 			// The container's transaction would commit the work of both invocations
 			if (next == Next.RETURN || (next == Next.RETRY && this.inContainerTransaction)) {
 				throw this.container.giveBack(new MessageReturnedException(failure), invocation.getArguments());
@@ -214,22 +230,44 @@ public final class WaitingListener implements MethodInterceptor {
 			throw failure;
 		}
 
+		@Override
+		protected void awaitReply(Future<?> reply) {
+			VrException overdue = new CommandOutcomeUnknownException("A command has had no reply yet");
+			boolean waits = !mustRollBack();
+			while (waits && !reply.isDone()) {
+				waits = await(overdue, reply::isDone) == Next.RETRY;
+			}
+			endWait();
+		}
+
 		private boolean awaitInCall(VrException failure) {
-			boolean synchronizing = TransactionSynchronizationManager.isSynchronizationActive();
-			// After its completion, a transaction cannot roll back and holds no locks
-			boolean completed = TransactionSynchronizationManager.isActualTransactionActive() && !synchronizing;
-			if (!completed && boundResources() > this.lastingResources && !schedule().hasCommitted()) {
+			if (mustRollBack()) {
 				this.unresolved = failure;
-				if (synchronizing) {
+				if (TransactionSynchronizationManager.isSynchronizationActive()) {
 					TransactionSynchronizationManager.registerSynchronization(this);
 				}
 				return false;
 			}
-			Next next = await(failure);
+			Next next = (failure instanceof CommandOutcomeUnknownException) ? Next.RETURN : await(failure, () -> false);
 			if (next == Next.RETURN) {
 				this.unresolved = failure;
 			}
 			return next == Next.RETRY;
+		}
+
+		private boolean mustRollBack() {
+			// After its completion, a transaction cannot roll back and holds no locks
+			boolean completed = TransactionSynchronizationManager.isActualTransactionActive()
+					&& !TransactionSynchronizationManager.isSynchronizationActive();
+			return !completed && boundResources() > this.lastingResources && !schedule().hasCommitted();
+		}
+
+		boolean takesOver(Throwable thrown) {
+			VrException escaped = transientCause(thrown);
+			VrException failure = (escaped != null) ? escaped : this.unresolved;
+			this.unresolved = (failure != null
+					&& schedule().next(failure, WaitingListener.this.monitor.status(), now()) != null) ? failure : null;
+			return this.unresolved != null;
 		}
 
 		/**
@@ -244,7 +282,7 @@ public final class WaitingListener implements MethodInterceptor {
 			}
 		}
 
-		Next await(VrException failure) {
+		Next await(VrException failure, BooleanSupplier answered) {
 			if (this.returning) {
 				return Next.RETURN;
 			}
@@ -259,20 +297,21 @@ public final class WaitingListener implements MethodInterceptor {
 				WaitingListener.this.waitingThreads.incrementAndGet();
 			}
 			logWait(failure);
-			this.returning = !sleep(delay, !status.available());
+			this.returning = !sleep(delay, () -> answered.getAsBoolean()
+					|| (!status.available() && WaitingListener.this.monitor.status().available()));
 			return this.returning ? Next.RETURN : Next.RETRY;
 		}
 
 		/**
-		 * Sleep for a delay, or until an outage ends.
+		 * Sleep for a delay, or until a condition holds.
 		 * @return {@code false} if the container has ended the wait
 		 */
-		private boolean sleep(Duration delay, boolean outage) {
+		private boolean sleep(Duration delay, BooleanSupplier over) {
 			long endNanos = now() + delay.toNanos();
 			try {
 				while (allowsWaiting()) {
 					WaitingListener.this.sleeper.sleep(CHECK_INTERVAL_MILLIS);
-					if (now() - endNanos >= 0 || (outage && WaitingListener.this.monitor.status().available())) {
+					if (now() - endNanos >= 0 || over.getAsBoolean()) {
 						return true;
 					}
 				}

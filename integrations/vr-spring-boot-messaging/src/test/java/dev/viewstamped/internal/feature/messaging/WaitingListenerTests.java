@@ -1,8 +1,11 @@
 package dev.viewstamped.internal.feature.messaging;
 
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -21,6 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 
@@ -49,6 +53,8 @@ class WaitingListenerTests implements ListenerContainer, GroupMonitor {
 	private Duration memberChange = Duration.ofDays(9);
 
 	private Duration stop = Duration.ofDays(9);
+
+	private final CompletableFuture<Boolean> replyAfterOutage = new CompletableFuture<>();
 
 	private int attempts;
 
@@ -128,6 +134,30 @@ class WaitingListenerTests implements ListenerContainer, GroupMonitor {
 	}
 
 	@Test
+	void callWithAnUnknownOutcomeThrowsAndItsListenerRunsAgain() {
+		AtomicInteger invocations = new AtomicInteger();
+		Listener listener = (message) -> {
+			invocations.incrementAndGet();
+			CallRetry.call(failUntil(Duration.ofSeconds(1), UNKNOWN));
+		};
+		((Listener) this.advice.proxyFactory(listener).getProxy()).onMessage("a");
+		assertThat(invocations).hasValueGreaterThan(1).hasValue(this.attempts);
+	}
+
+	@Test
+	void overdueCommandIsAwaitedInsteadOfRepeated() {
+		this.outageEnd = Duration.ofHours(1);
+		List<BooleanSupplier> requests = new ArrayList<>();
+		deliver(() -> CallRetry.send(Duration.ZERO, (awaited) -> {
+			requests.add(awaited);
+			assertThat(awaited.getAsBoolean()).isTrue();
+			return this.replyAfterOutage;
+		}).join());
+		assertThat(this.now).isEqualTo(this.outageEnd);
+		assertThat(requests).map(BooleanSupplier::getAsBoolean).containsExactly(false);
+	}
+
+	@Test
 	void interruptReturnsTheMessage() {
 		Thread.currentThread().interrupt();
 		assertThatExceptionOfType(MessageReturnedException.class)
@@ -168,6 +198,9 @@ class WaitingListenerTests implements ListenerContainer, GroupMonitor {
 		}
 		assertThat(this.waiting).hasValue(1);
 		this.now = this.now.plusMillis(millis);
+		if (this.now.equals(this.outageEnd)) {
+			this.replyAfterOutage.complete(true);
+		}
 	}
 
 	@Override
