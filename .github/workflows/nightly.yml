@@ -75,9 +75,10 @@ jobs:
           - { name: overload, tests: OverloadVerification }
           - { name: groups, tests: 'Group*Verification,MapMigrationVerification' }
           - { name: disks, tests: 'DiskFaultVerification,ForcedRecoveryVerification' }
-          - { name: brokers, tests: 'BrokersVerification,RabbitListenerVerification', packages: rabbitmq-server }
+          - { name: brokers, tests: 'BrokersVerification,RabbitListenerVerification,*StreamVerification', packages: rabbitmq-server }
           - { name: databases, tests: 'PostgresqlArbiterVerification,MariadbArbiterVerification', packages: postgresql mariadb-server }
           - { name: discovery, tests: 'DiscoveryVerification,SharedFateVerification', root: true, packages: dnsmasq-base }
+          - { name: arbiter-database, tests: ArbiterDatabaseVerification, root: true, packages: dnsmasq-base postgresql pgbouncer }
           - { name: volumes, tests: VolumesVerification, root: true, packages: dnsmasq-base }
           - { name: unattended, tests: UnattendedVerification, root: true, packages: dnsmasq-base }
     steps:

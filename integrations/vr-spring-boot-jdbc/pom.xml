@@ -23,6 +23,11 @@
 			<artifactId>spring-boot-jdbc</artifactId>
 			<optional>true</optional>
 		</dependency>
+		<dependency>
+			<groupId>com.zaxxer</groupId>
+			<artifactId>HikariCP</artifactId>
+			<optional>true</optional>
+		</dependency>
 	</dependencies>
 
 </project>

@@ -99,7 +99,7 @@ spec:
         severity: warning
       annotations:
         summary: An instance could not take over from another. Its health detail arbiterWarning gives the reason.
-        runbook: docs/operations/discovery.md#two-instances
+        runbook: docs/operations/two-instances.md
     - alert: VrGroupRecovered
       expr: max by (namespace, job) (vr_recoveries) > min by (namespace, job) (min_over_time(vr_recoveries[1h]) >= 0)
       labels:

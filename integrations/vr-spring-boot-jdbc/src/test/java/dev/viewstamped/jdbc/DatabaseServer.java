@@ -54,18 +54,69 @@ public final class DatabaseServer {
 	}
 
 	public static DatabaseServer postgresql(String address) throws Exception {
+		return postgresql(address, "initdb -D data -U postgres -A trust --no-sync");
+	}
+
+	private static DatabaseServer postgresql(String address, String installation) throws Exception {
 		Path programs;
 		try (Stream<Path> versions = Files.list(Path.of("/usr/lib/postgresql"))) {
 			programs = versions.max(Path::compareTo).orElseThrow().resolve("bin");
 		}
 		DatabaseServer server = new DatabaseServer("postgres");
-		server.install(programs + "/initdb -D data -U postgres -A trust --no-sync");
-		Files.writeString(server.directory.resolve("data/pg_hba.conf"), "host all all samenet trust\n");
+		server.install(programs + "/" + installation);
+		Files.writeString(server.directory.resolve("data/pg_hba.conf"), "host all,replication all samenet trust\n");
 		server.command = "%s/postgres -D data -h %s -p %s -k %s".formatted(programs, address, server.port,
 				server.directory);
 		server.url = "jdbc:postgresql://%s:%s/postgres?user=postgres".formatted(address, server.port);
 		server.start();
 		return server;
+	}
+
+	/**
+	 * Start a synchronous standby of this PostgreSQL.
+	 */
+	public DatabaseServer standby(String address) throws Exception {
+		DatabaseServer standby = postgresql(address,
+				"pg_basebackup -D data -U postgres -R -c fast --no-sync -h %s -p %s".formatted(address, this.port));
+		requireStandby(true);
+		return standby;
+	}
+
+	/**
+	 * Restart this PostgreSQL with or without synchronous replication. A reload would
+	 * take effect at an unknown time.
+	 */
+	public void requireStandby(boolean required) throws Exception {
+		execute("alter system set synchronous_standby_names = '%s'".formatted(required ? "*" : ""));
+		crash();
+		start();
+	}
+
+	/**
+	 * Start Debian's PgBouncer in transaction mode in front of this PostgreSQL.
+	 */
+	public DatabaseServer pgbouncer(String address) throws Exception {
+		DatabaseServer proxy = new DatabaseServer("postgres");
+		Files.writeString(proxy.directory.resolve("pgbouncer.ini"), """
+				[databases]
+				postgres = host=%1$s port=%2$s user=postgres
+				[pgbouncer]
+				listen_addr = %1$s
+				listen_port = %3$s
+				unix_socket_dir =
+				auth_type = any
+				pool_mode = transaction
+				server_round_robin = 1
+				ignore_startup_parameters = extra_float_digits
+				""".formatted(address, this.port, proxy.port));
+		proxy.command = "/usr/sbin/pgbouncer pgbouncer.ini";
+		proxy.url = "jdbc:postgresql://%s:%s/postgres?prepareThreshold=0&user=postgres".formatted(address, proxy.port);
+		proxy.start();
+		return proxy;
+	}
+
+	public int port() {
+		return this.port;
 	}
 
 	public static DatabaseServer mariadb() throws Exception {
@@ -149,7 +200,7 @@ public final class DatabaseServer {
 			.start();
 	}
 
-	private String log() throws IOException {
+	public String log() throws IOException {
 		return Files.readString(this.directory.resolve("log"));
 	}
 

@@ -26,7 +26,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
-import tools.jackson.databind.JsonNode;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -181,23 +180,6 @@ class TwoInstancesVerification extends ShopProcesses {
 
 	private void awaitArbiterWarning(int host) {
 		await(() -> assertThat(status(host).path("arbiter").path("warning").asString("")).contains("fails"));
-	}
-
-	/**
-	 * Wait until both instances vote in one group, and either could take over.
-	 */
-	private void awaitProtection() {
-		await(() -> {
-			for (int host : this.serving) {
-				JsonNode status = status(host);
-				assertThat(status.path("status").asString()).as("%s", status).isEqualTo("normal");
-				assertThat(status.has("condition")).as("%s", status).isFalse();
-				assertThat(status.path("arbiter").path("ready").asBoolean(false)).as("%s", status).isTrue();
-				assertThat(members(host)).containsExactlyInAnyOrderElementsOf(this.serving);
-				assertThat(status.get("groupId")).isEqualTo(status(this.serving.get(0)).get("groupId"));
-				assertThat(health(host).propertyNames()).doesNotContain("membersWarning", "arbiterWarning");
-			}
-		});
 	}
 
 	@SuppressWarnings("FutureReturnValueIgnored")

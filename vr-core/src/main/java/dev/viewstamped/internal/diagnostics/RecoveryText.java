@@ -4,6 +4,7 @@ import java.time.Instant;
 import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 import dev.viewstamped.internal.protocol.message.Header;
 import dev.viewstamped.internal.protocol.model.Member;
@@ -77,7 +78,12 @@ public final class RecoveryText {
 					+ (replica.address().isEmpty() ? "" : " (" + replica.address() + ")"))
 			.collect(Collectors.joining(", "));
 		String confirm = "request the recovery with the JSON body {\"gone\":%s}"
-			.formatted(it.replicas().stream().map(Member::memberId).toList().toString().replace(" ", ""));
+			.formatted(Stream.concat(it.confirmed().stream(), it.replicas().stream().map(Member::memberId))
+				.distinct()
+				.sorted()
+				.toList()
+				.toString()
+				.replace(" ", ""));
 		return switch (it.reason()) {
 			case NOT_RUNNING ->
 				"This application has no running replica in the group. Send the request to a survivor, or " + RESTORE;

@@ -7,6 +7,7 @@ import java.util.stream.Stream;
 
 import dev.viewstamped.internal.protocol.codec.EnumFormat;
 import dev.viewstamped.internal.protocol.codec.ModelCodec;
+import dev.viewstamped.internal.protocol.message.ArbiterCheck;
 import dev.viewstamped.internal.protocol.message.BootstrapStatus;
 import dev.viewstamped.internal.protocol.message.CheckpointTaken;
 import dev.viewstamped.internal.protocol.message.Commit;
@@ -104,11 +105,15 @@ public final class PeerMessageCodec {
 			out.writeLong(ping.stateQuotaBytes());
 			out.writeLong(ping.sentAtNanos());
 			write(out, ping.holdings());
-			out.writeOptional(ping.arbiterToken(), ByteWriter::writeUuid);
+			out.writeOptional(ping.arbiterCheck(), (writer, check) -> {
+				writer.writeUuid(check.token());
+				writer.writeLong(check.stamp());
+			});
 		}, (in) -> new Ping(readHeader(in), in.readBoolean(), LIFECYCLES.read(in),
 				in.readString(Placement.MAX_LOCATION_BYTES), OBSTACLES.read(in), in.readBoolean(),
 				ModelCodec.readBuild(in), in.readLong(), in.readLong(), readHoldings(in),
-				in.readOptional(ByteReader::readUuid))), type(2, Pong.class, (out, pong) -> {
+				in.readOptional((reader) -> new ArbiterCheck(reader.readUuid(), reader.readLong())))),
+				type(2, Pong.class, (out, pong) -> {
 					out.writeLong(pong.sentAtNanos());
 					out.writeLong(pong.wallClockNanos());
 					out.writeLong(pong.monotonicNanos());

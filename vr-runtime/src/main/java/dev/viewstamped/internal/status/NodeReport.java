@@ -76,9 +76,13 @@ public record NodeReport(String group, @Nullable ReplicaReport replica, int prim
 			return new GroupCondition(it.code(), it.unreachable(), VoterWarnings.TAKEN_OVER
 					+ ". Do not stop that voter, which may be the only replica with the latest commands. If it is gone for good, force a recovery here");
 		}
-		if (this.replica != null && VoterWarnings.arbiterDelaysTakeover(this.replica)) {
-			return new GroupCondition(it.code(), it.unreachable(), "The other voter does not answer. "
-					+ VoterWarnings.arbiter(this.replica) + ". The group continues once either works again");
+		if (this.replica != null && VoterWarnings.arbiterFails(this.replica)) {
+			String arbiter = VoterWarnings.arbiter(this.replica);
+			return new GroupCondition(it.code(), it.unreachable(),
+					VoterWarnings.isArbitrated(this.replica)
+							? "The other voter does not answer. " + arbiter
+									+ ". The group continues once either works again"
+							: it.message() + ". An automatic recovery may also be waiting for the arbiter. " + arbiter);
 		}
 		return it;
 	}

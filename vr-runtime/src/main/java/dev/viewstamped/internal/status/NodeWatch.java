@@ -109,7 +109,7 @@ public final class NodeWatch {
 		ReplicaReport replica = report.replica();
 		if (replica != null) {
 			return Arrays.asList(replica.condition(), diagnosis != null && diagnosis.missingMayBeAlive(),
-					VoterWarnings.hasLostClaim(replica), VoterWarnings.arbiterDelaysTakeover(replica));
+					VoterWarnings.hasLostClaim(replica), VoterWarnings.arbiterFails(replica));
 		}
 		return (diagnosis == null) ? List.of() : List.of(diagnosis.condition(),
 				diagnosis.unreachable().stream().map(ConnectionReport::failure).toList());
@@ -224,7 +224,7 @@ public final class NodeWatch {
 		RecoveryOutcome latest = replica.membership().recovery().latest();
 		RecoveryOutcome settled = (latest instanceof RecoveryOutcome.Refused) ? latest : replica.recovered();
 		if (settled != null && !settled.equals(this.recovery)) {
-			String arbiter = VoterWarnings.arbiterDelaysTakeover(replica) ? VoterWarnings.arbiter(replica) + ". " : "";
+			String arbiter = VoterWarnings.arbiterFails(replica) ? VoterWarnings.arbiter(replica) + ". " : "";
 			this.log
 				.warn(name(report) + ": "
 						+ ((settled instanceof RecoveryOutcome.Refused)

@@ -48,10 +48,8 @@ public final class VoterWarnings {
 		return arbiter != null && arbiter.lost();
 	}
 
-	/** Return whether the arbiter's failure keeps one of two voters from taking over. */
-	static boolean arbiterDelaysTakeover(@Nullable ReplicaReport replica) {
-		ArbiterReport arbiter = (replica != null && isArbitrated(replica)) ? replica.membership().recovery().arbiter()
-				: null;
+	static boolean arbiterFails(@Nullable ReplicaReport replica) {
+		ArbiterReport arbiter = (replica != null) ? replica.membership().recovery().arbiter() : null;
 		return arbiter != null && arbiter.failure() != null;
 	}
 

@@ -19,8 +19,8 @@ class ArbiterSimulatorTests {
 	@DisabledIfSystemProperty(named = "seed", matches = ".+")
 	void everyRunHasOneHistory() {
 		AutopilotSimulatorTests.runSeeds("Arbiter", (seed) -> run(seed, false),
-				List.of("TAKEOVER", "SINGLE_FAULTS", "LATE_WRITE", "REPLY_LOST", "LOSS_REPORTED", "PEERS_PLATFORM",
-						"ON_STATE_LOSS_CONTINUE_WITH_PROOF", "MIN_INSTANCES_2"));
+				List.of("TAKEOVER", "SINGLE_FAULTS", "LATE_WRITE", "REPLY_LOST", "WRITE_FORGOTTEN", "LOSS_REPORTED",
+						"PEERS_PLATFORM", "ON_STATE_LOSS_CONTINUE_WITH_PROOF", "MIN_INSTANCES_2"));
 	}
 
 	@Test

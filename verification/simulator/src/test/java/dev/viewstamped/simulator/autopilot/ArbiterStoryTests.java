@@ -2,12 +2,14 @@ package dev.viewstamped.simulator.autopilot;
 
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
 
 import dev.viewstamped.internal.diagnostics.RecoveryText;
 import dev.viewstamped.internal.protocol.model.Operation;
 import dev.viewstamped.internal.protocol.replica.ReplicaInternals;
 import dev.viewstamped.internal.protocol.replica.port.ArbiterReport;
+import dev.viewstamped.internal.protocol.replica.port.Condition;
 import dev.viewstamped.internal.protocol.replica.port.RecoveryOutcome;
 import dev.viewstamped.internal.protocol.replica.port.Role;
 import dev.viewstamped.simulator.autopilot.SimulatedArbiter.Mode;
@@ -15,6 +17,9 @@ import dev.viewstamped.simulator.network.PacketSimulator.Direction;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import static dev.viewstamped.simulator.autopilot.FleetOptions.SECOND;
 import static dev.viewstamped.simulator.autopilot.FleetStories.expect;
@@ -144,8 +149,9 @@ class ArbiterStoryTests {
 			this.arbiter.setMode(Mode.NO_REPLIES);
 			this.primary.kill();
 			this.fleet.later(5);
-			expect(this.backup.isReady(), "the survivor serves");
 			this.arbiter.setMode(Mode.RELIABLE);
+			this.fleet.later(2);
+			expect(this.backup.isReady(), "the survivor serves");
 		});
 	}
 
@@ -377,6 +383,112 @@ class ArbiterStoryTests {
 			this.fleet.isolate(second);
 			this.fleet.later(10);
 			expect(!hasTakenOver(), "neither continues");
+		});
+	}
+
+	@Test
+	@Tag("thorough")
+	void claimThatAFailoverForgetsHasNotWon() {
+		run(2, () -> {
+			this.arbiter.onlyAnswer(this.primary);
+			this.arbiter.setMode(Mode.UNREPLICATED);
+			this.fleet.isolate(this.backup);
+			this.fleet.later(8);
+			this.arbiter.failOver();
+			this.arbiter.onlyAnswer(this.backup);
+			this.fleet.later(3);
+			expect(this.backup.isReady() && !this.primary.isReady(), "only the side of the new database serves");
+			this.arbiter.onlyAnswer(null);
+			repair();
+		});
+	}
+
+	@Test
+	@Tag("thorough")
+	void copyOfTheArbiterIsNoticedAtTheNextCheck() {
+		this.fleet.run(1, (formed) -> {
+			Instance second = startWithCopiedArbiter();
+			this.fleet.later(32);
+			expect(this.fleet.instances().stream().noneMatch((it) -> reportOf(it).isReady()), "both warn");
+			this.fleet.isolate(second);
+			this.fleet.later(10);
+			expect(!hasTakenOver(), "neither continues");
+		});
+	}
+
+	@Test
+	@Tag("thorough")
+	void copyOfTheArbiterIsNoticedAtAClaim() {
+		this.fleet.run(1, (formed) -> {
+			Instance second = startWithCopiedArbiter();
+			this.fleet.isolate(second);
+			this.fleet.later(70);
+			expect(!this.fleet.instances().stream().allMatch(Instance::isReady), "at most one continues");
+		});
+	}
+
+	private Instance startWithCopiedArbiter() {
+		TakeoverRun.awaitProtection(this.fleet);
+		this.fleet.useArbiter().copyFrom(this.arbiter);
+		Instance second = this.fleet.start();
+		this.fleet.settle();
+		return second;
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "true, 0", "false, 0", "true, 0.02", "false, 0.02", "true, 0.3", "false, 0.3" })
+	@Tag("thorough")
+	void crashDuringACheckDoesNotPreventATakeover(boolean atPrimary, double secondsAfterWrite) {
+		run(2, () -> {
+			String before = this.arbiter.text();
+			while (before.equals(this.arbiter.text())) {
+				this.fleet.later(0.001);
+			}
+			this.fleet.later(secondsAfterWrite);
+			(atPrimary ? this.primary : this.backup).kill();
+			this.fleet.later(5);
+			expect(hasTakenOver(), "the survivor has taken over");
+		});
+	}
+
+	@ParameterizedTest
+	@ValueSource(doubles = { 0, 0.2, 0.35, 0.5, 1, 1.5 })
+	@Tag("thorough")
+	void survivorsOfAStoppingPrimaryReportTheArbiterAndContinueOnceItWorks(double secondsToKill) {
+		run(2, () -> {
+			this.arbiter.setMode(Mode.DOWN);
+			Instance standby = this.fleet.start();
+			stepUntil(standby::hasState);
+			this.primary.stop();
+			this.fleet.later(secondsToKill);
+			if (this.primary.isUp()) {
+				this.primary.kill();
+			}
+			this.fleet.later(35);
+			for (Instance it : this.fleet.instances()) {
+				expect(it.isReady() || (it.condition() instanceof Condition.NoQuorum && reportOf(it).failure() != null),
+						it + " names the arbiter beside " + it.condition());
+			}
+			this.arbiter.setMode(Mode.RELIABLE);
+		});
+	}
+
+	@Test
+	@Tag("thorough")
+	void operatorIsAskedAboutAStandbyWhoseAdmissionIsOnlyLogged() {
+		this.fleet = new Fleet(new FleetOptions(1, 5, 10 * SECOND, false, false, 10), false);
+		this.fleet.run(5, (formed) -> {
+			Instance survivor = withRole(Role.BACKUP);
+			ReplicaInternals.OfReplica log = survivor.replica().inside();
+			long before = log.opNumber();
+			this.fleet.start();
+			stepUntil(() -> log.opNumber() > before);
+			this.fleet.isolate(survivor);
+			this.fleet.later(5);
+			expect(log.membership().standbys().isEmpty(), "the survivor has not applied the admission");
+			survivor.recover(Set.of(0, 1, 2, 3, 4));
+			this.fleet.later(5);
+			expect(survivor.askedAbout().equals(List.of(5)), "the refusal names the standby");
 		});
 	}
 

@@ -34,6 +34,7 @@ final class FleetOperator {
 			return;
 		}
 		Set<Integer> gone = new TreeSet<>(this.fleet.usedIds());
+		gone.addAll(survivor.askedAbout());
 		if (survivor.hasState()) {
 			// The survivor's condition also names a standby that never learned its ID
 			survivor.report().membership().standbys().forEach((standby) -> gone.add(standby.memberId()));

@@ -22,6 +22,7 @@ import dev.viewstamped.internal.protocol.replica.port.AutopilotReport.Drain;
 import dev.viewstamped.internal.protocol.replica.port.Condition;
 import dev.viewstamped.internal.protocol.replica.port.PolicySettings;
 import dev.viewstamped.internal.protocol.replica.port.PolicySettings.Peers;
+import dev.viewstamped.internal.protocol.replica.port.RecoveryOutcome;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaOptions;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
 import dev.viewstamped.internal.protocol.replica.port.Role;
@@ -45,6 +46,8 @@ final class Instance implements SimulatedNode.Environment {
 	private static final long TICK_NANOS = SECOND / 29;
 
 	private final Fleet fleet;
+
+	private @Nullable RecoveryOutcome recoveryAnswer;
 
 	private final int host;
 
@@ -277,8 +280,20 @@ final class Instance implements SimulatedNode.Environment {
 	 */
 	void recover(Set<Integer> gone) {
 		this.fleet.log().note("an operator asks " + this + " to continue without " + gone);
-		this.process
-			.command((it) -> it.forceRecovery(gone, (outcome) -> this.fleet.log().note(this + " answers " + outcome)));
+		this.process.command((it) -> it.forceRecovery(gone, (outcome) -> {
+			this.fleet.log().note(this + " answers " + outcome);
+			this.recoveryAnswer = outcome;
+		}));
+	}
+
+	/**
+	 * Return the replicas about which the answer to the latest recovery asks the
+	 * operator.
+	 */
+	List<Integer> askedAbout() {
+		return (this.recoveryAnswer instanceof RecoveryOutcome.Refused it
+				&& it.reason() == RecoveryOutcome.Reason.SILENT) ? it.replicas().stream().map(Member::memberId).toList()
+						: List.of();
 	}
 
 	/**

@@ -26,6 +26,9 @@ final class SimulatedArbiter implements Arbiter {
 
 	private Row row = new Row("0", "");
 
+	/** The row at the standby of the database. */
+	private Row replicated = this.row;
+
 	private Mode mode = Mode.RELIABLE;
 
 	private @Nullable Instance only;
@@ -43,7 +46,24 @@ final class SimulatedArbiter implements Arbiter {
 
 	void setMode(Mode next) {
 		this.fleet.log().note("the arbiter is " + next);
+		if (this.row != this.replicated && this.random.nextBoolean()) {
+			failOver();
+		}
+		this.replicated = this.row;
 		this.mode = next;
+	}
+
+	/**
+	 * Promote the standby of the database, which lacks the unreplicated writes.
+	 */
+	void failOver() {
+		this.fleet.log().note("the arbiter's database fails over");
+		this.fleet.note("WRITE_FORGOTTEN");
+		this.row = this.replicated;
+	}
+
+	void copyFrom(SimulatedArbiter original) {
+		store(original.text());
 	}
 
 	/**
@@ -104,7 +124,7 @@ final class SimulatedArbiter implements Arbiter {
 			failIf(true);
 		}
 		boolean replaced = compareAndSet(expected, text);
-		if (replaced && (this.mode == Mode.NO_REPLIES || isLost())) {
+		if (replaced && (this.mode == Mode.NO_REPLIES || this.mode == Mode.UNREPLICATED || isLost())) {
 			this.fleet.note("REPLY_LOST");
 			failIf(true);
 		}
@@ -122,6 +142,9 @@ final class SimulatedArbiter implements Arbiter {
 	private void store(String text) {
 		check(text.length() <= MAX_LENGTH, "S36-ROW-SIZE", "the row has %d characters", text.length());
 		this.row = new Row(Integer.toString(++this.writes), text);
+		if (this.mode != Mode.UNREPLICATED) {
+			this.replicated = this.row;
+		}
 	}
 
 	private boolean isLost() {
@@ -187,6 +210,9 @@ final class SimulatedArbiter implements Arbiter {
 
 		/** Each write takes effect, and then fails. */
 		NO_REPLIES,
+
+		/** Each write becomes visible and then fails, and a failover may forget it. */
+		UNREPLICATED,
 
 		READ_ONLY,
 

@@ -86,7 +86,7 @@ final class TakeoverRun {
 			Mode mode = anyMode();
 			this.arbiter.setMode(mode);
 			fault();
-			if (mode == Mode.DOWN || mode == Mode.READ_ONLY || mode == Mode.NO_REPLIES) {
+			if (mode == Mode.DOWN || mode == Mode.READ_ONLY || mode == Mode.NO_REPLIES || mode == Mode.UNREPLICATED) {
 				this.fleet.later(this.random.nextDouble(10));
 				this.arbiter.setMode(Mode.RELIABLE);
 			}

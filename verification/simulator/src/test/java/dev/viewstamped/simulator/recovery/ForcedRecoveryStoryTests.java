@@ -8,6 +8,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
+import dev.viewstamped.internal.diagnostics.RecoveryText;
 import dev.viewstamped.internal.protocol.message.Commit;
 import dev.viewstamped.internal.protocol.message.GetView;
 import dev.viewstamped.internal.protocol.message.Ping;
@@ -91,7 +92,9 @@ class ForcedRecoveryStoryTests {
 		tell(RecoveryOptions.of(3).withDisks(), (world) -> {
 			world.lose(A, B);
 			assertRefused(world.recover(C), Reason.SILENT, A, B);
-			assertRefused(world.recover(C, A), Reason.SILENT, B);
+			RecoveryOutcome second = world.recover(C, A);
+			assertRefused(second, Reason.SILENT, B);
+			assertThat(RecoveryText.of(second)).contains("{\"gone\":[0,1]}");
 			assertRecovered(world.recover(C, A, B));
 			world.commit(C);
 			world.machine(C).crash();

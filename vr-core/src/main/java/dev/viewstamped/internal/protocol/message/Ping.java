@@ -1,7 +1,5 @@
 package dev.viewstamped.internal.protocol.message;
 
-import java.util.UUID;
-
 import dev.viewstamped.internal.protocol.model.Build;
 import dev.viewstamped.internal.protocol.model.Holdings;
 import dev.viewstamped.internal.protocol.model.Lifecycle;
@@ -25,11 +23,11 @@ import org.jspecify.annotations.Nullable;
  * @param sentAtNanos the sender's monotonic clock, which the response echoes
  * @param holdings whether the sender is a witness, and which committed log entries it can
  * supply
- * @param arbiterToken identifies the arbiter that the sender has checked, if any
+ * @param arbiterCheck the sender's latest check of its arbiter, if any
  */
 public record Ping(Header header, boolean normal, Lifecycle lifecycle, String location, Obstacle obstacle,
 		boolean stalling, Build build, long stateQuotaBytes, long sentAtNanos, Holdings holdings,
-		@Nullable UUID arbiterToken) implements PeerMessage {
+		@Nullable ArbiterCheck arbiterCheck) implements PeerMessage {
 
 	@Override
 	public Kind kind() {

@@ -6,8 +6,9 @@ package dev.viewstamped.internal.spi.arbiter;
  * continues. It plays the part of the master in Vertical Paxos (Lamport, Malkhi and Zhou,
  * 2009), and is not in the paper.
  * <p>
- * The store must never forget a replacement that it has confirmed. Both methods block,
- * and must throw after a few seconds without an answer. They may be called concurrently.
+ * The store must never forget a replacement that it has confirmed, but a read may show
+ * one that it later forgets. Both methods block, and must throw after a few seconds
+ * without an answer. They may be called concurrently.
  */
 public interface Arbiter {
 

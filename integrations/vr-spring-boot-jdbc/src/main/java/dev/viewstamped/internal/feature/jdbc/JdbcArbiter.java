@@ -96,8 +96,8 @@ public final class JdbcArbiter implements Arbiter, SmartInitializingSingleton {
 	public boolean replace(Row expected, String text) {
 		try {
 			return this.database.get()
-				.run("update vr_arbiter set version = ?, claims = ? where name = ? and version = ?",
-						PreparedStatement::executeUpdate, nextVersion(), text, this.name, expected.version()) == 1;
+				.update("update vr_arbiter set version = ?, claims = ? where name = ? and version = ?", nextVersion(),
+						text, this.name, expected.version());
 		}
 		catch (SQLException ex) {
 			throw failure(ex);

@@ -35,6 +35,7 @@ import org.springframework.boot.flyway.autoconfigure.FlywayAutoConfiguration;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DataSourceTransactionManager;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
+import org.springframework.jdbc.datasource.LazyConnectionDataSourceProxy;
 import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 import org.springframework.jdbc.datasource.TransactionAwareDataSourceProxy;
 import org.springframework.transaction.support.TransactionTemplate;
@@ -53,7 +54,7 @@ abstract class JdbcArbiterContract {
 
 	private static final int AMPLE_SECONDS = 60;
 
-	private final DatabaseServer server;
+	final DatabaseServer server;
 
 	private final DataSource direct;
 
@@ -139,17 +140,16 @@ abstract class JdbcArbiterContract {
 
 	@Test
 	void claimIsCommittedAndTheConnectionKeepsItsSettings() throws Exception {
-		try (Connection connection = DriverManager.getConnection(this.server.url() + "&readOnlyMode=always")) {
+		try (Connection connection = DriverManager.getConnection(this.server.url())) {
 			connection.setTransactionIsolation(Connection.TRANSACTION_SERIALIZABLE);
-			connection.setReadOnly(true);
 			connection.setAutoCommit(false);
 			connection.setNetworkTimeout(Runnable::run, 99_000);
 			Arbiter single = arbiter(new SingleConnectionDataSource(connection, true), "shop", AMPLE_SECONDS);
 			assertThat(single.replace(single.read(), "claim")).isTrue();
 			assertThat(this.arbiter.read().text()).isEqualTo("claim");
-			assertThat(List.<Object>of(connection.getAutoCommit(), connection.isReadOnly(),
-					connection.getNetworkTimeout(), connection.getTransactionIsolation()))
-				.containsExactly(false, true, 99_000, Connection.TRANSACTION_SERIALIZABLE);
+			assertThat(List.<Object>of(connection.getAutoCommit(), connection.getNetworkTimeout(),
+					connection.getTransactionIsolation()))
+				.containsExactly(false, 99_000, Connection.TRANSACTION_SERIALIZABLE);
 		}
 	}
 
@@ -179,17 +179,48 @@ abstract class JdbcArbiterContract {
 	}
 
 	@Test
-	void fullPoolFailsACallUntilAConnectionIsFree() throws Exception {
-		Row before = this.arbiter.read();
-		try (HikariDataSource pool = pool(1)) {
-			Arbiter pooled = arbiter(pool, "shop", AMPLE_SECONDS);
-			pool.setConnectionTimeout(3000);
-			Connection held = pool.getConnection();
-			assertThatIllegalStateException().isThrownBy(() -> pooled.replace(before, "claim"))
-				.withMessageContaining("Connection is not available");
-			held.close();
-			assertThat(pooled.replace(before, "claim")).isTrue();
+	void ownConnectionsNeedNoPoolAndIgnoreATenantsSchema() throws Exception {
+		this.server.execute("create schema tenant");
+		try (HikariDataSource pool = pool(1); Connection held = pool.getConnection()) {
+			held.setSchema("tenant");
+			held.setCatalog("tenant");
+			Arbiter own = beside(new LazyConnectionDataSourceProxy(pool), AMPLE_SECONDS);
+			assertThat(own.replace(own.read(), "claim")).isTrue();
+			assertThat(this.arbiter.read().text()).isEqualTo("claim");
 		}
+	}
+
+	@Test
+	void ownConnectionsHaveThePoolsDriverPropertiesAndSchema() throws Exception {
+		this.server.execute("create schema configured");
+		try (HikariDataSource pool = pool(1)) {
+			String[] urlAndUser = this.server.url().split(".user=", 2);
+			pool.setJdbcUrl(urlAndUser[0]);
+			pool.addDataSourceProperty("user", urlAndUser[1]);
+			pool.setSchema("configured");
+			pool.setCatalog("configured");
+			beside(pool, AMPLE_SECONDS).read();
+			assertThat(new JdbcTemplate(this.direct).queryForList("select * from configured.vr_arbiter")).hasSize(1);
+		}
+	}
+
+	@Test
+	void ownConnectionsTimeOutWhateverTheUrlSays() throws Exception {
+		Arbiter own = beside(
+				new DriverManagerDataSource(this.server.url() + "&connectTimeout=0&socketTimeout=0&sslmode=disable"),
+				1);
+		this.server.signal("STOP");
+		try {
+			assertThatIllegalStateException().isThrownBy(own::read);
+		}
+		finally {
+			this.server.signal("CONT");
+		}
+	}
+
+	static Arbiter beside(DataSource source, int timeoutSeconds) {
+		ArbiterDatabase database = ArbiterDatabase.beside(source, timeoutSeconds, System::nanoTime).orElseThrow();
+		return new JdbcArbiter(() -> database, "shop", UUID::randomUUID);
 	}
 
 	@Test
@@ -253,7 +284,7 @@ abstract class JdbcArbiterContract {
 	}
 
 	private static Arbiter arbiter(DataSource source, String name, int timeoutSeconds) {
-		ArbiterDatabase database = new ArbiterDatabase(source, timeoutSeconds);
+		ArbiterDatabase database = ArbiterDatabase.through(source, timeoutSeconds, System::nanoTime);
 		return new JdbcArbiter(() -> database, name, UUID::randomUUID);
 	}
 

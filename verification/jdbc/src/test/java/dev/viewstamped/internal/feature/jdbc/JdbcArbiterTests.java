@@ -42,7 +42,7 @@ class JdbcArbiterTests {
 
 	@Test
 	void guideHasTheStatementThatCreatesTheTable() {
-		assertThat(Path.of("../../docs/operations/discovery.md")).content()
+		assertThat(Path.of("../../docs/operations/two-instances.md")).content()
 			.containsIgnoringWhitespaces(JdbcArbiter.CREATE + ";");
 	}
 
@@ -52,7 +52,8 @@ class JdbcArbiterTests {
 			"jdbc:oracle:thin:shop/secret@db:1521", "jdbc:sqlserver://db;password=secret" })
 	void otherDatabaseIsRefusedByItsUrl(String url) {
 		DataSource source = new LazyConnectionDataSourceProxy(new DriverManagerDataSource(url));
-		assertThatExceptionOfType(StartupException.class).isThrownBy(() -> new ArbiterDatabase(source, 1))
+		assertThatExceptionOfType(StartupException.class)
+			.isThrownBy(() -> ArbiterDatabase.beside(source, 1, System::nanoTime))
 			.withMessageContainingAll("vr.discovery.arbiter", url.substring(0, 10), "not PostgreSQL, MariaDB or MySQL")
 			.withMessageNotContaining("secret");
 	}
@@ -61,7 +62,8 @@ class JdbcArbiterTests {
 	@ValueSource(strings = { "jdbc:postgresql://db/shop", "jdbc:postgresql:shop", "jdbc:mariadb:sequential://a,b/shop",
 			"jdbc:mysql+srv://db/shop", "jdbc:aws-wrapper:postgresql://db/shop" })
 	void supportedUrlIsAccepted(String url) {
-		assertThatNoException().isThrownBy(() -> new ArbiterDatabase(new DriverManagerDataSource(url), 1));
+		assertThatNoException()
+			.isThrownBy(() -> ArbiterDatabase.beside(new DriverManagerDataSource(url), 1, System::nanoTime));
 	}
 
 	@Test
@@ -69,8 +71,9 @@ class JdbcArbiterTests {
 		EmbeddedDatabase embedded = new EmbeddedDatabaseBuilder().setType(EmbeddedDatabaseType.H2)
 			.generateUniqueName(true)
 			.build();
-		assertThatExceptionOfType(StartupException.class).isThrownBy(() -> new ArbiterDatabase(embedded, 1));
-		ArbiterDatabase hidden = new ArbiterDatabase(new AbstractRoutingDataSource() {
+		assertThatExceptionOfType(StartupException.class)
+			.isThrownBy(() -> ArbiterDatabase.beside(embedded, 1, System::nanoTime));
+		ArbiterDatabase hidden = ArbiterDatabase.through(new AbstractRoutingDataSource() {
 
 			@Override
 			protected DataSource determineTargetDataSource() {
@@ -82,7 +85,7 @@ class JdbcArbiterTests {
 				return "";
 			}
 
-		}, 1);
+		}, 1, System::nanoTime);
 		assertThatExceptionOfType(StartupException.class)
 			.isThrownBy(new JdbcArbiter(() -> hidden, "shop", UUID::randomUUID)::read)
 			.withMessageContaining("the database is 'H2'");
@@ -143,6 +146,28 @@ class JdbcArbiterTests {
 			.withBean("vrArbiterDataSource", DataSource.class, () -> new DriverManagerDataSource("jdbc:sqlite:own"),
 					(definition) -> ((AbstractBeanDefinition) definition).setDefaultCandidate(false))
 			.run((context) -> assertThat(context).getFailure().rootCause().hasMessageContaining("'jdbc:sqlite:own'"));
+	}
+
+	@Test
+	@Tag("thorough")
+	void dataSourceOfTheArbiterMustNotReplaceThePool() {
+		Applications.runner()
+			.withBean("vrArbiterDataSource", DataSource.class, () -> new DriverManagerDataSource("jdbc:postgresql:own"))
+			.run((context) -> assertThat(context).getFailure()
+				.hasMessageContainingAll("has replaced the application's DataSource", "defaultCandidate = false"));
+	}
+
+	@Test
+	@Tag("thorough")
+	void poolThatHidesItsSettingsFailsTheStart() {
+		Applications.runner().withBean(HikariDataSource.class, () -> {
+			HikariDataSource pool = new HikariDataSource();
+			pool.setDataSourceClassName("org.postgresql.ds.PGSimpleDataSource");
+			return pool;
+		})
+			.run((context) -> assertThat(context).getFailure()
+				.rootCause()
+				.hasMessageContainingAll("cannot derive", "defaultCandidate = false"));
 	}
 
 	@Configuration(proxyBeanMethods = false)

@@ -1,15 +1,20 @@
 package dev.viewstamped.internal.protocol.replica.checkpoint;
 
 import java.nio.charset.StandardCharsets;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.UUID;
+import java.util.stream.Collectors;
 
 import dev.viewstamped.Viewstamp;
 import dev.viewstamped.internal.protocol.model.Configuration;
 import dev.viewstamped.internal.protocol.model.Entry;
 import dev.viewstamped.internal.protocol.model.History;
+import dev.viewstamped.internal.protocol.model.Member;
 import dev.viewstamped.internal.protocol.model.Membership;
 import dev.viewstamped.internal.protocol.model.Operation;
+import dev.viewstamped.internal.protocol.model.Standby;
 import dev.viewstamped.internal.protocol.model.Succession;
 import dev.viewstamped.internal.protocol.replica.core.LogApplier;
 import dev.viewstamped.internal.protocol.replica.core.MembershipPayload;
@@ -84,6 +89,23 @@ public record SurvivingState(UUID groupId, Snapshot state, Membership membership
 			after = LogApplier.membershipAfter(after, entry);
 		}
 		return after;
+	}
+
+	/**
+	 * Return the standbys that could get a vote at some point of the log. The group may
+	 * have continued from any of those points.
+	 */
+	public Set<Member> promotableStandbys() {
+		Set<Standby> standbys = new LinkedHashSet<>(this.membership.standbys());
+		Membership after = this.membership;
+		for (Entry entry : this.entries) {
+			after = LogApplier.membershipAfter(after, entry);
+			standbys.addAll(after.standbys());
+		}
+		return standbys.stream()
+			.filter((it) -> !it.leaving())
+			.map((it) -> new Member(it.memberId(), it.address()))
+			.collect(Collectors.toCollection(LinkedHashSet::new));
 	}
 
 	/**

@@ -4,8 +4,8 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.UUID;
 
+import dev.viewstamped.internal.protocol.message.ArbiterCheck;
 import dev.viewstamped.internal.protocol.message.Ping;
 import dev.viewstamped.internal.protocol.message.Pong;
 import dev.viewstamped.internal.protocol.model.Build;
@@ -53,7 +53,7 @@ public final class FailureDetector {
 
 	private Obstacle ownObstacle = Obstacle.NONE;
 
-	private @Nullable UUID ownArbiterToken;
+	private @Nullable ArbiterCheck ownArbiterCheck;
 
 	private boolean mixedReleases;
 
@@ -243,16 +243,16 @@ public final class FailureDetector {
 	/**
 	 * Record which arbiter this replica has checked, for its next pings.
 	 */
-	public void announceArbiterToken(UUID token) {
-		this.ownArbiterToken = token;
+	public void announceArbiterCheck(ArbiterCheck check) {
+		this.ownArbiterCheck = check;
 	}
 
-	public void forgetArbiterToken(int memberId) {
-		peer(memberId).arbiterToken = null;
+	public void forgetArbiterCheck(int memberId) {
+		peer(memberId).arbiterCheck = null;
 	}
 
-	public @Nullable UUID arbiterToken(int memberId) {
-		return peer(memberId).arbiterToken;
+	public @Nullable ArbiterCheck arbiterCheck(int memberId) {
+		return peer(memberId).arbiterCheck;
 	}
 
 	public boolean isStalling(int memberId) {
@@ -302,7 +302,7 @@ public final class FailureDetector {
 		peer.pingNanos = this.state.nowNanos();
 		peer.lifecycle = ping.lifecycle();
 		peer.location = ping.location();
-		peer.arbiterToken = ping.arbiterToken();
+		peer.arbiterCheck = ping.arbiterCheck();
 		peer.obstacle = ping.obstacle();
 		peer.stalling = ping.stalling();
 		peer.normalView = ping.normal() ? ping.header().view() : -1;
@@ -374,7 +374,7 @@ public final class FailureDetector {
 		return new Ping(this.state.header(), this.state.isNormal(), this.ownLifecycle, location(this.state.self()),
 				this.ownObstacle, this.state.stalls().isStalling(this.state.nowNanos()),
 				this.state.options().upgrades().build(), quotaBytes, this.state.nowNanos(),
-				this.state.witnesses().own(), this.ownArbiterToken);
+				this.state.witnesses().own(), this.ownArbiterCheck);
 	}
 
 	private boolean isHealthy() {

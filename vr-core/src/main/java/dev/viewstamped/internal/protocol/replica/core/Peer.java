@@ -1,7 +1,6 @@
 package dev.viewstamped.internal.protocol.replica.core;
 
-import java.util.UUID;
-
+import dev.viewstamped.internal.protocol.message.ArbiterCheck;
 import dev.viewstamped.internal.protocol.model.Build;
 import dev.viewstamped.internal.protocol.model.Holdings;
 import dev.viewstamped.internal.protocol.model.Lifecycle;
@@ -80,7 +79,7 @@ public final class Peer {
 	long normalView = -1;
 
 	/** The token of the arbiter in the peer's last ping. */
-	@Nullable UUID arbiterToken;
+	@Nullable ArbiterCheck arbiterCheck;
 
 	/** Why the peer did not acknowledge entries at its last ping. */
 	Obstacle obstacle = Obstacle.NONE;

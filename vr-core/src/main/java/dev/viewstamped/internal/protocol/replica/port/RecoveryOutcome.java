@@ -1,6 +1,7 @@
 package dev.viewstamped.internal.protocol.replica.port;
 
 import java.util.List;
+import java.util.Set;
 import java.util.UUID;
 
 import dev.viewstamped.internal.protocol.model.Member;
@@ -47,8 +48,14 @@ public sealed interface RecoveryOutcome {
 	 * @param reason the reason
 	 * @param replicas the replicas that the reason concerns, with their addresses
 	 * @param detail the failure, or the addresses of unknown instances
+	 * @param confirmed the IDs that the request has confirmed to be gone
 	 */
-	record Refused(Reason reason, List<Member> replicas, @Nullable String detail) implements RecoveryOutcome {
+	record Refused(Reason reason, List<Member> replicas, @Nullable String detail,
+			Set<Integer> confirmed) implements RecoveryOutcome {
+
+		public Refused(Reason reason, List<Member> replicas, @Nullable String detail) {
+			this(reason, replicas, detail, Set.of());
+		}
 
 		public Refused(Reason reason, List<Member> replicas) {
 			this(reason, replicas, null);

@@ -5,7 +5,9 @@ import java.util.Objects;
 import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
+import dev.viewstamped.internal.protocol.message.ArbiterCheck;
 import dev.viewstamped.internal.protocol.model.Member;
 import dev.viewstamped.internal.protocol.replica.core.FailureDetector;
 import dev.viewstamped.internal.protocol.replica.core.ReplicaState;
@@ -18,10 +20,13 @@ import org.jspecify.annotations.Nullable;
 /**
  * A replica's use of the {@link Arbiter}, in the background and one call at a time.
  * <p>
- * A periodic check rewrites the group's line, and announces its token to the other
+ * A periodic check rewrites the group's line, and announces what it wrote to the other
  * replicas. A claim asks for the sole right to continue the group from one epoch. Once
  * sent, it is repeated until its outcome is known, even if the quorum returns, because a
  * claim that was written blocks everyone else in that epoch.
+ * <p>
+ * Every outcome rests on a confirmed write. A read may show a write that the database has
+ * not yet replicated, and that its failover will forget.
  */
 final class Arbitration {
 
@@ -43,7 +48,7 @@ final class Arbitration {
 	/** The token at the first check of this incarnation. */
 	private @Nullable UUID firstToken;
 
-	private @Nullable UUID token;
+	private @Nullable ArbiterCheck latest;
 
 	private @Nullable String failure;
 
@@ -73,7 +78,12 @@ final class Arbitration {
 	 * Return whether another replica and this one have both read the same line.
 	 */
 	boolean isSharedWith(int memberId) {
-		return this.token != null && this.token.equals(this.failureDetector.arbiterToken(memberId));
+		ArbiterCheck check = this.failureDetector.arbiterCheck(memberId);
+		return check != null && hasChecked(check.token());
+	}
+
+	private boolean hasChecked(UUID token) {
+		return this.latest != null && this.latest.token().equals(token);
 	}
 
 	/**
@@ -81,14 +91,14 @@ final class Arbitration {
 	 * this one's first check may still find.
 	 */
 	boolean mayBeSharedWith(int memberId) {
-		return isSharedWith(memberId) || (!hasAnnouncedToken() && this.failureDetector.arbiterToken(memberId) != null);
+		return isSharedWith(memberId) || (!hasAnnouncedToken() && this.failureDetector.arbiterCheck(memberId) != null);
 	}
 
 	/**
 	 * Return whether another replica may rely on this one to use the arbiter.
 	 */
 	boolean hasAnnouncedToken() {
-		return this.token != null;
+		return this.latest != null;
 	}
 
 	/**
@@ -99,16 +109,16 @@ final class Arbitration {
 			this.claimedEpoch = epoch;
 			this.sent = false;
 			// Without a check, there is no telling whether the others use this arbiter
-			this.verdict = (this.token != null) ? null : Verdict.UNKNOWN_LINE;
+			this.verdict = hasAnnouncedToken() ? null : Verdict.UNKNOWN_LINE;
 			this.dueNanos = this.busy ? this.dueNanos : this.state.nowNanos();
 		}
 	}
 
 	/**
-	 * Give up a claim whose outcome is open, unless it may have been written.
+	 * Give up a claim that is neither won nor lost, unless it may have been written.
 	 */
 	void withdraw() {
-		if (this.verdict == null && !this.sent) {
+		if ((this.verdict == null && !this.sent) || this.verdict == Verdict.UNKNOWN_LINE) {
 			this.claimedEpoch = -1;
 		}
 	}
@@ -129,30 +139,47 @@ final class Arbitration {
 			this.busy = true;
 			this.dueNanos = this.state.nowNanos();
 			UUID groupId = this.state.groupId();
+			List<ArbiterCheck> earlier = confirmedChecks();
 			call(() -> {
 				Arbiter.Row row = this.arbiter.read();
-				return new Reading(groupId, row, Claims.parse(row.text()));
+				return new Reading(groupId, row, Claims.parse(row.text()), earlier);
 			}, this::onRead);
 		}
 	}
 
+	private List<ArbiterCheck> confirmedChecks() {
+		return Stream
+			.concat(Stream.ofNullable(this.latest),
+					otherVoters().stream()
+						.flatMap((voter) -> Stream.ofNullable(this.failureDetector.arbiterCheck(voter.memberId()))))
+			.toList();
+	}
+
 	private void onRead(Reading reading) {
-		Line line = reading.claims().find(reading.groupId());
+		Line line = Objects.requireNonNullElseGet(reading.claims().find(reading.groupId()),
+				() -> Line.unclaimed(reading.groupId(), this.state.randomId()));
 		long epoch = this.claimedEpoch;
-		if (!isClaiming()) {
-			Line checked = (line != null) ? line : Line.unclaimed(reading.groupId(), this.state.randomId());
-			write(reading, checked, () -> onChecked(checked.token()));
+		if (reading.earlierChecks().stream().anyMatch(line::lacks)) {
+			// A new token tells this copy of the arbiter from the other for good
+			check(reading, line, this.state.randomId());
 		}
-		else if (line == null || !line.token().equals(this.token) || !isTrusted(line.token())) {
+		else if (!isClaiming()) {
+			check(reading, line, line.token());
+		}
+		else if (!hasChecked(line.token()) || !isTrusted(line.token())) {
 			conclude(epoch, Verdict.UNKNOWN_LINE);
 		}
-		else if (line.epoch() >= epoch) {
-			conclude(epoch, line.equals(line.claimedBy(this.claimant, epoch)) ? Verdict.WON : Verdict.LOST);
-		}
 		else {
+			Line own = line.claimedBy(this.claimant, epoch);
+			Line first = (line.epoch() >= epoch) ? line : own;
 			this.sent = true;
-			write(reading, line.claimedBy(this.claimant, epoch), () -> conclude(epoch, Verdict.WON));
+			write(reading, first, () -> conclude(epoch, first.equals(own) ? Verdict.WON : Verdict.LOST));
 		}
+	}
+
+	private void check(Reading reading, Line line, UUID token) {
+		Line checked = line.checked(token, this.state.randomId().getLeastSignificantBits());
+		write(reading, checked, () -> onChecked(new ArbiterCheck(token, checked.stamp())));
 	}
 
 	/**
@@ -177,15 +204,15 @@ final class Arbitration {
 		});
 	}
 
-	private void onChecked(UUID found) {
-		if (!found.equals(this.token) && !isClaiming()) {
+	private void onChecked(ArbiterCheck check) {
+		if (!hasChecked(check.token()) && !isClaiming()) {
 			// The outcome of an earlier claim says nothing about a new line
 			this.claimedEpoch = -1;
 		}
-		this.token = found;
-		this.firstToken = Objects.requireNonNullElse(this.firstToken, found);
+		this.latest = check;
+		this.firstToken = Objects.requireNonNullElse(this.firstToken, check.token());
 		this.failure = null;
-		this.failureDetector.announceArbiterToken(found);
+		this.failureDetector.announceArbiterCheck(check);
 		end(isClaiming() ? 0 : CHECK_INTERVAL_TIMEOUTS * this.state.timing().viewChangeTimeoutNanos());
 	}
 
@@ -223,7 +250,7 @@ final class Arbitration {
 	ArbiterReport report() {
 		boolean overdue = this.busy && this.state.nowNanos() - this.dueNanos > OVERDUE_TIMEOUTS
 				* this.state.timing().viewChangeTimeoutNanos();
-		return new ArbiterReport(this.token != null, overdue ? "It does not answer" : this.failure,
+		return new ArbiterReport(hasAnnouncedToken(), overdue ? "It does not answer" : this.failure,
 				otherVoters().stream().filter((voter) -> !isSharedWith(voter.memberId())).toList(),
 				verdict(this.state.epoch()) == Verdict.LOST);
 	}
@@ -244,7 +271,7 @@ final class Arbitration {
 
 	}
 
-	private record Reading(UUID groupId, Arbiter.Row row, Claims claims) {
+	private record Reading(UUID groupId, Arbiter.Row row, Claims claims, List<ArbiterCheck> earlierChecks) {
 	}
 
 }

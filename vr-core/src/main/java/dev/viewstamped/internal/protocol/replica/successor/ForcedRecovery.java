@@ -177,7 +177,9 @@ public final class ForcedRecovery {
 			requester.accept(new Refused(Reason.IN_PROGRESS));
 		}
 		else {
-			start(Cause.OPERATOR, requester)
+			start(Cause.OPERATOR,
+					(outcome) -> requester.accept((outcome instanceof Refused it)
+							? new Refused(it.reason(), it.replicas(), it.detail(), gone) : outcome))
 				.elect(gone.stream().collect(Collectors.toMap((id) -> id, (id) -> Excuse.CONFIRMED_BY_OPERATOR)));
 		}
 	}

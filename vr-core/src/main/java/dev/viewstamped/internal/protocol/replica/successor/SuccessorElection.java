@@ -76,19 +76,20 @@ final class SuccessorElection {
 	 * @param groupId the ID of the old group
 	 * @param configurations the configurations in which that group may be
 	 * @param last the membership with which the survivor's log ends
-	 * @param promotable the standbys that the group may have made members by itself
+	 * @param promotable the standbys that the group may have made members by itself,
+	 * whose loss an operator must confirm
 	 * @param gone the replicas that are known to be gone, by ID
 	 * @param instances the result of an inventory that preceded the round, if any
 	 */
 	SuccessorElection(SuccessorVote own, boolean automatic, UUID groupId, List<Configuration> configurations,
-			Membership last, List<Integer> promotable, Map<Integer, Excuse> gone,
+			Membership last, Set<Member> promotable, Map<Integer, Excuse> gone,
 			@Nullable Set<InstanceInventory.Instance> instances) {
 		this.proposal = new ProposeSuccessor(own.header(), own.successor(), own.position(), automatic);
 		this.groupId = groupId;
 		this.configurations = configurations;
 		this.gone = gone;
 		this.instances = instances;
-		this.promotable = promotable;
+		this.promotable = promotable.stream().map(Member::memberId).toList();
 		this.occupied = (instances != null) ? instances.stream()
 			.filter((instance) -> instance.waitingProcess() == null)
 			.map(InstanceInventory.Instance::address)
@@ -96,6 +97,7 @@ final class SuccessorElection {
 			.toList() : null;
 		this.ancestry = last.ancestry();
 		this.ancestry.absent().forEach((member) -> this.voters.put(member.memberId(), member));
+		promotable.forEach((standby) -> this.voters.put(standby.memberId(), standby));
 		last.standbys()
 			.forEach((standby) -> this.voters.put(standby.memberId(),
 					new Member(standby.memberId(), standby.address())));

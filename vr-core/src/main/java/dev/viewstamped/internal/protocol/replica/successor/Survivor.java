@@ -126,7 +126,7 @@ final class Survivor {
 			Map<Integer, Excuse> gone, @Nullable Set<InstanceInventory.Instance> instances) {
 		SuccessorElection election = new SuccessorElection(this.voter.ownVote(successorId), automatic,
 				surviving.groupId(), configurations(surviving, salvaged), surviving.lastMembership(),
-				this.state.participants().promotableStandbys(), gone, instances);
+				(this.state.hasAutopilot() && !automatic) ? surviving.promotableStandbys() : Set.of(), gone, instances);
 		this.voters = List.copyOf(election.voters());
 		return election;
 	}

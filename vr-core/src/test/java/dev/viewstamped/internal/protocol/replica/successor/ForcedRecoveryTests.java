@@ -110,7 +110,7 @@ class ForcedRecoveryTests {
 		UUID id = new UUID(1, 1);
 		SuccessorElection election = new SuccessorElection(
 				new SuccessorVote(new Header(id, 0, 0, 0, 0), id, VoterState.ACTIVE, LATER, 0), automatic, id,
-				List.of(members), Membership.first(members), List.of(3),
+				List.of(members), Membership.first(members), Set.of(new Member(3, "standby")),
 				(known != null) ? Map.of(voter, known) : Map.of(),
 				(listed != null) ? Set.of(new InstanceInventory.Instance(listed, null)) : null);
 		assertThat(election.excuse(new Member(voter, "voter"))).isEqualTo(Optional.ofNullable(excuse));
