@@ -21,7 +21,6 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 
-import org.springframework.context.annotation.Profile;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.springframework.web.bind.annotation.GetMapping;
@@ -158,7 +157,8 @@ class ArbiterDatabaseVerification extends ShopProcesses {
 
 	@Override
 	void start(int host, String dnsName, String databaseName, String... arguments) throws Exception {
-		super.start(host, dnsName, databaseName, "--vr.discovery.arbiter=jdbc", "--spring.profiles.active=busy-pool");
+		super.start(host, dnsName, databaseName, "--vr.discovery.arbiter=jdbc",
+				"--spring.main.sources=" + BusyPool.class.getName());
 	}
 
 	@Override
@@ -170,7 +170,6 @@ class ArbiterDatabaseVerification extends ShopProcesses {
 	 * Lets a tenant's requests hold all connections while they wait for a lock.
 	 */
 	@RestController
-	@Profile("busy-pool")
 	record BusyPool(JdbcTemplate jdbc, ReplicatedLocks locks) {
 
 		@GetMapping("/fill-pool")

@@ -43,6 +43,8 @@ public final class VrMessagingAutoConfiguration {
 
 	private static final String JMS_API = "jakarta.jms.Message";
 
+	private static final String STREAM = "org.springframework.cloud.stream.binder.DefaultBinderFactory";
+
 	private static final String RABBIT = "org.springframework.amqp.rabbit.listener.MessageListenerContainer";
 
 	@Bean
@@ -80,7 +82,7 @@ public final class VrMessagingAutoConfiguration {
 	}
 
 	@Configuration(proxyBeanMethods = false)
-	@ConditionalOnClass(name = "org.springframework.cloud.stream.binder.DefaultBinderFactory")
+	@ConditionalOnClass(name = STREAM)
 	static class StreamConfiguration {
 
 		@Bean
@@ -108,6 +110,11 @@ public final class VrMessagingAutoConfiguration {
 
 		@ConditionalOnClass(name = RABBIT)
 		static class Rabbit {
+
+		}
+
+		@ConditionalOnClass(name = STREAM)
+		static class CloudStream {
 
 		}
 

@@ -30,8 +30,8 @@ class VrMessagingAutoConfigurationTests {
 	@Test
 	void applicationWithoutBrokersGetsNoBean() {
 		this.runner
-			.withClassLoader(
-					new FilteredClassLoader("org.springframework.kafka", "jakarta.jms", "org.springframework.amqp"))
+			.withClassLoader(new FilteredClassLoader("org.springframework.kafka", "jakarta.jms",
+					"org.springframework.cloud", "org.springframework.amqp"))
 			.run((context) -> assertThat(context.getBeanDefinitionNames())
 				.noneMatch((name) -> name.startsWith("vr") || name.contains("Vr")));
 	}

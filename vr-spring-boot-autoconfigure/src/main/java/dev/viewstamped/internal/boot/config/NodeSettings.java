@@ -501,8 +501,14 @@ class NodeSettings {
 	private @Nullable BiFunction<String, Integer, SSLEngine> tlsEngines() {
 		String bundle = sslBundle();
 		SslBundles bundles = this.sslBundles;
-		return (bundle != null && bundles != null)
-				? (host, port) -> PortTls.createClientEngine(bundles.getBundle(bundle), host, port) : null;
+		if (bundle == null || bundles == null) {
+			return null;
+		}
+		if (bundles.getBundle(bundle).getOptions().isSpecified()) {
+			// Fail the start instead of each connection
+			PortTls.createClientEngine(bundles.getBundle(bundle), "localhost", 0);
+		}
+		return (host, port) -> PortTls.createClientEngine(bundles.getBundle(bundle), host, port);
 	}
 
 }

@@ -3,6 +3,7 @@ package dev.viewstamped.internal.feature.cache;
 import java.time.Duration;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 
 import dev.viewstamped.Command;
 import dev.viewstamped.UsesGlobalState;
@@ -101,10 +102,10 @@ final class CacheCommands {
 		}
 
 		/** Execute all batches, and return whether there was a shared entry. */
-		boolean execute(VrOperations operations) {
-			Removed first = operations.execute(this);
+		boolean execute(Function<Remove, Removed> batch) {
+			Removed first = batch.apply(this);
 			for (UUID next = first.next(); next != null;) {
-				next = operations.execute(from(next)).next();
+				next = batch.apply(from(next)).next();
 			}
 			return first.any();
 		}

@@ -191,7 +191,7 @@ public final class SharedCache extends AbstractValueAdaptingCache {
 			return false;
 		}
 		awaitPending(key);
-		return CallRetry.call(() -> remove.execute(this.operations));
+		return remove.execute((batch) -> CallRetry.call(() -> this.operations.execute(batch)));
 	}
 
 	private void writeLater(@Nullable UUID key, int bytes, Supplier<CompletableFuture<?>> write,

@@ -1,9 +1,10 @@
 package dev.viewstamped.internal.feature.messaging;
 
+import java.lang.reflect.Method;
 import java.util.List;
 import java.util.Objects;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -38,7 +39,8 @@ public final class ListenerContainers implements ListenerContainerConfigurer, Sm
 
 	private final AtomicInteger waitingThreads = new AtomicInteger();
 
-	private final AtomicBoolean prepared = new AtomicBoolean();
+	@SuppressWarnings("ThreadLocalUsage") // One instance per application
+	private final ThreadLocal<Boolean> prepared = ThreadLocal.withInitial(() -> false);
 
 	private volatile boolean running;
 
@@ -67,10 +69,13 @@ public final class ListenerContainers implements ListenerContainerConfigurer, Sm
 	}
 
 	/**
-	 * Return whether a container without a listener was configured since the last call.
+	 * Return whether this thread has configured a container without a listener since its
+	 * last call.
 	 */
 	boolean takePrepared() {
-		return this.prepared.getAndSet(false);
+		boolean result = this.prepared.get();
+		this.prepared.remove();
+		return result;
 	}
 
 	private WaitingListener newAdvice(ListenerContainer container) {
@@ -97,14 +102,19 @@ public final class ListenerContainers implements ListenerContainerConfigurer, Sm
 	public static void warnOfAsyncMethods(ListableBeanFactory beans) {
 		Stream.of(beans.getBeanNamesForType(Advised.class, false, false))
 			.map((name) -> AopUtils.getTargetClass(beans.getBean(name)))
-			.forEach((type) -> ReflectionUtils.doWithMethods(type,
-					(method) -> warnOfAsynchronous(ClassUtils.getQualifiedMethodName(method)),
-					(method) -> (AnnotatedElementUtils.hasAnnotation(method, Async.class)
-							|| AnnotatedElementUtils.hasAnnotation(type, Async.class))
-							&& MergedAnnotations.from(method, MergedAnnotations.SearchStrategy.TYPE_HIERARCHY)
-								.stream()
-								.anyMatch(
-										(it) -> LISTENER_ANNOTATION.matcher(it.getType().getSimpleName()).matches())));
+			.forEach(
+					(type) -> ReflectionUtils.doWithMethods(type,
+							(method) -> warnOfAsynchronous(ClassUtils.getQualifiedMethodName(method)),
+							(method) -> (AnnotatedElementUtils.hasAnnotation(method, Async.class)
+									|| AnnotatedElementUtils.hasAnnotation(type, Async.class))
+									&& isListener(type, method)));
+	}
+
+	private static boolean isListener(Class<?> type, Method method) {
+		return (Consumer.class.isAssignableFrom(type) && method.getName().equals("accept") && !method.isBridge())
+				|| MergedAnnotations.from(method, MergedAnnotations.SearchStrategy.TYPE_HIERARCHY)
+					.stream()
+					.anyMatch((it) -> LISTENER_ANNOTATION.matcher(it.getType().getSimpleName()).matches());
 	}
 
 	private static void warnOfAsynchronous(String listener) {
