@@ -59,7 +59,7 @@ class OverloadTests {
 	@Test
 	@Tag("mutation")
 	void overloadWithoutDeadlinesIsCaught() {
-		NaiveRule.replace("remainingMillis(now), Operation.COMMAND", "0, Operation.COMMAND")
+		NaiveRule.replace("timeoutMillis, Operation.COMMAND", "0, Operation.COMMAND")
 			.isCaughtBy(getClass(), "overloadAtTheLowestRate", "unknown outcomes");
 	}
 
