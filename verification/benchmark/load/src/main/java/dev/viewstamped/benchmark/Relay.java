@@ -16,7 +16,7 @@ import java.util.concurrent.locks.LockSupport;
  * network would. It needs no privileges or kernel module, and runs until the process
  * ends.
  */
-final class Relay {
+public final class Relay {
 
 	private static final InetAddress LOOPBACK = InetAddress.getLoopbackAddress();
 
@@ -34,7 +34,7 @@ final class Relay {
 	/**
 	 * Start to listen on a port, and add a delay to each direction of its connections.
 	 */
-	static void start(int port, int targetPort, long delayNanos) throws IOException {
+	public static void start(int port, int targetPort, long delayNanos) throws IOException {
 		ServerSocket server = new ServerSocket(port, 0, LOOPBACK);
 		Relay relay = new Relay(targetPort, delayNanos);
 		inBackground(() -> {

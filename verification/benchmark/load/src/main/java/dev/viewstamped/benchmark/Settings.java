@@ -3,6 +3,7 @@ package dev.viewstamped.benchmark;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
@@ -77,6 +78,16 @@ public final class Settings {
 	 */
 	public static List<String> addresses() {
 		return IntStream.range(0, REPLICAS).mapToObj(Settings::address).toList();
+	}
+
+	/**
+	 * Return the addresses at which the replicas reach each other, separated by commas.
+	 */
+	public static String members() {
+		return IntStream.range(0, REPLICAS)
+			.map(Settings::remote)
+			.mapToObj(Settings::address)
+			.collect(Collectors.joining(","));
 	}
 
 	/**

@@ -38,7 +38,8 @@ public final class GroupMember {
 		System.setProperty("spring.threads.virtual.enabled", "true");
 		System.setProperty("spring.main.banner-mode", "off");
 		System.setProperty("vr.group", GROUP);
-		System.setProperty("vr.members", String.join(",", Settings.addresses()));
+		Settings.delay(id);
+		System.setProperty("vr.members", Settings.members());
 		System.setProperty("vr.member-id", Integer.toString(id));
 		// The arguments of a durable row override the mode
 		System.setProperty("vr.storage.mode", "memory");

@@ -98,8 +98,8 @@ public final class Benchmark {
 		if (plan.hasIdleCost()) {
 			attempt(IdleCost.NAME, this::measureIdleCost);
 		}
-		if (plan.hasOverload()) {
-			attempt(Overload.NAME, () -> Overload.measure(this.options, this.results));
+		for (String name : plan.experiments().keySet()) {
+			attempt(name, () -> plan.experiments().get(name).measure(this.options, this.results));
 		}
 		for (CpuCost cost : plan.costs()) {
 			attempt(cost.lineup(), () -> cost.measure(this.options, this.results));
@@ -116,7 +116,10 @@ public final class Benchmark {
 			step.run();
 			return true;
 		}
-		catch (IOException | RuntimeException ex) {
+		catch (InterruptedException ex) {
+			throw ex;
+		}
+		catch (Exception ex) {
 			this.failures.add("**`%s` failed**: %s".formatted(name, ex));
 			ex.printStackTrace(System.out);
 			return false;
@@ -233,7 +236,7 @@ public final class Benchmark {
 	@FunctionalInterface
 	private interface Step {
 
-		void run() throws IOException, InterruptedException;
+		void run() throws Exception;
 
 	}
 

@@ -145,6 +145,14 @@ final class Child implements AutoCloseable {
 		}
 	}
 
+	/**
+	 * Stop the process gracefully, and wait until it has exited.
+	 */
+	void stop() {
+		terminate();
+		this.process.onExit().join();
+	}
+
 	void terminate() {
 		this.process.toHandle().destroy();
 	}

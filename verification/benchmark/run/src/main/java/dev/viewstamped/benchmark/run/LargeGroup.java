@@ -9,6 +9,8 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorCompletionService;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.FutureTask;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
 import dev.viewstamped.benchmark.CpuTime;
@@ -26,6 +28,8 @@ final class LargeGroup {
 	private static final int WRITES_IN_TURN = 100;
 
 	private static final int WRITES_PAUSE_MILLIS = 150;
+
+	private static final int WRITE_INTERVAL_MILLIS = 20;
 
 	private static final int TIMEOUT_SECONDS = 300;
 
@@ -146,18 +150,34 @@ final class LargeGroup {
 	 * @return the time that it took to become ready
 	 */
 	Taken restartBackup() throws Exception {
+		return restartBackup(Child::close);
+	}
+
+	/**
+	 * Stop a backup, and restart it while one client keeps writing.
+	 * @param stop ends a process, and waits for that
+	 */
+	Taken restartBackup(Consumer<Child> stop) throws Exception {
 		awaitReady();
 		long present = writer().get("/entries");
 		int id = find("backup");
 		Endpoint endpoint = this.endpoints.get(id);
-		this.cluster.replica(id).close();
+		stop.accept(this.cluster.replica(id));
 		long start = System.nanoTime();
 		long pid = this.cluster.restart(id).pid();
-		await(() -> {
-			write(1);
-			return endpoint.isReady();
+		FutureTask<Double> ready = new FutureTask<>(() -> {
+			await(endpoint::isReady);
+			return secondsSince(start);
 		});
-		Taken taken = new Taken(secondsSince(start), CpuTime.seconds(List.of(pid)));
+		new Thread(ready, "readiness").start();
+		double slowestWriteSeconds = 0;
+		while (!ready.isDone()) {
+			long sent = System.nanoTime();
+			write(1);
+			slowestWriteSeconds = Math.max(slowestWriteSeconds, secondsSince(sent));
+			Thread.sleep(WRITE_INTERVAL_MILLIS);
+		}
+		Taken taken = new Taken(ready.get(), CpuTime.seconds(List.of(pid)), slowestWriteSeconds);
 		await(() -> endpoint.get("/writes") == this.writes);
 		check("entries", present, endpoint.get("/entries"));
 		return taken;
@@ -223,8 +243,9 @@ final class LargeGroup {
 	 *
 	 * @param seconds the elapsed time
 	 * @param cpuSeconds the CPU time that the process used
+	 * @param slowestWriteSeconds the highest latency of a command meanwhile
 	 */
-	record Taken(double seconds, double cpuSeconds) {
+	record Taken(double seconds, double cpuSeconds, double slowestWriteSeconds) {
 
 	}
 

@@ -44,6 +44,12 @@ enum Metric {
 	/** The CPU that all processes of a system use without load. */
 	SYSTEM_MILLICORES("idle millicores"),
 
+	/** The CPU that all processes of a system use under a light load. */
+	LOADED_MILLICORES("millicores"),
+
+	/** The time that a new replica needs for the state. */
+	SYNCHRONIZATION("s for the state"),
+
 	/** The context switches of all processes of a system without load. */
 	SYSTEM_WAKE_UPS("idle wake-ups/s"),
 

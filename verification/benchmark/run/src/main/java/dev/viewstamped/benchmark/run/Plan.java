@@ -38,7 +38,7 @@ final class Plan {
 
 	private final Set<CpuCost> costs = EnumSet.noneOf(CpuCost.class);
 
-	private boolean overload;
+	private final Map<String, Experiment> experiments = new LinkedHashMap<>();
 
 	Plan(Options options) {
 		Map<String, Lineup> standard = standardLineups(options.clients());
@@ -61,8 +61,8 @@ final class Plan {
 			else if (CpuCost.named(name) != null) {
 				this.costs.add(CpuCost.named(name));
 			}
-			else if (name.equals(Overload.NAME)) {
-				this.overload = true;
+			else if (Experiment.ALL.containsKey(name)) {
+				this.experiments.put(name, Experiment.ALL.get(name));
 			}
 			else {
 				throw new IllegalArgumentException(
@@ -76,7 +76,8 @@ final class Plan {
 	private List<String> all() {
 		return Stream
 			.concat(this.rows.names().stream(),
-					Stream.of(IdleCost.NAME, CpuCost.ORDER.lineup(), CpuCost.CACHE_HIT.lineup(), Overload.NAME))
+					Stream.of(IdleCost.NAME, CpuCost.ORDER.lineup(), CpuCost.CACHE_HIT.lineup(), Overload.NAME,
+							Rollout.NAME, LightTraffic.NAME))
 			.toList();
 	}
 
@@ -149,8 +150,8 @@ final class Plan {
 		return this.idleCost;
 	}
 
-	boolean hasOverload() {
-		return this.overload;
+	Map<String, Experiment> experiments() {
+		return this.experiments;
 	}
 
 	Set<CpuCost> costs() {

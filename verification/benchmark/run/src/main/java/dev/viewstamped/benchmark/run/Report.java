@@ -24,6 +24,9 @@ final class Report {
 			overRedis("shared-cache", ANY, 1), overRedis("read" + ShopRows.ONE_MILLI, 1, 2.5),
 			overHazelcast("read", 32, 2.5), overHazelcast("change", 32, 2.2), overHazelcast("login", 32, 2),
 			overHazelcast("reused-lock", ANY, 1.1), overHazelcast("shared-lock", ANY, 1.1),
+			new Target(ShopRows.OURS, List.of(ShopRows.REFERENCE), ANY, Limit.atMost(0.6)),
+			new Target("browse-1/ours", List.of(onReference("browse-1")), ANY, Limit.atMost(1.4)),
+			new Target("browse-10/ours", List.of(onReference("browse-10")), ANY, Limit.atMost(1.25)),
 			new Target("replicated", FLOOR, ANY, Limit.atMost(1.3)),
 			new Target("record", FLOOR, ANY, Limit.atMost(1.7)), new Target("class", FLOOR, ANY, Limit.atMost(1.7)),
 			new Target("client", JGROUPS, 1, Limit.atLeast(1.3)), new Target("client", JGROUPS, 64, Limit.atLeast(1.2)),
@@ -125,16 +128,19 @@ final class Report {
 		return new Table(List.of("row", "settings"),
 				this.results.series()
 					.stream()
-					.filter((series) -> CpuCost.named(series.lineup()) == null && !series.lineup().equals(Overload.NAME)
-							&& !series.lineup().equals(ShopFaults.NAME))
+					.filter((series) -> CpuCost.named(series.lineup()) == null
+							&& !Experiment.ALL.containsKey(series.lineup()) && !series.lineup().equals(ShopFaults.NAME))
 					.map((series) -> List.of(ShopRows.systemOf(series.row()), rows.get(series.row()).settings()))
 					.distinct()
 					.toList());
 	}
 
 	private Figure ratio(Series series, List<String> others) {
-		return this.results.ratio(series, others,
-				(CpuCost.named(series.lineup()) != null) ? Metric.COST : Metric.THROUGHPUT);
+		return this.results.ratio(series, others, switch (series.lineup()) {
+			case Rollout.NAME -> Metric.SYNCHRONIZATION;
+			case LightTraffic.NAME -> Metric.LOADED_MILLICORES;
+			default -> (CpuCost.named(series.lineup()) != null) ? Metric.COST : Metric.THROUGHPUT;
+		});
 	}
 
 	private static String clients(Series series) {

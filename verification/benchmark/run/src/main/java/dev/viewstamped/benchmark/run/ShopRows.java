@@ -51,13 +51,13 @@ final class ShopRows {
 	/** Return the rows, with those of each job next to each other. */
 	static List<Row> all() {
 		Row ours = ours("mixed");
-		Row redis = redis("mixed", REFERENCE, "");
+		Row redis = redis("mixed");
 		Row hazelcast = hazelcast("mixed");
 		Row local = local("mixed");
 		List<Row> rows = new ArrayList<>();
 		for (String job : JOBS.keySet()) {
 			rows.add(ours(job).burnIn(ours, BURN_IN_FACTOR));
-			rows.add(redis(job, REFERENCE, "").burnIn(redis, BURN_IN_FACTOR));
+			rows.add(redis(job).burnIn(redis, BURN_IN_FACTOR));
 			if (job.equals("reused-lock") || job.equals("shared-lock")) {
 				rows.add(redis(job, PUB_SUB, "-pub-sub").burnIn(redis, BURN_IN_FACTOR));
 			}
@@ -96,6 +96,10 @@ final class ShopRows {
 		return new Row(job + "/" + OURS, "shop-ours", "shop.ours.ReplicatedShop", "shop.Jobs:" + job,
 				"this library with its defaults, which keep all data on three replicas")
 			.flags(HEAP);
+	}
+
+	static Row redis(String job) {
+		return redis(job, REFERENCE, "");
 	}
 
 	private static Row redis(String job, String system, String variant) {

@@ -45,6 +45,8 @@ final class Trials {
 		this.trials.put("many-keys", inTurns(row("many-keys", KV, 2).keys(this.keys), (options) -> MANY_KEYS_CLIENTS));
 		this.trials.put("heap", Trial.ofEach(this::heap));
 		this.trials.put("restart", Trial.ofEach(this::restart));
+		this.trials.put(Rollout.NAME, Trial.ofEach(Trials::rollout));
+		this.trials.put("disk", Trial.ofEach(Trials::disk));
 		if (ThreadCounter.isAvailable()) {
 			this.trials.put(IdleCost.NAME, Trials::idle);
 		}
@@ -123,6 +125,32 @@ final class Trials {
 			figures.add("CPU s", taken.cpuSeconds(), Limit.atMost(1));
 			figures.add("without entries, s", empty.seconds(), Limit.NONE);
 			figures.add("without entries, CPU s", empty.cpuSeconds(), Limit.NONE);
+		}
+	}
+
+	private static void rollout(Options options, Figures figures) throws Exception {
+		Rollout rollout = Rollout.measure(options);
+		figures.add("added after writing, s", rollout.addedSeconds(rollout.first()), Limit.atMost(1));
+		figures.add("added, s", rollout.addedSeconds(rollout.second()), Limit.atMost(1));
+		figures.add("slowest write, ms",
+				1000 * Math.max(rollout.first().slowestWriteSeconds(), rollout.second().slowestWriteSeconds()),
+				Limit.atMost(1.25));
+	}
+
+	/**
+	 * Measure what the state adds to the start of a durable replica that was stopped
+	 * gracefully.
+	 */
+	private static void disk(Options options, Figures figures) throws Exception {
+		try (Cluster cluster = new Cluster(row("disk", "", 2).arguments("--vr.storage.mode=durable").onDisk(),
+				options)) {
+			LargeGroup group = new LargeGroup(cluster);
+			group.restartBackup(Child::stop);
+			double emptySeconds = group.restartBackup(Child::stop).seconds();
+			group.fill(Rollout.ENTRIES);
+			figures.add("added after writing, s", group.restartBackup(Child::stop).seconds() - emptySeconds,
+					Limit.atMost(1));
+			figures.add("added, s", group.restartBackup(Child::stop).seconds() - emptySeconds, Limit.atMost(1));
 		}
 	}
 
@@ -241,7 +269,7 @@ final class Trials {
 	 * for callers to learn the outcome of their commands even on a busy machine.
 	 * @param kv the class that the load generator uses, or an empty string for none
 	 */
-	private static Row row(String name, String kv, int heapGigabytes) {
+	static Row row(String name, String kv, int heapGigabytes) {
 		return new Row(name, "application", "compared.ComparedReplica", kv, "").flags("-Xmx" + heapGigabytes + "g",
 				"-XX:+ExitOnOutOfMemoryError", "-Dvr.timing.request-timeout=60s", "-Dvr.limits.state-size=2500MB");
 	}

@@ -3,8 +3,12 @@ package dev.viewstamped.benchmark.shop;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.LockSupport;
 
 import dev.viewstamped.benchmark.Kv;
 import dev.viewstamped.benchmark.Operation;
@@ -17,6 +21,9 @@ public final class Jobs implements Kv {
 			Customer::logInAndOut, "new-lock", (customer) -> customer.lockNewKey("locks"), "reused-lock",
 			(customer) -> customer.lockReusedKey("locks"), "shared-lock", (customer) -> customer.lockSharedKey("locks"),
 			"rate-limit", Customer::acquirePermit, "shared-cache", Customer::readCachedProduct);
+
+	/** The start of the name of a job that ends with its requests per second. */
+	private static final String PACED = "browse-";
 
 	private final Customer[] customers;
 
@@ -38,7 +45,9 @@ public final class Jobs implements Kv {
 			case "mixed" -> mixed();
 			case "shared-lock-pub-sub" -> (customer) -> customer.lockSharedKey("pubSubLocks");
 			case "reused-lock-pub-sub" -> (customer) -> customer.lockReusedKey("pubSubLocks");
-			default -> JOBS.get(words[0]);
+			case "browse" -> browse();
+			default -> words[0].startsWith(PACED)
+					? paced(browse(), Integer.parseInt(words[0].substring(PACED.length()))) : JOBS.get(words[0]);
 		};
 	}
 
@@ -46,6 +55,32 @@ public final class Jobs implements Kv {
 	private static Job mixed() {
 		List<Job> jobs = List.copyOf(JOBS.values());
 		return (customer) -> jobs.get(ThreadLocalRandom.current().nextInt(jobs.size())).run(customer);
+	}
+
+	/**
+	 * Of ten requests, eight read the session, one changes it, and one is rate-limited.
+	 */
+	private static Job browse() {
+		AtomicInteger requests = new AtomicInteger();
+		return (customer) -> switch (requests.incrementAndGet() % 10) {
+			case 0 -> customer.change();
+			case 5 -> customer.acquirePermit();
+			default -> customer.read();
+		};
+	}
+
+	/**
+	 * Run a job at random times, which are the same for every system.
+	 */
+	private static Job paced(Job job, int perSecond) {
+		Random random = new Random(1);
+		AtomicLong dueNanos = new AtomicLong(System.nanoTime());
+		return (customer) -> {
+			boolean right = job.run(customer);
+			LockSupport
+				.parkNanos(dueNanos.addAndGet((long) (1e9 * random.nextExponential() / perSecond)) - System.nanoTime());
+			return right;
+		};
 	}
 
 	@Override

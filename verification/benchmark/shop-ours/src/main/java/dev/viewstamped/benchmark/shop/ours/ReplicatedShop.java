@@ -2,8 +2,6 @@ package dev.viewstamped.benchmark.shop.ours;
 
 import java.io.IOException;
 import java.time.Instant;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 
 import dev.viewstamped.CommandContext;
 import dev.viewstamped.GroupMonitor;
@@ -24,11 +22,7 @@ public class ReplicatedShop {
 	public static void main(String[] args) throws IOException {
 		System.setProperty("vr.group", "shop");
 		Settings.delay(Integer.parseInt(args[0]));
-		System.setProperty("vr.members",
-				IntStream.range(0, Settings.REPLICAS)
-					.map(Settings::remote)
-					.mapToObj(Settings::address)
-					.collect(Collectors.joining(",")));
+		System.setProperty("vr.members", Settings.members());
 		System.setProperty("vr.member-id", args[0]);
 		// The arguments of a durable row override the mode
 		System.setProperty("vr.storage.mode", "memory");
