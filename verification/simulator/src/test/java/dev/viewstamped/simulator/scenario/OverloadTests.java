@@ -94,6 +94,28 @@ class OverloadTests {
 		assertThat(this.slow).allMatch((call) -> call.outcome() == Outcome.OK);
 	}
 
+	/**
+	 * A busy machine delays the thread of the handlers for a moment.
+	 */
+	@Test
+	void briefSlowdownRefusesNoneOfManyCommandsInFlight() {
+		while (this.slow.size() < 2500) {
+			for (long pending = count(Outcome.PENDING); pending < 512; pending++) {
+				this.slow.add(this.story.submitAt(B, (this.slow.size() % 1000 < 20) ? 15 : 1, "same"));
+			}
+			this.story.later(0.01);
+		}
+		this.story.later(2);
+		assertThat(count(Outcome.DID_NOT_HAPPEN)).as("refusals").isZero();
+	}
+
+	@Test
+	@Tag("mutation")
+	void predictingAQueueFromAFewExecutionsIsCaught() {
+		NaiveRule.replace("this.cost.sustainedNanos()", "this.cost.typicalNanos()")
+			.isCaughtBy(getClass(), "briefSlowdownRefusesNoneOfManyCommandsInFlight", "refusals");
+	}
+
 	@Test
 	void slowNetworkLeavesHardlyAnyOutcomeUnknown() {
 		this.story.slow(1.5);

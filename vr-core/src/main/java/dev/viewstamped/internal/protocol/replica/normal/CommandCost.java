@@ -19,6 +19,14 @@ final class CommandCost {
 	 */
 	private static final long LIFETIME_NANOS = 10_000_000_000L;
 
+	/** For how long a kind must have run before its pace predicts a whole queue. */
+	private static final long FIRST_EVIDENCE_NANOS = 400_000_000;
+
+	/**
+	 * The same for a much slower pace than before, as on a machine that is briefly busy.
+	 */
+	private static final long SLOWDOWN_EVIDENCE_NANOS = 1_000_000_000;
+
 	private final long[] samples = new long[SAMPLES];
 
 	private long count;
@@ -28,6 +36,11 @@ final class CommandCost {
 	private long typicalNanos;
 
 	private long highNanos;
+
+	private long sustainedNanos;
+
+	/** For how long the executions have been much slower than that. */
+	private long slowerNanos;
 
 	void record(long nanos, long now) {
 		expire(now);
@@ -40,6 +53,12 @@ final class CommandCost {
 			this.typicalNanos = Math.min(sorted[(size - 1) / 2], Arrays.stream(sorted, 0, size).sum() / size);
 			this.highNanos = sorted[size - 1];
 		}
+		this.slowerNanos += this.typicalNanos;
+		if (this.typicalNanos <= 2 * this.sustainedNanos
+				|| this.slowerNanos >= ((this.sustainedNanos == 0) ? FIRST_EVIDENCE_NANOS : SLOWDOWN_EVIDENCE_NANOS)) {
+			this.sustainedNanos = this.typicalNanos;
+			this.slowerNanos = 0;
+		}
 	}
 
 	void expire(long now) {
@@ -47,6 +66,7 @@ final class CommandCost {
 			this.count = 0;
 			this.typicalNanos = 0;
 			this.highNanos = 0;
+			this.sustainedNanos = 0;
 		}
 	}
 
@@ -59,6 +79,15 @@ final class CommandCost {
 	 */
 	long typicalNanos() {
 		return this.typicalNanos;
+	}
+
+	/**
+	 * Return the latest typical time that has lasted, or 0 if there is none yet. A few
+	 * slow executions, multiplied by a long queue, would refuse commands far below the
+	 * capacity.
+	 */
+	long sustainedNanos() {
+		return this.sustainedNanos;
 	}
 
 	/**

@@ -369,7 +369,7 @@ final class CommandQueue {
 		}
 
 		private long workNanos(int others) {
-			return (this.resumed.size() + others) * this.cost.typicalNanos();
+			return (this.resumed.size() + others) * this.cost.sustainedNanos();
 		}
 
 	}
