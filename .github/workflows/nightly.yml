@@ -68,7 +68,7 @@ jobs:
         include:
           - { name: upgrade, tests: 'UpgradeVerification,WatchVerification' }
           - { name: locks, tests: 'LockVerification,ScheduleVerification' }
-          - { name: state, tests: 'QuotaVerification,IdempotencyVerification,DeploymentVerification' }
+          - { name: state, tests: 'QuotaVerification,TransferVerification,IdempotencyVerification,DeploymentVerification' }
           - { name: members, tests: 'BackupVerification,WitnessVerification,AutopilotVerification' }
           - { name: passing-faults, tests: 'BlockedLogVerification,BrokenLinkVerification,ClockStepVerification' }
           - { name: sessions, tests: SessionCapacityVerification }

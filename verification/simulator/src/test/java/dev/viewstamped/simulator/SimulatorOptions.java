@@ -165,7 +165,7 @@ public record SimulatorOptions(long seed, int replicas, int clients, boolean loc
 	 * @param maxBatchBytes the maximum size of the entries in one message
 	 */
 	public static SimulatorOptions quiet(long seed, int replicas, int maxBatchBytes) {
-		return quiet(seed, replicas, maxBatchBytes, 300 * MILLI, 16);
+		return quiet(seed, replicas, maxBatchBytes, 300 * MILLI, 16, Ballast.NONE);
 	}
 
 	/**
@@ -173,7 +173,7 @@ public record SimulatorOptions(long seed, int replicas, int clients, boolean loc
 	 * the view-change timeout that applications have by default.
 	 */
 	public static SimulatorOptions quietWithDefaultTiming(long seed, int replicas) {
-		return quiet(seed, replicas, MAX_BATCH_BYTES, 1000 * MILLI, 16);
+		return quiet(seed, replicas, MAX_BATCH_BYTES, 1000 * MILLI, 16, Ballast.NONE);
 	}
 
 	/**
@@ -181,13 +181,22 @@ public record SimulatorOptions(long seed, int replicas, int clients, boolean loc
 	 * have many commands in flight.
 	 */
 	public static SimulatorOptions quietWithWindow(int replicas, int window) {
-		return quiet(1, replicas, MAX_BATCH_BYTES, 1000 * MILLI, window);
+		return quiet(1, replicas, MAX_BATCH_BYTES, 1000 * MILLI, window, Ballast.NONE);
 	}
 
-	private static SimulatorOptions quiet(long seed, int replicas, int maxBatchBytes, long timeoutNanos, int window) {
+	/**
+	 * Return the options for a scripted run with the default timing, in which a few
+	 * commands write many pages.
+	 */
+	public static SimulatorOptions quietWithBallast() {
+		return quiet(1, 3, MAX_BATCH_BYTES, 1000 * MILLI, 16, new Ballast(100_000, 500, 2000));
+	}
+
+	private static SimulatorOptions quiet(long seed, int replicas, int maxBatchBytes, long timeoutNanos, int window,
+			Ballast ballast) {
 		return new SimulatorOptions(seed, replicas, 1, true, PacketOptions.reliable(), 0, false, 0, 0, 0, 0, 0,
 				timeoutNanos, 10, maxBatchBytes, window, 4 * window, 16, MAX_REPLY_BYTES, 600 * MILLI, 0, 100 * MILLI,
-				100, Checkpointing.never(), Ballast.NONE, MILLI, null, 0, false, false, WitnessOptions.NONE);
+				100, Checkpointing.never(), ballast, MILLI, null, 0, false, false, WitnessOptions.NONE);
 	}
 
 	/**

@@ -23,6 +23,11 @@ final class LocalGroup implements AutoCloseable {
 
 	private static final int PORT = Integer.getInteger("group.port", 28000);
 
+	/** The argument with which the members connect on ports of their own. */
+	static final String OWN_PORT = "--vr.transport.port=${own-port}";
+
+	private static final int OWN_PORT_OFFSET = 5;
+
 	private final Program program;
 
 	private final Path folder;
@@ -30,6 +35,8 @@ final class LocalGroup implements AutoCloseable {
 	private final List<String> arguments;
 
 	private final TcpRelay relay;
+
+	private final int firstMemberPort;
 
 	private final List<ChildProcess> processes = new CopyOnWriteArrayList<>();
 
@@ -46,7 +53,9 @@ final class LocalGroup implements AutoCloseable {
 		FileSystemUtils.deleteRecursively(this.folder);
 		Files.createDirectories(this.folder);
 		this.arguments = List.of(arguments);
-		this.relay = new TcpRelay(size, IntStream.range(0, MEMBERS).mapToObj((id) -> PORT + id).toList());
+		this.firstMemberPort = this.arguments.contains(OWN_PORT) ? PORT + OWN_PORT_OFFSET : PORT;
+		this.relay = new TcpRelay(size,
+				IntStream.range(0, MEMBERS).mapToObj((id) -> this.firstMemberPort + id).toList());
 		for (int id = 0; id < size; id++) {
 			this.processes.add(launch(id, this.arguments));
 		}
@@ -56,7 +65,8 @@ final class LocalGroup implements AutoCloseable {
 		List<String> all = new ArrayList<>(arguments);
 		all.add("--name=" + id);
 		all.add("--folder=" + this.folder);
-		all.add("--vr.members=" + members());
+		all.add("--vr.members=" + members(this.firstMemberPort));
+		all.add("--own-port=" + (this.firstMemberPort + id));
 		all.add("--server.address=127.0.0.1");
 		all.add("--server.port=" + (PORT + id));
 		all.add((id < MEMBERS) ? "--vr.member-id=" + id : "--vr.mode=client");
@@ -70,8 +80,12 @@ final class LocalGroup implements AutoCloseable {
 	 * Return the member addresses in the format of {@code vr.members}.
 	 */
 	static String members() {
+		return members(PORT);
+	}
+
+	private static String members(int firstPort) {
 		return IntStream.range(0, MEMBERS)
-			.mapToObj((id) -> "localhost:" + (PORT + id))
+			.mapToObj((id) -> "localhost:" + (firstPort + id))
 			.collect(Collectors.joining(","));
 	}
 

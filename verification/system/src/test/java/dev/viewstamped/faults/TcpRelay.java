@@ -13,8 +13,12 @@ import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 
 import org.jspecify.annotations.Nullable;
+
+import org.springframework.util.unit.DataSize;
 
 /**
  * A TCP relay between local processes that can partition one of them from the others, or
@@ -38,6 +42,8 @@ final class TcpRelay implements AutoCloseable {
 	private final Set<List<Integer>> cutLinks = new HashSet<>();
 
 	private @Nullable Integer cutOff;
+
+	private volatile long nanosPerByte;
 
 	/**
 	 * Start the relay.
@@ -77,6 +83,13 @@ final class TcpRelay implements AutoCloseable {
 	 */
 	synchronized void cut(int from, int to) {
 		this.cutLinks.add(List.of(from, to));
+	}
+
+	/**
+	 * Limit the speed of each direction of every connection.
+	 */
+	void throttle(DataSize perSecond) {
+		this.nanosPerByte = TimeUnit.SECONDS.toNanos(1) / perSecond.toBytes();
 	}
 
 	synchronized void healLinks() {
@@ -130,6 +143,7 @@ final class TcpRelay implements AutoCloseable {
 			byte[] buffer = new byte[BUFFER_SIZE];
 			for (int length = in.read(buffer); length >= 0; length = in.read(buffer)) {
 				await(route);
+				LockSupport.parkNanos(length * this.nanosPerByte);
 				out.write(buffer, 0, length);
 			}
 			await(route);

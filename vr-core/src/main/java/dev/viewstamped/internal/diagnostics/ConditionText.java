@@ -179,7 +179,8 @@ public final class ConditionText {
 	private static String progress(Condition.Fetching fetching) {
 		TransferReport checkpoint = fetching.checkpoint();
 		if (checkpoint == null) {
-			return "Fetching the log: op " + fetching.opNumber() + " of " + fetching.targetOpNumber();
+			return "Fetching the log: op " + fetching.opNumber() + " of " + fetching.targetOpNumber()
+					+ ((fetching.opNumber() == 0) ? ", or waiting while another member prepares a checkpoint" : "");
 		}
 		return String.format(Locale.ROOT, "Fetching the state of op %d from member %d: %d %%, %.1f MB",
 				checkpoint.opNumber(), checkpoint.source(), (long) (100 * checkpoint.progress()),

@@ -197,6 +197,16 @@ public final class Story extends ChangeStory<Story> {
 	}
 
 	/**
+	 * Start a story with three members, whose state takes hundreds of messages to
+	 * transfer, and too long to hash at every interval.
+	 */
+	public static Story withManyPages() {
+		CheckpointOptions checkpoints = new CheckpointOptions(10, 100, 0, 0, 0, Long.MAX_VALUE, 6000, 0,
+				Long.MAX_VALUE);
+		return new Story(SimulatorOptions.quietWithBallast().with(checkpoints)).eventuallyBootstrapped(3);
+	}
+
+	/**
 	 * Start a story with a bootstrapped group that takes a checkpoint after every entry
 	 * and has little memory for its log.
 	 * @param replicas the group size

@@ -6,7 +6,9 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Queue;
+import java.util.stream.Stream;
 
 import dev.viewstamped.internal.protocol.model.Digest;
 import org.jspecify.annotations.Nullable;
@@ -17,10 +19,11 @@ import org.jspecify.annotations.Nullable;
  * arrive. Each page lists the digests of its children, so received pages can be verified
  * and used as they are, and locally available pages are not requested. Not thread-safe,
  * but not bound to a particular thread.
+ * <p>
+ * Several {@link Lane lanes} can fetch pages at the same time, and another thread can
+ * verify what a lane has received.
  */
 public final class CheckpointAssembly {
-
-	private final Digester digester = new Digester();
 
 	/** Complete subtrees from other checkpoints, by digest. */
 	private final Map<Digest, Page> available = new HashMap<>();
@@ -28,16 +31,8 @@ public final class CheckpointAssembly {
 	/** A synthetic set of sibling pages that contains only the root page. */
 	private final Family top;
 
-	/** The sets of sibling pages that still have missing pages, in request order. */
+	/** The sets of sibling pages with missing pages that no lane has taken yet. */
 	private final Queue<Family> families = new ArrayDeque<>();
-
-	/** The index of the next missing page among the siblings at the queue's head. */
-	private int next;
-
-	/** The bytes received so far of the next missing page, if it arrives in parts. */
-	private final ByteArrayOutputStream partialPage = new ByteArrayOutputStream();
-
-	private @Nullable Checkpoint checkpoint;
 
 	/** The number of known missing pages that may have children. */
 	private long missingBranches;
@@ -60,9 +55,11 @@ public final class CheckpointAssembly {
 			this.available.putAll(earlier.available);
 			offer(earlier.top.pages[0]);
 		}
-		this.top = new Family(List.of(), new Digest[] { digest }, false);
+		this.top = new Family(List.of(), new Digest[] { digest }, new Page[1], false);
 		enqueue(this.top);
-		finishIfComplete();
+		if (isComplete()) {
+			this.available.clear();
+		}
 	}
 
 	/**
@@ -76,78 +73,25 @@ public final class CheckpointAssembly {
 
 	}
 
-	/**
-	 * Return the pages that are known to be missing.
-	 * @param limit the maximum number of pages
-	 * @return the pages in the order in which {@link #accept} expects them, or an empty
-	 * list if none is missing
-	 */
-	public List<MissingPages> missing(int limit) {
-		List<MissingPages> missing = new ArrayList<>();
-		int remaining = limit;
-		for (Family family : this.families) {
-			int from = family.missingFrom(0);
-			while (from < family.pages.length && remaining > 0) {
-				int to = from;
-				while (to < family.pages.length && family.pages[to] == null && remaining > 0) {
-					to++;
-					remaining--;
-				}
-				missing.add(new MissingPages(family.path, from, to));
-				from = family.missingFrom(to);
-			}
-			if (remaining == 0) {
-				break;
-			}
-		}
-		return missing;
-	}
-
-	/**
-	 * Return how many bytes of the first missing page have already been received.
-	 */
-	public int offset() {
-		return this.partialPage.size();
-	}
-
-	/**
-	 * Accept received pages. An unexpected page is dropped, along with all pages after
-	 * it.
-	 * @param pages the first missing pages, in order; must not be modified afterwards
-	 * @param rest the number of bytes of the last page that are still to come
-	 * @return the number of pages accepted
-	 * @throws IllegalStateException if another version of this library wrote the
-	 * checkpoint, after which the assembly is unusable
-	 */
-	public int accept(List<byte[]> pages, int rest) {
-		int useful = 0;
-		for (byte[] page : pages) {
-			Family family = this.families.peek();
-			boolean last = useful == pages.size() - 1;
-			if (family == null || !acceptPage(page, (last) ? rest : 0, family)) {
-				return useful;
-			}
-			useful++;
-		}
-		finishIfComplete();
-		return useful;
+	public Lane newLane() {
+		return new Lane();
 	}
 
 	public boolean isComplete() {
-		return this.checkpoint != null;
+		return this.missingBranches + this.missingLeaves == 0;
 	}
 
 	/**
-	 * Return the assembled checkpoint.
-	 * @return the checkpoint, which has the requested digest
-	 * @throws IllegalStateException if pages are missing
+	 * Return the assembled checkpoint, which has the requested digest. This visits every
+	 * page, so do not call it on an event loop.
+	 * @throws IllegalStateException if pages are missing, or another version of this
+	 * library wrote the checkpoint
 	 */
 	public Checkpoint checkpoint() {
-		Checkpoint result = this.checkpoint;
-		if (result == null) {
+		if (!isComplete()) {
 			throw new IllegalStateException("The checkpoint is still missing pages. Check isComplete() first");
 		}
-		return result;
+		return Checkpoint.of((Branch) this.top.pages[0]);
 	}
 
 	/**
@@ -190,35 +134,6 @@ public final class CheckpointAssembly {
 		return complete;
 	}
 
-	private boolean acceptPage(byte[] part, int rest, Family family) {
-		byte[] bytes = part;
-		if (rest > 0 || this.partialPage.size() > 0) {
-			this.partialPage.writeBytes(part);
-			if (rest > 0) {
-				return true;
-			}
-			bytes = this.partialPage.toByteArray();
-			this.partialPage.reset();
-		}
-		Digest digest = family.digests[this.next];
-		if (!this.digester.digest(bytes).equals(digest)) {
-			return false;
-		}
-		this.fetchedBytes += bytes.length;
-		countMissing(family, -1);
-		if (PageBytes.height(bytes) == 0) {
-			family.pages[this.next] = new Leaf(bytes, digest, null);
-			this.fetchedLeaves++;
-		}
-		else {
-			Family below = family.below(this.next, bytes);
-			family.pages[this.next] = new Branch(bytes, digest, below.pages, null);
-			enqueue(below);
-		}
-		skip();
-		return true;
-	}
-
 	private void enqueue(Family family) {
 		for (int i = 0; i < family.pages.length; i++) {
 			Page known = this.available.get(family.digests[i]);
@@ -241,25 +156,133 @@ public final class CheckpointAssembly {
 		}
 	}
 
-	private void skip() {
-		Family family = this.families.peek();
-		while (family != null) {
-			this.next = family.missingFrom(this.next);
-			if (this.next < family.pages.length) {
-				return;
+	/**
+	 * Take the next missing page that no lane has, if one is known.
+	 */
+	private @Nullable Slot nextSlot() {
+		for (Family family = this.families.peek(); family != null; family = this.families.peek()) {
+			if (family.next == family.pages.length) {
+				this.families.remove();
 			}
-			this.next = 0;
-			this.families.remove();
-			family = this.families.peek();
+			else if (family.pages[family.next++] == null) {
+				return new Slot(family, family.next - 1);
+			}
+		}
+		return null;
+	}
+
+	private void place(Slot slot, Page page) {
+		slot.family.pages[slot.index] = page;
+		this.fetchedBytes += page.length();
+		countMissing(slot.family, -1);
+		if (page instanceof Branch branch) {
+			enqueue(slot.family.below(slot.index, branch));
+		}
+		else {
+			this.fetchedLeaves++;
+		}
+		if (isComplete()) {
+			this.available.clear();
 		}
 	}
 
-	private void finishIfComplete() {
-		skip();
-		if (this.families.isEmpty() && this.top.pages[0] instanceof Branch root) {
-			this.checkpoint = Checkpoint.of(root);
-			this.available.clear();
+	/**
+	 * Some of the missing pages, which arrive in order, in response to one request at a
+	 * time.
+	 */
+	public final class Lane {
+
+		private final Digester digester = new Digester();
+
+		private final List<Slot> slots = new ArrayList<>();
+
+		/**
+		 * The pages for the first slots, from their verification to their installation.
+		 */
+		private final List<Page> verified = new ArrayList<>();
+
+		/** The bytes received so far of the first page, if it arrives in parts. */
+		private ByteArrayOutputStream partialPage = new ByteArrayOutputStream(0);
+
+		/**
+		 * Take further missing pages until this lane has the given number.
+		 * @return all its pages, in the order in which it expects them
+		 */
+		public List<MissingPages> missing(int limit) {
+			Stream.generate(CheckpointAssembly.this::nextSlot)
+				.limit(Math.max(0, limit - this.slots.size()))
+				.takeWhile(Objects::nonNull)
+				.forEach(this.slots::add);
+			List<MissingPages> ranges = new ArrayList<>();
+			for (int first = 0, end = 1; end <= this.slots.size(); end++) {
+				Slot last = this.slots.get(end - 1);
+				if (end == this.slots.size() || !this.slots.get(end).follows(last)) {
+					ranges.add(new MissingPages(last.family.path, this.slots.get(first).index, last.index + 1));
+					first = end;
+				}
+			}
+			return ranges;
 		}
+
+		/**
+		 * Return how many bytes of the first page have already been received.
+		 */
+		public int offset() {
+			return this.partialPage.size();
+		}
+
+		/**
+		 * Check received pages against their digests. An unexpected page is dropped,
+		 * along with all pages after it. This is slow, and changes nothing outside this
+		 * lane.
+		 * @param pages the lane's first pages; must not be modified afterwards
+		 * @param rest the number of bytes that are still to come of a single page
+		 * @return the number of useful pages, or parts of a page
+		 */
+		public int verify(List<byte[]> pages, int rest) {
+			for (int i = 0; i < Math.min(pages.size(), this.slots.size()); i++) {
+				byte[] bytes = pages.get(i);
+				if (rest > 0 || offset() > 0) {
+					this.partialPage.writeBytes(bytes);
+					if (rest > 0) {
+						return 1;
+					}
+					bytes = this.partialPage.toByteArray();
+					this.partialPage = new ByteArrayOutputStream(0);
+				}
+				Slot slot = this.slots.get(i);
+				Digest digest = slot.family.digests[slot.index];
+				if (!this.digester.digest(bytes).equals(digest)) {
+					break;
+				}
+				this.verified.add((PageBytes.height(bytes) == 0) ? new Leaf(bytes, digest, null)
+						: new Branch(bytes, digest, new Page[PageBytes.width(bytes)], null));
+			}
+			return this.verified.size();
+		}
+
+		/**
+		 * Add the pages of the latest verification to the checkpoint.
+		 */
+		public void install() {
+			for (int i = 0; i < this.verified.size(); i++) {
+				place(this.slots.get(i), this.verified.get(i));
+			}
+			this.slots.subList(0, this.verified.size()).clear();
+			this.verified.clear();
+		}
+
+	}
+
+	/**
+	 * The place of a missing page.
+	 */
+	private record Slot(Family family, int index) {
+
+		boolean follows(Slot other) {
+			return this.family == other.family && this.index == other.index + 1;
+		}
+
 	}
 
 	/**
@@ -277,25 +300,21 @@ public final class CheckpointAssembly {
 		/** Whether all children are known to be leaves. */
 		private final boolean leaves;
 
-		Family(List<Integer> path, Digest[] digests, boolean leaves) {
+		/** The index of the first child that no lane has taken. */
+		private int next;
+
+		Family(List<Integer> path, Digest[] digests, Page[] pages, boolean leaves) {
 			this.leaves = leaves;
 			this.path = path;
 			this.digests = digests;
-			this.pages = new Page[digests.length];
+			this.pages = pages;
 		}
 
-		Family below(int index, byte[] branch) {
+		Family below(int index, Branch branch) {
 			List<Integer> pathBelow = new ArrayList<>(this.path);
 			pathBelow.add(index);
-			return new Family(List.copyOf(pathBelow), Branch.digests(branch), PageBytes.height(branch) == 1);
-		}
-
-		int missingFrom(int index) {
-			int missing = index;
-			while (missing < this.pages.length && this.pages[missing] != null) {
-				missing++;
-			}
-			return missing;
+			return new Family(List.copyOf(pathBelow), Branch.digests(branch.bytes()), branch.children(),
+					PageBytes.height(branch.bytes()) == 1);
 		}
 
 	}

@@ -7,6 +7,7 @@ import java.util.Objects;
 import dev.viewstamped.internal.protocol.state.CheckpointAssembly.MissingPages;
 import org.junit.jupiter.api.Test;
 
+import static dev.viewstamped.internal.protocol.state.Checkpoints.accept;
 import static dev.viewstamped.internal.protocol.state.Checkpoints.fetch;
 import static dev.viewstamped.internal.protocol.state.Checkpoints.pages;
 import static dev.viewstamped.internal.protocol.state.Entries.bytes;
@@ -27,18 +28,21 @@ class CheckpointAssemblyTests {
 
 	private final CheckpointAssembly assembly = new CheckpointAssembly(this.source.digest(), List.of(), null);
 
+	private final CheckpointAssembly.Lane lane = this.assembly.newLane();
+
 	@Test
 	void checkpointIsAssembledFromItsPages() {
-		assertThat(this.assembly.missing(10)).containsExactly(new MissingPages(List.of(), 0, 1));
+		assertThat(this.lane.missing(10)).containsExactly(new MissingPages(List.of(), 0, 1));
 		double before = 0;
 		while (!this.assembly.isComplete()) {
 			assertThat(this.assembly.progress()).isBetween(before, 1.0);
 			before = this.assembly.progress();
-			assertThat(pages(this.source, this.assembly.missing(20))).hasSizeBetween(1, 20);
-			fetch(this.source, this.assembly, 1);
+			List<byte[]> pages = pages(this.source, this.lane.missing(20));
+			assertThat(pages).hasSizeBetween(1, 20);
+			accept(this.lane, pages.subList(0, 1), 0);
 		}
 		assertThat(before).isGreaterThan(0.9);
-		assertThat(this.assembly.missing(1)).isEmpty();
+		assertThat(this.lane.missing(1)).isEmpty();
 		Checkpoint fetched = this.assembly.checkpoint();
 		assertThat(fetched.digest()).isEqualTo(this.source.digest());
 		assertThat(fetched.viewstamp()).isEqualTo(this.source.viewstamp());
@@ -58,28 +62,28 @@ class CheckpointAssemblyTests {
 	@Test
 	void corruptPageAndFollowingPagesAreDiscarded() {
 		fetch(this.source, this.assembly, 10);
-		List<MissingPages> missing = this.assembly.missing(3);
+		List<MissingPages> missing = this.lane.missing(3);
 		List<byte[]> pages = pages(this.source, missing);
 		byte[] wrong = pages.get(1).clone();
 		wrong[wrong.length - 1]++;
-		assertThat(this.assembly.accept(List.of(pages.get(0), wrong, pages.get(2)), 0)).isEqualTo(1);
-		assertThat(pages(this.source, this.assembly.missing(2))).containsExactly(pages.get(1), pages.get(2));
+		assertThat(accept(this.lane, List.of(pages.get(0), wrong, pages.get(2)), 0)).isEqualTo(1);
+		assertThat(pages(this.source, this.lane.missing(2))).containsExactly(pages.get(1), pages.get(2));
 	}
 
 	@Test
 	void largePageIsReceivedInParts() {
-		byte[] page = pages(this.source, this.assembly.missing(1)).get(0);
+		byte[] page = pages(this.source, this.lane.missing(1)).get(0);
 		List<byte[]> first = List.of(Arrays.copyOf(page, 10));
 		List<byte[]> second = List.of(Arrays.copyOfRange(page, 10, page.length));
-		assertThat(this.assembly.accept(first, page.length - 10)).isEqualTo(1);
-		assertThat(this.assembly.offset()).isEqualTo(10);
-		assertThat(this.assembly.missing(1)).containsExactly(new MissingPages(List.of(), 0, 1));
-		assertThat(this.assembly.accept(first, 0)).as("not the expected page").isZero();
-		assertThat(this.assembly.offset()).as("the page must be fetched again").isZero();
-		assertThat(this.assembly.accept(first, page.length - 10)).isEqualTo(1);
-		assertThat(this.assembly.accept(second, 0)).isEqualTo(1);
+		assertThat(accept(this.lane, first, page.length - 10)).isEqualTo(1);
+		assertThat(this.lane.offset()).isEqualTo(10);
+		assertThat(this.lane.missing(1)).containsExactly(new MissingPages(List.of(), 0, 1));
+		assertThat(accept(this.lane, first, 0)).as("not the expected page").isZero();
+		assertThat(this.lane.offset()).as("the page must be fetched again").isZero();
+		assertThat(accept(this.lane, first, page.length - 10)).isEqualTo(1);
+		assertThat(accept(this.lane, second, 0)).isEqualTo(1);
 		assertThat(this.assembly.fetchedBytes()).isEqualTo(page.length);
-		assertThat(this.assembly.missing(1).get(0).path()).containsExactly(0);
+		assertThat(this.lane.missing(1).get(0).path()).containsExactly(0);
 	}
 
 	@Test

@@ -43,13 +43,20 @@ final class Checkpoints {
 	 * @return the number of pages fetched
 	 */
 	static int fetch(Checkpoint from, CheckpointAssembly to, int maxPages) {
+		CheckpointAssembly.Lane lane = to.newLane();
 		int pages = 0;
 		while (!to.isComplete() && pages < maxPages) {
-			List<byte[]> next = pages(from, to.missing(Math.min(100, maxPages - pages)));
-			assertThat(to.accept(next, 0)).isEqualTo(next.size()).isPositive();
+			List<byte[]> next = pages(from, lane.missing(Math.min(100, maxPages - pages)));
+			assertThat(accept(lane, next, 0)).isEqualTo(next.size()).isPositive();
 			pages += next.size();
 		}
 		return pages;
+	}
+
+	static int accept(CheckpointAssembly.Lane lane, List<byte[]> pages, int rest) {
+		int useful = lane.verify(pages, rest);
+		lane.install();
+		return useful;
 	}
 
 	static List<byte[]> pages(Checkpoint from, List<MissingPages> missing) {

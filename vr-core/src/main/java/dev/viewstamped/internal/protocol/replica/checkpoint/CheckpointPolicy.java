@@ -14,6 +14,9 @@ import dev.viewstamped.internal.protocol.state.Checkpoint;
  * are due to compare digests to detect divergence. They compare at the first log entry of
  * each comparison period, and when the group has become idle. In both cases all members
  * choose the same op-number without coordination.
+ * <p>
+ * It also gets one when heavy writing has ended, so that the next member that fetches the
+ * state need not wait while all those changes are hashed.
  */
 final class CheckpointPolicy {
 
@@ -22,6 +25,14 @@ final class CheckpointPolicy {
 	 * that it skipped under load.
 	 */
 	private static final int IDLE_TIMEOUTS = 10;
+
+	/** The least size of the commands of heavy writing, in checkpoint intervals. */
+	private static final int BURST_INTERVALS = 4;
+
+	/**
+	 * Heavy writing has ended once a view-change timeout adds less than this part to it.
+	 */
+	private static final int LULL_DIVISOR = 256;
 
 	private final ReplicaState state;
 
@@ -40,11 +51,20 @@ final class CheckpointPolicy {
 	/** Whether a scheduled checkpoint was skipped, and none has been started since. */
 	private boolean omitted;
 
+	/** The size of the commands that have been applied since the last checkpoint. */
+	private long unhashedBytes;
+
+	/** That size at {@link #sampledNanos}. */
+	private long sampledBytes;
+
+	private long sampledNanos;
+
 	CheckpointPolicy(ReplicaState state) {
 		this.state = state;
 		this.options = state.options().checkpoints();
 		this.startedNanos = state.nowNanos();
 		this.idleSinceNanos = this.startedNanos;
+		this.sampledNanos = this.startedNanos;
 	}
 
 	Due onApplied(Entry entry, boolean endsInterval) {
@@ -56,6 +76,7 @@ final class CheckpointPolicy {
 				&& CheckpointSchedule.slotsBetween(this.timestampNanos, entry.timestampNanos(), periodNanos) != 0;
 		this.timestampNanos = entry.timestampNanos();
 		this.idleSinceNanos = this.state.nowNanos();
+		this.unhashedBytes += entry.payload().length;
 		this.omitted |= endsInterval || startsPeriod;
 		if (startsPeriod) {
 			return Due.COMPARISON;
@@ -83,7 +104,23 @@ final class CheckpointPolicy {
 		return due;
 	}
 
+	/**
+	 * Return whether heavy writing has just ended.
+	 */
+	boolean pollLull() {
+		if (this.state.nowNanos() - this.sampledNanos < this.state.timing().viewChangeTimeoutNanos()) {
+			return false;
+		}
+		long addedBytes = this.unhashedBytes - this.sampledBytes;
+		this.sampledNanos = this.state.nowNanos();
+		this.sampledBytes = this.unhashedBytes;
+		return this.unhashedBytes / BURST_INTERVALS > this.options.intervalBytes()
+				&& addedBytes < this.unhashedBytes / LULL_DIVISOR;
+	}
+
 	void onStarted() {
+		this.unhashedBytes = 0;
+		this.sampledBytes = 0;
 		this.omitted = false;
 	}
 
@@ -93,7 +130,7 @@ final class CheckpointPolicy {
 
 	void onInstalled(Checkpoint checkpoint, long newTimestampNanos) {
 		this.timestampNanos = newTimestampNanos;
-		this.omitted = false;
+		onStarted();
 		onCompleted(checkpoint);
 	}
 

@@ -124,15 +124,15 @@ public final class Checkpoints {
 
 	/**
 	 * Drop the entries that all replicas hold. Take a checkpoint if the storage must
-	 * rewrite its files, for example after losing them, or if the replica is idle and due
-	 * to compare its digest with other members.
+	 * rewrite its files, for example after losing them, if heavy writing has ended, or if
+	 * the replica is idle and due to compare its digest with other members.
 	 */
 	public void tick() {
 		if (this.witnessLog == null && this.state.isNormal()) {
 			onLogTruncated(this.retention.dropHeldEntries(Math.min(this.startedOpNumber, this.applier.appliedNumber()),
 					this.latest));
 		}
-		if (this.state.durability().awaitsCheckpoint()) {
+		if (this.state.durability().awaitsCheckpoint() || this.policy.pollLull()) {
 			take();
 		}
 		else if (this.policy.pollIdle() && this.state.isNormal()) {

@@ -1,8 +1,14 @@
 package dev.viewstamped.internal.protocol.replica.transfer;
 
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.List;
+import java.util.NavigableMap;
+import java.util.Objects;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 import dev.viewstamped.internal.protocol.message.GetPages;
 import dev.viewstamped.internal.protocol.message.NewPages;
@@ -16,27 +22,32 @@ import dev.viewstamped.internal.protocol.replica.port.Status;
 import dev.viewstamped.internal.protocol.replica.port.TransferReport;
 import dev.viewstamped.internal.protocol.state.Checkpoint;
 import dev.viewstamped.internal.protocol.state.CheckpointAssembly;
-import dev.viewstamped.internal.protocol.state.CheckpointAssembly.MissingPages;
+import dev.viewstamped.internal.protocol.state.CheckpointAssembly.Lane;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Fetches the pages of one checkpoint (§5.1) without changing this replica's state. One
- * request is in flight at a time, and the next is sent once the response has been
- * verified. This provides backpressure: a busy source, or one behind a slow network,
- * receives fewer requests, while an idle source serves at full speed. Pages are
- * identified by their digests, so any member that has the checkpoint can be the source.
- * Received pages are retained when the source changes or the transfer is suspended, and
- * another checkpoint reuses those that are identical.
+ * Fetches the pages of one checkpoint (§5.1) without changing this replica's state.
+ * Several requests are in flight, as the {@link TransferWindow} allows, while earlier
+ * responses are verified in the background. Each has a lane of its own, so responses may
+ * arrive in any order. A lane sends its next request only after that verification, which
+ * bounds the unverified bytes.
+ * <p>
+ * Pages are identified by their digests, so any member that has the checkpoint can be the
+ * source. Received pages are retained when the source changes or the transfer is
+ * suspended, and another checkpoint reuses those that are identical.
  */
 final class PageTransfer {
 
-	/** Roughly the number of pages that fit into one response. */
-	private static final int PAGES_PER_REQUEST = 256;
+	/** A request names enough pages to fill a response if they are this small. */
+	private static final int SMALL_PAGE_BYTES = 1024;
 
 	/** The number of attempts with one source before switching to another. */
 	private static final int ATTEMPTS_PER_SOURCE = 2;
 
 	private static final int TIMEOUT_DECAY_DIVISOR = 8;
+
+	/** Responses may queue up for a heartbeat interval divided by this number. */
+	private static final int QUEUEING_DIVISOR = 4;
 
 	private final ReplicaState state;
 
@@ -56,7 +67,16 @@ final class PageTransfer {
 	 */
 	private @Nullable CheckpointAssembly assembly;
 
-	private List<MissingPages> missing = List.of();
+	/** The result of the current fetch, once it is complete. */
+	private @Nullable Checkpoint fetched;
+
+	private final TransferWindow window;
+
+	/** The lanes that wait neither for a response nor for its verification. */
+	private final Deque<Lane> ready = new ArrayDeque<>();
+
+	/** The requests that wait for a useful response, by number. */
+	private final NavigableMap<Long, Request> inFlight = new TreeMap<>();
 
 	private double progress;
 
@@ -64,16 +84,14 @@ final class PageTransfer {
 
 	private boolean active;
 
-	/** Whether a background task is running for the current fetch. */
-	private boolean working;
+	/** The number of background tasks of the current fetch. */
+	private int tasks;
+
+	/** Incremented to ignore the background tasks of an earlier fetch. */
+	private long generation;
 
 	/** The number of the latest request. */
 	private long requestNumber;
-
-	/** Whether the latest request is still waiting for a useful response. */
-	private boolean requestInFlight;
-
-	private long requestedNanos;
 
 	/**
 	 * How long to wait for a response. It doubles after each timeout and shrinks
@@ -120,6 +138,8 @@ final class PageTransfer {
 		this.onComplete = onComplete;
 		this.lastProgressNanos = state.nowNanos();
 		this.timeoutNanos = minTimeoutNanos();
+		this.window = new TransferWindow(state.timing().heartbeatIntervalNanos() / QUEUEING_DIVISOR,
+				state.options().checkpoints().maxPageBytes());
 	}
 
 	private long minTimeoutNanos() {
@@ -139,7 +159,7 @@ final class PageTransfer {
 	 * itself is processing pages.
 	 */
 	long lastProgressNanos() {
-		return (this.active && this.working) ? this.state.nowNanos() : this.lastProgressNanos;
+		return (this.active && this.tasks > 0) ? this.state.nowNanos() : this.lastProgressNanos;
 	}
 
 	/**
@@ -153,7 +173,6 @@ final class PageTransfer {
 		if (!wanted.equals(this.id)) {
 			this.source = from;
 			this.unanswered = 0;
-			this.requestInFlight = false;
 			start(wanted);
 		}
 		completeOrRequest();
@@ -165,12 +184,16 @@ final class PageTransfer {
 			this.earlierBytes = 0;
 		}
 		this.earlierBytes += this.fetchedBytes;
-		this.fetchedBytes = 0;
+		abandon();
 		this.progress = 0;
 		this.id = started;
 		Supplier<List<Checkpoint>> known = this.localPages.get();
 		CheckpointAssembly earlier = this.assembly;
-		work(started, () -> new Step(new CheckpointAssembly(started.digest(), known.get(), earlier), 0));
+		work(() -> new CheckpointAssembly(started.digest(), known.get(), earlier), (created) -> {
+			this.assembly = created;
+			Stream.generate(created::newLane).limit(TransferWindow.MAX_REQUESTS).forEach(this.ready::add);
+			onProgress(created);
+		});
 	}
 
 	/**
@@ -184,25 +207,54 @@ final class PageTransfer {
 		this.active = false;
 		this.id = null;
 		this.assembly = null;
+		abandon();
+	}
+
+	private void abandon() {
+		cancelRequests();
+		this.ready.clear();
+		this.generation++;
+		this.tasks = 0;
+		this.fetched = null;
 		this.fetchedBytes = 0;
-		this.requestInFlight = false;
 	}
 
 	/**
-	 * Handle a response. A response to an earlier request is dropped, because the same
-	 * pages have been requested again.
+	 * Handle a response. One to a cancelled request is dropped, because the same pages
+	 * are requested again.
 	 */
 	void on(NewPages message) {
-		CheckpointId current = this.id;
-		CheckpointAssembly started = this.assembly;
 		this.receivedPages += message.pages().size();
 		this.receivedBytes += message.bytes();
-		if (current != null && started != null && this.requestInFlight && !this.working
-				&& this.requestNumber == message.requestNumber()) {
-			work(current, () -> new Step(started, started.accept(message.pages(), message.remainingBytes())));
-		}
-		else {
+		Request request = this.inFlight.remove(message.requestNumber());
+		if (request == null) {
 			this.state.network().ignored(message, "this replica is not waiting for these pages");
+			return;
+		}
+		this.window.onResponse(this.state.nowNanos() - request.sentNanos(), message.bytes());
+		work(() -> request.lane().verify(message.pages(), message.remainingBytes()), (useful) -> {
+			if (useful == 0) {
+				// Let the request time out, instead of repeating it at once
+				this.inFlight.put(message.requestNumber(), request);
+				return;
+			}
+			request.lane().install();
+			this.ready.add(request.lane());
+			this.pages += useful;
+			onProgress(Objects.requireNonNull(this.assembly));
+		});
+		completeOrRequest();
+	}
+
+	private void onProgress(CheckpointAssembly current) {
+		this.progress = current.progress();
+		this.fetchedBytes = current.fetchedBytes();
+		this.lastProgressNanos = this.state.nowNanos();
+		this.refusals = 0;
+		this.unanswered = 0;
+		this.timeoutNanos = Math.max(this.timeoutNanos - this.timeoutNanos / TIMEOUT_DECAY_DIVISOR, minTimeoutNanos());
+		if (current.isComplete()) {
+			work(current::checkpoint, (checkpoint) -> this.fetched = checkpoint);
 		}
 	}
 
@@ -226,12 +278,12 @@ final class PageTransfer {
 	 * have the checkpoint, and switching does not make a slow member any faster.
 	 */
 	void tick() {
-		if (this.active && this.requestInFlight && !this.working
-				&& this.state.nowNanos() - this.requestedNanos >= this.timeoutNanos) {
+		if (this.active && !this.inFlight.isEmpty()
+				&& this.state.nowNanos() - this.inFlight.firstEntry().getValue().sentNanos() >= this.timeoutNanos) {
 			this.timeoutNanos = Math.min(2 * this.timeoutNanos, this.state.timing().viewChangeTimeoutNanos());
 			this.unanswered++;
 			if (this.unanswered < ATTEMPTS_PER_SOURCE && this.sources.isInContact(this.source)) {
-				this.requestInFlight = false;
+				cancelRequests();
 			}
 			else {
 				nextSource();
@@ -263,78 +315,65 @@ final class PageTransfer {
 	private void nextSource() {
 		this.source = this.sources.withStateAfter(this.source);
 		this.unanswered = 0;
-		this.requestInFlight = false;
-	}
-
-	private void completeOrRequest() {
-		CheckpointId current = this.id;
-		CheckpointAssembly started = this.assembly;
-		if (!this.active || this.working || started == null || current == null) {
-			return;
-		}
-		if (started.isComplete()) {
-			this.active = false;
-			this.onComplete.accept(started.checkpoint());
-		}
-		else if (!this.requestInFlight) {
-			this.requestInFlight = true;
-			this.requestNumber++;
-			this.requestedNanos = this.state.nowNanos();
-			this.state.send(this.source,
-					new GetPages(this.state.header(), current, this.requestNumber, started.offset(),
-							this.missing.stream()
-								.map((pages) -> new PageRange(pages.path(), pages.from(), pages.to()))
-								.toList()));
-		}
-	}
-
-	private void work(CheckpointId on, Supplier<Step> step) {
-		this.working = true;
-		this.background.run(step, (result) -> done(on, result), (failure) -> failed(on, failure));
-	}
-
-	private void done(CheckpointId on, Step step) {
-		if (on != this.id || this.state.status() == Status.STOPPED) {
-			return;
-		}
-		this.state.readClock();
-		this.working = false;
-		boolean first = step.assembly() != this.assembly;
-		this.assembly = step.assembly();
-		this.missing = step.missing();
-		this.progress = step.assembly().progress();
-		this.fetchedBytes = step.assembly().fetchedBytes();
-		this.pages += step.useful();
-		if (first || step.useful() > 0) {
-			this.lastProgressNanos = this.state.nowNanos();
-			this.refusals = 0;
-			this.unanswered = 0;
-			this.requestInFlight = false;
-			this.timeoutNanos = Math.max(this.timeoutNanos - this.timeoutNanos / TIMEOUT_DECAY_DIVISOR,
-					minTimeoutNanos());
-		}
-		completeOrRequest();
-	}
-
-	private void failed(CheckpointId on, Throwable ex) {
-		if (on == this.id) {
-			this.state.stop(new Condition.Failed(Activity.INSTALL_CHECKPOINT, on.opNumber(), ex));
-		}
+		cancelRequests();
 	}
 
 	/**
-	 * The result of a background task. Computing page digests is too slow for the event
-	 * loop.
-	 *
-	 * @param useful the number of useful pages or parts of pages
-	 * @param missing the pages to request next
+	 * Give up the requests in flight, so that their pages are the next to be requested.
 	 */
-	private record Step(CheckpointAssembly assembly, int useful, List<MissingPages> missing) {
+	private void cancelRequests() {
+		this.inFlight.descendingMap().values().forEach((request) -> this.ready.addFirst(request.lane()));
+		this.inFlight.clear();
+		this.window.reset();
+	}
 
-		private Step(CheckpointAssembly assembly, int useful) {
-			this(assembly, useful, assembly.missing(PAGES_PER_REQUEST));
+	private void completeOrRequest() {
+		if (!this.active) {
+			return;
 		}
+		if (this.fetched != null) {
+			this.active = false;
+			this.onComplete.accept(this.fetched);
+			return;
+		}
+		for (int left = this.ready.size(); left > 0 && this.inFlight.size() < this.window.requests(); left--) {
+			request(this.ready.remove());
+		}
+	}
 
+	private void request(Lane lane) {
+		List<PageRange> missing = lane.missing(2 + this.state.options().checkpoints().maxPageBytes() / SMALL_PAGE_BYTES)
+			.stream()
+			.map((pages) -> new PageRange(pages.path(), pages.from(), pages.to()))
+			.toList();
+		if (missing.isEmpty()) {
+			this.ready.add(lane);
+			return;
+		}
+		this.inFlight.put(++this.requestNumber, new Request(lane, this.state.nowNanos()));
+		this.state.send(this.source, new GetPages(this.state.header(), Objects.requireNonNull(this.id),
+				this.requestNumber, lane.offset(), missing));
+	}
+
+	private <T> void work(Supplier<T> task, Consumer<T> done) {
+		long started = this.generation;
+		long opNumber = Objects.requireNonNull(this.id).opNumber();
+		this.tasks++;
+		this.background.run(task, (result) -> {
+			if (started == this.generation && this.state.status() != Status.STOPPED) {
+				this.state.readClock();
+				this.tasks--;
+				done.accept(result);
+				completeOrRequest();
+			}
+		}, (ex) -> {
+			if (started == this.generation) {
+				this.state.stop(new Condition.Failed(Activity.INSTALL_CHECKPOINT, opNumber, ex));
+			}
+		});
+	}
+
+	private record Request(Lane lane, long sentNanos) {
 	}
 
 }
