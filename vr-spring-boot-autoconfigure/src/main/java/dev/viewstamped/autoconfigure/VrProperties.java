@@ -288,8 +288,8 @@ public record VrProperties(@DefaultValue("true") boolean enabled, @DefaultValue(
 	/**
 	 * Protocol intervals and timeouts.
 	 *
-	 * @param heartbeatInterval Interval between heartbeats, up to 2.5 times as long in an
-	 * idle group. Must be shorter than the view change timeout.
+	 * @param heartbeatInterval Interval between heartbeats, up to 2.5 times as long in a
+	 * healthy group. Must be shorter than the view change timeout.
 	 * @param viewChangeTimeout Time without a message from the primary after which a
 	 * backup suspects that the primary has failed.
 	 * @param requestTimeout Maximum time that a call waits for a response. The outcome of

@@ -128,6 +128,11 @@ public final class Simulator {
 				until("L1-LIVENESS", "the group is formed",
 						() -> this.cluster.count(SimulatedReplica::isNormal) == this.options.replicas(),
 						timeouts(CONVERGENCE_TIMEOUTS));
+				if (this.options.seed() % SEEDS_PER_IDLE_START == 5) {
+					// The replicas sleep between the calls
+					this.workload.callEvery(timeouts(1));
+					runFor(timeouts(3));
+				}
 				if (this.options.seed() % SEEDS_PER_IDLE_START == 3) {
 					// The first faults meet an idle group
 					runFor(timeouts(1));

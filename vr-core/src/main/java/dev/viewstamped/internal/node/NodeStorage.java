@@ -191,7 +191,7 @@ public final class NodeStorage {
 		this.current = this.disk.open(new StorageIdentity(this.groupName, memberId), true);
 	}
 
-	boolean isUsed() {
+	public boolean isUsed() {
 		return StorageIdentity.isUsed(Objects.requireNonNull(this.disk.directory()));
 	}
 

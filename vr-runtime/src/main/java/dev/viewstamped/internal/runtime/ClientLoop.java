@@ -93,8 +93,8 @@ final class ClientLoop implements EventLoop.Handler {
 	}
 
 	@Override
-	public long idleNanos() {
-		boolean idle = this.published && this.sessions.first().primary() >= 0 && this.completions.isIdle();
+	public long idleNanos(boolean ticked) {
+		boolean idle = ticked && this.published && this.sessions.first().primary() >= 0 && this.completions.isIdle();
 		return idle ? this.sessions.idleNanos() : 0;
 	}
 

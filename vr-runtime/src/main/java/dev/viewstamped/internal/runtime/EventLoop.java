@@ -39,6 +39,9 @@ final class EventLoop {
 	 */
 	private static final int SLEEPS_PER_GAP = 3;
 
+	/** After this many rounds without a tick, regular ticks cost less than planning. */
+	private static final int MAX_PLANNED_ROUNDS = 24;
+
 	private final Mailbox mailbox;
 
 	private final Handler handler;
@@ -51,17 +54,16 @@ final class EventLoop {
 
 	private volatile boolean running = true;
 
-	/** The time of the latest regular tick. */
+	/** The time of the latest tick. */
 	private long lastTickNanos;
 
-	/** Whether the loop skipped ticks before the latest regular one. */
-	private boolean skippedTicks;
+	/** How long after the latest tick the next one is due. */
+	private long intervalNanos = TICK_NANOS;
 
 	/** How long the loop has been allowed to sleep since it last read the clock. */
 	private long plannedSleepNanos;
 
-	/** Whether the loop's last iteration called the handler's tick method. */
-	private boolean ticked;
+	private int roundsSinceTick;
 
 	/** Whether the last round left work that does not depend on further events. */
 	private boolean unfinished;
@@ -157,13 +159,11 @@ final class EventLoop {
 	}
 
 	/**
-	 * Decide how long the loop may sleep while it waits for events. This is one tick
-	 * interval, or longer if the last round ended with a tick and the handler is idle.
-	 * @return the time in nanoseconds
+	 * Decide how long the loop may sleep while it waits for events.
+	 * @return the time until the next tick, in nanoseconds
 	 */
 	long planSleep() {
-		long idleNanos = this.ticked ? this.handler.idleNanos() : 0;
-		this.plannedSleepNanos = Math.max(TICK_NANOS, Math.min(idleNanos, this.longPauseNanos / SLEEPS_PER_GAP));
+		this.plannedSleepNanos = Math.max(0, this.intervalNanos - sinceTickNanos());
 		return this.plannedSleepNanos;
 	}
 
@@ -172,7 +172,6 @@ final class EventLoop {
 	 * @return whether more work is ready
 	 */
 	boolean round() {
-		boolean wasIdle = this.plannedSleepNanos > TICK_NANOS;
 		boolean behind = this.unfinished || this.mailbox.size() > MAX_BATCH_SIZE;
 		int limit = behind ? MAX_BATCH_SIZE : BATCH_SIZE;
 		int events = 0;
@@ -183,26 +182,34 @@ final class EventLoop {
 			}
 		}
 		readClock();
-		tickIfDue(wasIdle);
+		tickIfDue();
 		this.unfinished = this.handler.flush();
+		planTick();
 		return this.unfinished || !this.mailbox.isEmpty();
 	}
 
-	/**
-	 * Tick once per interval. The few events that follow a long sleep, such as the
-	 * replies to a heartbeat, each get an early tick while the handler stays idle. That
-	 * costs less than waking up once more for the next regular tick.
-	 */
-	private void tickIfDue(boolean wasIdle) {
-		long intervals = (this.time.inputNanos() - this.lastTickNanos) / TICK_NANOS;
-		if (intervals > 0) {
+	private void tickIfDue() {
+		this.roundsSinceTick++;
+		if (sinceTickNanos() >= this.intervalNanos) {
 			this.lastTickNanos = this.time.inputNanos();
-			this.skippedTicks = intervals > 1;
-		}
-		this.ticked = intervals > 0 || (wasIdle && this.skippedTicks);
-		if (this.ticked) {
+			this.roundsSinceTick = 0;
 			this.handler.tick();
 		}
+	}
+
+	/**
+	 * Put the next tick off until the handler's next deadline, unless the loop is busy.
+	 */
+	private void planTick() {
+		boolean ticked = this.roundsSinceTick == 0;
+		boolean busy = this.roundsSinceTick > MAX_PLANNED_ROUNDS;
+		long untilDeadlineNanos = Math.min(busy ? 0 : this.handler.idleNanos(ticked),
+				this.longPauseNanos / SLEEPS_PER_GAP - sinceTickNanos());
+		this.intervalNanos = Math.max(TICK_NANOS, sinceTickNanos() + untilDeadlineNanos);
+	}
+
+	private long sinceTickNanos() {
+		return this.time.inputNanos() - this.lastTickNanos;
 	}
 
 	/**
@@ -244,8 +251,9 @@ final class EventLoop {
 
 		/**
 		 * Return for how long the next tick can wait if no event arrives.
+		 * @param ticked whether the latest round has ended with a tick
 		 */
-		default long idleNanos() {
+		default long idleNanos(boolean ticked) {
 			return 0;
 		}
 

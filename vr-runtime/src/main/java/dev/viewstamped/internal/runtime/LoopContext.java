@@ -1,11 +1,13 @@
 package dev.viewstamped.internal.runtime;
 
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
 import dev.viewstamped.internal.protocol.replica.port.Time;
 import dev.viewstamped.internal.thread.GroupThreads;
 import dev.viewstamped.internal.transport.ReplicaTransport;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The resources that successive incarnations of a replica share.
@@ -23,6 +25,6 @@ import dev.viewstamped.internal.transport.ReplicaTransport;
  * @param threads creates the threads
  */
 record LoopContext(ReplicaTransport transport, Mailbox mailbox, ReplicaDisk disk, NodePublisher publisher, Time time,
-		RandomGenerator random, Runnable stopRequest, BooleanSupplier tickListener, BooleanSupplier awaitsReadiness,
-		GroupThreads threads) {
+		RandomGenerator random, Runnable stopRequest, Supplier<@Nullable BooleanSupplier> tickListener,
+		BooleanSupplier awaitsReadiness, GroupThreads threads) {
 }

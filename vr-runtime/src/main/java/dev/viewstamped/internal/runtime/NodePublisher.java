@@ -39,8 +39,8 @@ final class NodePublisher {
 	 */
 	private static final long HEALTHY_PUBLISH_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
-	/** The interval between status reports while the group is healthy and idle. */
-	private static final long IDLE_PUBLISH_NANOS = TimeUnit.SECONDS.toNanos(1);
+	/** The interval between status reports while the group is steady. */
+	private static final long STEADY_PUBLISH_NANOS = TimeUnit.SECONDS.toNanos(1);
 
 	private final String group;
 
@@ -96,8 +96,8 @@ final class NodePublisher {
 		return this.last;
 	}
 
-	boolean isDue(boolean idle) {
-		long healthyNanos = idle ? IDLE_PUBLISH_NANOS : HEALTHY_PUBLISH_NANOS;
+	boolean isDue(boolean steady) {
+		long healthyNanos = steady ? STEADY_PUBLISH_NANOS : HEALTHY_PUBLISH_NANOS;
 		return this.time.monotonicNanos() - this.publishedNanos >= (this.healthy ? healthyNanos : PUBLISH_NANOS);
 	}
 

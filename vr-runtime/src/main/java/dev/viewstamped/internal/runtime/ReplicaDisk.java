@@ -3,6 +3,8 @@ package dev.viewstamped.internal.runtime;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.function.Supplier;
 
 import dev.viewstamped.internal.node.NodeDisk;
@@ -42,6 +44,8 @@ final class ReplicaDisk implements NodeDisk {
 
 	private volatile @Nullable DurableStorage durable;
 
+	private volatile CompletableFuture<?> reading = CompletableFuture.completedFuture(null);
+
 	private volatile Supplier<@Nullable CapturedState> finalState = () -> null;
 
 	/**
@@ -67,6 +71,33 @@ final class ReplicaDisk implements NodeDisk {
 			unlock();
 			throw ex;
 		}
+	}
+
+	/**
+	 * Start to read the stored state, if there is one, while the application is still
+	 * creating its beans.
+	 */
+	void startReading(NodeStorage storage) {
+		Storage current = storage.current();
+		this.reading = CompletableFuture.runAsync(() -> {
+			if (storage.isUsed()) {
+				current.readAhead();
+			}
+		}, (task) -> this.threads.newThread("reader", task).start());
+	}
+
+	/**
+	 * Wait until the stored state has been read.
+	 * @throws StorageException if that has failed
+	 */
+	void finishReading(NodeStorage storage) {
+		try {
+			this.reading.join();
+		}
+		catch (CompletionException ex) {
+			throw (ex.getCause() instanceof StorageException failure) ? failure : ex;
+		}
+		storage.current().readAhead();
 	}
 
 	@Override
@@ -126,6 +157,8 @@ final class ReplicaDisk implements NodeDisk {
 	 * stopped.
 	 */
 	void unlock() {
+		// A failure to read matters only to a replica that starts
+		this.reading.exceptionally((ex) -> null).join();
 		DurableStorage current = this.durable;
 		if (current != null) {
 			current.close();

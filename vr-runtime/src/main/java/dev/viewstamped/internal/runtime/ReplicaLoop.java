@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -150,7 +151,8 @@ final class ReplicaLoop implements EventLoop.Handler, NodeHost {
 		this.node.tick();
 		if (isRunning()) {
 			running().sessions().tick();
-			this.needsTicks = this.context.tickListener().getAsBoolean();
+			BooleanSupplier listener = this.context.tickListener().get();
+			this.needsTicks = listener != null && listener.getAsBoolean();
 		}
 		else if (this.node.state() instanceof NodeState.Repairable) {
 			// Keep ticking the client sessions, so that pending calls time out
@@ -158,22 +160,24 @@ final class ReplicaLoop implements EventLoop.Handler, NodeHost {
 		}
 		proceed();
 		Replica replica = this.node.replica();
-		boolean idle = replica != null && replica.isGroupIdle();
-		if (this.publisher.isDue(idle) || (replica != null && replica.differsFrom(this.publisher.last()))) {
+		boolean steady = replica != null && replica.isGroupSteady();
+		if (this.publisher.isDue(steady) || (replica != null && replica.differsFrom(this.publisher.last()))) {
 			publish();
 		}
 		this.completions.tick();
 	}
 
 	@Override
-	public long idleNanos() {
+	public long idleNanos(boolean ticked) {
 		if (!this.completions.isIdle()) {
 			return 0;
 		}
 		if (isDiscovering() || this.node.state() instanceof NodeState.Fenced) {
-			return Long.MAX_VALUE;
+			return ticked ? Long.MAX_VALUE : 0;
 		}
-		return (isRunning() && !this.needsTicks && this.publisher.isHealthy()) ? running().idleNanos() : 0;
+		// The listener learns only in a tick whether an event has given it work
+		boolean listenerWaits = this.needsTicks || (!ticked && this.context.tickListener().get() != null);
+		return (isRunning() && !listenerWaits && this.publisher.isHealthy()) ? running().idleNanos(ticked) : 0;
 	}
 
 	@Override
@@ -275,7 +279,7 @@ final class ReplicaLoop implements EventLoop.Handler, NodeHost {
 		return Objects.requireNonNull(this.running);
 	}
 
-	private void publish() {
+	void publish() {
 		ReplicaReport report = this.node.report();
 		this.context.transport().setGroup(report.groupId(), report.configuration().epoch() > 0);
 		if (this.joining != null) {

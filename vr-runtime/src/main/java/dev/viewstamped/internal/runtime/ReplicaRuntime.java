@@ -7,6 +7,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
@@ -57,6 +58,8 @@ public final class ReplicaRuntime implements NodeRuntime, AutoCloseable {
 
 	private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(5);
 
+	private static final long REPORT_MILLIS = 100;
+
 	private final ReplicaTransport transport;
 
 	private final Mailbox mailbox;
@@ -89,7 +92,7 @@ public final class ReplicaRuntime implements NodeRuntime, AutoCloseable {
 
 	private final Runnable onFatalError;
 
-	private volatile BooleanSupplier tickListener = () -> false;
+	private volatile @Nullable BooleanSupplier tickListener;
 
 	private final ReplicaLoop handler;
 
@@ -150,7 +153,7 @@ public final class ReplicaRuntime implements NodeRuntime, AutoCloseable {
 		EventLoop.CachedTime loopTime = new EventLoop.CachedTime(time);
 
 		LoopContext context = new LoopContext(this.transport, events, this.disk, this.publisher, loopTime, random,
-				this::requestStop, () -> this.tickListener.getAsBoolean(), () -> this.awaitsReadiness, threads);
+				this::requestStop, () -> this.tickListener, () -> this.awaitsReadiness, threads);
 		this.discovery = (discoverySettings != null) ? new Discovery(discoverySettings, options, this.transport,
 				this.status::report, events, this.timeline, time, threads) : null;
 		MemberAddresses seeds = (join != null) ? join.seeds() : addresses;
@@ -167,6 +170,9 @@ public final class ReplicaRuntime implements NodeRuntime, AutoCloseable {
 		this.calls = new LoopClient(this.loop, completions, loopTime, events::onCall);
 		this.client = this.outage.guard(this.calls);
 		this.secondClient = this.outage.guard(this.calls.withSecondSession());
+		if (settings.storage() != null) {
+			this.disk.startReading(this.storage);
+		}
 	}
 
 	private static ClientTransport joinTransport(TransportSettings settings, MemberAddresses seeds, Mailbox mailbox,
@@ -335,8 +341,8 @@ public final class ReplicaRuntime implements NodeRuntime, AutoCloseable {
 		}
 		if (this.disk.report() != null) {
 			this.publisher.publish(this.publisher.last().withCondition(new Condition.Recovering(Phase.READING_DISK)));
-			// Read on this thread, so that a disk error fails application startup
-			this.storage.current().readAhead();
+			// Wait on this thread, so that a disk error fails application startup
+			this.disk.finishReading(this.storage);
 		}
 		this.started = true;
 		this.transport.start();
@@ -445,6 +451,19 @@ public final class ReplicaRuntime implements NodeRuntime, AutoCloseable {
 	@Override
 	public NodeReport report() {
 		return this.status.report();
+	}
+
+	@Override
+	public NodeReport currentReport() {
+		if (this.loop.isRunning()) {
+			CompletableFuture<Boolean> published = new CompletableFuture<>();
+			this.mailbox.put((LoopEvent.ForNode) (node) -> {
+				this.handler.publish();
+				published.complete(true);
+			});
+			published.completeOnTimeout(false, REPORT_MILLIS, TimeUnit.MILLISECONDS).join();
+		}
+		return report();
 	}
 
 	@Override

@@ -53,8 +53,8 @@ final class RunningReplica {
 		return !this.network.isEmpty();
 	}
 
-	long idleNanos() {
-		return Math.min(this.sessions.idleNanos(), this.replica.idleNanos());
+	long idleNanos(boolean ticked) {
+		return Math.min(this.sessions.idleNanos(), this.replica.idleNanos(ticked));
 	}
 
 	/**

@@ -20,9 +20,18 @@ import dev.viewstamped.internal.status.TimelineEvent;
 public interface VrNode {
 
 	/**
-	 * Return a recent status snapshot of this node. Never blocks.
+	 * Return a recent status snapshot of this node, whose counters may be a second old.
+	 * Never blocks.
 	 */
 	NodeReport report();
+
+	/**
+	 * Have a new snapshot built. Blocks briefly, and returns the recent one if the event
+	 * loop is busy.
+	 */
+	default NodeReport currentReport() {
+		return report();
+	}
 
 	/**
 	 * Return the latest events in the life of the local replica. Never blocks.

@@ -66,27 +66,31 @@ class EventLoopTests {
 	}
 
 	@Test
-	void loopSleepsUntilTheDeadlineOnlyAfterATickAndNeverIntoAGap() {
+	void loopSleepsUntilTheDeadlineButNeverIntoAGap() {
 		this.handler.idleNanos = 10 * MILLI;
 		this.time.nanos += EventLoop.TICK_NANOS;
 		this.loop.round();
 		assertThat(this.loop.planSleep()).isEqualTo(10 * MILLI);
 		this.handler.idleNanos = Long.MAX_VALUE;
-		assertThat(this.loop.planSleep()).isLessThan(GAP / 2);
+		this.loop.round();
+		assertThat(this.loop.planSleep()).isBetween(GAP / 4, GAP / 2);
+		this.handler.idleNanos = 0;
 		put("a");
 		this.loop.round();
 		assertThat(this.loop.planSleep()).isEqualTo(EventLoop.TICK_NANOS);
 	}
 
 	@Test
-	void replyJustAfterALongSleepCausesNoFurtherWakeUp() {
+	void eventBeforeTheDeadlineCostsNoTick() {
 		this.handler.idleNanos = 20 * MILLI;
 		this.time.nanos += 20 * MILLI;
 		this.loop.round();
 		this.loop.planSleep();
+		this.time.nanos += 10 * MILLI;
 		put("reply");
 		this.loop.round();
 		assertThat(this.loop.planSleep()).isEqualTo(20 * MILLI);
+		assertThat(this.handler.calls).containsOnlyOnce("tick");
 	}
 
 	@Test

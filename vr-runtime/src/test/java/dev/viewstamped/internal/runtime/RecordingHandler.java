@@ -49,7 +49,7 @@ class RecordingHandler implements EventLoop.Handler {
 	}
 
 	@Override
-	public long idleNanos() {
+	public long idleNanos(boolean ticked) {
 		return this.idleNanos;
 	}
 

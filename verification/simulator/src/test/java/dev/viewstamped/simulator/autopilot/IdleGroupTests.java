@@ -7,6 +7,7 @@ import java.util.stream.IntStream;
 
 import dev.viewstamped.internal.protocol.message.Commit;
 import dev.viewstamped.internal.protocol.message.Ping;
+import dev.viewstamped.internal.protocol.message.Prepare;
 import dev.viewstamped.internal.protocol.message.StartViewChange;
 import dev.viewstamped.simulator.naive.NaiveRule;
 import dev.viewstamped.simulator.network.Packet;
@@ -52,6 +53,62 @@ class IdleGroupTests extends DefaultSettingsStories {
 			fleet.callers().write(fleet.member(1));
 			fleet.later(0.08);
 			expect(fleet.member(3).report().opNumber() > before, "the standby has the entry");
+		});
+	}
+
+	@Test
+	void commandsAddNoPeriodicMessages() {
+		runIdle(3, (fleet) -> {
+			fleet.load(10);
+			fleet.later(5);
+			long periodic = this.sent.stream()
+				.map((it) -> it.packet().message())
+				.filter((it) -> it instanceof Ping || it instanceof Commit)
+				.count();
+			expect(periodic <= 21 * 8, "each of 20 exchanges has 8 pings and heartbeats, not " + periodic + " in all");
+		});
+	}
+
+	@Test
+	void lostPrepareIsRepairedAfterOneHeartbeatInterval() {
+		runIdle(4, (fleet) -> {
+			Instance primary = fleet.member(fleet.any().report().primary());
+			for (int i = 0; i < 5; i++) {
+				fleet.packets()
+					.setFilter((packet) -> (packet.message() instanceof Prepare) ? Verdict.DROP : Verdict.PASS);
+				fleet.callers().write(primary);
+				fleet.later(0.14);
+				expect(fleet.instances()
+					.stream()
+					.allMatch((it) -> it.report().opNumber() == primary.report().opNumber()),
+						"all replicas have the entry");
+				fleet.later(0.16);
+			}
+		});
+	}
+
+	@Test
+	@Tag("mutation")
+	void waitingForTheNextExchangeAfterALossIsCaught() {
+		NaiveRule.replace("|| hasNews ||", "||")
+			.isCaughtBy(getClass(), "lostPrepareIsRepairedAfterOneHeartbeatInterval", "STORY");
+	}
+
+	@Test
+	void groupWithACommandInEveryIntervalToleratesALongerPause() {
+		runIdle(3, (fleet) -> {
+			Instance primary = fleet.member(fleet.any().report().primary());
+			// After more than three pauses, the primary would hand over by itself
+			for (int i = 1; i <= 70; i++) {
+				fleet.callers().write(primary);
+				fleet.later(0.09);
+				if (i % 20 == 0) {
+					primary.pause(0.88);
+					fleet.later(0.89);
+				}
+				expect(this.sent.stream().noneMatch((it) -> it.packet().message() instanceof StartViewChange),
+						"nobody suspects the primary");
+			}
 		});
 	}
 

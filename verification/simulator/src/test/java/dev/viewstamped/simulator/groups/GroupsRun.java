@@ -105,7 +105,7 @@ public final class GroupsRun {
 		this.deployment.groups()
 			.stream()
 			.map(SimulatedGroup::primary)
-			.filter((primary) -> primary != null && primary.replica().isGroupIdle())
+			.filter((primary) -> primary != null && primary.replica().isGroupSteady())
 			.forEach((primary) -> this.deployment.count(Situation.IDLE_GROUP));
 		this.deployment.events().after(this.random.nextLong(2 * timeoutNanos), () -> this.workload.setPaused(false));
 	}

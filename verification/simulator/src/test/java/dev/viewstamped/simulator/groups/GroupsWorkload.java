@@ -28,6 +28,9 @@ final class GroupsWorkload {
 
 	private static final int MAX_PENDING_PER_PROCESS = 3;
 
+	/** In one of this many runs, the replicas sleep between the calls. */
+	private static final int SEEDS_PER_LIGHT_TRAFFIC = 7;
+
 	private static final int MAX_KEYS = 3;
 
 	private static final int MAX_TIMER_MILLIS = 800;
@@ -79,7 +82,9 @@ final class GroupsWorkload {
 	 * Calls come in bursts, so that they contend although they are few.
 	 */
 	private void scheduleCall() {
-		long meanNanos = this.deployment.options().callIntervalNanos();
+		long meanNanos = (this.deployment.options().seed() % SEEDS_PER_LIGHT_TRAFFIC == 5)
+				? this.deployment.options().viewChangeTimeoutNanos() / 2
+				: this.deployment.options().callIntervalNanos();
 		this.deployment.events()
 			.after(this.random.nextLong(this.random.nextInt(4) == 0 ? 7 * meanNanos : meanNanos / 3), () -> {
 				if (this.active && this.paused) {

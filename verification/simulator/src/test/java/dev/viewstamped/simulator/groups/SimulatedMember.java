@@ -280,8 +280,8 @@ final class SimulatedMember implements SimulatedLoop.Host {
 	}
 
 	@Override
-	public long idleNanos() {
-		return replica().idleNanos();
+	public long idleNanos(boolean ticked) {
+		return replica().idleNanos(ticked);
 	}
 
 	@Override

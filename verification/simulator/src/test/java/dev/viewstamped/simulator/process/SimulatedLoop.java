@@ -55,8 +55,10 @@ public final class SimulatedLoop {
 	/** When the process last ticked, by its own clock. */
 	private long tickedNanos;
 
-	/** How long the production loop would sleep after that tick. Any input ends that. */
+	/** How long the production loop would sleep after that tick. */
 	private long idleNanos;
+
+	private boolean hadInput;
 
 	/**
 	 * Create a loop.
@@ -215,7 +217,7 @@ public final class SimulatedLoop {
 	}
 
 	private void step(Runnable action) {
-		this.idleNanos = 0;
+		this.hadInput = true;
 		process(action);
 	}
 
@@ -224,10 +226,16 @@ public final class SimulatedLoop {
 	 */
 	private void tick() {
 		long nowNanos = this.clock.monotonicNanos();
+		if (this.hadInput) {
+			this.hadInput = false;
+			long sinceNanos = nowNanos - this.tickedNanos;
+			this.idleNanos = sinceNanos
+					+ Math.min(this.process.idleNanos(false), this.viewChangeTimeoutNanos / 3 - sinceNanos);
+		}
 		if (this.idleNanos <= 0 || nowNanos - this.tickedNanos >= this.idleNanos) {
 			this.process.tick();
 			this.tickedNanos = nowNanos;
-			this.idleNanos = Math.min(this.process.idleNanos(), this.viewChangeTimeoutNanos / 3);
+			this.idleNanos = Math.min(this.process.idleNanos(true), this.viewChangeTimeoutNanos / 3);
 		}
 	}
 
@@ -290,7 +298,7 @@ public final class SimulatedLoop {
 
 		void tick();
 
-		long idleNanos();
+		long idleNanos(boolean ticked);
 
 		/**
 		 * Finish a batch of inputs.

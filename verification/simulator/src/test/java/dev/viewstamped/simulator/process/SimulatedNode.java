@@ -323,8 +323,8 @@ public final class SimulatedNode implements NodeHost, NodeDisk, SimulatedLoop.Ho
 	}
 
 	@Override
-	public long idleNanos() {
-		return hasReplica() ? replica().idleNanos() : 0;
+	public long idleNanos(boolean ticked) {
+		return hasReplica() ? replica().idleNanos(ticked) : 0;
 	}
 
 	@Override

@@ -118,6 +118,13 @@ public final class Workload implements ProcessListener {
 	}
 
 	/**
+	 * Issue about one call per client in the given time.
+	 */
+	public void callEvery(long nanos) {
+		this.requestProbability = (double) TICK_NANOS / nanos;
+	}
+
+	/**
 	 * Stop issuing calls.
 	 */
 	public void stop() {

@@ -247,8 +247,8 @@ public final class ClientSession {
 	 */
 	public long idleNanos() {
 		long now = this.time.inputNanos();
-		return (this.commands.size() == 0)
-				? Math.min(this.queries.nanosUntilDue(now), this.operations.nanosUntilDue(now)) : 0;
+		return Math.min(this.commands.nanosUntilDue(now),
+				Math.min(this.queries.nanosUntilDue(now), this.operations.nanosUntilDue(now)));
 	}
 
 	/**

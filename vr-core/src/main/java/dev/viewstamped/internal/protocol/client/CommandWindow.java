@@ -204,6 +204,10 @@ final class CommandWindow {
 		}
 	}
 
+	long nanosUntilDue(long now) {
+		return hasQueued() ? 0 : this.inFlight.nanosUntilDue(now);
+	}
+
 	/**
 	 * Acknowledge the replies of an idle client, so that replicas can drop them from the
 	 * client table. A lost acknowledgement only costs memory, so the client does not wait

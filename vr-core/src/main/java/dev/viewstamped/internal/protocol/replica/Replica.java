@@ -237,8 +237,8 @@ public final class Replica {
 
 	/**
 	 * Run the timers of the sub-protocols. Call this every few milliseconds, or after
-	 * {@link #idleNanos()} if the replica is idle. Each timer checks the status itself,
-	 * and their order matters only where a comment says so.
+	 * {@link #idleNanos} if the replica is idle. Each timer checks the status itself, and
+	 * their order matters only where a comment says so.
 	 */
 	public void tick() {
 		if (!isRunning()) {
@@ -289,11 +289,17 @@ public final class Replica {
 	 * Return for how long {@link #tick()} need not be called if there is no input. This
 	 * is the time until the next heartbeat, failure timeout or long-poll timeout. Other
 	 * timers are ignored, and may fire up to one heartbeat late.
+	 * @param ticked whether there has been no input since the last tick. Only in a steady
+	 * group does an input need no tick
 	 * @return the time, which is not positive if the replica is not idle
 	 */
-	public long idleNanos() {
-		boolean idle = this.state.isNormal() && this.state.log().opNumber() == this.protocols.applier.appliedNumber()
-				&& !this.protocols.backpressure.mustQueueClients() && !this.protocols.stateTransfer.isActive();
+	public long idleNanos(boolean ticked) {
+		this.state.advanceClockToInput();
+		boolean idle = this.state.isNormal()
+				&& (isGroupSteady()
+						|| (ticked && this.state.log().opNumber() == this.protocols.applier.appliedNumber()))
+				&& !this.protocols.backpressure.mustQueueClients() && !this.protocols.stateTransfer.isActive()
+				&& !this.protocols.stateTransfer.checkpoint().isActive();
 		if (!idle) {
 			return 0;
 		}
@@ -302,11 +308,10 @@ public final class Replica {
 	}
 
 	/**
-	 * Return whether the group has been healthy and without new log entries for a
-	 * view-change timeout.
+	 * Return whether the group has been healthy and unchanged for a view-change timeout.
 	 */
-	public boolean isGroupIdle() {
-		return this.state.heartbeats().isIdle();
+	public boolean isGroupSteady() {
+		return this.protocols.failureDetector.isSteady();
 	}
 
 	/**

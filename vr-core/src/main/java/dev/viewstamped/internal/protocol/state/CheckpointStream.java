@@ -5,9 +5,11 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.List;
-import java.util.stream.IntStream;
+import java.util.concurrent.ForkJoinTask;
 
 import dev.viewstamped.internal.protocol.model.Digest;
 import dev.viewstamped.internal.spi.codec.MalformedDataException;
@@ -29,7 +31,10 @@ final class CheckpointStream {
 
 	private final Digester digester = new Digester();
 
-	private final List<Leaf> unverified = new ArrayList<>(BATCH);
+	private List<Leaf> unverified = new ArrayList<>(BATCH);
+
+	/** The results for the previous batch, which is verified while the next is read. */
+	private final Deque<ForkJoinTask<Boolean>> verifications = new ArrayDeque<>();
 
 	CheckpointStream(InputStream in) {
 		this.in = new DataInputStream(in);
@@ -62,6 +67,7 @@ final class CheckpointStream {
 	Branch read(Digest digest) throws IOException {
 		Page root = readPage(digest);
 		verifyLeaves();
+		awaitVerifications();
 		return (Branch) root;
 	}
 
@@ -96,17 +102,24 @@ final class CheckpointStream {
 	}
 
 	private void verifyLeaves() throws IOException {
-		int slices = (this.unverified.size() + SLICE - 1) / SLICE;
-		boolean valid = IntStream.range(0, slices).parallel().allMatch((slice) -> {
+		awaitVerifications();
+		for (int from = 0; from < this.unverified.size(); from += SLICE) {
+			List<Leaf> slice = this.unverified.subList(from, Math.min(this.unverified.size(), from + SLICE));
 			Digester own = new Digester();
-			return this.unverified.subList(slice * SLICE, Math.min(this.unverified.size(), (slice + 1) * SLICE))
-				.stream()
-				.allMatch((leaf) -> own.digest(leaf.bytes()).equals(leaf.digest()));
-		});
-		if (!valid) {
-			throw damaged();
+			this.verifications.push(ForkJoinTask
+				.adapt(() -> slice.stream().allMatch((leaf) -> own.digest(leaf.bytes()).equals(leaf.digest())))
+				.fork());
 		}
-		this.unverified.clear();
+		this.unverified = new ArrayList<>(BATCH);
+	}
+
+	private void awaitVerifications() throws IOException {
+		// Joining the latest task first lets this thread run it, if the pool is busy
+		while (!this.verifications.isEmpty()) {
+			if (!this.verifications.pop().join()) {
+				throw damaged();
+			}
+		}
 	}
 
 	private void verify(byte[] page, Digest digest) throws IOException {

@@ -61,7 +61,7 @@ class ClientSessionTests {
 		assertThat(client.session.primary()).isNegative();
 		assertThat(client.session.idleNanos()).isPositive();
 		client.submit("a");
-		assertThat(client.session.idleNanos()).isZero();
+		assertThat(client.session.idleNanos()).as("time until the retry").isBetween(1L, 1_000_000_000L);
 		client.replyExecuted(client.network.next());
 		assertThat(client.session.idleNanos()).isPositive();
 	}

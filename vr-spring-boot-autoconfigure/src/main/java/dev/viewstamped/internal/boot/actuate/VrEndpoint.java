@@ -260,7 +260,7 @@ public class VrEndpoint {
 	}
 
 	private NodeDescription description() {
-		return new NodeDescription(this.node.report(), this.addresses.get(), this.consoleUrls);
+		return new NodeDescription(this.node.currentReport(), this.addresses.get(), this.consoleUrls);
 	}
 
 	private JsonObject describe() {

@@ -95,7 +95,7 @@ class ParkedQueriesTests implements Network, Time, EchoService, ChangeSignal {
 		long longestNanos = 0;
 		for (int millis = 5; millis < 500; millis += 5) {
 			advance(5);
-			longestNanos = Math.max(longestNanos, this.replica.idleNanos());
+			longestNanos = Math.max(longestNanos, this.replica.idleNanos(true));
 		}
 		assertThat(longestNanos).as("longest sleep").isGreaterThan(200 * MILLI);
 		assertThat(this.replies).containsExactly(new QueryInProgress(CLIENT, 1, 500));
@@ -106,7 +106,7 @@ class ParkedQueriesTests implements Network, Time, EchoService, ChangeSignal {
 	@Test
 	@Tag("mutation")
 	void wakingUpForALocalQueryIsCaught() {
-		NaiveRule.replace("if (!read.isFrom(Network.LOCAL_ORIGIN))", "if (true)")
+		NaiveRule.replace("(read.isFrom(Network.LOCAL_ORIGIN) || untilNanos", "(untilNanos")
 			.isCaughtBy(getClass(), "localQueryLetsAnIdleReplicaSleep", "longest sleep");
 	}
 

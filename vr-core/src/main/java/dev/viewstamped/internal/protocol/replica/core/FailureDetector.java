@@ -44,6 +44,9 @@ public final class FailureDetector {
 	 */
 	private static final int RECOVERY_TIMEOUTS = 60;
 
+	/** After this many entries, a ping soon tells the others that they can drop them. */
+	private static final int ENTRIES_WORTH_A_PING = 64;
+
 	private final ReplicaState state;
 
 	private Lifecycle ownLifecycle = Lifecycle.ELIGIBLE;
@@ -58,6 +61,8 @@ public final class FailureDetector {
 	private boolean mixedReleases;
 
 	private long lastPingNanos = NEVER;
+
+	private long pingedOpNumber;
 
 	public FailureDetector(ReplicaState state) {
 		this.state = state;
@@ -298,6 +303,9 @@ public final class FailureDetector {
 		if (ping.lifecycle().isStopping() && !peer.lifecycle.isStopping()) {
 			peer.stoppingNanos = this.state.nowNanos();
 		}
+		if (ping.lifecycle() != peer.lifecycle || ping.obstacle() != peer.obstacle) {
+			this.state.heartbeats().onChange();
+		}
 
 		peer.pingNanos = this.state.nowNanos();
 		peer.lifecycle = ping.lifecycle();
@@ -362,9 +370,9 @@ public final class FailureDetector {
 	public void tick() {
 		this.state.heartbeats().tick(isHealthy());
 		boolean hasState = this.state.status() != Status.RECOVERING;
-		if (hasState && !mustRecover()
-				&& (this.lastPingNanos == NEVER || this.state.heartbeats().nanosUntilDue(this.lastPingNanos) <= 0)) {
+		if (hasState && !mustRecover() && (this.lastPingNanos == NEVER || nanosUntilPing() <= 0)) {
 			this.lastPingNanos = this.state.nowNanos();
+			this.pingedOpNumber = this.state.log().opNumber();
 			send(ping());
 		}
 	}
@@ -375,6 +383,19 @@ public final class FailureDetector {
 				this.ownObstacle, this.state.stalls().isStalling(this.state.nowNanos()),
 				this.state.options().upgrades().build(), quotaBytes, this.state.nowNanos(),
 				this.state.witnesses().own(), this.ownArbiterCheck);
+	}
+
+	private long nanosUntilPing() {
+		return this.state.heartbeats()
+			.nanosUntilDue(this.lastPingNanos,
+					this.state.log().opNumber() - this.pingedOpNumber >= ENTRIES_WORTH_A_PING);
+	}
+
+	/**
+	 * Return whether the group has been healthy and unchanged for a view-change timeout.
+	 */
+	public boolean isSteady() {
+		return this.state.heartbeats().isSteady() && isHealthy();
 	}
 
 	private boolean isHealthy() {
@@ -421,7 +442,7 @@ public final class FailureDetector {
 		if (this.lastPingNanos == NEVER || reachable() < this.state.quorums().majority()) {
 			return 0;
 		}
-		long dueNanos = this.state.heartbeats().nanosUntilDue(this.lastPingNanos);
+		long dueNanos = nanosUntilPing();
 		for (Member member : this.state.configuration().members()) {
 			if (member.memberId() != this.state.self() && isInContact(member.memberId())) {
 				dueNanos = Math.min(dueNanos, peer(member.memberId()).lastContactNanos

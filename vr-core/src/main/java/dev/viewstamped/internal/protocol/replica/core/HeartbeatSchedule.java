@@ -1,11 +1,15 @@
 package dev.viewstamped.internal.protocol.replica.core;
 
+import dev.viewstamped.internal.protocol.model.Membership;
+import org.jspecify.annotations.Nullable;
+
 /**
  * Decides when pings and the primary's heartbeats are due. Not in the paper.
  * <p>
- * The cost of an idle replica is in waking up. So once a healthy group has appended
- * nothing for a view-change timeout, all its periodic messages are sent together, and
- * less often. The primary sets the pace, and the others send their pings when they
+ * The cost of a lightly loaded replica is in waking up. So once a group has been healthy
+ * for a view-change timeout, it is <i>steady</i>: all its periodic messages are sent
+ * together, and less often. Commands do not change that, because their own messages serve
+ * as heartbeats. The primary sets the pace, and the others send their pings when they
  * receive its ping. Timeouts still count from the last message, so a failure is detected
  * no later.
  */
@@ -13,14 +17,14 @@ public final class HeartbeatSchedule {
 
 	private final ReplicaState state;
 
-	private long opNumber;
+	private @Nullable Membership membership;
 
-	/** When the log last changed, or the group was last unhealthy. */
+	/** When the group last changed or was unhealthy. */
 	private long activeNanos;
 
-	private boolean idle;
+	private boolean steady;
 
-	/** When the latest exchange of an idle group began. */
+	/** When the latest exchange of a steady group began. */
 	private long exchangeNanos;
 
 	HeartbeatSchedule(ReplicaState state) {
@@ -34,20 +38,33 @@ public final class HeartbeatSchedule {
 	 */
 	void tick(boolean healthy) {
 		long now = this.state.nowNanos();
-		if (!healthy || this.opNumber != this.state.log().opNumber() || this.opNumber != this.state.commitNumber()) {
-			this.opNumber = this.state.log().opNumber();
-			this.activeNanos = now;
+		if (!healthy || isMembershipChanging()) {
+			this.membership = this.state.participants().membership();
+			onChange();
 		}
-		boolean wasIdle = this.idle;
-		this.idle = now - this.activeNanos >= this.state.timing().viewChangeTimeoutNanos()
-				&& this.state.timing().idleIntervalNanos() > this.state.timing().heartbeatIntervalNanos();
-		if (!wasIdle || nanosUntilExchange() <= 0) {
+		boolean wasSteady = this.steady;
+		this.steady = now - this.activeNanos >= this.state.timing().viewChangeTimeoutNanos();
+		if (!wasSteady || nanosUntilExchange() <= 0) {
 			this.exchangeNanos = now;
 		}
 	}
 
-	public boolean isIdle() {
-		return this.idle;
+	/**
+	 * Return to the normal interval for a while, because other replicas or timers may
+	 * have to react.
+	 */
+	void onChange() {
+		this.activeNanos = this.state.nowNanos();
+		this.steady = false;
+	}
+
+	@SuppressWarnings("ReferenceEquality") // Every change creates a new one
+	private boolean isMembershipChanging() {
+		return this.membership != this.state.participants().membership() || this.state.participants().endsEpoch();
+	}
+
+	boolean isSteady() {
+		return this.steady && !isMembershipChanging();
 	}
 
 	/**
@@ -63,9 +80,11 @@ public final class HeartbeatSchedule {
 	/**
 	 * Return the time until a periodic message is due, which is not positive if it is.
 	 * @param sentNanos when the message was last sent
+	 * @param hasNews whether a receiver may lack something that the message tells
 	 */
-	public long nanosUntilDue(long sentNanos) {
-		if (!this.idle) {
+	public long nanosUntilDue(long sentNanos, boolean hasNews) {
+		if (!this.steady || hasNews
+				|| this.state.timing().idleIntervalNanos() == this.state.timing().heartbeatIntervalNanos()) {
 			return sentNanos + this.state.timing().heartbeatIntervalNanos() - this.state.nowNanos();
 		}
 		return (sentNanos - this.exchangeNanos < 0) ? 0 : nanosUntilExchange();

@@ -27,6 +27,9 @@ public final class Peer {
 	 */
 	private long acknowledged;
 
+	/** Whether the peer has yet to answer a Commit with a new commit-number. */
+	private boolean commitUnanswered;
+
 	/** The latest epoch from which the peer sent a message. It never decreases. */
 	private long epoch;
 
@@ -78,7 +81,7 @@ public final class Peer {
 	 */
 	long normalView = -1;
 
-	/** The token of the arbiter in the peer's last ping. */
+	/** The check of the arbiter in the peer's last ping. */
 	@Nullable ArbiterCheck arbiterCheck;
 
 	/** Why the peer did not acknowledge entries at its last ping. */
@@ -128,6 +131,17 @@ public final class Peer {
 
 	public void forgetAcknowledged() {
 		this.acknowledged = 0;
+	}
+
+	public void setCommitUnanswered(boolean unanswered) {
+		this.commitUnanswered = unanswered;
+	}
+
+	/**
+	 * Return whether the peer may have missed an entry up to an op-number, or its commit.
+	 */
+	public boolean mayLack(long opNumber) {
+		return this.acknowledged < opNumber || this.commitUnanswered;
 	}
 
 	public long epoch() {

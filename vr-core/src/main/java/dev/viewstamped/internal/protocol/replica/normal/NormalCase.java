@@ -285,6 +285,10 @@ public final class NormalCase {
 		this.state.check(this.state.isPrimary() && prepareOk.header().view() == this.state.view(),
 				"only the primary of its view counts a PREPAREOK");
 		Peer backup = this.state.peer(prepareOk.header().from());
+		if (prepareOk.opNumber() == backup.acknowledged()) {
+			// Only a Commit makes a backup repeat its acknowledgement
+			backup.setCommitUnanswered(false);
+		}
 		if (prepareOk.opNumber() > backup.acknowledged() && prepareOk.opNumber() <= this.state.log().opNumber()) {
 			backup.acknowledge(prepareOk.opNumber());
 			advanceCommit();
@@ -346,7 +350,7 @@ public final class NormalCase {
 	public void tick() {
 		this.acknowledgementDue |= this.acknowledgementDeferred;
 		if (this.state.isPrimary() && !this.silent) {
-			if (this.state.heartbeats().nanosUntilDue(this.lastSentNanos) <= 0 || this.announcements.hasPending()) {
+			if (nanosUntilHeartbeat() <= 0 || this.announcements.hasPending()) {
 				sendCommit();
 			}
 		}
@@ -364,8 +368,21 @@ public final class NormalCase {
 		if (!this.state.isPrimary()) {
 			return this.lastPrimaryContactNanos + this.state.timing().viewChangeTimeoutNanos() - this.state.nowNanos();
 		}
-		return this.announcements.hasPending() ? 0 : Math.min(this.announcements.standbys().idleNanos(),
-				this.state.heartbeats().nanosUntilDue(this.lastSentNanos));
+		return this.announcements.hasPending() ? 0
+				: Math.min(this.announcements.standbys().idleNanos(), nanosUntilHeartbeat());
+	}
+
+	/**
+	 * A heartbeat also repairs the loss of a message, so it keeps the normal interval
+	 * until every backup has answered.
+	 */
+	private long nanosUntilHeartbeat() {
+		boolean unanswered = false;
+		for (Member member : this.state.configuration().members()) {
+			unanswered |= member.memberId() != this.state.self()
+					&& this.state.peer(member.memberId()).mayLack(this.state.log().opNumber());
+		}
+		return this.state.heartbeats().nanosUntilDue(this.lastSentNanos, unanswered);
 	}
 
 	public void flush() {
@@ -442,6 +459,9 @@ public final class NormalCase {
 	}
 
 	private void sendCommit() {
+		if (this.announcements.hasPending()) {
+			this.state.peers().forEach((peer) -> peer.setCommitUnanswered(true));
+		}
 		this.lastSentNanos = this.state.nowNanos();
 		this.state.participants()
 			.broadcast(new Commit(this.state.header(), this.announcements.isEarly(), this.announcements.crashVector(),

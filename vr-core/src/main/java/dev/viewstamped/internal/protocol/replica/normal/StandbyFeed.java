@@ -118,8 +118,15 @@ final class StandbyFeed {
 			return 0;
 		}
 		boolean hasNews = !this.batch.isEmpty() || this.announcements.acknowledgedNumber() > this.sentCommitNumber;
-		return hasNews ? this.sentNanos + this.state.timing().heartbeatIntervalNanos() / BATCHES_PER_HEARTBEAT
-				- this.state.nowNanos() : this.state.heartbeats().nanosUntilDue(this.sentNanos);
+		return hasNews
+				? this.sentNanos + this.state.timing().heartbeatIntervalNanos() / BATCHES_PER_HEARTBEAT
+						- this.state.nowNanos()
+				: this.state.heartbeats()
+					.nanosUntilDue(this.sentNanos, this.state.participants()
+						.membership()
+						.standbys()
+						.stream()
+						.anyMatch((it) -> this.state.peer(it.memberId()).mayLack(this.announcements.preparedNumber())));
 	}
 
 	private boolean isUnused() {
@@ -129,6 +136,9 @@ final class StandbyFeed {
 	private void sendToAll() {
 		PeerMessage whole = messageFrom(0);
 		for (Standby standby : this.state.participants().membership().standbys()) {
+			if (this.batch.isEmpty() && this.announcements.acknowledgedNumber() > this.sentCommitNumber) {
+				this.state.peer(standby.memberId()).setCommitUnanswered(true);
+			}
 			Waiter waiter = this.waiters.get(standby.memberId());
 			if (waiter != null) {
 				sendTo(standby.memberId(), waiter);

@@ -20,7 +20,7 @@ public record ReplicaTiming(long heartbeatIntervalNanos, long viewChangeTimeoutN
 	}
 
 	/**
-	 * Return how often an idle group exchanges heartbeats: four times per view-change
+	 * Return how often a steady group exchanges heartbeats: four times per view-change
 	 * timeout, but more often than a clock reading expires, which takes three heartbeat
 	 * intervals. Leases are renewed with each heartbeat, so they keep the normal
 	 * interval.

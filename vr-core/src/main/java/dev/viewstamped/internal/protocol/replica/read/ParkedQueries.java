@@ -8,6 +8,7 @@ import dev.viewstamped.internal.protocol.replica.core.ReplicaState;
 import dev.viewstamped.internal.protocol.replica.core.WaitingRoom;
 import dev.viewstamped.internal.protocol.replica.port.Network;
 import dev.viewstamped.internal.protocol.state.ChangeSignal;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Long-polling queries that a replica has parked until the data that they wait for
@@ -27,6 +28,9 @@ final class ParkedQueries {
 
 	private long lastKeepAliveNanos;
 
+	/** When a parked query next needs a tick, or {@code null} if none does. */
+	private @Nullable Long dueNanos;
+
 	ParkedQueries(ReplicaState state) {
 		this.state = state;
 		this.lastKeepAliveNanos = state.nowNanos();
@@ -38,6 +42,7 @@ final class ParkedQueries {
 			return;
 		}
 		this.parked.add(read, untilNanos, signal);
+		schedule(read, untilNanos);
 		if (read.isFrom(Network.LOCAL_ORIGIN)) {
 			read.sendKeepAlive(untilNanos - this.state.nowNanos());
 		}
@@ -60,7 +65,9 @@ final class ParkedQueries {
 		long now = this.state.nowNanos();
 		boolean keepAliveDue = now - this.lastKeepAliveNanos >= this.state.timing().heartbeatIntervalNanos();
 		this.lastKeepAliveNanos = keepAliveDue ? now : this.lastKeepAliveNanos;
+		this.dueNanos = null;
 		for (PendingRead read : this.parked.all()) {
+			schedule(read, this.parked.get(read));
 			if (this.parked.get(read) - now <= 0) {
 				this.parked.markDue(read);
 			}
@@ -74,16 +81,16 @@ final class ParkedQueries {
 	 * Return the time until the next query times out, or remote clients must be notified.
 	 */
 	long idleNanos() {
-		long now = this.state.nowNanos();
-		long keepAliveNanos = this.lastKeepAliveNanos + this.state.timing().heartbeatIntervalNanos() - now;
-		long idleNanos = Long.MAX_VALUE;
-		for (PendingRead read : this.parked.all()) {
-			idleNanos = Math.min(idleNanos, this.parked.get(read) - now);
-			if (!read.isFrom(Network.LOCAL_ORIGIN)) {
-				idleNanos = Math.min(idleNanos, keepAliveNanos);
-			}
+		return (this.dueNanos != null) ? this.dueNanos - this.state.nowNanos() : Long.MAX_VALUE;
+	}
+
+	private void schedule(PendingRead read, long untilNanos) {
+		long keepAliveNanos = this.lastKeepAliveNanos + this.state.timing().heartbeatIntervalNanos();
+		long nanos = (read.isFrom(Network.LOCAL_ORIGIN) || untilNanos - keepAliveNanos < 0) ? untilNanos
+				: keepAliveNanos;
+		if (this.dueNanos == null || nanos - this.dueNanos < 0) {
+			this.dueNanos = nanos;
 		}
-		return idleNanos;
 	}
 
 	/**
