@@ -65,6 +65,12 @@ final class EventLoop {
 
 	private int roundsSinceTick;
 
+	/**
+	 * For how much longer the loop ticks regularly, because it has run late. A stall
+	 * within a long sleep cannot be measured.
+	 */
+	private long watchfulNanos;
+
 	/** Whether the last round left work that does not depend on further events. */
 	private boolean unfinished;
 
@@ -184,8 +190,9 @@ final class EventLoop {
 		readClock();
 		tickIfDue();
 		this.unfinished = this.handler.flush();
+		boolean paused = !readClock();
 		planTick();
-		return this.unfinished || !this.mailbox.isEmpty();
+		return paused || this.unfinished || !this.mailbox.isEmpty();
 	}
 
 	private void tickIfDue() {
@@ -202,7 +209,7 @@ final class EventLoop {
 	 */
 	private void planTick() {
 		boolean ticked = this.roundsSinceTick == 0;
-		boolean busy = this.roundsSinceTick > MAX_PLANNED_ROUNDS;
+		boolean busy = this.roundsSinceTick > MAX_PLANNED_ROUNDS || this.watchfulNanos > 0;
 		long untilDeadlineNanos = Math.min(busy ? 0 : this.handler.idleNanos(ticked),
 				this.longPauseNanos / SLEEPS_PER_GAP - sinceTickNanos());
 		this.intervalNanos = Math.max(TICK_NANOS, sinceTickNanos() + untilDeadlineNanos);
@@ -221,6 +228,8 @@ final class EventLoop {
 		long sinceNanos = this.time.readClock() - lastNanos;
 		long stalledNanos = sinceNanos - this.plannedSleepNanos;
 		this.plannedSleepNanos = 0;
+		this.watchfulNanos = (stalledNanos > StallWatch.MIN_STALL_NANOS / 2) ? this.longPauseNanos
+				: this.watchfulNanos - sinceNanos;
 		if (stalledNanos > StallWatch.MIN_STALL_NANOS) {
 			this.handler.onStall(stalledNanos);
 		}

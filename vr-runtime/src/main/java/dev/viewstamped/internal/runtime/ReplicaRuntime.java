@@ -370,6 +370,8 @@ public final class ReplicaRuntime implements NodeRuntime, AutoCloseable {
 				this.discovery.startRoundSoon();
 			}
 		});
+		// The report of a steady group can be a second old
+		currentReport();
 		DrainRule rule = new DrainRule(this.viewChangeTimeoutNanos, departure::isExpected);
 		Drain drain = new Drain(this::report, this::transferLeadership, rule, this.loop::isRunning, this.nanoTime);
 		return !waits || drain.await(timeout);

@@ -94,6 +94,20 @@ class EventLoopTests {
 	}
 
 	@Test
+	void lateWakeUpShortensTheSleepsSoThatNoStallHidesInThem() {
+		this.handler.idleNanos = 20 * MILLI;
+		this.loop.round();
+		this.time.nanos += this.loop.planSleep() + 30 * MILLI;
+		this.loop.round();
+		assertThat(this.loop.planSleep()).isEqualTo(EventLoop.TICK_NANOS);
+		for (long waited = 0; waited <= GAP; waited += EventLoop.TICK_NANOS) {
+			this.time.nanos += this.loop.planSleep();
+			this.loop.round();
+		}
+		assertThat(this.loop.planSleep()).isEqualTo(20 * MILLI);
+	}
+
+	@Test
 	void busyHandlerGetsNoEarlyTickAfterALongSleep() {
 		this.time.nanos += 20 * MILLI;
 		this.loop.round();

@@ -311,7 +311,7 @@ public final class Replica {
 	 * Return whether the group has been healthy and unchanged for a view-change timeout.
 	 */
 	public boolean isGroupSteady() {
-		return this.protocols.failureDetector.isSteady();
+		return this.protocols.failureDetector.isSteady() && this.protocols.reconfiguration.warmUp() == null;
 	}
 
 	/**

@@ -199,7 +199,7 @@ public final class GroupOperations {
 	 * preferred, with this member's own view as the fallback.
 	 */
 	WebEndpointResponse<OperationResponseBody> change() {
-		ReplicaReport replica = this.node.report().replica();
+		ReplicaReport replica = this.node.currentReport().replica();
 		GroupChange local = (replica != null) ? replica.membership().change() : null;
 		if (local != null && replica != null && replica.role() == Role.PRIMARY) {
 			return new WebEndpointResponse<>(describe(local));

@@ -61,7 +61,7 @@ public final class Activity implements CommandObserver {
 			@Override
 			public void start() {
 				// The sampling ends when the group closes its threads
-				threads.repeat(INTERVAL, () -> sample(node.report().replica(), totals(handlers),
+				threads.repeat(INTERVAL, () -> sample(node.currentReport().replica(), totals(handlers),
 						TimeUnit.NANOSECONDS.toMillis(time.wallClockNanos()), time.monotonicNanos()));
 			}
 

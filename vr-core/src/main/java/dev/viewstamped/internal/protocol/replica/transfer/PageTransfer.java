@@ -38,8 +38,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class PageTransfer {
 
-	/** A request names enough pages to fill a response if they are this small. */
-	private static final int SMALL_PAGE_BYTES = 1024;
+	private static final int MIN_PAGES_PER_REQUEST = 8;
+
+	private static final int MAX_PAGES_PER_REQUEST = 256;
 
 	/** The number of attempts with one source before switching to another. */
 	private static final int ATTEMPTS_PER_SOURCE = 2;
@@ -77,6 +78,11 @@ final class PageTransfer {
 
 	/** The requests that wait for a useful response, by number. */
 	private final NavigableMap<Long, Request> inFlight = new TreeMap<>();
+
+	/**
+	 * Enough pages to fill a response. More would leave no large pages to other lanes.
+	 */
+	private int pagesPerRequest = MIN_PAGES_PER_REQUEST;
 
 	private double progress;
 
@@ -241,6 +247,7 @@ final class PageTransfer {
 			request.lane().install();
 			this.ready.add(request.lane());
 			this.pages += useful;
+			this.pagesPerRequest = Math.min(MIN_PAGES_PER_REQUEST + 2 * useful, MAX_PAGES_PER_REQUEST);
 			onProgress(Objects.requireNonNull(this.assembly));
 		});
 		completeOrRequest();
@@ -342,7 +349,7 @@ final class PageTransfer {
 	}
 
 	private void request(Lane lane) {
-		List<PageRange> missing = lane.missing(2 + this.state.options().checkpoints().maxPageBytes() / SMALL_PAGE_BYTES)
+		List<PageRange> missing = lane.missing(this.pagesPerRequest)
 			.stream()
 			.map((pages) -> new PageRange(pages.path(), pages.from(), pages.to()))
 			.toList();
