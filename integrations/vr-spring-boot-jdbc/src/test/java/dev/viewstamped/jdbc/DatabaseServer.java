@@ -175,7 +175,7 @@ public final class DatabaseServer {
 	public void crash() throws IOException, InterruptedException {
 		signal("CONT");
 		// PostgreSQL would otherwise leave its shared memory behind
-		signal(this.account.equals("postgres") ? "QUIT" : "KILL");
+		signal(this.command.contains("/postgres ") ? "QUIT" : "KILL");
 		Objects.requireNonNull(this.process).waitFor();
 	}
 
