@@ -34,6 +34,8 @@ import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+
+import org.springframework.amqp.support.converter.JacksonJsonMessageConverter;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -256,6 +258,8 @@ class BrokersVerification {
 	}
 
 	private void assertEventsArrive() {
+		// With Jackson on the class path, Spring Boot makes the workers send JSON
+		this.rabbit.template().setMessageConverter(new JacksonJsonMessageConverter());
 		Set<Object> fromRabbit = new HashSet<>();
 		while (!fromRabbit.containsAll(this.sent)) {
 			Object article = this.rabbit.template().receiveAndConvert("received");
