@@ -17,7 +17,6 @@
 	<modules>
 		<module>simulator</module>
 		<module>system</module>
-		<module>booking</module>
 		<module>brokers</module>
 		<module>shop</module>
 		<module>webflux</module>

@@ -88,7 +88,7 @@
 		</dependency>
 		<dependency>
 			<groupId>dev.viewstamped</groupId>
-			<artifactId>vr-booking</artifactId>
+			<artifactId>sample-booking</artifactId>
 			<version>${project.version}</version>
 			<scope>test</scope>
 		</dependency>

@@ -5,13 +5,28 @@
 
 	<parent>
 		<groupId>dev.viewstamped</groupId>
-		<artifactId>vr-verification</artifactId>
+		<artifactId>vr-spring-boot-parent</artifactId>
 		<version>0.2.0-SNAPSHOT</version>
 	</parent>
 
-	<artifactId>vr-booking</artifactId>
+	<artifactId>sample-booking</artifactId>
 	<name>Viewstamped Replication for Spring Boot: booking application</name>
-	<description>A ticket-booking application that tests the library together with Spring Boot's starters. It is written from the guides, on the API alone.</description>
+	<description>A small ticket-booking application that keeps all of its data in the replicated state.</description>
+
+	<properties>
+		<!-- Not published, so also while a release is built. -->
+		<spring-boot.version>${spring-boot.latest}</spring-boot.version>
+		<spring-boot.run.skip>false</spring-boot.run.skip>
+		<spring-boot.run.profiles>demo</spring-boot.run.profiles>
+		<!-- Most of the time is spent on the first start of a process. -->
+		<test.forks>1</test.forks>
+		<maven.install.skip>true</maven.install.skip>
+		<maven.deploy.skip>true</maven.deploy.skip>
+		<maven.javadoc.skip>true</maven.javadoc.skip>
+		<maven.source.skip>true</maven.source.skip>
+		<cyclonedx.skip>true</cyclonedx.skip>
+		<japicmp.skip>true</japicmp.skip>
+	</properties>
 
 	<dependencies>
 		<dependency>
@@ -105,12 +120,8 @@
 	<build>
 		<plugins>
 			<plugin>
-				<groupId>org.apache.maven.plugins</groupId>
-				<artifactId>maven-surefire-plugin</artifactId>
-				<configuration>
-					<!-- Most of the time is spent on the first start of a process -->
-					<forkCount>1</forkCount>
-				</configuration>
+				<groupId>org.springframework.boot</groupId>
+				<artifactId>spring-boot-maven-plugin</artifactId>
 			</plugin>
 		</plugins>
 	</build>
