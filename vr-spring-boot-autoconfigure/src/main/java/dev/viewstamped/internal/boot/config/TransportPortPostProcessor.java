@@ -56,7 +56,7 @@ public final class TransportPortPostProcessor implements BeanFactoryPostProcesso
 		}
 	}
 
-	private static boolean hasPeers(Binder binder, ConfigurableListableBeanFactory beans) {
+	public static boolean hasPeers(Binder binder, ConfigurableListableBeanFactory beans) {
 		boolean listed = Stream.of("vr.members", "vr.join", "vr.discovery.dns", "vr.groups.first")
 			.anyMatch((name) -> !binder.bind(name, Bindable.listOf(String.class)).orElse(List.of()).isEmpty());
 		return listed || count(beans, VrDiscovery.class) > 0

@@ -60,7 +60,8 @@ final class LockOperations implements EndpointPart, LockRelease {
 		Instant now = this.clock.instant();
 		return new WebEndpointResponse<>(new JsonObject()
 			.with("locks", locks.stream().limit(end).skip(skipped).map((lock) -> describe(lock, now, request)).toList())
-			.with("next", next));
+			.with("next", next)
+			.with("hint", request.hint()));
 	}
 
 	private static JsonObject describe(ListedLock lock, Instant now, ReadRequest request) {

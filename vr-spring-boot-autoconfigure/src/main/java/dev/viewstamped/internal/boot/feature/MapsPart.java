@@ -76,7 +76,8 @@ final class MapsPart implements EndpointPart {
 		return (page == null) ? notFound(map)
 				: new WebEndpointResponse<>(new JsonObject()
 					.with("entries", page.items().stream().map((entry) -> describe(entry, request)).toList())
-					.with("next", page.next()));
+					.with("next", page.next())
+					.with("hint", request.hint()));
 	}
 
 	private static JsonObject describe(ListedEntry entry, ReadRequest request) {

@@ -69,8 +69,9 @@ abstract class WorkPart<K> implements EndpointPart {
 					"'from' is malformed. Use the value of 'next' from the previous page");
 		}
 		Listing<JsonObject> page = list(this.operations, item.equals("parked"), start, request);
-		return new WebEndpointResponse<>(
-				new JsonObject().with(this.noun + "s", page.items()).with("next", page.next()));
+		return new WebEndpointResponse<>(new JsonObject().with(this.noun + "s", page.items())
+			.with("next", page.next())
+			.with("hint", request.hint()));
 	}
 
 	@Override

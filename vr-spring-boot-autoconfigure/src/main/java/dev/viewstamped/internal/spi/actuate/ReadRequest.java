@@ -46,4 +46,12 @@ public record ReadRequest(@Nullable String from, @Nullable Integer size, boolean
 		return this.showValues ? failure : SanitizableData.SANITIZED_VALUE + " (see the log of the primary)";
 	}
 
+	/**
+	 * Return how to unmask the application's data, or {@code null} if it is shown.
+	 */
+	public @Nullable String hint() {
+		return this.showValues ? null
+				: "To see the masked data, set management.endpoint.vr.show-values to 'always', or to 'when-authorized' and log in";
+	}
+
 }
