@@ -53,6 +53,7 @@ nav:
   - Start:
       - Overview: README.md
       - getting-started.md
+      - to-production.md
       - guide/moving-from-redis.md
   - Guides:
       - Your own state:
@@ -115,6 +116,7 @@ nav:
       - reference/actuator.md
       - reference/troubleshooting.md
       - reference/conditions.md
+      - reference/discovery-rules.md
       - reference/compatibility.md
       - reference/glossary.md
   - Internals:

@@ -49,15 +49,15 @@ class AutopilotWaitTests extends DefaultSettingsStories {
 
 	@Test
 	void guideListsTheExceptionsOfTheCheck() throws IOException {
-		assertListed("discovery.md", "When a group waits", ServiceRule.Wait.SILENT_REPLICA, ServiceRule.Wait.TWO_GROUPS,
-				ServiceRule.Wait.REPLACED_GROUP, ServiceRule.Wait.SETTINGS);
-		assertListed("volumes.md", "When an operator is needed", ServiceRule.Wait.MISSING_DIRECTORIES,
+		assertListed("reference/discovery-rules.md", "When a group waits", ServiceRule.Wait.SILENT_REPLICA,
+				ServiceRule.Wait.TWO_GROUPS, ServiceRule.Wait.REPLACED_GROUP, ServiceRule.Wait.SETTINGS);
+		assertListed("operations/volumes.md", "When an operator is needed", ServiceRule.Wait.MISSING_DIRECTORIES,
 				ServiceRule.Wait.COPY, ServiceRule.Wait.TWO_GROUPS, ServiceRule.Wait.SETTINGS);
 		assertThat(ServiceRule.Wait.values()).hasSize(6);
 	}
 
 	private static void assertListed(String page, String heading, ServiceRule.Wait... exceptions) throws IOException {
-		String guide = Files.readString(SourceTree.ROOT.resolve("docs/operations/" + page));
+		String guide = Files.readString(SourceTree.ROOT.resolve("docs/" + page));
 		String section = guide.split("## " + heading)[1].split("\n## ")[0];
 		assertThat(Pattern.compile("(?m)^\\| \\*\\*(.+?)\\*\\*").matcher(section).results().map((row) -> row.group(1)))
 			.containsExactlyElementsOf(Stream.of(exceptions).map(ServiceRule.Wait::label).toList());

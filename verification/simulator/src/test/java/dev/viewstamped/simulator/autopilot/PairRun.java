@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 import dev.viewstamped.simulator.SimulationFailure;
 import dev.viewstamped.simulator.autopilot.SimulatedArbiter.Mode;
@@ -49,6 +50,16 @@ record PairRun(int instances, PlatformEvent first, PlatformEvent second, double 
 			}
 		}
 		return results;
+	}
+
+	/**
+	 * Return whether the events take several instances down to one, if none is added.
+	 */
+	boolean scalesDownToOne() {
+		long steps = Stream.of(this.first, this.second)
+			.filter((it) -> it.type() == PlatformEvent.Type.SCALE_DOWN)
+			.count();
+		return this.instances > 1 && this.instances - 2 * steps <= 1;
 	}
 
 	PairRun withOffset(double seconds) {

@@ -7,6 +7,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 import dev.viewstamped.simulator.autopilot.PlatformEvent.Type;
 
@@ -35,6 +36,20 @@ final class SurvivalTable {
 	}
 
 	List<String> rows() {
+		Predicate<PairRun.Result> toOne = (result) -> result.run().scalesDownToOne();
+		SurvivalTable scaled = new SurvivalTable(this.results.stream().filter(toOne).toList());
+		Set<Type> down = EnumSet.of(Type.SCALE_DOWN);
+		return Stream
+			.concat(new SurvivalTable(this.results.stream().filter(toOne.negate()).toList()).commonRows().stream(),
+					Stream.of(scaled.pair("Scaling down to one, and a change", down, CHANGE),
+							scaled.pair("Scaling down to one, and a network fault", down, NETWORK),
+							scaled.pair("Scaling down to one, and a crash", down, CRASH),
+							scaled.pair("Scaling down to one, and a lost node", down, LOST_NODE),
+							pair("All stop, and any other event", STOP, EnumSet.allOf(Type.class))))
+			.toList();
+	}
+
+	private List<String> commonRows() {
 		return List.of(single("A change", CHANGE), single("A network fault", NETWORK), single("A crash", CRASH),
 				single("A lost node", LOST_NODE), single("All stop, with replacements", STOP),
 				pair("Two changes", CHANGE, CHANGE), pair("Two network faults", NETWORK, NETWORK),
@@ -42,8 +57,7 @@ final class SurvivalTable {
 				pair("A change and a lost node", CHANGE, LOST_NODE),
 				pair("A crash and a network fault", CRASH, NETWORK), pair("Two crashes", CRASH, CRASH),
 				pair("A lost node and a network fault", LOST_NODE, NETWORK),
-				pair("A lost node, and a crash or another", LOST_NODE, EnumSet.of(Type.CRASH, Type.LOST_NODE)),
-				pair("All stop, and any other event", STOP, EnumSet.allOf(Type.class)));
+				pair("A lost node, and a crash or another", LOST_NODE, EnumSet.of(Type.CRASH, Type.LOST_NODE)));
 	}
 
 	List<String> durableRows() {
