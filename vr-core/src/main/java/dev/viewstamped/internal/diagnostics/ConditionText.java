@@ -95,8 +95,7 @@ public final class ConditionText {
 					+ "]. They must include instances that are not ready (on Kubernetes, use a headless Service with "
 					+ "publishNotReadyAddresses). If its address is translated, set vr.address";
 			case BLOCKED -> "No group forms until every discovered address has said that it has none. Waiting for "
-					+ subjects
-					+ ". A silent address blocks until it answers or leaves DNS. By default in memory mode, one that refuses connections blocks only until the addresses have been the same for 30 s, if two thirds of them take part";
+					+ subjects + ". If this lasts, fix those instances, or remove their addresses from DNS";
 			case UNMARKED -> "No group forms, because something other than this library answers at " + subjects
 					+ ". That may be a proxy, or a release with another context path, vr.transport.path or port. Fix the proxy, undo the rollout, or remove the address from the name. "
 					+ "Only if it is a release without the starter, set vr.bootstrap=first-rollout for this one rollout. That setting loses the state of an existing group that cannot be reached";
@@ -107,7 +106,7 @@ public final class ConditionText {
 					+ "To form a new group, restart them with " + settingsOfNewGroup()
 					+ ". It is empty unless vr.restore.from is set" + saveDirectory();
 			case TOO_FEW -> "The first group needs " + condition.needed() + " instances, and has only " + subjects
-					+ ": start more, or lower vr.discovery.min-instances. Without that property, fewer instances form a group only in memory mode, and if no address runs another release. With vr.on-state-loss=wait, none of them may have seen a group since it started";
+					+ ": start more, or lower vr.discovery.min-instances";
 			case SILENT_REPLICAS -> "The last group's replicas at " + subjects
 					+ " do not answer, and may still serve or have the state. If they are gone for good, follow the condition of an instance that has kept a copy, or else restart this one";
 			case RETAINED -> "This instance has kept a copy of the state. The group's replicas at " + subjects
@@ -138,7 +137,7 @@ public final class ConditionText {
 		return "This replica stopped because " + switch (condition.reason()) {
 			case PREDECESSOR -> groups + "a forced recovery has replaced it";
 			case NO_QUORUM -> groups + "it has no quorum";
-			case YOUNGER -> groups + "it is younger";
+			case YOUNGER -> groups + "it is younger than that group";
 			case SMALLER -> groups + "it has fewer voters";
 			case DUPLICATE ->
 				"the instance at " + addresses + " runs the same member, so one of the two directories is a copy";
@@ -148,10 +147,8 @@ public final class ConditionText {
 	}
 
 	private String yielded(Condition.Yielded condition) {
-		return "%s. It may have commands that the other group lacks. To save its state, run %s. To discard it and join the other group, run %s, or POST /actuator/vr/repair%s"
-			.formatted(whyYielded(condition), staleBackup(), this.commands.of("repair", "-X POST"),
-					(this.durable || condition.reason() == Condition.Yielded.Reason.PREDECESSOR) ? ""
-							: ". By default, it resumes once the other group has not answered for 60 s");
+		return "%s. It may have commands that the other group lacks. To save its state, run %s. To discard it and join the other group, run %s, or POST /actuator/vr/repair"
+			.formatted(whyYielded(condition), staleBackup(), this.commands.of("repair", "-X POST"));
 	}
 
 	private static String phase(Condition.Recovering condition) {
@@ -195,9 +192,12 @@ public final class ConditionText {
 					+ ((it.ownCommitNumber() < 0)
 							? "This replica has no state either. If possible, bring back a member that has it. Otherwise, run the "
 									+ "command that a survivor's condition gives, or restore a backup with vr.restore.from"
-							: "This replica has the state up to op %s and serves only stale reads. Depending on vr.on-state-loss, it continues by itself once all replicas consent. To save its state, run %s. %s"
-								.formatted(it.ownCommitNumber(), staleBackup(),
-										recovery("To continue with it as a new group")));
+							: "This replica has the state up to op %s and serves only stale reads. %s. To save its state, run %s. %s"
+								.formatted(it.ownCommitNumber(),
+										it.continues()
+												? "The group continues by itself once all replicas run and consent"
+												: "The group waits for you, because vr.on-state-loss is 'wait'",
+										staleBackup(), recovery("To continue with it as a new group")));
 		}
 		if (condition instanceof Condition.CannotRecover it) {
 			return ("This replica cannot recover, because that needs %s members with state and only %s have it. If "
@@ -279,8 +279,7 @@ public final class ConditionText {
 					+ "start them with vr.bootstrap=auto. " + restore;
 		}
 		return "No member has the state, and members " + condition.refusing() + " refuse to bootstrap a new group. "
-				+ "A member refuses if vr.bootstrap=never is set, if a Kubernetes marker records an earlier bootstrap, "
-				+ "if its disk is damaged or was discarded, or if it knows of a group with other members. If the group has "
+				+ "They have vr.bootstrap=never, or know that the group has existed. If the group has "
 				+ "moved to other members, restart these members with vr.join set to one of them. To form a new group, "
 				+ "restart them with " + settingsOfNewGroup() + ". " + restore;
 	}

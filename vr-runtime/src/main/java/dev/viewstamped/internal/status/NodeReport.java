@@ -4,6 +4,7 @@ import java.util.List;
 
 import dev.viewstamped.GroupCondition;
 import dev.viewstamped.GroupStatus;
+import dev.viewstamped.internal.diagnostics.ConditionGuide;
 import dev.viewstamped.internal.protocol.message.Header;
 import dev.viewstamped.internal.protocol.model.MemberKind;
 import dev.viewstamped.internal.protocol.replica.port.ClockReport;
@@ -68,23 +69,28 @@ public record NodeReport(String group, @Nullable ReplicaReport replica, int prim
 	 * @return the condition, or {@code null} if the node is healthy
 	 */
 	public @Nullable GroupCondition condition() {
-		GroupCondition it = (this.diagnosis != null) ? this.diagnosis.describe(this.storage != null) : null;
-		if (it == null || it.code() != GroupCondition.Code.NO_QUORUM) {
-			return it;
+		if (this.diagnosis == null) {
+			return null;
 		}
+		boolean durable = this.storage != null;
+		GroupCondition it = this.diagnosis.describe(durable);
+		String message = (it.code() == GroupCondition.Code.NO_QUORUM) ? withArbiter(it.message()) : it.message();
+		return new GroupCondition(it.code(), it.unreachable(),
+				message + ". " + ConditionGuide.of(this.diagnosis.condition(), durable));
+	}
+
+	private String withArbiter(String noQuorum) {
 		if (VoterWarnings.hasLostClaim(this.replica)) {
-			return new GroupCondition(it.code(), it.unreachable(), VoterWarnings.TAKEN_OVER
-					+ ". Do not stop that voter, which may be the only replica with the latest commands. If it is gone for good, force a recovery here");
+			return VoterWarnings.TAKEN_OVER
+					+ ". Do not stop that voter, which may be the only replica with the latest commands. If it is gone for good, force a recovery here";
 		}
 		if (this.replica != null && VoterWarnings.arbiterFails(this.replica)) {
 			String arbiter = VoterWarnings.arbiter(this.replica);
-			return new GroupCondition(it.code(), it.unreachable(),
-					VoterWarnings.isArbitrated(this.replica)
-							? "The other voter does not answer. " + arbiter
-									+ ". The group continues once either works again"
-							: it.message() + ". An automatic recovery may also be waiting for the arbiter. " + arbiter);
+			return VoterWarnings.isArbitrated(this.replica)
+					? "The other voter does not answer. " + arbiter + ". The group continues once either works again"
+					: noQuorum + ". An automatic recovery may also be waiting for the arbiter. " + arbiter;
 		}
-		return it;
+		return noQuorum;
 	}
 
 	/**

@@ -198,7 +198,7 @@ public final class NodeWatch {
 
 	private void logVoters(NodeReport report, ReplicaReport replica) {
 		if (replica.status() == Status.NORMAL && replica.configuration().contains(replica.memberId())) {
-			String warning = VoterWarnings.size(replica);
+			String warning = VoterWarnings.size(replica, report.storage() != null);
 			if (warning != null && !warning.equals(this.votersWarning)) {
 				this.log.warn(name(report) + ": " + warning);
 			}

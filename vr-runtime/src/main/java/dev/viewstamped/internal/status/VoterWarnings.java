@@ -23,13 +23,13 @@ public final class VoterWarnings {
 	private VoterWarnings() {
 	}
 
-	public static @Nullable String size(ReplicaReport replica) {
+	public static @Nullable String size(ReplicaReport replica, boolean durable) {
 		if (replica.membership().autopilot() == null || replica.configuration().size() > 2 || isArbitrated(replica)) {
 			return null;
 		}
 		return (replica.configuration().size() == 2)
-				? "The group has two voters and tolerates no crash. A crash stops it, but a recovery at the other voter loses nothing. Run at least three instances, or set vr.discovery.arbiter"
-						+ ONLY_READY
+				? "The group has two voters and tolerates no crash. A crash stops it, but a recovery at the other voter loses nothing. Run at least three instances"
+						+ (durable ? "" : ", or set vr.discovery.arbiter") + ONLY_READY
 				: "The group has one voter and tolerates no crash. Run at least "
 						+ ((replica.membership().recovery().arbiter() != null) ? "two" : "three") + " instances"
 						+ ONLY_READY;

@@ -1,5 +1,6 @@
 package dev.viewstamped.internal.status;
 
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -9,6 +10,7 @@ import java.util.stream.Stream;
 import dev.viewstamped.GroupCondition;
 import dev.viewstamped.GroupCondition.Code;
 import dev.viewstamped.Viewstamp;
+import dev.viewstamped.internal.diagnostics.ConditionGuide;
 import dev.viewstamped.internal.diagnostics.ConditionText;
 import dev.viewstamped.internal.protocol.message.Header;
 import dev.viewstamped.internal.protocol.model.Build;
@@ -180,9 +182,9 @@ public class DiagnosisTests {
 
 	@Test
 	void onlySurvivorIsToldToContinue() {
-		assertThat(new Diagnosis(new Condition.StateLost(List.of(1, 2), 2, 7)).describe(false).message())
+		assertThat(new Diagnosis(new Condition.StateLost(List.of(1, 2), 2, 7, false)).describe(false).message())
 			.contains("POST /actuator/vr/recovery");
-		assertThat(new Diagnosis(new Condition.StateLost(List.of(1, 2), 2, -1)).describe(false).message())
+		assertThat(new Diagnosis(new Condition.StateLost(List.of(1, 2), 2, -1, false)).describe(false).message())
 			.doesNotContain("POST /actuator/vr/recovery");
 	}
 
@@ -194,7 +196,7 @@ public class DiagnosisTests {
 		List<Condition> conditions = new ArrayList<>(List.of(new Condition.NoQuorum(1, 3), new Condition.NoPrimary(0),
 				new Condition.PrimaryUnreachable(0), new Condition.Joining("b:1", members), fetching,
 				new Condition.EnteringEpoch(2, fetching), new Condition.Standby(3, 1, 0, null),
-				new Condition.StateLost(List.of(1), 2, -1), new Condition.CannotRecover(2, 3),
+				new Condition.StateLost(List.of(1), 2, -1, false), new Condition.CannotRecover(2, 3),
 				new Condition.BootstrapRefused(List.of(1), null),
 				new Condition.RestoreBlocked(List.of(1), Map.of(), Map.of(), List.of(2)),
 				new Condition.Retired(members, 0, 1, false), new Condition.NotAMember("b:1", members),
@@ -220,6 +222,8 @@ public class DiagnosisTests {
 		}
 		assertThat(conditions).<Class<?>>map(Object::getClass).contains(Condition.class.getPermittedSubclasses());
 		assertThat(conditions).map(new ConditionText(false, OperatorCommands.GENERIC)::of).doesNotHaveDuplicates();
+		assertThat(conditions).flatMap((it) -> List.of(ConditionGuide.of(it, true), ConditionGuide.of(it, false)))
+			.allSatisfy((guide) -> assertThat(Path.of("..", guide.split("See ")[1])).isRegularFile());
 	}
 
 	private static @Nullable GroupCondition diagnose(ReplicaReport replica, List<ConnectionReport> connections,
@@ -243,6 +247,15 @@ public class DiagnosisTests {
 				List.of(new Member(0, "host0:8080"), new Member(1, "host1:8080"), new Member(2, "host2:8080")));
 		return new ReplicaReport(Header.NO_GROUP, 0, Role.NONE, status, 0, primary, 0, 0, 0, configuration,
 				new QuorumReport(2, reachable), condition, List.of(peers), ReplicaStatistics.NONE, false);
+	}
+
+	@Test
+	void lostStateSaysWhetherTheGroupWaitsForAnOperator() {
+		assertThat(new Diagnosis(new Condition.StateLost(List.of(1, 2), 2, 7, false)).describe(false).message())
+			.contains("waits for you")
+			.doesNotContain("by itself");
+		assertThat(new Diagnosis(new Condition.StateLost(List.of(1, 2), 2, 7, true)).describe(false).message())
+			.contains("continues by itself");
 	}
 
 }

@@ -166,7 +166,8 @@ final class Conditions {
 				&& !this.protocols.normalCase.isPrimarySilent();
 		if (!isNew && this.state.configuration().size() - blank.size() < neededWithState(hasPrimary)) {
 			return new Condition.StateLost(blank, neededWithState(hasPrimary),
-					this.state.kind().keepsState() ? this.state.commitNumber() : -1);
+					this.state.kind().keepsState() ? this.state.commitNumber() : -1,
+					this.state.options().policy().continues());
 		}
 		List<Integer> silent = longSilent(this.state.configuration());
 		return new Condition.NoQuorum(missing, this.state.configuration().size(),
@@ -228,7 +229,8 @@ final class Conditions {
 				|| this.state.options().start().located() != null;
 		int needed = neededWithState(!this.protocols.recovery.lacksPrimary());
 		if (longEnough && formed && others - blank < needed) {
-			return new Condition.StateLost(this.protocols.failureDetector.blank(), needed, -1);
+			return new Condition.StateLost(this.protocols.failureDetector.blank(), needed, -1,
+					this.state.options().policy().continues());
 		}
 		int neededToRecover = this.state.quorums().neededOthersToRecover();
 		if (longEnough && formed && others - blank < neededToRecover) {

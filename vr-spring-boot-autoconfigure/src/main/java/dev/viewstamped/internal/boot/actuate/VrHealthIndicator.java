@@ -81,7 +81,7 @@ public class VrHealthIndicator extends AbstractHealthIndicator {
 			builder.outOfService();
 		}
 		if (replica != null) {
-			describe(builder, replica);
+			describe(builder, replica, report.storage() != null);
 			describe(builder, replica.statistics().quota());
 			describe(builder, report.clock());
 		}
@@ -133,7 +133,7 @@ public class VrHealthIndicator extends AbstractHealthIndicator {
 		}
 	}
 
-	private static void describe(Health.Builder builder, ReplicaReport replica) {
+	private static void describe(Health.Builder builder, ReplicaReport replica, boolean durable) {
 		if (NodeDescription.hasMemberId(replica)) {
 			builder.withDetail("memberId", replica.memberId());
 		}
@@ -145,7 +145,7 @@ public class VrHealthIndicator extends AbstractHealthIndicator {
 		if (replica.membership().autopilot() != null) {
 			builder.withDetail("voting", replica.configuration().contains(replica.memberId()));
 		}
-		warn(builder, "membersWarning", VoterWarnings.size(replica));
+		warn(builder, "membersWarning", VoterWarnings.size(replica, durable));
 		warn(builder, "arbiterWarning", VoterWarnings.arbiter(replica));
 		warn(builder, "locationWarning", VoterWarnings.location(replica));
 		warn(builder, "recoveryWarning", VoterWarnings.recovery(replica));

@@ -306,8 +306,10 @@ public sealed interface Condition {
 	 * @param withoutState the other members that restarted without state
 	 * @param needed the number of members with state that the group needs
 	 * @param ownCommitNumber the commit-number of this replica, or -1 if it has no state
+	 * @param continues whether the settings let the group continue without an operator
 	 */
-	record StateLost(List<Integer> withoutState, int needed, long ownCommitNumber) implements Condition {
+	record StateLost(List<Integer> withoutState, int needed, long ownCommitNumber,
+			boolean continues) implements Condition {
 	}
 
 	/**

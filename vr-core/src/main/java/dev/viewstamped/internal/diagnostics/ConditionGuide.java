@@ -1,0 +1,63 @@
+package dev.viewstamped.internal.diagnostics;
+
+import dev.viewstamped.internal.protocol.replica.port.Condition;
+
+/**
+ * Ends the message of a {@link Condition} with whether data is at risk, and with the page
+ * of the documentation that explains it.
+ */
+public final class ConditionGuide {
+
+	private static final String NO_RISK = "This puts no data at risk";
+
+	private static final String AT_RISK = "Acknowledged writes are at risk";
+
+	private ConditionGuide() {
+	}
+
+	public static String of(Condition condition, boolean durable) {
+		return risk(condition, durable) + ". See docs/" + page(condition, durable) + ".md";
+	}
+
+	private static String risk(Condition condition, boolean durable) {
+		if (condition instanceof Condition.NoQuorum) {
+			return durable ? "The data is safe while the members' directories are intact"
+					: "Do not restart this instance, because its memory may have the only copy of the data";
+		}
+		if (condition instanceof Condition.ConnectionRefused || condition instanceof Condition.RestoreBlocked) {
+			return NO_RISK;
+		}
+		return switch (condition.code()) {
+			case NO_QUORUM, STATE_TRANSFER, SLOW_PROCESS, UNAUTHORIZED -> NO_RISK;
+			case RECOVERING -> "This instance does not protect the data yet";
+			case STATE_LOST, UNDER_REPLICATED, MISSING_ENTRIES, GROUP_REPLACED -> AT_RISK;
+			case MEMBER_MISMATCH -> (condition instanceof Condition.SeveralWitnesses) ? AT_RISK : NO_RISK;
+			case GROUP_MISMATCH -> "Writes that only this instance has are lost if you "
+					+ (durable ? "discard its state" : "restart or repair it");
+			case RETIRED -> "The data is safe once the new members have it";
+			case SUPERSEDED, DIVERGED, OUTDATED, HANDLER_ERROR, STORAGE_ERROR, SLOW_DISK, FILES_LOST ->
+				"The data is safe while a majority of the members is healthy";
+		};
+	}
+
+	private static String page(Condition condition, boolean durable) {
+		if (condition instanceof Condition.Discovering || condition instanceof Condition.Yielded
+				|| condition instanceof Condition.Fenced) {
+			return durable ? "operations/volumes" : "reference/discovery-rules";
+		}
+		return switch (condition.code()) {
+			case STATE_LOST ->
+				(condition instanceof Condition.RestoreBlocked) ? "operations/backups" : "operations/lost-majority";
+			case MEMBER_MISMATCH, RETIRED -> "operations/members";
+			case DIVERGED, STORAGE_ERROR, SLOW_DISK, FILES_LOST -> "operations/storage";
+			case UNDER_REPLICATED, MISSING_ENTRIES -> "operations/witnesses";
+			case UNAUTHORIZED -> "operations/security";
+			case SLOW_PROCESS -> "operations/load";
+			case OUTDATED -> "operations/upgrades";
+			case GROUP_REPLACED -> "operations/groups";
+			case NO_QUORUM, RECOVERING, STATE_TRANSFER, GROUP_MISMATCH, SUPERSEDED, HANDLER_ERROR ->
+				"reference/conditions";
+		};
+	}
+
+}
