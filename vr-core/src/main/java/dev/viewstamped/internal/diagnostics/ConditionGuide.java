@@ -24,6 +24,9 @@ public final class ConditionGuide {
 			return durable ? "The data is safe while the members' directories are intact"
 					: "Do not restart this instance, because its memory may have the only copy of the data";
 		}
+		if (condition instanceof Condition.NoPrimary it && it.primary() < 0) {
+			return "Only the replicas can tell whether data is at risk";
+		}
 		if (condition instanceof Condition.ConnectionRefused || condition instanceof Condition.RestoreBlocked) {
 			return NO_RISK;
 		}

@@ -67,8 +67,8 @@ class NodeWatchTests {
 		}
 		List<String> lines = lines(output, "Member 0 of group 'config': recovering: ");
 		assertThat(lines).hasSize(9);
-		assertThat(lines.get(0)).endsWith("op 10 of 100");
-		assertThat(lines.get(8)).endsWith("op 90 of 100").contains("INFO");
+		assertThat(lines.get(0)).contains("op 10 of 100");
+		assertThat(lines.get(8)).contains("op 90 of 100").contains("INFO");
 		this.watch.accept(report(3, new Condition.Recovering(Phase.APPLYING_LOG, 99, 100)), 300 * SECOND);
 		this.watch.accept(report(3, new Condition.Recovering(Phase.APPLYING_LOG, 99, 100)), 400 * SECOND);
 		assertThat(lines(output, "op 99 of 100")).hasSize(1);

@@ -114,7 +114,7 @@ class VrEndpointTests {
 	void memberWithoutAQuorum() {
 		assertJson(endpoint(Reports::noQuorum).part("status", null).getBody(),
 				"""
-						{"status":"normal","role":"backup","condition":{"code":"no-quorum","message":"Waiting for 1 more of 3 members"}}""");
+						{"status":"normal","role":"backup","condition":{"code":"no-quorum","message":"Waiting for 1 more of 3 members. Do not restart this instance, because its memory may have the only copy of the data. See docs/reference/conditions.md"}}""");
 	}
 
 	@Test
@@ -142,10 +142,11 @@ class VrEndpointTests {
 	@Test
 	void replicaWithoutMemberId() {
 		VrEndpoint endpoint = endpoint(Reports::joining);
-		assertJson(endpoint.node(), """
-				{"group":"config","role":"none","status":"recovering","storage":"memory",
-				"condition":{"code":"recovering","message":"Connecting to the group at one of 1 addresses"},
-				"peers":[{"address":"localhost:8080","connected":true}]}""");
+		assertJson(endpoint.node(),
+				"""
+						{"group":"config","role":"none","status":"recovering","storage":"memory",
+						"condition":{"code":"recovering","message":"Connecting to the group at one of 1 addresses. This instance does not protect the data yet. See docs/reference/conditions.md"},
+						"peers":[{"address":"localhost:8080","connected":true}]}""");
 		assertJson(endpoint.part("view", null).getBody(), "{}");
 		assertJson(endpoint.part("epoch", null).getBody(), "{}");
 	}

@@ -43,7 +43,8 @@ class VrHealthIndicatorTests {
 				dev.viewstamped.internal.protocol.replica.port.Status.NORMAL, 1, new Condition.NoQuorum(1, 3)));
 		assertThat(health.getStatus()).isEqualTo(Status.OUT_OF_SERVICE);
 		assertThat(health.getDetails()).containsEntry("condition", "no-quorum")
-			.containsEntry("message", "Waiting for 1 more of 3 members");
+			.containsEntry("message",
+					"Waiting for 1 more of 3 members. Do not restart this instance, because its memory may have the only copy of the data. See docs/reference/conditions.md");
 	}
 
 	@ParameterizedTest

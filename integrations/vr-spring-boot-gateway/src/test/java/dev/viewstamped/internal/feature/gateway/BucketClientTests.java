@@ -156,7 +156,7 @@ class BucketClientTests {
 	@CsvSource({ "0, 1, 1", "1, -1, 1", "1, 9007199254740992, 1", "1, 1, 0" })
 	void invalidArgumentsAreRefusedWithTheirRoute(int rate, long capacity, int cost) {
 		assertThatIllegalArgumentException().isThrownBy(() -> limiter(Map.of(), rate, capacity, cost))
-			.withMessageContainingAll("'route'", "burstCapacity=" + capacity);
+			.withMessageContainingAll("'route'", "burstCapacity " + capacity);
 	}
 
 	@Test

@@ -83,13 +83,13 @@ class CheckpointTransferTests {
 
 	@Test
 	void replicaRecoversUnderLoad() {
-		this.group = new CheckpointedGroup(3, 2048).bootstrapped();
+		this.group = new CheckpointedGroup(3, 400).bootstrapped();
 		assertThat(recoverUnderLoad()).as("checkpoints: the log after them was retained").isEqualTo(1);
 	}
 
 	@Test
 	void replicaRecoversWhenLogSuffixCannotBeRetained() {
-		this.group = new CheckpointedGroup(3, 2048, 0, 10_000).bootstrapped();
+		this.group = new CheckpointedGroup(3, 400, 0, 10_000).bootstrapped();
 		assertThat(recoverUnderLoad()).isGreaterThan(1);
 		assertThat(this.group.pageBytesTo(2)).as("bytes").isLessThan(2 * KEYS * 150);
 	}
@@ -136,17 +136,18 @@ class CheckpointTransferTests {
 		this.group.runUntil(() -> this.group.sources().size() > 1);
 		this.group.delivered.clear();
 		this.group.deliverDelayed();
-		long begin = this.group.nowNanos();
-
 		this.group.runUntil(() -> this.group.hasCaughtUp(2));
-
-		assertThat(pageRequests()).isLessThanOrEqualTo(2 + (this.group.nowNanos() - begin) / ROUND_TRIP_NANOS);
+		assertThat(this.group.delivered.stream()
+			.map(CheckpointedGroup.Sent::message)
+			.filter(GetPages.class::isInstance)
+			.map(GetPages.class::cast)
+			.map((request) -> List.of(request.pages(), request.offset()))).isNotEmpty().doesNotHaveDuplicates();
 		this.group.assertSameState(2, 0);
 	}
 
 	@Test
 	void primaryRetainsLogWhileBackupFetchesCheckpointElsewhere() {
-		useSmallResponses();
+		this.group = new CheckpointedGroup(3, 256).bootstrapped();
 		this.group.isolate(2);
 		this.group.write(KEYS, KEYS);
 		this.group.heal();
