@@ -1,19 +1,20 @@
 package dev.viewstamped;
 
 import java.io.IOException;
-import java.lang.reflect.Executable;
-import java.lang.reflect.Field;
-import java.lang.reflect.Modifier;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 import com.tngtech.archunit.core.domain.JavaClass;
+import com.tngtech.archunit.core.domain.JavaCodeUnit;
+import com.tngtech.archunit.core.domain.JavaModifier;
+import com.tngtech.archunit.core.domain.JavaType;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -34,15 +35,19 @@ class PublicApiTests {
 	/** Internal beans that a snippet without imports might be tempted to inject. */
 	private static final Pattern INTERNAL_ENTRY_POINT = Pattern.compile("\\b(VrTemplate|VrNode|ReplicaGroup)\\b");
 
-	private static final List<Class<?>> API = LibraryClasses.ALL.stream()
+	/**
+	 * Read as bytecode, because a type of an integration cannot be loaded without its
+	 * library.
+	 */
+	private static final List<JavaClass> API = LibraryClasses.ALL.stream()
 		.filter((type) -> !type.getName().startsWith(INTERNAL))
-		.<Class<?>>map(JavaClass::reflect)
+
 		.filter(PublicApiTests::isVisible)
 		.toList();
 
 	@Test
 	void publicTypesAreThoseOnRecord() throws IOException {
-		assertThat(API).map(Class::getName)
+		assertThat(API).map(JavaClass::getName)
 			.as("A public type is a commitment. List it in public-api.txt, or move it to an internal package")
 			.containsExactlyInAnyOrderElementsOf(
 					new ClassPathResource("public-api.txt", getClass()).getContentAsString(StandardCharsets.UTF_8)
@@ -80,27 +85,25 @@ class PublicApiTests {
 		return SourceTree.files(SourceTree.ROOT.resolve(directory), suffix);
 	}
 
-	private static Stream<String> signatures(Class<?> type) {
-		Stream<String> supertypes = Stream
-			.concat(Stream.ofNullable(type.getGenericSuperclass()), Stream.of(type.getGenericInterfaces()))
-			.map((supertype) -> type.getName() + " extends " + supertype.getTypeName());
-		Stream<String> executables = Stream
-			.concat(Stream.of(type.getDeclaredConstructors()), Stream.of(type.getDeclaredMethods()))
+	private static Stream<String> signatures(JavaClass type) {
+		Stream<String> declaration = Stream
+			.of(type.getSuperclass().stream(), type.getInterfaces().stream(), type.getTypeParameters().stream())
+			.<JavaType>flatMap((part) -> part)
+			.map((part) -> type.getName() + " uses " + part.getAllInvolvedRawTypes());
+		Stream<String> members = type.getMembers()
+			.stream()
 			.filter((member) -> isVisible(member.getModifiers()))
-			.map(Executable::toGenericString);
-		Stream<String> fields = Stream.of(type.getDeclaredFields())
-			.filter((field) -> isVisible(field.getModifiers()))
-			.map(Field::toGenericString);
-		return Stream.of(Stream.of(type.toGenericString()), supertypes, executables, fields).flatMap((part) -> part);
+			.map((member) -> member.getFullName() + " uses " + member.getAllInvolvedRawTypes()
+					+ ((member instanceof JavaCodeUnit code) ? code.getExceptionTypes() : ""));
+		return Stream.concat(declaration, members);
 	}
 
-	private static boolean isVisible(Class<?> type) {
-		return isVisible(type.getModifiers())
-				&& (type.getEnclosingClass() == null || isVisible(type.getEnclosingClass()));
+	private static boolean isVisible(JavaClass type) {
+		return isVisible(type.getModifiers()) && type.getEnclosingClass().map(PublicApiTests::isVisible).orElse(true);
 	}
 
-	private static boolean isVisible(int modifiers) {
-		return Modifier.isPublic(modifiers) || Modifier.isProtected(modifiers);
+	private static boolean isVisible(Set<JavaModifier> modifiers) {
+		return modifiers.contains(JavaModifier.PUBLIC) || modifiers.contains(JavaModifier.PROTECTED);
 	}
 
 }

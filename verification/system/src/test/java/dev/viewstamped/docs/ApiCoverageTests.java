@@ -32,6 +32,11 @@ class ApiCoverageTests {
 	private static final Pattern CONFIGURATION = Pattern
 		.compile("dev\\.viewstamped(\\.\\w+)?\\.autoconfigure\\.\\w+(AutoConfiguration|Properties)(\\$.*)?");
 
+	/**
+	 * It has no members of its own, and cannot be loaded without Spring Cloud Gateway.
+	 */
+	private static final String RATE_LIMITER = "dev.viewstamped.gateway.VrRateLimiter";
+
 	private final List<Set<String>> pages = Page.all()
 		.stream()
 		.filter((page) -> !NOT_FOR_USERS.matcher(page.name()).matches())
@@ -40,26 +45,29 @@ class ApiCoverageTests {
 
 	@Test
 	void everyTypeIsMentioned() {
-		assertThat(api().filter((type) -> !isMentioned(type.getSimpleName())).map(Class::getName)).isEmpty();
+		assertThat(api().filter((name) -> !isMentioned(simpleName(name)))).isEmpty();
 	}
 
 	@Test
 	void everyMemberIsMentionedWithItsType() {
-		assertThat(api().filter((type) -> !CONFIGURATION.matcher(type.getName()).matches())
+		assertThat(api().filter((name) -> !CONFIGURATION.matcher(name).matches() && !name.equals(RATE_LIMITER))
+			.map((name) -> ClassUtils.resolveClassName(name, null))
 			.flatMap(ApiCoverageTests::ownMembers)
-			.filter((member) -> !isMentioned(member.getDeclaringClass().getSimpleName(), member.getName()))
-			.map((member) -> member.getDeclaringClass().getSimpleName() + "." + member.getName())
+			.filter((member) -> !isMentioned(simpleName(member.getDeclaringClass().getName()), member.getName()))
+			.map((member) -> member.getDeclaringClass().getName() + "." + member.getName())
 			.distinct()).isEmpty();
+	}
+
+	private static String simpleName(String className) {
+		return className.replaceAll(".*[.$]", "");
 	}
 
 	private boolean isMentioned(String... identifiers) {
 		return this.pages.stream().anyMatch((page) -> page.containsAll(List.of(identifiers)));
 	}
 
-	private static Stream<Class<?>> api() {
-		return Page.read(Path.of("src/test/resources/dev/viewstamped/public-api.txt"))
-			.lines()
-			.map((name) -> ClassUtils.resolveClassName(name, null));
+	private static Stream<String> api() {
+		return Page.read(Path.of("src/test/resources/dev/viewstamped/public-api.txt")).lines();
 	}
 
 	/**

@@ -294,7 +294,7 @@ class AutopilotWaitTests extends DefaultSettingsStories {
 			await(() -> restarted.memberId() >= 0);
 			crashAndRestart(second);
 			fleet.later(60);
-			expectCondition(restarted, "needs 3 instances", "vr.on-state-loss=wait");
+			expectCondition(restarted, "needs 3 instances", "start more");
 		});
 	}
 
@@ -455,7 +455,7 @@ class AutopilotWaitTests extends DefaultSettingsStories {
 	}
 
 	@Test
-	void operatorNeedNotConfirmAStandbyWhoseAdmissionIsNotCommitted() {
+	void operatorMustConfirmAStandbyWhoseAdmissionIsOnlyLogged() {
 		this.fleet.run(3, (fleet) -> {
 			fleet.settle();
 			Instance primary = fleet.member(0);
@@ -468,6 +468,9 @@ class AutopilotWaitTests extends DefaultSettingsStories {
 			fleet.packets().setFilter(null);
 			fleet.later(3);
 			primary.recover(Set.of(1, 2));
+			fleet.later(10);
+			expect(!primary.isReady(), "the recovery is refused");
+			primary.recover(Set.of(1, 2, 3));
 			fleet.until("it serves", primary::isReady);
 		});
 	}
@@ -671,7 +674,7 @@ class AutopilotWaitTests extends DefaultSettingsStories {
 			Instance survivor = fleet.member(2);
 			fleet.later(3);
 			fleet.isolate(PacketSimulator.Direction.FROM_SOME, removed);
-			fleet.later(12);
+			fleet.later(12.3);
 			removed.prober().pause(5 * SECOND);
 			stopping.stop();
 			fleet.until("the stopping member has exited", () -> !stopping.isUp());
