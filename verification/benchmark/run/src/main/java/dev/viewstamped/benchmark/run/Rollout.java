@@ -18,6 +18,9 @@ record Rollout(Taken first, Taken second, Taken empty) {
 
 	static final int ROUND_TRIP_MICROS = 2000;
 
+	/** No cluster uses these ports, of which the relay keeps one until the run ends. */
+	private static final int REDIS_PORT_OFFSET = 190;
+
 	static Rollout measure(Options options) throws Exception {
 		try (Cluster cluster = new Cluster(
 				Trials.row(NAME, "", 2).flags("-D" + Settings.ROUND_TRIP + "=" + ROUND_TRIP_MICROS), options)) {
@@ -35,7 +38,7 @@ record Rollout(Taken first, Taken second, Taken empty) {
 	 */
 	static void compare(Options options, Results results) throws Exception {
 		Series series = new Series(NAME, ShopRows.REFERENCE, 0);
-		try (RedisPair redis = new RedisPair(options.port() + Cluster.PORTS, options.data())) {
+		try (RedisPair redis = new RedisPair(options.port() + REDIS_PORT_OFFSET, options.data())) {
 			for (int round = 1; round <= options.rounds(); round++) {
 				results.add(series, round, Metric.SYNCHRONIZATION, redis.synchronize(RedisPair.DEFAULT_DELAY_SECONDS));
 				results.add(series.withRow("redis-without-delay"), round, Metric.SYNCHRONIZATION, redis.synchronize(0));
