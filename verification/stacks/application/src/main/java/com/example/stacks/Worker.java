@@ -1,6 +1,7 @@
 package com.example.stacks;
 
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 
@@ -27,7 +28,7 @@ public class Worker implements DisposableBean {
 
 	public Worker(VrOperations vr, @Value("${server.port}") int port) throws IOException {
 		this.vr = vr;
-		this.jobs = HttpServer.create(new InetSocketAddress("127.0.0.1", port), 0);
+		this.jobs = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), port), 0);
 		this.jobs.createContext("/ledger", this::run);
 		this.jobs.start();
 	}
