@@ -108,7 +108,8 @@ final class SurvivalTable {
 		if (outcomes.size() > 1) {
 			outcomes.remove(PairRun.Outcome.SURVIVES);
 		}
-		return outcomes.stream().map(PairRun.Outcome::label).collect(Collectors.joining(", "));
+		return outcomes.isEmpty() ? "n/a"
+				: outcomes.stream().map(PairRun.Outcome::label).collect(Collectors.joining(", "));
 	}
 
 }
