@@ -13,10 +13,11 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A map in the replicated state, ordered by key. It can be changed only in a
- * {@link ReplicatedCommand command} handler, and read only in a command or
- * {@link ReplicatedQuery query} handler, on the thread that runs the handler. Any other
- * access throws an {@link IllegalStateException} that explains the problem. Keys and
- * values must not be {@code null}.
+ * {@link ReplicatedCommand command} handler. It can be read in a command or
+ * {@link ReplicatedQuery query} handler, and within {@link VrOperations#read}. Only the
+ * thread that runs that code has access. Any other access throws an
+ * {@link IllegalStateException} that explains the problem. Keys and values must not be
+ * {@code null}.
  * <p>
  * Entries are stored in serialized form. Within a command, values behave like managed JPA
  * entities within a transaction. If the command modifies a value that it read, or that it

@@ -109,8 +109,9 @@ public final class ConditionText {
 					+ ": start more, or lower vr.discovery.min-instances";
 			case SILENT_REPLICAS -> "The last group's replicas at " + subjects
 					+ " do not answer, and may still serve or have the state. If they are gone for good, follow the condition of an instance that has kept a copy, or else restart this one";
-			case RETAINED -> "This instance has kept a copy of the state. The group's replicas at " + subjects
-					+ " do not answer, and may still serve or have a later one. " + ifMajorityIsGone(List.of());
+			case RETAINED -> "The group's replicas at " + subjects
+					+ " do not answer, and may still serve or have a later state. This instance has kept a copy of the state. "
+					+ ifMajorityIsGone(List.of());
 			case UNSETTLED -> "The first group forms once all instances have seen the same addresses for some seconds, "
 					+ "and have the same vr.discovery.voters. Waiting for " + subjects;
 			case OTHERS_FORM -> "Waiting for " + subjects + " to form the group";
@@ -120,7 +121,7 @@ public final class ConditionText {
 					+ " has stopped, which has an older copy of the same directory. If that one keeps running, stop whichever of the two is not the original. "
 					+ SAVE_DIRECTORY;
 			case OTHER_GROUP -> "This instance does not resume, because the instances at " + subjects
-					+ " have the data of another group of the same name. Neither overwrites the other. The group with more voters continues once a majority of its directories runs. Otherwise, stop the instances of the group that you do not want, or give them an empty vr.storage.directory. "
+					+ " have the data of another group of the same name. Neither overwrites the other. If this lasts, stop the instances of the group that you do not want. "
 					+ SAVE_DIRECTORY;
 		};
 	}
@@ -146,9 +147,9 @@ public final class ConditionText {
 		};
 	}
 
-	private String yielded(Condition.Yielded condition) {
-		return "%s. It may have commands that the other group lacks. To save its state, run %s. To discard it and join the other group, run %s, or POST /actuator/vr/repair"
-			.formatted(whyYielded(condition), staleBackup(), this.commands.of("repair", "-X POST"));
+	private String saveAndJoin(String group) {
+		return ". It may have commands that the %s lacks, so save its state before it joins. To save its state, run %s. To discard it and join the %s, run %s, or POST /actuator/vr/repair"
+			.formatted(group, staleBackup(), group, this.commands.of("repair", "-X POST")) + saveDirectory();
 	}
 
 	private static String phase(Condition.Recovering condition) {
@@ -269,7 +270,7 @@ public final class ConditionText {
 	}
 
 	private String bootstrapRefused(Condition.BootstrapRefused condition) {
-		String restore = "To restore a backup, set vr.restore.from on all members. Without it, the new group is empty"
+		String restore = "To restore a backup file, set vr.restore.from on all members. Without it, the new group is empty"
 				+ saveDirectory();
 		if (condition.diskProblem() != null) {
 			return condition.diskProblem() + ". No other member has the state, and members " + condition.refusing()
@@ -317,7 +318,7 @@ public final class ConditionText {
 		}
 		if (condition instanceof Condition.Superseded it) {
 			return "This replica stopped because a newer process is running as member " + it.memberId()
-					+ ". Stop one of " + "the two processes. To keep this one, stop the other first. " + discardState();
+					+ ". Stop one of the two processes. To keep this one, stop the other first. " + discardState();
 		}
 		if (condition instanceof Condition.OtherGroup it) {
 			return "This replica stopped because it belongs to group %s, but member %s belongs to the newer group %s. %s"
@@ -325,13 +326,10 @@ public final class ConditionText {
 						discardState());
 		}
 		if (condition instanceof Condition.Succeeded it) {
-			return whySucceeded(it)
-					+ ". It may have commands that the new group lacks. To save its state, run %s. To discard it and join the new group, run %s, or POST /actuator/vr/repair"
-						.formatted(staleBackup(), this.commands.of("repair", "-X POST"))
-					+ saveDirectory();
+			return whySucceeded(it) + saveAndJoin("new group");
 		}
 		if (condition instanceof Condition.Yielded it) {
-			return yielded(it) + saveDirectory() + (this.durable ? ". " + UNFENCE : "");
+			return whyYielded(it) + saveAndJoin("other group");
 		}
 		if (condition instanceof Condition.Fenced it) {
 			return "%s. Its directory is fenced, and its data is intact. %s. To discard the data and join the running group, run %s, or POST /actuator/vr/repair. %s"
