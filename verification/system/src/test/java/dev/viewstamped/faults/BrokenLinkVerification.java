@@ -3,6 +3,7 @@ package dev.viewstamped.faults;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.function.BiConsumer;
 
 import org.junit.jupiter.api.Test;
 
@@ -26,23 +27,12 @@ class BrokenLinkVerification {
 				CheckedWriter writer = new CheckedWriter(4)) {
 			driver.awaitAllNormal();
 			driver.await("the client is ready", () -> isReady(CLIENT));
+			cutOffBackup(group, driver, (primary, backup) -> group.relay().cut(primary, backup));
+			cutOffBackup(group, driver, (primary, backup) -> group.relay().cut(backup, primary));
+			cutOffBackup(group, driver, (primary, backup) -> separate(group, primary, backup));
 			int primary = driver.awaitPrimary();
 			int backup = (primary + 1) % 3;
 			int other = (primary + 2) % 3;
-			for (List<int[]> links : List.of(List.of(new int[] { primary, backup }),
-					List.of(new int[] { backup, primary }),
-					List.of(new int[] { primary, backup }, new int[] { backup, primary }))) {
-				links.forEach((link) -> group.relay().cut(link[0], link[1]));
-				soon(driver, "the backup is not ready", () -> !isReady(backup));
-				soon(driver, "it says why",
-						() -> GroupDriver.describe(backup, "")
-							.at("/condition/message")
-							.asString("")
-							.contains("cannot exchange messages with the primary, member " + primary));
-				assertThat(List.of(primary, other, CLIENT)).allMatch(BrokenLinkVerification::isReady);
-				group.relay().healLinks();
-				soon(driver, "the backup serves again", () -> serves(backup));
-			}
 			separate(group, CLIENT, primary);
 			soon(driver, "the client serves through a backup", () -> serves(CLIENT));
 			separate(group, CLIENT, other);
@@ -52,6 +42,26 @@ class BrokenLinkVerification {
 			soon(driver, "the client serves again", () -> serves(CLIENT));
 			writer.checkAt(0, 1, 2);
 		}
+	}
+
+	/**
+	 * Cut a link of the current primary, and heal it. A slow primary transfers
+	 * leadership, so the primary can differ from one cut to the next.
+	 */
+	private static void cutOffBackup(LocalGroup group, GroupDriver driver, BiConsumer<Integer, Integer> cut)
+			throws Exception {
+		int primary = driver.awaitPrimary();
+		int backup = (primary + 1) % 3;
+		cut.accept(primary, backup);
+		soon(driver, "the backup is not ready", () -> !isReady(backup));
+		soon(driver, "it says why",
+				() -> GroupDriver.describe(backup, "")
+					.at("/condition/message")
+					.asString("")
+					.contains("cannot exchange messages with the primary, member " + primary));
+		assertThat(List.of(primary, (primary + 2) % 3, CLIENT)).allMatch(BrokenLinkVerification::isReady);
+		group.relay().healLinks();
+		soon(driver, "the backup serves again", () -> serves(backup));
 	}
 
 	private static void separate(LocalGroup group, int one, int other) {

@@ -43,7 +43,7 @@ class ScheduleVerification {
 	@Test
 	void jobRunsOncePerTick() throws Exception {
 		try (LocalGroup group = new LocalGroup(ContendingApplication.PROGRAM, "locks/job", LocalGroup.MEMBERS,
-				"--job")) {
+				"--job", "--management.endpoints.web.exposure.include=vr")) {
 			Path runs = group.folder().resolve("runs");
 			Awaitility.await("first run").atMost(TIMEOUT).until(() -> Files.exists(runs));
 			// The first run waits for the group and may hold the lock past the next tick
@@ -51,6 +51,8 @@ class ScheduleVerification {
 			Set<Long> ticksWithKill = new HashSet<>();
 			for (int i = 0; i < KILLS; i++) {
 				TimeUnit.SECONDS.sleep(SECONDS_BETWEEN_KILLS);
+				// A kill while another member is recovering would lose the majority
+				Awaitility.await("recovery").atMost(GroupDriver.TIMEOUT).until(GroupDriver::allAreNormal);
 				long offset = i * Job.TICK.toMillis() / KILLS;
 				TimeUnit.MILLISECONDS.sleep(Math.floorMod(offset - System.currentTimeMillis(), Job.TICK.toMillis()));
 				List<String> lines = Files.readAllLines(runs);
