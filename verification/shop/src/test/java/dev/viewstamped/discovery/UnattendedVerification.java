@@ -140,7 +140,7 @@ class UnattendedVerification extends ShopProcesses {
 		this.load.start();
 		publishAll();
 		this.network.heal(10);
-		younger.forEach((host) -> awaitCondition(host, "it resumes once the other group has not answered"));
+		younger.forEach((host) -> awaitCondition(host, "because it is younger than that group"));
 		kill(10);
 		publishAll();
 		younger.forEach(this::awaitReady);

@@ -15,11 +15,11 @@ public final class ConditionGuide {
 	private ConditionGuide() {
 	}
 
-	public static String of(Condition condition, boolean durable) {
-		return risk(condition, durable) + ". See docs/" + page(condition, durable) + ".md";
+	public static String of(Condition condition, boolean durable, boolean onlyMember) {
+		return risk(condition, durable, onlyMember) + ". See docs/" + page(condition, durable) + ".md";
 	}
 
-	private static String risk(Condition condition, boolean durable) {
+	private static String risk(Condition condition, boolean durable, boolean onlyMember) {
 		if (condition instanceof Condition.NoQuorum) {
 			return durable ? "The data is safe while the members' directories are intact"
 					: "Do not restart this instance, because its memory may have the only copy of the data";
@@ -39,13 +39,13 @@ public final class ConditionGuide {
 					+ (durable ? "discard its state" : "restart or repair it");
 			case RETIRED -> "The data is safe once the new members have it";
 			case SUPERSEDED, DIVERGED, OUTDATED, HANDLER_ERROR, STORAGE_ERROR, SLOW_DISK, FILES_LOST ->
-				"The data is safe while a majority of the members is healthy";
+				onlyMember ? "The data may be at risk, because no other member has a copy"
+						: "The data is safe while a majority of the members is healthy";
 		};
 	}
 
 	private static String page(Condition condition, boolean durable) {
-		if (condition instanceof Condition.Discovering || condition instanceof Condition.Yielded
-				|| condition instanceof Condition.Fenced) {
+		if (condition instanceof Condition.Yielded || condition instanceof Condition.Fenced) {
 			return durable ? "operations/volumes" : "reference/discovery-rules";
 		}
 		return switch (condition.code()) {

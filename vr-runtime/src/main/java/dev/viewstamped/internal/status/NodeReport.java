@@ -73,10 +73,11 @@ public record NodeReport(String group, @Nullable ReplicaReport replica, int prim
 			return null;
 		}
 		boolean durable = this.storage != null;
+		boolean onlyMember = this.replica != null && this.replica.configuration().size() == 1;
 		GroupCondition it = this.diagnosis.describe(durable);
 		String message = (it.code() == GroupCondition.Code.NO_QUORUM) ? withArbiter(it.message()) : it.message();
 		return new GroupCondition(it.code(), it.unreachable(),
-				message + ". " + ConditionGuide.of(this.diagnosis.condition(), durable));
+				message + ". " + ConditionGuide.of(this.diagnosis.condition(), durable, onlyMember));
 	}
 
 	private String withArbiter(String noQuorum) {

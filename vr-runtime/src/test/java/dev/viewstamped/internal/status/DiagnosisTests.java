@@ -58,6 +58,13 @@ public class DiagnosisTests {
 	}
 
 	@Test
+	void onlyMemberIsNotToldThatAMajorityProtectsItsData() {
+		Condition lost = new Condition.FilesLost("The journal is gone");
+		assertThat(ConditionGuide.of(lost, true, true)).startsWith("The data may be at risk");
+		assertThat(ConditionGuide.of(lost, true, false)).startsWith("The data is safe");
+	}
+
+	@Test
 	void conditionWhenAllIsWellIsAbsent() {
 		ReplicaReport replica = replica(Status.NORMAL, 2, null, peer(1, 0), peer(2, 0));
 		assertThat(diagnose(replica, List.of(), null)).isNull();
@@ -222,7 +229,8 @@ public class DiagnosisTests {
 		}
 		assertThat(conditions).<Class<?>>map(Object::getClass).contains(Condition.class.getPermittedSubclasses());
 		assertThat(conditions).map(new ConditionText(false, OperatorCommands.GENERIC)::of).doesNotHaveDuplicates();
-		assertThat(conditions).flatMap((it) -> List.of(ConditionGuide.of(it, true), ConditionGuide.of(it, false)))
+		assertThat(conditions)
+			.flatMap((it) -> List.of(ConditionGuide.of(it, true, false), ConditionGuide.of(it, false, false)))
 			.allSatisfy((guide) -> assertThat(Path.of("..", guide.split("See ")[1])).isRegularFile());
 	}
 
