@@ -42,8 +42,8 @@ class ScheduleVerification {
 	 */
 	@Test
 	void jobRunsOncePerTick() throws Exception {
-		try (LocalGroup group = new LocalGroup(ContendingApplication.PROGRAM, "locks/job", LocalGroup.MEMBERS,
-				"--job", "--management.endpoints.web.exposure.include=vr")) {
+		try (LocalGroup group = new LocalGroup(ContendingApplication.PROGRAM, "locks/job", LocalGroup.MEMBERS, "--job",
+				"--management.endpoints.web.exposure.include=vr")) {
 			Path runs = group.folder().resolve("runs");
 			Awaitility.await("first run").atMost(TIMEOUT).until(() -> Files.exists(runs));
 			// The first run waits for the group and may hold the lock past the next tick
