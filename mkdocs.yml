@@ -112,11 +112,14 @@ nav:
           - operations/kubernetes-topologies.md
   - Reference:
       - reference/guarantees.md
+      - reference/survival.md
       - reference/properties.md
       - reference/actuator.md
       - reference/troubleshooting.md
       - reference/conditions.md
       - reference/discovery-rules.md
+      - reference/volume-rules.md
+      - reference/restore-cases.md
       - reference/compatibility.md
       - reference/glossary.md
   - Internals:

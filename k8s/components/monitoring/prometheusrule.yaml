@@ -91,7 +91,7 @@ spec:
         severity: warning
       annotations:
         summary: Fewer instances vote than vr.discovery.voters, so the group tolerates fewer crashes or none.
-        runbook: docs/operations/platforms.md#what-a-group-survives
+        runbook: docs/operations/platforms.md#how-many-instances-you-need
     - alert: VrArbiterNotReady
       expr: min by (namespace, job) (vr_arbiter_ready) == 0
       for: 5m

@@ -46,7 +46,7 @@ public final class ConditionGuide {
 
 	private static String page(Condition condition, boolean durable) {
 		if (condition instanceof Condition.Yielded || condition instanceof Condition.Fenced) {
-			return durable ? "operations/volumes" : "reference/discovery-rules";
+			return durable ? "reference/volume-rules" : "reference/discovery-rules";
 		}
 		return switch (condition.code()) {
 			case STATE_LOST ->

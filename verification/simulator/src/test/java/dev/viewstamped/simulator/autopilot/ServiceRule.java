@@ -204,7 +204,7 @@ final class ServiceRule {
 	}
 
 	/**
-	 * The exceptions. {@code discovery.md} and {@code volumes.md} list the same ones.
+	 * The exceptions. {@code discovery-rules.md} and {@code volume-rules.md} list the same ones.
 	 */
 	enum Wait {
 
