@@ -73,7 +73,8 @@ public record NodeReport(String group, @Nullable ReplicaReport replica, int prim
 			return null;
 		}
 		boolean durable = this.storage != null;
-		boolean onlyMember = this.replica != null && this.replica.configuration().size() == 1;
+		boolean onlyMember = this.replica != null && this.replica.configuration().size() == 1
+				&& this.replica.configuration().contains(this.replica.memberId());
 		GroupCondition it = this.diagnosis.describe(durable);
 		String message = (it.code() == GroupCondition.Code.NO_QUORUM) ? withArbiter(it.message()) : it.message();
 		return new GroupCondition(it.code(), it.unreachable(),

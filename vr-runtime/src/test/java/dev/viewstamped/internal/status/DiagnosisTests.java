@@ -4,6 +4,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.UUID;
 import java.util.stream.Stream;
 
@@ -29,6 +30,7 @@ import dev.viewstamped.internal.protocol.replica.port.ReplicaStatistics;
 import dev.viewstamped.internal.protocol.replica.port.Role;
 import dev.viewstamped.internal.protocol.replica.port.Status;
 import dev.viewstamped.internal.transport.ConnectionReport;
+import dev.viewstamped.internal.transport.TransportCounters;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
@@ -59,9 +61,21 @@ public class DiagnosisTests {
 
 	@Test
 	void onlyMemberIsNotToldThatAMajorityProtectsItsData() {
+		assertThat(filesLostWithOnlyMember(0)).contains("The data may be at risk");
+	}
+
+	@Test
+	void standbyIsToldThatTheOnlyMemberProtectsTheData() {
+		assertThat(filesLostWithOnlyMember(1)).contains("The data is safe");
+	}
+
+	private static String filesLostWithOnlyMember(int memberId) {
 		Condition lost = new Condition.FilesLost("The journal is gone");
-		assertThat(ConditionGuide.of(lost, true, true)).startsWith("The data may be at risk");
-		assertThat(ConditionGuide.of(lost, true, false)).startsWith("The data is safe");
+		ReplicaReport replica = replica(Status.NORMAL, 1, lost)
+			.withConfiguration(new Configuration(0, List.of(new Member(memberId, "host:8080"))));
+		NodeReport node = new NodeReport("shop", replica, memberId, new Diagnosis(lost), List.of(),
+				new TransportCounters(0, 0, 0, 0), null);
+		return Objects.requireNonNull(node.condition()).message();
 	}
 
 	@Test
