@@ -45,13 +45,14 @@ class BrokenLinkVerification {
 	}
 
 	/**
-	 * Cut a link of the current primary, and heal it. A slow primary transfers
-	 * leadership, so the primary can differ from one cut to the next.
+	 * Cut a link of the current primary, and heal it. Neither may cause a failover.
+	 * However, a slow primary can transfer leadership at any time.
 	 */
 	private static void cutOffBackup(LocalGroup group, GroupDriver driver, BiConsumer<Integer, Integer> cut)
 			throws Exception {
 		int primary = driver.awaitPrimary();
 		int backup = (primary + 1) % 3;
+		long view = GroupDriver.describe(primary, "").required("view").asLong();
 		cut.accept(primary, backup);
 		soon(driver, "the backup is not ready", () -> !isReady(backup));
 		soon(driver, "it says why",
@@ -62,6 +63,10 @@ class BrokenLinkVerification {
 		assertThat(List.of(primary, (primary + 2) % 3, CLIENT)).allMatch(BrokenLinkVerification::isReady);
 		group.relay().healLinks();
 		soon(driver, "the backup serves again", () -> serves(backup));
+		assertThat(GroupDriver.describe(primary, "/timeline").required("events").values())
+			.as("view changes since the cut")
+			.filteredOn((event) -> event.has("reason") && event.required("view").asLong() > view)
+			.allMatch((event) -> event.required("reason").asString().equals("leadership-transfer"));
 	}
 
 	private static void separate(LocalGroup group, int one, int other) {

@@ -204,7 +204,8 @@ final class ServiceRule {
 	}
 
 	/**
-	 * The exceptions. {@code discovery-rules.md} and {@code volume-rules.md} list the same ones.
+	 * The exceptions. {@code discovery-rules.md} and {@code volume-rules.md} list the
+	 * same ones.
 	 */
 	enum Wait {
 
