@@ -116,7 +116,8 @@ nav:
       - reference/properties.md
       - reference/actuator.md
       - reference/troubleshooting.md
-      - reference/conditions.md
+      - Conditions: reference/conditions.md
+      - reference/warnings.md
       - reference/discovery-rules.md
       - reference/volume-rules.md
       - reference/restore-cases.md

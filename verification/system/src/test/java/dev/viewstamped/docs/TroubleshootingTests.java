@@ -31,7 +31,7 @@ class TroubleshootingTests {
 			.map((file) -> COMMENT.matcher(Page.read(file)).replaceAll(""))
 			.map((code) -> CONCATENATION.matcher(code).replaceAll(""))
 			.toList();
-		List<String> quotations = Stream.of(this.messages, this.conditions)
+		List<String> quotations = Stream.of(this.messages, this.conditions, Page.of("docs/reference/warnings.md"))
 			.flatMap((page) -> page.text().lines())
 			.filter((line) -> line.startsWith("| `"))
 			.flatMap((row) -> Page.inlineCode(row.split("\\|")[1]).stream())
