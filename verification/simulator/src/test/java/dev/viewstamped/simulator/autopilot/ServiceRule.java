@@ -221,7 +221,7 @@ final class ServiceRule {
 		REPLACED_GROUP("A replaced group"),
 
 		/** The settings forbid the instances to continue, or to form a group. */
-		SETTINGS("Other settings"),
+		SETTINGS("Configured to wait"),
 
 		/**
 		 * In durable mode, the running instances lack the intact directories of a
