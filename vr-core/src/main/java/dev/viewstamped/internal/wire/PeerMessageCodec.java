@@ -99,6 +99,7 @@ public final class PeerMessageCodec {
 			out.writeBoolean(ping.normal());
 			LIFECYCLES.write(out, ping.lifecycle());
 			out.writeString(ping.location());
+			out.writeNumber(ping.voters());
 			OBSTACLES.write(out, ping.obstacle());
 			out.writeBoolean(ping.stalling());
 			ModelCodec.write(out, ping.build());
@@ -110,8 +111,8 @@ public final class PeerMessageCodec {
 				writer.writeLong(check.stamp());
 			});
 		}, (in) -> new Ping(readHeader(in), in.readBoolean(), LIFECYCLES.read(in),
-				in.readString(Placement.MAX_LOCATION_BYTES), OBSTACLES.read(in), in.readBoolean(),
-				ModelCodec.readBuild(in), in.readLong(), in.readLong(), readHoldings(in),
+				in.readString(Placement.MAX_LOCATION_BYTES), in.readNumber(Integer.MAX_VALUE), OBSTACLES.read(in),
+				in.readBoolean(), ModelCodec.readBuild(in), in.readLong(), in.readLong(), readHoldings(in),
 				in.readOptional((reader) -> new ArbiterCheck(reader.readUuid(), reader.readLong())))),
 				type(2, Pong.class, (out, pong) -> {
 					out.writeLong(pong.sentAtNanos());

@@ -184,10 +184,10 @@ class ConnectionVersionTests {
 	private static void awaitPing(TransportNode from, TransportNode to) {
 		Header header = new Header(TransportNode.GROUP_ID, 0, 0, from.member().memberId(), 1);
 		eventually().untilAsserted(() -> {
-			from.transport.send(to.member().memberId(), new Ping(header, true, Lifecycle.ELIGIBLE, "", Obstacle.NONE,
+			from.transport.send(to.member().memberId(), new Ping(header, true, Lifecycle.ELIGIBLE, "", 0, Obstacle.NONE,
 					false, BUILD, Long.MAX_VALUE, 7, Holdings.UNKNOWN, null));
 			from.transport.flush();
-			assertThat(to.peerMessages).contains(new Ping(header, true, Lifecycle.ELIGIBLE, "", Obstacle.NONE, false,
+			assertThat(to.peerMessages).contains(new Ping(header, true, Lifecycle.ELIGIBLE, "", 0, Obstacle.NONE, false,
 					BUILD, Long.MAX_VALUE, 7, Holdings.UNKNOWN, null));
 		});
 	}

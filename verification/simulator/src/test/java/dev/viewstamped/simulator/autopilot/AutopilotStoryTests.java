@@ -257,8 +257,15 @@ class AutopilotStoryTests extends FleetStories {
 		new Fleet(FleetOptions.DEFAULTS.withMembers(5), false).run(5, (fleet) -> {
 			fleet.template().release++;
 			fleet.template().members = 3;
-			fleet.startReady();
-			fleet.until("three members vote", () -> fleet.checker().voters().size() == 3);
+			for (Instance old : fleet.instances()) {
+				fleet.startReady();
+				fleet.later(3);
+				expect(fleet.checker().voters().size() == 5, "five members vote while an instance asks for five");
+				old.stop();
+				fleet.until("it has exited", () -> !old.isUp());
+			}
+			fleet.settle();
+			expect(fleet.checker().voters().equals(List.of(7, 8, 9)), "the three latest instances vote");
 			int decisions = fleet.checker().decisions().size();
 			fleet.later(5);
 			expect(fleet.checker().decisions().size() == decisions, "the members stay");

@@ -32,7 +32,7 @@ class VolumeMutationTests {
 			new Mutation("skips the first probe", "return resumption.awaitLookup()",
 					"return Optional.of(new Decision(Rule.RESUME_DIRECTORY, new Action.Resume()))",
 					"firstSingleInstanceToServeContinues", "STORY"),
-			new Mutation("shrinks the group as it stops", "&& size <= options.voters();", "&& false;",
+			new Mutation("shrinks the group as it stops", "&& size <= this.failureDetector.maxVoters();", "&& false;",
 					"anyTwoDirectoriesResumeAfterStopsInTurn", "S38-KEEPS-SIZE"),
 			new Mutation("discards its state before it rejoins",
 					"identifiesByDirectory() && transition != Transition.REPAIRED", "false", REJOINING, "STORY"),

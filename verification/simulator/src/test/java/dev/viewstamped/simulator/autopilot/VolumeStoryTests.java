@@ -99,6 +99,39 @@ class VolumeStoryTests extends FleetStories {
 	}
 
 	@Test
+	void rolloutOfFewerVotersChangesTheSizeOnce() {
+		IntStream.range(0, 3).forEach((first) -> rollOutVoters(3, 1, first));
+	}
+
+	@Test
+	void rolloutOfMoreVotersChangesTheSizeOnce() {
+		IntStream.range(0, 5).forEach((first) -> rollOutVoters(3, 5, first));
+	}
+
+	/**
+	 * Restart the instances in turn with another number of voters, but the same release.
+	 */
+	private static void rollOutVoters(int from, int to, int first) {
+		int count = Math.max(from, to);
+		new Fleet(DURABLE.withMembers(from), false).run(count, (fleet) -> {
+			fleet.template().members = to;
+			List<Instance> all = fleet.instances();
+			for (int index = 0; index < count; index++) {
+				expect(fleet.checker().voters().size() >= from, "the group keeps its voters during the rollout");
+				Instance instance = all.get((first + index) % count);
+				instance.stop();
+				fleet.until("it has exited", () -> !instance.isUp());
+				fleet.until("it is back", fleet.resume(instance.volume())::isReady);
+				fleet.later(3);
+				int decisions = fleet.checker().decisions().size();
+				fleet.later(2);
+				expect(fleet.checker().decisions().size() == decisions, "the members stay");
+			}
+			fleet.settle();
+		});
+	}
+
+	@Test
 	void emptyDirectoryAtTheAddressOfAMemberGetsANewId() {
 		this.fleet.run(3, (fleet) -> {
 			Instance third = fleet.member(2);

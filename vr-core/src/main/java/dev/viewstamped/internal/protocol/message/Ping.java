@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param lifecycle whether the sender's application is starting, has been ready or is
  * stopping
  * @param location the sender's failure domains, or an empty string
+ * @param voters how many voters the sender is configured for, or 0 without discovery
  * @param obstacle why the sender does not acknowledge entries
  * @param stalling whether the sender's process has often been paused recently
  * @param build the software that the sender runs
@@ -25,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * supply
  * @param arbiterCheck the sender's latest check of its arbiter, if any
  */
-public record Ping(Header header, boolean normal, Lifecycle lifecycle, String location, Obstacle obstacle,
+public record Ping(Header header, boolean normal, Lifecycle lifecycle, String location, int voters, Obstacle obstacle,
 		boolean stalling, Build build, long stateQuotaBytes, long sentAtNanos, Holdings holdings,
 		@Nullable ArbiterCheck arbiterCheck) implements PeerMessage {
 

@@ -160,6 +160,24 @@ public final class FailureDetector {
 	}
 
 	/**
+	 * Return the largest number of voters that any running replica is configured for. The
+	 * replicas disagree while a rollout changes that setting.
+	 */
+	public int maxVoters() {
+		return this.state.participants()
+			.others()
+			.stream()
+			.filter((other) -> !isSilent(other.memberId()))
+			.mapToInt((other) -> peer(other.memberId()).voters)
+			.reduce(ownVoters(), Math::max);
+	}
+
+	private int ownVoters() {
+		AutopilotOptions autopilot = this.state.options().autopilot();
+		return (autopilot != null) ? autopilot.voters() : 0;
+	}
+
+	/**
 	 * Record that the connection to another replica has closed, and that its address
 	 * refuses new ones.
 	 */
@@ -310,6 +328,7 @@ public final class FailureDetector {
 		peer.pingNanos = this.state.nowNanos();
 		peer.lifecycle = ping.lifecycle();
 		peer.location = ping.location();
+		peer.voters = ping.voters();
 		peer.arbiterCheck = ping.arbiterCheck();
 		peer.obstacle = ping.obstacle();
 		peer.stalling = ping.stalling();
@@ -380,7 +399,7 @@ public final class FailureDetector {
 	private Ping ping() {
 		long quotaBytes = this.state.kind().keepsState() ? this.state.limits().stateQuotaBytes() : Long.MAX_VALUE;
 		return new Ping(this.state.header(), this.state.isNormal(), this.ownLifecycle, location(this.state.self()),
-				this.ownObstacle, this.state.stalls().isStalling(this.state.nowNanos()),
+				ownVoters(), this.ownObstacle, this.state.stalls().isStalling(this.state.nowNanos()),
 				this.state.options().upgrades().build(), quotaBytes, this.state.nowNanos(),
 				this.state.witnesses().own(), this.ownArbiterCheck);
 	}

@@ -61,6 +61,9 @@ public final class Peer {
 	/** The failure domains in the peer's last ping. */
 	String location = "";
 
+	/** The configured number of voters in the peer's last ping. */
+	int voters;
+
 	/** Whether the peer has closed or refused a connection since its last message. */
 	boolean disconnected;
 

@@ -105,7 +105,7 @@ public final class Releases {
 	 * Return whether another replica is in contact, is eligible, and runs a newer release
 	 * than this one.
 	 */
-	public boolean isNewer(int other) {
+	private boolean isNewer(int other) {
 		return other != this.state.self() && this.failureDetector.isInContact(other)
 				&& this.failureDetector.isEligible(other) && compare(other, this.state.self()) > 0;
 	}

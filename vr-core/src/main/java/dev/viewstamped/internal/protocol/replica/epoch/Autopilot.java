@@ -144,14 +144,14 @@ public final class Autopilot {
 			.stream()
 			.map((standby) -> observe(new Member(standby.memberId(), standby.address())))
 			.toList();
-		return new MembershipPolicy(options, this.state.timing(), this.leaving.keepsSize(options),
+		return new MembershipPolicy(options, this.state.timing(), this.leaving.keepsSize(),
+				this.failureDetector.maxVoters(),
 				membership.configuration().members().stream().map(this::observe).toList(), standbys);
 	}
 
 	private Observed observe(Member replica) {
 		int id = replica.memberId();
-		Traits traits = new Traits(this.failureDetector.isEligible(id), this.releases.isNewer(id),
-				this.releases.isNewest(id), placement(replica));
+		Traits traits = new Traits(this.failureDetector.isEligible(id), this.releases.isNewest(id), placement(replica));
 		if (id == this.state.self()) {
 			return new Observed(replica, 0, 0, false, this.leaving.stoppingNanos(), false, 0, MemberHealth.HEALTHY,
 					traits);

@@ -83,10 +83,10 @@ public final class Leaving {
 	 * Return whether a stop must not reduce the number of voters. A durable group would
 	 * otherwise shrink onto the last directory, and a stop would be worse than a crash.
 	 */
-	boolean keepsSize(AutopilotOptions options) {
+	boolean keepsSize() {
 		int size = this.state.configuration().size();
 		return this.state.identifiesByDirectory() && size >= Configuration.MIN_FAULT_TOLERANT
-				&& size <= options.voters();
+				&& size <= this.failureDetector.maxVoters();
 	}
 
 	/**
@@ -104,7 +104,7 @@ public final class Leaving {
 		}
 		Participants participants = this.state.participants();
 		boolean settled = this.state.isNormal() && participants.isChecked() && !participants.endsEpoch();
-		return this.state.isMember() && settled && (overdue || (keepsSize(options)
+		return this.state.isMember() && settled && (overdue || (keepsSize()
 				&& participants.others().stream().map(Member::memberId).noneMatch(this::isWorthAwaiting)));
 	}
 

@@ -34,12 +34,14 @@ import org.jspecify.annotations.Nullable;
  * @param options the size to keep, and how long a replica may be silent
  * @param timing the intervals and timeouts
  * @param keepsSize whether a stopping member keeps its vote if no standby can take it
+ * @param maxVoters the largest size that a running replica is configured for. If the
+ * group shrank below it, that replica could undo the change as the next primary
  * @param members the members, in ascending order of ID
  * @param standbys the replicas without a vote, of which the one with the highest ID
  * started last
  */
-record MembershipPolicy(AutopilotOptions options, ReplicaTiming timing, boolean keepsSize, List<Observed> members,
-		List<Observed> standbys) {
+record MembershipPolicy(AutopilotOptions options, ReplicaTiming timing, boolean keepsSize, int maxVoters,
+		List<Observed> members, List<Observed> standbys) {
 
 	/**
 	 * A replica counts as reliable only if it was heard within this many heartbeats. A
@@ -97,14 +99,9 @@ record MembershipPolicy(AutopilotOptions options, ReplicaTiming timing, boolean 
 	}
 
 	/**
-	 * Promote standbys until the group has its configured size. Do nothing while a member
-	 * with a newer release is about to become the primary, because that release may
-	 * configure a smaller size.
+	 * Promote standbys until the group has its configured size.
 	 */
 	private Optional<MembershipDecision> grow() {
-		if (this.members.stream().anyMatch((member) -> member.traits().newer() && isReliable(member))) {
-			return Optional.empty();
-		}
 		List<Observed> promoted = new ArrayList<>();
 		for (int size = this.members.size(); size < this.options.voters(); size++) {
 			best(after(null, promoted), this::mayVote).ifPresent(promoted::add);
@@ -155,7 +152,7 @@ record MembershipPolicy(AutopilotOptions options, ReplicaTiming timing, boolean 
 		if (this.members.stream().anyMatch(Observed::isStopping)) {
 			return Optional.empty();
 		}
-		if (this.members.size() > this.options.voters()) {
+		if (this.members.size() > this.maxVoters) {
 			// Demote the member whose removal leaves the best set of voters. On a tie,
 			// pick the oldest, which a rollout replaces anyway
 			return first(this.members.stream(), (member) -> after(member, List.of()))
@@ -343,10 +340,9 @@ record MembershipPolicy(AutopilotOptions options, ReplicaTiming timing, boolean 
 	 * The properties by which the policy ranks replicas as voters.
 	 *
 	 * @param eligible whether its application has been ready, and is not stopping
-	 * @param newer whether it is eligible, and runs a newer release than the primary
 	 * @param newest whether it is eligible, and no eligible replica runs a newer release
 	 */
-	record Traits(boolean eligible, boolean newer, boolean newest, Placement placement) {
+	record Traits(boolean eligible, boolean newest, Placement placement) {
 	}
 
 	private record Move(Observed member, Observed standby, Reason reason) {

@@ -42,10 +42,10 @@ class MembershipPolicyTests {
 		List<Observed> members = IntStream.range(0, silences.length)
 			.mapToObj((id) -> new Observed(member(id), silences[id], silences[id], false, -1, false, 100,
 					MemberHealth.HEALTHY,
-					new MembershipPolicy.Traits(true, false, true, new Placement("", member(id).address()))))
+					new MembershipPolicy.Traits(true, true, new Placement("", member(id).address()))))
 			.toList();
 		return new MembershipPolicy(new AutopilotOptions(3, 100, 200, "", false, null, null),
-				new ReplicaTiming(1, 10, false), false, members, List.of())
+				new ReplicaTiming(1, 10, false), false, 3, members, List.of())
 			.decide(false);
 	}
 

@@ -178,7 +178,7 @@ class GroupFenceTests {
 	 */
 	private void receiveForeignPings(Replica replica, long durationNanos) {
 		for (long passed = 0; passed < durationNanos; passed += TIMEOUT_NANOS / 10) {
-			replica.onMessage(new Ping(new Header(new UUID(7, 7), 0, 0, 2, 0), true, Lifecycle.ELIGIBLE, "",
+			replica.onMessage(new Ping(new Header(new UUID(7, 7), 0, 0, 2, 0), true, Lifecycle.ELIGIBLE, "", 0,
 					Obstacle.NONE, false, Build.OLDEST, Long.MAX_VALUE, 0, Holdings.UNKNOWN, null));
 			this.group.run(TIMEOUT_NANOS / 10);
 		}
