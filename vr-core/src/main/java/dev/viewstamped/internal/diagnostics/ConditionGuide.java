@@ -1,6 +1,8 @@
 package dev.viewstamped.internal.diagnostics;
 
 import dev.viewstamped.internal.protocol.replica.port.Condition;
+import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Ends the message of a {@link Condition} with whether data is at risk, and with the page
@@ -15,12 +17,20 @@ public final class ConditionGuide {
 	private ConditionGuide() {
 	}
 
-	public static String of(Condition condition, boolean durable, boolean onlyMember) {
-		return risk(condition, durable, onlyMember) + ". See docs/" + page(condition, durable) + ".md";
+	/**
+	 * Return the closing sentences of a condition's message.
+	 * @param replica the local replica, or {@code null} in client mode
+	 */
+	public static String of(Condition condition, boolean durable, @Nullable ReplicaReport replica) {
+		return risk(condition, durable, replica) + ". See docs/" + page(condition, durable) + ".md";
 	}
 
-	private static String risk(Condition condition, boolean durable, boolean onlyMember) {
-		if (condition instanceof Condition.NoQuorum) {
+	private static String risk(Condition condition, boolean durable, @Nullable ReplicaReport replica) {
+		// A failed connection is reported in place of the lost quorum that it causes
+		boolean hidesNoQuorum = (condition instanceof Condition.ConnectionRefused
+				|| condition instanceof Condition.PrimaryUnreachable) && replica != null && replica.status().hasLog()
+				&& replica.quorum().missing() > 0;
+		if (condition instanceof Condition.NoQuorum || hidesNoQuorum) {
 			return durable ? "The data is safe while the members' directories are intact"
 					: "Do not restart this instance, because its memory may have the only copy of the data";
 		}
@@ -30,6 +40,8 @@ public final class ConditionGuide {
 		if (condition instanceof Condition.ConnectionRefused || condition instanceof Condition.RestoreBlocked) {
 			return NO_RISK;
 		}
+		boolean onlyMember = replica != null && replica.configuration().size() == 1
+				&& replica.configuration().contains(replica.memberId());
 		return switch (condition.code()) {
 			case NO_QUORUM, STATE_TRANSFER, SLOW_PROCESS, UNAUTHORIZED -> NO_RISK;
 			case RECOVERING -> "This instance does not protect the data yet";
@@ -47,6 +59,9 @@ public final class ConditionGuide {
 	private static String page(Condition condition, boolean durable) {
 		if (condition instanceof Condition.Yielded || condition instanceof Condition.Fenced) {
 			return durable ? "reference/volume-rules" : "reference/discovery-rules";
+		}
+		if (condition instanceof Condition.CannotRecover || condition instanceof Condition.SeveralWitnesses) {
+			return "operations/witnesses";
 		}
 		return switch (condition.code()) {
 			case STATE_LOST ->

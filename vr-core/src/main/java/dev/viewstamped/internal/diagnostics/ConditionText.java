@@ -102,7 +102,7 @@ public final class ConditionText {
 			case AWAITING_OTHERS -> "Only " + subjects
 					+ " can be found. A smaller group forms once the discovered addresses have been the same for 15 s";
 			case REFUSED -> "No instance has the state, and a new group is refused by " + subjects
-					+ ". An instance refuses if vr.bootstrap=never is set, or if it has had state. "
+					+ ". An instance refuses if vr.bootstrap=never is set, or if it has had state. " + checkVolumes()
 					+ "To form a new group, restart them with " + settingsOfNewGroup()
 					+ ". It is empty unless vr.restore.from is set" + saveDirectory();
 			case TOO_FEW -> "The first group needs " + condition.needed() + " instances, and has only " + subjects
@@ -148,8 +148,12 @@ public final class ConditionText {
 	}
 
 	private String saveAndJoin(String group) {
-		return ". It may have commands that the %s lacks, so save its state before it joins. To save its state, run %s. To discard it and join the %s, run %s, or POST /actuator/vr/repair"
-			.formatted(group, staleBackup(), group, this.commands.of("repair", "-X POST")) + saveDirectory();
+		// A stale backup omits the entries that this replica does not know to be
+		// committed
+		String save = this.durable ? "copy vr.storage.directory"
+				: "except perhaps the last few commands, run " + staleBackup();
+		return ". It may have commands that the %s lacks, so save its state before it joins. To save its state, %s. To discard it and join the %s, run %s, or POST /actuator/vr/repair"
+			.formatted(group, save, group, this.commands.of("repair", "-X POST")) + saveDirectory();
 	}
 
 	private static String phase(Condition.Recovering condition) {
@@ -187,18 +191,8 @@ public final class ConditionText {
 
 	private String outOfService(Condition condition) {
 		if (condition instanceof Condition.StateLost it) {
-			return ("Members %s restarted without state, and the group needs %s members with state. Acknowledged "
-					+ "commands may be lost. ")
-				.formatted(it.withoutState(), it.needed())
-					+ ((it.ownCommitNumber() < 0)
-							? "This replica has no state either. If possible, bring back a member that has it. Otherwise, run the "
-									+ "command that a survivor's condition gives, or restore a backup with vr.restore.from"
-							: "This replica has the state up to op %s and serves only stale reads. %s. To save its state, run %s. %s"
-								.formatted(it.ownCommitNumber(),
-										it.continues()
-												? "The group continues by itself once all replicas run and consent"
-												: "The group waits for you, because vr.on-state-loss is 'wait'",
-										staleBackup(), recovery("To continue with it as a new group")));
+			return "Members %s restarted without state, and the group needs %s members with state. Acknowledged commands may be lost. "
+				.formatted(it.withoutState(), it.needed()) + checkVolumes() + afterStateLoss(it);
 		}
 		if (condition instanceof Condition.CannotRecover it) {
 			return ("This replica cannot recover, because that needs %s members with state and only %s have it. If "
@@ -226,6 +220,19 @@ public final class ConditionText {
 					addresses(it.configuration(), ","));
 	}
 
+	private String afterStateLoss(Condition.StateLost condition) {
+		if (condition.ownCommitNumber() < 0) {
+			return "This replica has no state either. If possible, bring back a member that has it. Otherwise, run the "
+					+ "command that a survivor's condition gives, or restore a backup with vr.restore.from";
+		}
+		String waits = this.durable ? "Go on only if their directories are lost"
+				: "The group waits for you, because vr.on-state-loss is 'wait'";
+		return "%s. This replica has the state up to op %s and serves only stale reads. To save its state, run %s. %s"
+			.formatted(
+					condition.continues() ? "The group continues by itself once all replicas run and consent" : waits,
+					condition.ownCommitNumber(), staleBackup(), recovery("To continue with it as a new group"));
+	}
+
 	private static String slowProcess(Condition.SlowProcess condition) {
 		return "This process is slow: it has not been running for much of the last seconds. Check its CPU limit, its garbage collections, and whether its machine swaps"
 				+ (condition.primary()
@@ -248,7 +255,7 @@ public final class ConditionText {
 	public String ifMajorityIsGone(List<Integer> gone) {
 		String purpose = (this.durable ? "Start the missing members again with their directories, which loses nothing. "
 				: "")
-				+ "If they are gone for good, you can continue with this replica's state as a new group. To do so";
+				+ "If they are gone for good, you can continue with this replica's state as a new group, which can lose the latest acknowledged writes. To do so";
 		return gone.isEmpty() ? recovery(purpose) : purpose + ", run " + this.commands.of("recovery",
 				"-H 'Content-Type: application/json' -d '{\"gone\":%s}'".formatted(gone.toString().replace(" ", "")));
 	}
@@ -270,19 +277,15 @@ public final class ConditionText {
 	}
 
 	private String bootstrapRefused(Condition.BootstrapRefused condition) {
-		String restore = "To restore a backup file, set vr.restore.from on all members. Without it, the new group is empty"
-				+ saveDirectory();
 		if (condition.diskProblem() != null) {
-			return condition.diskProblem() + ". No other member has the state, and members " + condition.refusing()
-					+ " refuse to bootstrap a new group. "
-					+ recovery("To continue with the part of the log that is still readable")
-					+ ". To give that up and form a new group, stop them, move vr.storage.directory away and "
-					+ "start them with vr.bootstrap=auto. " + restore;
+			return condition.diskProblem() + ". No other member has the state. "
+					+ recovery("To continue with the part of the log that is still readable") + saveDirectory();
 		}
 		return "No member has the state, and members " + condition.refusing() + " refuse to bootstrap a new group. "
-				+ "They have vr.bootstrap=never, or know that the group has existed. If the group has "
-				+ "moved to other members, restart these members with vr.join set to one of them. To form a new group, "
-				+ "restart them with " + settingsOfNewGroup() + ". " + restore;
+				+ "They have vr.bootstrap=never, or know that the group has existed. " + checkVolumes()
+				+ "If the group has moved to other members, restart these members with vr.join set to one of them. To form a new group, "
+				+ "restart them with " + settingsOfNewGroup() + ". It is empty unless vr.restore.from is set"
+				+ saveDirectory();
 	}
 
 	private static String restoreBlocked(Condition.RestoreBlocked condition) {
@@ -332,8 +335,8 @@ public final class ConditionText {
 			return whyYielded(it) + saveAndJoin("other group");
 		}
 		if (condition instanceof Condition.Fenced it) {
-			return "%s. Its directory is fenced, and its data is intact. %s. To discard the data and join the running group, run %s, or POST /actuator/vr/repair. %s"
-				.formatted(it.reason(), SAVE_DIRECTORY, this.commands.of("repair", "-X POST"), UNFENCE);
+			return "%s. Its directory is fenced, and its data is intact. %s. To discard the data and join the running group, run %s, or POST /actuator/vr/repair"
+				.formatted(it.reason(), SAVE_DIRECTORY, this.commands.of("repair", "-X POST"));
 		}
 		if (condition instanceof Condition.OtherMembers it) {
 			return ("The disk holds the state of a group with members %s, but the configured members are %s. Correct "
@@ -405,6 +408,12 @@ public final class ConditionText {
 
 	private String settingsOfNewGroup() {
 		return "vr.bootstrap=auto" + (this.durable ? " and an empty vr.storage.directory" : "");
+	}
+
+	private String checkVolumes() {
+		return this.durable
+				? "First check that their volumes are mounted, because a restart with their former directories loses nothing. "
+				: "";
 	}
 
 	private String saveDirectory() {

@@ -73,12 +73,10 @@ public record NodeReport(String group, @Nullable ReplicaReport replica, int prim
 			return null;
 		}
 		boolean durable = this.storage != null;
-		boolean onlyMember = this.replica != null && this.replica.configuration().size() == 1
-				&& this.replica.configuration().contains(this.replica.memberId());
 		GroupCondition it = this.diagnosis.describe(durable);
 		String message = (it.code() == GroupCondition.Code.NO_QUORUM) ? withArbiter(it.message()) : it.message();
 		return new GroupCondition(it.code(), it.unreachable(),
-				message + ". " + ConditionGuide.of(this.diagnosis.condition(), durable, onlyMember));
+				message + ". " + ConditionGuide.of(this.diagnosis.condition(), durable, this.replica));
 	}
 
 	private String withArbiter(String noQuorum) {

@@ -73,7 +73,43 @@ public class DiagnosisTests {
 		Condition lost = new Condition.FilesLost("The journal is gone");
 		ReplicaReport replica = replica(Status.NORMAL, 1, lost)
 			.withConfiguration(new Configuration(0, List.of(new Member(memberId, "host:8080"))));
-		NodeReport node = new NodeReport("shop", replica, memberId, new Diagnosis(lost), List.of(),
+		return message(replica, lost);
+	}
+
+	@Test
+	void replicaWithoutQuorumIsNeverToldThatNoDataIsAtRisk() {
+		for (Condition cause : List.of(REFUSAL, new Condition.PrimaryUnreachable(1))) {
+			assertThat(message(replica(Status.NORMAL, 1, cause), cause)).contains("Do not restart this instance");
+			assertThat(message(replica(Status.NORMAL, 2, cause), cause)).contains("no data at risk");
+		}
+		assertThat(message(replica(Status.RECOVERING, 1, null), REFUSAL)).contains("no data at risk");
+	}
+
+	@Test
+	void durableReplicaIsToldToCopyItsDirectoryBeforeARepair() {
+		Condition replaced = new Condition.Succeeded(new UUID(0, 1), new UUID(0, 2));
+		assertThat(new Diagnosis(replaced).describe(true).message())
+			.containsSubsequence("copy vr.storage.directory", "repair")
+			.doesNotContain("consistency=stale");
+	}
+
+	@Test
+	void durableGroupWithoutStateIsToldToCheckItsVolumesFirst() {
+		assertThat(List.of(new Condition.StateLost(List.of(1, 2), 2, 7, false),
+				new Condition.BootstrapRefused(List.of(0), null),
+				new Condition.Discovering(true, Condition.Discovering.Reason.REFUSED, List.of("a"))))
+			.map(new ConditionText(true, OperatorCommands.GENERIC)::of)
+			.allSatisfy((text) -> assertThat(text).contains("volumes are mounted").doesNotContain("vr.on-state-loss"));
+	}
+
+	@Test
+	void offerOfARecoverySaysThatItCanLoseWrites() {
+		assertThat(new ConditionText(true, OperatorCommands.GENERIC).ifMajorityIsGone(List.of(1, 2)))
+			.contains("can lose the latest");
+	}
+
+	private static String message(ReplicaReport replica, Condition condition) {
+		NodeReport node = new NodeReport("shop", replica, replica.primary(), new Diagnosis(condition), List.of(),
 				new TransportCounters(0, 0, 0, 0), null);
 		return Objects.requireNonNull(node.condition()).message();
 	}
@@ -244,7 +280,7 @@ public class DiagnosisTests {
 		assertThat(conditions).<Class<?>>map(Object::getClass).contains(Condition.class.getPermittedSubclasses());
 		assertThat(conditions).map(new ConditionText(false, OperatorCommands.GENERIC)::of).doesNotHaveDuplicates();
 		assertThat(conditions)
-			.flatMap((it) -> List.of(ConditionGuide.of(it, true, false), ConditionGuide.of(it, false, false)))
+			.flatMap((it) -> List.of(ConditionGuide.of(it, true, null), ConditionGuide.of(it, false, null)))
 			.allSatisfy((guide) -> assertThat(Path.of("..", guide.split("See ")[1])).isRegularFile());
 	}
 

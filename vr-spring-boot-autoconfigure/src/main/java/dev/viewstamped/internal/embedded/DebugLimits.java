@@ -37,7 +37,7 @@ class DebugLimits implements ApplicationListener<ApplicationPreparedEvent> {
 	DebugLimits(List<String> jvmArguments, boolean devTools) {
 		// Many production images have an agent that only listens
 		this.debugged = jvmArguments.stream()
-			.filter((it) -> it.startsWith("-agentlib:jdwp") || it.startsWith("-Xrunjdwp"))
+			.filter((it) -> it.matches("(-agentlib:|-agentpath:[^=]*|-Xrun)jdwp.*"))
 			.anyMatch((agent) -> devTools || !(agent.contains("server=y") && agent.contains("suspend=n")));
 	}
 

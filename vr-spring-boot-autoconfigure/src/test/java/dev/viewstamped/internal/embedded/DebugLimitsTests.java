@@ -26,6 +26,7 @@ class DebugLimitsTests {
 	@CsvSource(delimiter = '|',
 			value = { FROM_IDE + "|false|1h", "-Xrunjdwp:server=y|false|1h", "-agentlib:jdwp=suspend=n|false|1h",
 					"-agentlib:jdwp=server=y,suspend=n|true|1h", "-agentlib:jdwp=server=y,suspend=n|false|",
+					"-agentpath:/jdk/lib/libjdwp.so=server=n|false|1h", "-agentpath:/libprofiler.so|true|",
 					"-Xmx1g|true|" })
 	void onlyADevelopersDebuggerRaisesTheLimits(String argument, boolean devTools, String limit) {
 		assertThat(commandTime(argument, devTools)).isEqualTo(limit);
