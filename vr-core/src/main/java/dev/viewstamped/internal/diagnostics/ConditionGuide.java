@@ -37,7 +37,12 @@ public final class ConditionGuide {
 		if (condition instanceof Condition.NoPrimary it && it.primary() < 0) {
 			return "Only the replicas can tell whether data is at risk";
 		}
-		if (condition instanceof Condition.ConnectionRefused || condition instanceof Condition.RestoreBlocked) {
+		if (condition instanceof Condition.ConnectionRefused) {
+			Condition hidden = (replica != null) ? replica.condition() : null;
+			return (hidden == null || hidden instanceof Condition.ConnectionRefused) ? NO_RISK
+					: risk(hidden, durable, replica);
+		}
+		if (condition instanceof Condition.RestoreBlocked) {
 			return NO_RISK;
 		}
 		boolean onlyMember = replica != null && replica.configuration().size() == 1

@@ -148,12 +148,8 @@ public final class ConditionText {
 	}
 
 	private String saveAndJoin(String group) {
-		// A stale backup omits the entries that this replica does not know to be
-		// committed
-		String save = this.durable ? "copy vr.storage.directory"
-				: "except perhaps the last few commands, run " + staleBackup();
-		return ". It may have commands that the %s lacks, so save its state before it joins. To save its state, %s. To discard it and join the %s, run %s, or POST /actuator/vr/repair"
-			.formatted(group, save, group, this.commands.of("repair", "-X POST")) + saveDirectory();
+		return ". It may have commands that the %s lacks, so save its state before it joins. %s. To discard it and join the %s, run %s, or POST /actuator/vr/repair"
+			.formatted(group, saveState(), group, this.commands.of("repair", "-X POST")) + saveDirectory();
 	}
 
 	private static String phase(Condition.Recovering condition) {
@@ -225,12 +221,11 @@ public final class ConditionText {
 			return "This replica has no state either. If possible, bring back a member that has it. Otherwise, run the "
 					+ "command that a survivor's condition gives, or restore a backup with vr.restore.from";
 		}
-		String waits = this.durable ? "Go on only if their directories are lost"
+		String waits = this.durable ? "Go on only if those members' directories are lost"
 				: "The group waits for you, because vr.on-state-loss is 'wait'";
-		return "%s. This replica has the state up to op %s and serves only stale reads. To save its state, run %s. %s"
-			.formatted(
-					condition.continues() ? "The group continues by itself once all replicas run and consent" : waits,
-					condition.ownCommitNumber(), staleBackup(), recovery("To continue with it as a new group"));
+		return "%s. This replica has the state up to op %s and serves only stale reads. %s. %s".formatted(
+				condition.continues() ? "The group continues by itself once all replicas run and consent" : waits,
+				condition.ownCommitNumber(), saveState(), recovery("To continue with it as a new group"));
 	}
 
 	private static String slowProcess(Condition.SlowProcess condition) {
@@ -264,6 +259,12 @@ public final class ConditionText {
 		return purpose + ", run " + this.commands.of("recovery", "-X POST") + ", or POST /actuator/vr/recovery";
 	}
 
+	private String saveState() {
+		// A stale backup omits the entries that the replica does not know to be committed
+		return "To save its state, " + (this.durable ? "copy vr.storage.directory"
+				: "except perhaps the last few commands, run " + staleBackup());
+	}
+
 	private String staleBackup() {
 		return this.commands.of("backup?consistency=stale", "-f -X POST -o survivor.vrbackup");
 	}
@@ -278,8 +279,11 @@ public final class ConditionText {
 
 	private String bootstrapRefused(Condition.BootstrapRefused condition) {
 		if (condition.diskProblem() != null) {
-			return condition.diskProblem() + ". No other member has the state. "
-					+ recovery("To continue with the part of the log that is still readable") + saveDirectory();
+			return condition.diskProblem() + ". No other member has the state, and members " + condition.refusing()
+					+ " refuse to bootstrap a new group. " + checkVolumes()
+					+ recovery("To continue with the part of the log that is still readable")
+					+ ". To restore a backup file instead, move vr.storage.directory away, and start with vr.bootstrap=auto and vr.restore.from"
+					+ saveDirectory();
 		}
 		return "No member has the state, and members " + condition.refusing() + " refuse to bootstrap a new group. "
 				+ "They have vr.bootstrap=never, or know that the group has existed. " + checkVolumes()
@@ -411,9 +415,7 @@ public final class ConditionText {
 	}
 
 	private String checkVolumes() {
-		return this.durable
-				? "First check that their volumes are mounted, because a restart with their former directories loses nothing. "
-				: "";
+		return this.durable ? "First check that all volumes are mounted, because the data may still be on them.  " : "";
 	}
 
 	private String saveDirectory() {

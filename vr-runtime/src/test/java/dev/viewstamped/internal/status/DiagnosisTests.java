@@ -79,10 +79,15 @@ public class DiagnosisTests {
 	@Test
 	void replicaWithoutQuorumIsNeverToldThatNoDataIsAtRisk() {
 		for (Condition cause : List.of(REFUSAL, new Condition.PrimaryUnreachable(1))) {
-			assertThat(message(replica(Status.NORMAL, 1, cause), cause)).contains("Do not restart this instance");
-			assertThat(message(replica(Status.NORMAL, 2, cause), cause)).contains("no data at risk");
+			assertThat(message(replica(Status.NORMAL, 1, null), cause)).contains("Do not restart this instance");
+			assertThat(message(replica(Status.NORMAL, 2, null), cause)).contains("no data at risk");
 		}
 		assertThat(message(replica(Status.RECOVERING, 1, null), REFUSAL)).contains("no data at risk");
+		assertThat(message(replica(Status.STOPPED, 1, REFUSAL), REFUSAL)).contains("no data at risk");
+		assertThat(message(replica(Status.TRANSITIONING, 1, new Condition.NoQuorum(1, 3)), REFUSAL))
+			.contains("Do not restart this instance");
+		assertThat(message(replica(Status.RECOVERING, 1, new Condition.BootstrapRefused(List.of(0), null)), REFUSAL))
+			.contains("Acknowledged writes are at risk");
 	}
 
 	@Test

@@ -8,6 +8,7 @@ import java.util.stream.IntStream;
 import dev.viewstamped.internal.node.Node;
 import dev.viewstamped.internal.node.NodeState;
 import dev.viewstamped.internal.protocol.message.Join;
+import dev.viewstamped.internal.protocol.message.Ping;
 import dev.viewstamped.internal.protocol.message.Pong;
 import dev.viewstamped.internal.protocol.replica.WholeLog;
 import dev.viewstamped.internal.protocol.replica.port.StoredState;
@@ -106,6 +107,23 @@ class VolumeStoryTests extends FleetStories {
 	@Test
 	void rolloutOfMoreVotersChangesTheSizeOnce() {
 		IntStream.range(0, 5).forEach((first) -> rollOutVoters(3, 5, first));
+	}
+
+	@Test
+	void groupDoesNotShrinkBeforeItKnowsTheSettingOfALateInstance() {
+		this.fleet.run(0, (fleet) -> {
+			List<Volume> volumes = volumesOfThree();
+			fleet.template().members = 1;
+			fleet.resume(volumes.get(0));
+			fleet.resume(volumes.get(1));
+			fleet.template().members = 3;
+			Instance late = fleet.resume(volumes.get(2));
+			fleet.packets()
+				.setFilter((packet) -> (packet.from() == late.host() && packet.message() instanceof Ping) ? Verdict.DROP
+						: Verdict.PASS);
+			fleet.later(10);
+			expectVoters(0, 1, 2);
+		});
 	}
 
 	/**

@@ -161,7 +161,8 @@ public final class FailureDetector {
 
 	/**
 	 * Return the largest number of voters that any running replica is configured for. The
-	 * replicas disagree while a rollout changes that setting.
+	 * replicas disagree while a rollout changes that setting. A replica that has not
+	 * reported its setting counts as asking for the current size.
 	 */
 	public int maxVoters() {
 		return this.state.participants()
@@ -169,6 +170,7 @@ public final class FailureDetector {
 			.stream()
 			.filter((other) -> !isSilent(other.memberId()))
 			.mapToInt((other) -> peer(other.memberId()).voters)
+			.map((voters) -> (voters > 0) ? voters : this.state.configuration().size())
 			.reduce(ownVoters(), Math::max);
 	}
 
