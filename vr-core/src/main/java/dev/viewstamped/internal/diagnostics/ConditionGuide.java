@@ -27,9 +27,9 @@ public final class ConditionGuide {
 
 	private static String risk(Condition condition, boolean durable, @Nullable ReplicaReport replica) {
 		// A failed connection is reported in place of the lost quorum that it causes
-		boolean hidesNoQuorum = (condition instanceof Condition.ConnectionRefused
-				|| condition instanceof Condition.PrimaryUnreachable) && replica != null && replica.status().hasLog()
-				&& replica.quorum().missing() > 0;
+		boolean hidesNoQuorum = replica != null && !replica.quorum().hasQuorum()
+				&& (condition instanceof Condition.PrimaryUnreachable
+						|| (condition instanceof Condition.ConnectionRefused && replica.status().hasLog()));
 		if (condition instanceof Condition.NoQuorum || hidesNoQuorum) {
 			return durable ? "The data is safe while the members' directories are intact"
 					: "Do not restart this instance, because its memory may have the only copy of the data";

@@ -415,7 +415,7 @@ public final class ConditionText {
 	}
 
 	private String checkVolumes() {
-		return this.durable ? "First check that all volumes are mounted, because the data may still be on them.  " : "";
+		return this.durable ? "First check that all volumes are mounted, because the data may still be on them. " : "";
 	}
 
 	private String saveDirectory() {

@@ -91,6 +91,14 @@ public class DiagnosisTests {
 	}
 
 	@Test
+	void standbyWithoutItsPrimaryMayHaveTheOnlyCopy() {
+		Condition cutOff = new Condition.PrimaryUnreachable(1);
+		// A standby reports this status until an operator makes it a member
+		ReplicaReport standby = replica(Status.RECOVERING, 0, cutOff);
+		assertThat(message(standby, cutOff)).contains("Do not restart this instance");
+	}
+
+	@Test
 	void durableReplicaIsToldToCopyItsDirectoryBeforeARepair() {
 		Condition replaced = new Condition.Succeeded(new UUID(0, 1), new UUID(0, 2));
 		assertThat(new Diagnosis(replaced).describe(true).message())
