@@ -38,6 +38,7 @@ public final class ConditionGuide {
 			return "Only the replicas can tell whether data is at risk";
 		}
 		if (condition instanceof Condition.ConnectionRefused) {
+			// A refusal hides the replica's own condition, but not the risk to its data
 			Condition hidden = (replica != null) ? replica.condition() : null;
 			return (hidden == null || hidden instanceof Condition.ConnectionRefused) ? NO_RISK
 					: risk(hidden, durable, replica);

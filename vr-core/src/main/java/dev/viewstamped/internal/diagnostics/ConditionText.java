@@ -102,7 +102,7 @@ public final class ConditionText {
 			case AWAITING_OTHERS -> "Only " + subjects
 					+ " can be found. A smaller group forms once the discovered addresses have been the same for 15 s";
 			case REFUSED -> "No instance has the state, and a new group is refused by " + subjects
-					+ ". An instance refuses if vr.bootstrap=never is set, or if it has had state. " + checkVolumes()
+					+ ". An instance refuses if vr.bootstrap=never is set, or if it has had state. " + volumeAdvice()
 					+ "To form a new group, restart them with " + settingsOfNewGroup()
 					+ ". It is empty unless vr.restore.from is set" + saveDirectory();
 			case TOO_FEW -> "The first group needs " + condition.needed() + " instances, and has only " + subjects
@@ -149,7 +149,7 @@ public final class ConditionText {
 
 	private String saveAndJoin(String group) {
 		return ". It may have commands that the %s lacks, so save its state before it joins. %s. To discard it and join the %s, run %s, or POST /actuator/vr/repair"
-			.formatted(group, saveState(), group, this.commands.of("repair", "-X POST")) + saveDirectory();
+			.formatted(group, howToSaveState(), group, this.commands.of("repair", "-X POST")) + saveDirectory();
 	}
 
 	private static String phase(Condition.Recovering condition) {
@@ -188,7 +188,7 @@ public final class ConditionText {
 	private String outOfService(Condition condition) {
 		if (condition instanceof Condition.StateLost it) {
 			return "Members %s restarted without state, and the group needs %s members with state. Acknowledged commands may be lost. "
-				.formatted(it.withoutState(), it.needed()) + checkVolumes() + afterStateLoss(it);
+				.formatted(it.withoutState(), it.needed()) + volumeAdvice() + afterStateLoss(it);
 		}
 		if (condition instanceof Condition.CannotRecover it) {
 			return ("This replica cannot recover, because that needs %s members with state and only %s have it. If "
@@ -225,7 +225,7 @@ public final class ConditionText {
 				: "The group waits for you, because vr.on-state-loss is 'wait'";
 		return "%s. This replica has the state up to op %s and serves only stale reads. %s. %s".formatted(
 				condition.continues() ? "The group continues by itself once all replicas run and consent" : waits,
-				condition.ownCommitNumber(), saveState(), recovery("To continue with it as a new group"));
+				condition.ownCommitNumber(), howToSaveState(), recovery("To continue with it as a new group"));
 	}
 
 	private static String slowProcess(Condition.SlowProcess condition) {
@@ -259,7 +259,7 @@ public final class ConditionText {
 		return purpose + ", run " + this.commands.of("recovery", "-X POST") + ", or POST /actuator/vr/recovery";
 	}
 
-	private String saveState() {
+	private String howToSaveState() {
 		// A stale backup omits the entries that the replica does not know to be committed
 		return "To save its state, " + (this.durable ? "copy vr.storage.directory"
 				: "except perhaps the last few commands, run " + staleBackup());
@@ -280,13 +280,13 @@ public final class ConditionText {
 	private String bootstrapRefused(Condition.BootstrapRefused condition) {
 		if (condition.diskProblem() != null) {
 			return condition.diskProblem() + ". No other member has the state, and members " + condition.refusing()
-					+ " refuse to bootstrap a new group. " + checkVolumes()
+					+ " refuse to bootstrap a new group. " + volumeAdvice()
 					+ recovery("To continue with the part of the log that is still readable")
 					+ ". To restore a backup file instead, move vr.storage.directory away, and start with vr.bootstrap=auto and vr.restore.from"
 					+ saveDirectory();
 		}
 		return "No member has the state, and members " + condition.refusing() + " refuse to bootstrap a new group. "
-				+ "They have vr.bootstrap=never, or know that the group has existed. " + checkVolumes()
+				+ "They have vr.bootstrap=never, or know that the group has existed. " + volumeAdvice()
 				+ "If the group has moved to other members, restart these members with vr.join set to one of them. To form a new group, "
 				+ "restart them with " + settingsOfNewGroup() + ". It is empty unless vr.restore.from is set"
 				+ saveDirectory();
@@ -414,7 +414,7 @@ public final class ConditionText {
 		return "vr.bootstrap=auto" + (this.durable ? " and an empty vr.storage.directory" : "");
 	}
 
-	private String checkVolumes() {
+	private String volumeAdvice() {
 		return this.durable ? "First check that all volumes are mounted, because the data may still be on them. " : "";
 	}
 

@@ -77,7 +77,7 @@ public class DiagnosisTests {
 	}
 
 	@Test
-	void replicaWithoutQuorumIsNeverToldThatNoDataIsAtRisk() {
+	void failedConnectionReportsTheRiskOfTheConditionThatItHides() {
 		for (Condition cause : List.of(REFUSAL, new Condition.PrimaryUnreachable(1))) {
 			assertThat(message(replica(Status.NORMAL, 1, null), cause)).contains("Do not restart this instance");
 			assertThat(message(replica(Status.NORMAL, 2, null), cause)).contains("no data at risk");

@@ -61,7 +61,7 @@ public final class Peer {
 	/** The failure domains in the peer's last ping. */
 	String location = "";
 
-	/** The configured number of voters in the peer's last ping. */
+	/** The configured number of voters in the peer's last ping, or 0 if unknown. */
 	int voters;
 
 	/** Whether the peer has closed or refused a connection since its last message. */
