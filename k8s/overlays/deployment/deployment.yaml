@@ -79,6 +79,13 @@ spec:
             secretKeyRef:
               name: vr-transport
               key: secret
+        # Set only while the secret is rotated.
+        - name: VR_TRANSPORT_ACCEPTEDSECRET
+          valueFrom:
+            secretKeyRef:
+              name: vr-transport
+              key: accepted-secret
+              optional: true
         # For an application with a database: a pod stays ready without the group.
         - name: MANAGEMENT_ENDPOINT_HEALTH_GROUP_READINESS_INCLUDE
           value: readinessState

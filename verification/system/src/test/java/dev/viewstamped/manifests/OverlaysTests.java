@@ -89,6 +89,7 @@ class OverlaysTests {
 		List<EnvVar> variables = pod.getSpec().getContainers().get(0).getEnv();
 		assertThat(variables).contains(new EnvVar("VR_DISCOVERY_DNS", "vr-peers", null))
 			.map(EnvVar::getName)
+			.contains("VR_TRANSPORT_SECRET", "VR_TRANSPORT_ACCEPTEDSECRET")
 			.filteredOn((name) -> name.startsWith("VR_"))
 			.allMatch(KnownProperties.onClasspath()::contains);
 		assertThat(objects).containsKey("ServiceAccount " + pod.getSpec().getServiceAccountName());
