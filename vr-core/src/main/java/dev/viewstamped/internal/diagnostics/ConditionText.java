@@ -101,10 +101,11 @@ public final class ConditionText {
 					+ "Only if it is a release without the starter, set vr.bootstrap=first-rollout for this one rollout. That setting loses the state of an existing group that cannot be reached";
 			case AWAITING_OTHERS -> "Only " + subjects
 					+ " can be found. A smaller group forms once the discovered addresses have been the same for 15 s";
-			case REFUSED -> "No instance has the state, and a new group is refused by " + subjects
-					+ ". An instance refuses if vr.bootstrap=never is set, or if it has had state. " + volumeAdvice()
-					+ "To form a new group, restart them with " + settingsOfNewGroup()
-					+ ". It is empty unless vr.restore.from is set" + saveDirectory();
+			case REFUSED -> "No discovered instance has the state, and a new group is refused by " + subjects
+					+ ". An instance refuses if vr.bootstrap=never is set, or if it has had state. "
+					+ "First check that vr.discovery.dns resolves to all instances"
+					+ (this.durable ? " and that all volumes are mounted" : "") + ", because the data may still exist. "
+					+ newGroupAdvice(subjects);
 			case TOO_FEW -> "The first group needs " + condition.needed() + " instances, and has only " + subjects
 					+ ": start more, or lower vr.discovery.min-instances";
 			case SILENT_REPLICAS -> "The last group's replicas at " + subjects
@@ -278,18 +279,18 @@ public final class ConditionText {
 	}
 
 	private String bootstrapRefused(Condition.BootstrapRefused condition) {
+		List<Integer> ids = condition.refusing();
+		String refusing = (ids.size() == 1) ? "member " + ids.get(0) : "members " + ids;
+		String problem = "No member has the state, and a new group is refused by " + refusing + ". ";
 		if (condition.diskProblem() != null) {
-			return condition.diskProblem() + ". No other member has the state, and members " + condition.refusing()
-					+ " refuse to bootstrap a new group. " + volumeAdvice()
+			return condition.diskProblem() + ". " + problem + volumeAdvice()
 					+ recovery("To continue with the part of the log that is still readable")
 					+ ". To restore a backup file instead, move vr.storage.directory away, and start with vr.bootstrap=auto and vr.restore.from"
 					+ saveDirectory();
 		}
-		return "No member has the state, and members " + condition.refusing() + " refuse to bootstrap a new group. "
-				+ "They have vr.bootstrap=never, or know that the group has existed. " + volumeAdvice()
-				+ "If the group has moved to other members, restart these members with vr.join set to one of them. To form a new group, "
-				+ "restart them with " + settingsOfNewGroup() + ". It is empty unless vr.restore.from is set"
-				+ saveDirectory();
+		return problem + "A member refuses if vr.bootstrap=never is set, or if it knows that the group has existed. "
+				+ volumeAdvice() + "If the group has moved to other members, restart with vr.join set to one of them. "
+				+ newGroupAdvice(refusing);
 	}
 
 	private static String restoreBlocked(Condition.RestoreBlocked condition) {
@@ -410,8 +411,10 @@ public final class ConditionText {
 		};
 	}
 
-	private String settingsOfNewGroup() {
-		return "vr.bootstrap=auto" + (this.durable ? " and an empty vr.storage.directory" : "");
+	private String newGroupAdvice(String refusing) {
+		return "Only if the data is gone or this is the first start, form a new group: restart " + refusing
+				+ " with vr.bootstrap=auto" + (this.durable ? " and an empty vr.storage.directory" : "")
+				+ ". The new group is empty unless vr.restore.from is set" + saveDirectory();
 	}
 
 	private String volumeAdvice() {

@@ -16,6 +16,7 @@ import dev.viewstamped.internal.protocol.message.PrepareOk;
 import dev.viewstamped.internal.protocol.message.Propose;
 import dev.viewstamped.internal.protocol.model.Lifecycle;
 import dev.viewstamped.internal.protocol.replica.port.Condition;
+import dev.viewstamped.internal.protocol.replica.port.PolicySettings.Bootstrap;
 import dev.viewstamped.internal.protocol.replica.port.PolicySettings.OnStateLoss;
 import dev.viewstamped.simulator.network.PacketSimulator.Verdict;
 import org.junit.jupiter.api.Tag;
@@ -251,6 +252,28 @@ class AutopilotLifeTests extends FleetStories {
 			all.stream().filter((it) -> fleet.isFree(it.host())).forEach((it) -> fleet.resumeAt(it.host()));
 			fleet.later(30);
 			expectCondition(fleet.any(), "a new group is refused", "vr.restore.from");
+		});
+	}
+
+	@Test
+	void instanceThatMustNotFormAGroupPointsToAnIncompleteLookup() {
+		new Fleet(DURABLE, false).run(3, (fleet) -> {
+			List<Instance> members = fleet.instances();
+			fleet.template().bootstrap = Bootstrap.NEVER;
+			Instance added = fleet.start();
+			fleet.isolate(added);
+			fleet.later(10);
+			expectCondition(added, "No group forms until every discovered address has said that it has none");
+
+			members.forEach(fleet.dns()::hide);
+			fleet.later(25);
+			expectCondition(added, "No discovered instance has the state",
+					"First check that vr.discovery.dns resolves to all instances");
+
+			fleet.dns().repair();
+			fleet.heal();
+			fleet.settle();
+			expect(added.isReady() && fleet.groups().size() == 1, "it has joined the group");
 		});
 	}
 

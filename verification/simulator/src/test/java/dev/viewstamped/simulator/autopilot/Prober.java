@@ -53,6 +53,9 @@ final class Prober {
 
 	private long answerNanos;
 
+	/** The answer of the latest round that the node has handled. */
+	private List<String> discovered = List.of();
+
 	Prober(Fleet fleet, Instance instance, NodeDiscovery discovery) {
 		this.fleet = fleet;
 		this.instance = instance;
@@ -84,6 +87,13 @@ final class Prober {
 	 */
 	boolean hasAsked(String address, long sinceNanos) {
 		return this.answerNanos > sinceNanos && this.answer.contains(address);
+	}
+
+	/**
+	 * Return whether the lookup that the node has last acted on listed an address.
+	 */
+	boolean hasDiscovered(String address) {
+		return this.discovered.contains(address);
 	}
 
 	void tick() {
@@ -134,6 +144,7 @@ final class Prober {
 		this.nextRoundNanos = this.fleet.nowNanos() + this.discovery.intervalNanos(report());
 		this.instance.hearsay().onRound(round);
 		this.instance.process().command((node) -> {
+			this.discovered = round.answer();
 			Decision decision = node.onRound(round);
 			if (decision.action() instanceof Action.Yield it && node.state() instanceof NodeState.Fenced) {
 				this.fleet.group(it.condition().ownGroupId()).checkYield(it.condition());

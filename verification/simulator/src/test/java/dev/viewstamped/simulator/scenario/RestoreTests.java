@@ -136,7 +136,7 @@ class RestoreTests {
 	@Test
 	void founderThatMayNotBootstrapPreventsTheRestore() {
 		Story story = Story.restoring(3).crash(C).happens((cluster) -> cluster.replica(C).forbidBootstrap()).restart(C);
-		assertBlocked(story, "members [2] refuse to bootstrap a new group", A, B, C);
+		assertBlocked(story, "a new group is refused by member 2", A, B, C);
 		story.now("no file was read", (cluster) -> cluster.backup().reads() == 0);
 	}
 

@@ -153,7 +153,7 @@ class DurableGroupTests {
 				.satisfies((condition) -> assertThat(condition.code()).isEqualTo(Code.STATE_LOST));
 		}
 		assertThat(this.group.at(0).report().condition()).isNotNull()
-			.satisfies((condition) -> assertThat(ConditionMessages.of(condition)).contains("members [1]"));
+			.satisfies((condition) -> assertThat(ConditionMessages.of(condition)).contains("refused by member 1"));
 	}
 
 	@Test
