@@ -103,7 +103,7 @@ public final class ConditionText {
 					+ " can be found. A smaller group forms once the discovered addresses have been the same for 15 s";
 			case REFUSED -> "No discovered instance has the state, and a new group is refused by " + subjects
 					+ ". An instance refuses if vr.bootstrap=never is set, or if it has had state. "
-					+ "First check that vr.discovery.dns resolves to all instances"
+					+ "First check that discovery (normally vr.discovery.dns) lists all instances"
 					+ (this.durable ? " and that all volumes are mounted" : "") + ", because the data may still exist. "
 					+ newGroupAdvice(subjects);
 			case TOO_FEW -> "The first group needs " + condition.needed() + " instances, and has only " + subjects
@@ -281,16 +281,17 @@ public final class ConditionText {
 	private String bootstrapRefused(Condition.BootstrapRefused condition) {
 		List<Integer> ids = condition.refusing();
 		String refusing = (ids.size() == 1) ? "member " + ids.get(0) : "members " + ids;
-		String problem = "No member has the state, and a new group is refused by " + refusing + ". ";
+		String problem = " has the state, and a new group is refused by " + refusing + ". ";
 		if (condition.diskProblem() != null) {
-			return condition.diskProblem() + ". " + problem + volumeAdvice()
+			return condition.diskProblem() + ". No other member" + problem + volumeAdvice()
 					+ recovery("To continue with the part of the log that is still readable")
 					+ ". To restore a backup file instead, move vr.storage.directory away, and start with vr.bootstrap=auto and vr.restore.from"
 					+ saveDirectory();
 		}
-		return problem + "A member refuses if vr.bootstrap=never is set, or if it knows that the group has existed. "
-				+ volumeAdvice() + "If the group has moved to other members, restart with vr.join set to one of them. "
-				+ newGroupAdvice(refusing);
+		return "No member" + problem
+				+ "A member refuses if vr.bootstrap=never is set, or if it knows that the group has existed. "
+				+ volumeAdvice() + "If the group has moved to other members, restart " + refusing
+				+ " with vr.join set to a current member. " + newGroupAdvice(refusing);
 	}
 
 	private static String restoreBlocked(Condition.RestoreBlocked condition) {

@@ -268,7 +268,7 @@ class AutopilotLifeTests extends FleetStories {
 			members.forEach(fleet.dns()::hide);
 			fleet.later(25);
 			expectCondition(added, "No discovered instance has the state",
-					"First check that vr.discovery.dns resolves to all instances");
+					"First check that discovery (normally vr.discovery.dns) lists all instances");
 
 			fleet.dns().repair();
 			fleet.heal();

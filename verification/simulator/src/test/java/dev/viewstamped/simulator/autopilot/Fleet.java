@@ -414,28 +414,20 @@ final class Fleet {
 	}
 
 	/**
-	 * Check that nobody reports a loss before any process has ended.
+	 * Check that nobody reports a loss before any process has ended, unless an incomplete
+	 * lookup requires that report.
 	 */
 	private void checkConditions() {
 		if (this.exits == 0) {
 			for (Instance instance : this.instances) {
 				Condition condition = instance.condition();
-				check(condition == null || condition.code() != Code.STATE_LOST || mustAssumeLoss(instance),
-						"S33-FALSE-LOSS", "%s reports %s", instance, condition);
+				boolean required = condition instanceof Condition.Discovering it
+						&& it.reason() == Condition.Discovering.Reason.REFUSED && instance.prober().mustAssumeLoss();
+				check(condition == null || condition.code() != Code.STATE_LOST || required, "S33-FALSE-LOSS",
+						"%s reports %s", instance, condition);
 			}
 			this.events.after(STEP_NANOS, this::checkConditions);
 		}
-	}
-
-	/**
-	 * Return whether an instance with {@code vr.bootstrap=never} refuses to form a group
-	 * after a lookup that listed no replica with state. It sees exactly the same after a
-	 * real loss, which it has to report.
-	 */
-	private boolean mustAssumeLoss(Instance instance) {
-		return !instance.policy().mayBootstrap() && instance.condition() instanceof Condition.Discovering it
-				&& it.reason() == Condition.Discovering.Reason.REFUSED && this.instances.stream()
-					.noneMatch((other) -> other.hasState() && instance.prober().hasDiscovered(other.address()));
 	}
 
 	void send(Instance from, Instance to, Message message, Runnable delivery) {

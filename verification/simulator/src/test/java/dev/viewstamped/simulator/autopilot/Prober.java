@@ -53,8 +53,8 @@ final class Prober {
 
 	private long answerNanos;
 
-	/** The answer of the latest round that the node has handled. */
-	private List<String> discovered = List.of();
+	/** The latest round that the node has handled. */
+	private @Nullable Round handled;
 
 	Prober(Fleet fleet, Instance instance, NodeDiscovery discovery) {
 		this.fleet = fleet;
@@ -90,10 +90,19 @@ final class Prober {
 	}
 
 	/**
-	 * Return whether the lookup that the node has last acted on listed an address.
+	 * Return whether the node's latest round cannot be told apart from one after a real
+	 * loss. Every listed instance has answered that it has no group, and one of them has
+	 * {@code vr.bootstrap=never}.
 	 */
-	boolean hasDiscovered(String address) {
-		return this.discovered.contains(address);
+	boolean mustAssumeLoss() {
+		Round round = this.handled;
+		return round != null && round.lookupProblem() == null && round.answer().contains(this.instance.address())
+				&& round.answer()
+					.stream()
+					.allMatch((address) -> round.results().get(address) instanceof ProbeResult.NoGroup)
+				&& this.fleet.instances()
+					.stream()
+					.anyMatch((it) -> round.answer().contains(it.address()) && !it.policy().mayBootstrap());
 	}
 
 	void tick() {
@@ -144,7 +153,7 @@ final class Prober {
 		this.nextRoundNanos = this.fleet.nowNanos() + this.discovery.intervalNanos(report());
 		this.instance.hearsay().onRound(round);
 		this.instance.process().command((node) -> {
-			this.discovered = round.answer();
+			this.handled = round;
 			Decision decision = node.onRound(round);
 			if (decision.action() instanceof Action.Yield it && node.state() instanceof NodeState.Fenced) {
 				this.fleet.group(it.condition().ownGroupId()).checkYield(it.condition());
