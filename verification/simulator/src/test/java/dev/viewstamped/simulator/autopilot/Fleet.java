@@ -421,9 +421,9 @@ final class Fleet {
 		if (this.exits == 0) {
 			for (Instance instance : this.instances) {
 				Condition condition = instance.condition();
-				boolean required = condition instanceof Condition.Discovering it
+				boolean mustReportLoss = condition instanceof Condition.Discovering it
 						&& it.reason() == Condition.Discovering.Reason.REFUSED && instance.prober().mustAssumeLoss();
-				check(condition == null || condition.code() != Code.STATE_LOST || required, "S33-FALSE-LOSS",
+				check(condition == null || condition.code() != Code.STATE_LOST || mustReportLoss, "S33-FALSE-LOSS",
 						"%s reports %s", instance, condition);
 			}
 			this.events.after(STEP_NANOS, this::checkConditions);
