@@ -44,8 +44,9 @@ import org.jspecify.annotations.Nullable;
  * what it last acknowledged and when (used only for standbys); how long the replica has
  * listened (no replica waits for unknown peers here); when the last Ping was sent (there
  * are no Pings here); the view change counts and records (only reported); the cached
- * header and session; the first commit number (used only for local reads); and the lambda
- * of a state transfer's target (determined by the target's view).
+ * header and session; the first commit number (used only for local reads); the lambda of
+ * a state transfer's target (determined by the target's view); and the number of
+ * abandoned checkpoint fetches (only background tasks compare it, and none is pending).
  * <p>
  * Once a replica has state, its bootstrap and recovery state is omitted too, because each
  * happens at most once per incarnation. So is everything related to reconfiguration and
@@ -61,7 +62,8 @@ final class Fingerprint {
 			"NormalCase.acknowledgedNanos", "NormalCase.acknowledgedNumber", "InFlightRequests.lastSession",
 			"InFlightRequests.last", "LogApplier.firstCommitNumber", "Peer.lifecycle",
 			"Backpressure.executingSinceNanos", "CommandQueue.busyUntilNanos", "CommandQueue.reviewNanos",
-			"CommandQueue.arrivals", "CommandQueue.lanes", "ClientRequests.refusals", "ClientReads.refusals");
+			"CommandQueue.arrivals", "CommandQueue.lanes", "ClientRequests.refusals", "ClientReads.refusals",
+			"PageTransfer.generation");
 
 	/**
 	 * The classes for reconfiguration, forced recovery, upgrades, pings, checkpoints and
