@@ -205,9 +205,13 @@ final class ReplicaRun {
 			this.incarnation = memberId * 100L + incarnation;
 		}
 
+		/**
+		 * Record that an ID, which took two numbers, was sent. Only the first number is
+		 * read, because a group's ID holds its age in place of the second.
+		 */
 		private void show(UUID id) {
-			if (id.getLeastSignificantBits() >> 20 == this.incarnation) {
-				this.shown = Math.max(this.shown, id.getLeastSignificantBits() & 0xFFFFF);
+			if (id.getMostSignificantBits() >> 20 == this.incarnation) {
+				this.shown = Math.max(this.shown, (id.getMostSignificantBits() & 0xFFFFF) + 1);
 			}
 		}
 
