@@ -14,8 +14,8 @@
 	<description>Runs whole groups deterministically in one thread, with faults of processes, links, disks and clocks. Mutations of the production code show that its checks can fail.</description>
 
 	<properties>
-		<!-- The exhaustive searches run only with -Psimulate. These classes test the search itself. -->
-		<searches>*SearchTests</searches>
+		<!-- The exhaustive searches that take more than a few seconds run only with -Psimulate. -->
+		<simulator.excludedGroups>long-search,${excludedGroups}</simulator.excludedGroups>
 	</properties>
 
 	<dependencies>
@@ -94,12 +94,13 @@
 						<configuration>
 							<includes combine.self="override">
 								<include>**/SimulatorTests.java</include>
-								<include>**/simulator/search/${searches}.java</include>
+								<include>**/simulator/search/*Tests.java</include>
 								<include>**/simulator/naive/MutationTests.java</include>
 								<include>**/simulator/recovery/Recovery*Tests.java</include>
 								<include>**/simulator/autopilot/*Tests.java</include>
 							</includes>
 							<excludes combine.self="override"/>
+							<excludedGroups>${simulator.excludedGroups}</excludedGroups>
 							<forkCount>2</forkCount>
 							<argLine>${test.jvm.options} -XX:FreqInlineSize=100 -XX:MaxInlineLevel=9 -XX:InlineSmallCode=1500 -XX:Tier4InvocationThreshold=50000 -XX:Tier4MinInvocationThreshold=6000 -XX:Tier4CompileThreshold=150000 -XX:Tier4BackEdgeThreshold=400000</argLine>
 						</configuration>
@@ -132,7 +133,7 @@
 			<id>simulate</id>
 			<properties>
 				<skipTests>false</skipTests>
-				<searches>*Tests</searches>
+				<simulator.excludedGroups/>
 				<excludedGroups/>
 				<seeds>20000</seeds>
 				<firstSeed>1</firstSeed>

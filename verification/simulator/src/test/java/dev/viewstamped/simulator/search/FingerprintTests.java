@@ -23,6 +23,7 @@ class FingerprintTests {
 	 */
 	@Test
 	@Tag("slow")
+	@Tag("thorough")
 	void ignoredNamesExistInMainSources() throws IOException {
 		List<String> sources = new ArrayList<>();
 		for (Path file : SourceTree.mainSources(List.of("vr-core"))) {

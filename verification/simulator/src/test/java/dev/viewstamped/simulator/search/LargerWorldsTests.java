@@ -3,7 +3,6 @@ package dev.viewstamped.simulator.search;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -12,7 +11,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * profile.
  */
 @Tag("slow")
-@EnabledIfSystemProperty(named = "seeds", matches = ".+")
+@Tag("long-search")
 @DisabledIfSystemProperty(named = "seed", matches = ".+")
 class LargerWorldsTests {
 

@@ -7,9 +7,11 @@ import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Searches that are small enough to run exhaustively.
+ * Searches that are small enough to run exhaustively. Those that take more than a few
+ * seconds run only in the {@code simulate} profile.
  */
 @Tag("slow")
+@Tag("thorough")
 @DisabledIfSystemProperty(named = "seed", matches = ".+")
 class SmallWorldsTests {
 
@@ -42,6 +44,7 @@ class SmallWorldsTests {
 	}
 
 	@Test
+	@Tag("long-search")
 	void viewChangeWithACrashAndRecovery() {
 		SearchResult result = Searches.viewChangeWithRestart();
 		assertThat(result.exhausted()).isTrue();
@@ -50,6 +53,7 @@ class SmallWorldsTests {
 	}
 
 	@Test
+	@Tag("long-search")
 	void viewChangeWithRecoveryAndIndependentClocks() {
 		SearchResult result = Searches.viewChangeWithRestartAndIndependentClocks();
 		assertThat(result.exhausted()).isTrue();
@@ -65,6 +69,7 @@ class SmallWorldsTests {
 	}
 
 	@Test
+	@Tag("long-search")
 	void bootstrapWithTwoRestarts() {
 		SearchResult result = Searches.bootstrapWithRestarts();
 		assertThat(result.exhausted()).isTrue();
