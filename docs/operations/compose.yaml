@@ -6,6 +6,9 @@ x-instance: &instance
   environment:
     # The image must have this directory, owned by the user of the application.
     VR_STORAGE_DIRECTORY: /data
+    # After the first start, put VR_BOOTSTRAP=never into .env, also if you run only one instance.
+    # Instances whose volumes are missing then wait, instead of forming a new, empty group.
+    VR_BOOTSTRAP: ${VR_BOOTSTRAP:-auto}
     VR_DISCOVERY_DNS: instances
     # Not published, so only this network reaches it.
     VR_TRANSPORT_PORT: 7640

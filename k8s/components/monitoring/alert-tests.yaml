@@ -245,6 +245,14 @@ tests:
   promql_expr_test:
   - {expr: *firing, eval_time: 19m}
   - {expr: *firing, eval_time: 45m, exp_samples: [{labels: '{alertname="VrMembersAbsent"}', value: 1}]}
+- name: VrStorageEphemeral
+  interval: 1m
+  input_series:
+  - series: vr_disk_ephemeral{job="vr", instance="vr-0"}
+    values: 0x19 1x40
+  promql_expr_test:
+  - {expr: *firing, eval_time: 19m}
+  - {expr: *firing, eval_time: 45m, exp_samples: [{labels: '{alertname="VrStorageEphemeral"}', value: 1}]}
 - name: VrStorageFilesLost
   interval: 1m
   input_series:

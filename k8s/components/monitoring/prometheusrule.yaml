@@ -179,6 +179,13 @@ spec:
       annotations:
         summary: The disk of a replica hangs, needs seconds for a write or has lost its files, so the group cannot rely on that replica.
         runbook: docs/operations/storage.md#members-that-do-not-acknowledge
+    - alert: VrStorageEphemeral
+      expr: vr_disk_ephemeral == 1
+      labels:
+        severity: warning
+      annotations:
+        summary: The storage directory of a replica is not on a volume, so its data is lost with the container.
+        runbook: docs/operations/storage.md#handling-a-storage-directory
     - alert: VrStorageFilesLost
       expr: increase(vr_disk_losses_total[30m]) > 0
       labels:

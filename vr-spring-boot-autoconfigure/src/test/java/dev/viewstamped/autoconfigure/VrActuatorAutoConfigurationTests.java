@@ -14,7 +14,7 @@ import dev.viewstamped.internal.boot.actuate.Reports;
 import dev.viewstamped.internal.boot.actuate.VrEndpoint;
 import dev.viewstamped.internal.boot.actuate.VrHealthIndicator;
 import dev.viewstamped.internal.boot.actuate.VrMeterBinder;
-import dev.viewstamped.internal.runtime.RepairResult;
+import dev.viewstamped.internal.node.RepairResult;
 import dev.viewstamped.internal.runtime.VrNode;
 import dev.viewstamped.internal.status.NodeReport;
 import io.micrometer.core.instrument.MeterRegistry;

@@ -298,7 +298,7 @@ class ConsoleTests {
 		browser.awaitText("Waiting for member 6");
 		browser.awaitText("Its digest differs");
 		browser.checkAccessibility("members-changing");
-		checkDialog(browser, "Repair", "The replica discards its state");
+		checkDialog(browser, "Repair", "and fetches the state of the running group");
 		browser.press("Overview");
 		showGroup(browser, 3, 3, "body.peers[2].status = 'recovering'; body.commitNumber = 1798276543210987");
 		browser.awaitText("h1", AT_RISK);

@@ -110,6 +110,73 @@ class VolumesVerification extends ShopProcesses {
 		this.load.verify();
 	}
 
+	@Test
+	void volumesThatWereNotMountedResumeWhenTheyAreMountedInTurn() throws Exception {
+		JsonNode groupId = writeAndStartWithoutVolumes();
+		mount(10, "a");
+		awaitCondition(10, "mount the next instance's volume");
+		assertThat(status(10).at("/condition/message").asString()).contains("The other group is younger",
+				"has never had a write");
+		this.operator.get(11, "/actuator/health/readiness");
+		mount(11, "b");
+		awaitReady(10);
+		awaitCondition(12, "Its directory is fenced");
+		mount(12, "c");
+		List.of(10, 11, 12).forEach(this::serve);
+		assertThat(status(12).get("groupId")).isEqualTo(groupId);
+		this.load.verify();
+	}
+
+	@Test
+	void repairOfEachInstanceSetsItsDataAside() throws Exception {
+		writeAndStartWithoutVolumes();
+		String setAside = "";
+		for (int host = 10; host <= 12; host++) {
+			mount(host, List.of("a", "b", "c").get(host - 10));
+			awaitCondition(host, "/actuator/vr/repair");
+			operate(host, "repair");
+			awaitReady(host);
+			setAside = health(host).at("/setAside/0").asString();
+			assertThat(log(host)).contains("set aside in " + setAside);
+		}
+		List.of(10, 11, 12).forEach(this::kill);
+		this.dnsName = "";
+		this.settings.add("--vr.restore.from=" + setAside);
+		run(Map.of(13, "restored"));
+		this.customer.logIn(13);
+		this.load.verify();
+	}
+
+	/**
+	 * Write to a group of three, and restart all of its instances without their volumes.
+	 * @return the ID of that group
+	 */
+	private JsonNode writeAndStartWithoutVolumes() throws Exception {
+		this.dnsName = NAME;
+		run(Map.of(10, "a", 11, "b", 12, "c"));
+		this.customer.logIn(10);
+		this.load.start();
+		this.load.endPhase("With volumes");
+		this.load.verify();
+		JsonNode groupId = status(10).get("groupId");
+		for (int host = 10; host <= 12; host++) {
+			stop(host);
+		}
+		run(Map.of(10, "container-a", 11, "container-b", 12, "container-c"));
+		this.serving.clear();
+		assertThat(status(10).get("groupId")).isNotEqualTo(groupId);
+		assertThat(log(10)).contains("check that the volume is mounted");
+		return groupId;
+	}
+
+	/** Restart an instance with a volume, without waiting for it to become ready. */
+	private void mount(int host, String volume) throws Exception {
+		stop(host);
+		this.volumes.put(host, volume);
+		start(host, NAME, "shop");
+		publishAll();
+	}
+
 	private void backToOne() throws Exception {
 		this.settings.add("--vr.discovery.voters=1");
 		for (int host = 21; host <= 23; host++) {

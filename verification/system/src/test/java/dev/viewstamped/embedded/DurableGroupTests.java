@@ -16,6 +16,7 @@ import dev.viewstamped.ReplicatedMap;
 import dev.viewstamped.ReplicatedQuery;
 import dev.viewstamped.ReplicatedState;
 import dev.viewstamped.VrOperations;
+import dev.viewstamped.internal.boot.actuate.VrHealthIndicator;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
 import dev.viewstamped.internal.runtime.VrNode;
 import dev.viewstamped.internal.storage.StorageException;
@@ -28,6 +29,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.boot.health.contributor.Status;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.annotation.Configuration;
@@ -36,6 +38,7 @@ import org.springframework.stereotype.Component;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatException;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 /**
  * Tests for groups in durable mode.
@@ -108,6 +111,25 @@ class DurableGroupTests {
 		try (EmbeddedVrCluster again = cluster()) {
 			again.start();
 			assertThat(operations(again, 1).query(new Find("a"), ReadOptions.linearizable())).contains("1");
+		}
+	}
+
+	@Test
+	void directoryInMemoryGetsAWarningAndServes(CapturedOutput output) throws Exception {
+		Path memory = Path.of("/dev/shm");
+		assumeTrue(Files.isWritable(memory) && Files.getFileStore(memory).type().equals("tmpfs"), "Needs a tmpfs");
+		Path path = Files.createTempDirectory(memory, "vr");
+		try (EmbeddedVrCluster cluster = builder().size(1).property("vr.storage.directory", path.toString()).build()) {
+			cluster.start();
+			operations(cluster, 0).execute(new Put("a", "1"));
+			assertThat(cluster.replica(0).getBean(VrHealthIndicator.class).health()).satisfies((health) -> {
+				assertThat(health.getStatus()).isEqualTo(Status.UP);
+				assertThat(health.getDetails().get("storageWarning")).asString().contains("of type 'tmpfs'");
+			});
+			Awaitility.await().atMost(TIMEOUT).until(() -> output.getAll().contains("of type 'tmpfs'"));
+		}
+		finally {
+			delete(path);
 		}
 	}
 

@@ -32,6 +32,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import tools.jackson.databind.json.JsonMapper;
 
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
@@ -40,6 +41,7 @@ import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.test.util.ReflectionTestUtils;
+import org.springframework.util.FileSystemUtils;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatException;
@@ -92,7 +94,8 @@ class RepairTests {
 			assertThat(backup.statusCode()).isEqualTo(503);
 			assertThat(backup.body()).contains("cannot be trusted", "'diverged'");
 
-			assertThat(send(cluster, "POST", "/actuator/vr/repair").statusCode()).isEqualTo(202);
+			HttpResponse<String> repair = send(cluster, "POST", "/actuator/vr/repair");
+			assertThat(repair.statusCode()).isEqualTo(202);
 			cluster.awaitReady();
 			long latest = operations(cluster, 0).execute(new Stamp());
 			assertThat(operations(cluster, FAULTY_MEMBER).query(new Latest(), ReadOptions.linearizable()))
@@ -102,8 +105,24 @@ class RepairTests {
 				.until(() -> operations(cluster, FAULTY_MEMBER).query(new Latest(), ReadOptions.stale()) == latest);
 			assertThat(cluster.replica(FAULTY_MEMBER).getBean(VrNode.class).report().condition()).isNull();
 			assertThat(send(cluster, "POST", "/actuator/vr/repair").statusCode()).isEqualTo(409);
-			assertThat(output).contains("Member 2 of group 'vr' is being repaired: it discards its state up to op ");
+			assertThat(output).contains("Member 2 of group 'vr' is being repaired: it gives up its state up to op ");
+			if (mode.equals("durable")) {
+				assertSetAsideUntilRemoved(cluster, repair.body(), output);
+			}
 		}
+	}
+
+	private static void assertSetAsideUntilRemoved(EmbeddedVrCluster cluster, String answer, CapturedOutput output)
+			throws Exception {
+		String path = JsonMapper.shared()
+			.readTree(send(cluster, "GET", "/actuator/health/vr").body())
+			.at("/details/setAside/0")
+			.asString();
+		assertThat(Path.of(path, "superblock")).exists();
+		assertThat(answer).contains(Path.of(path).getFileName().toString());
+		assertThat(output).contains("set aside in " + path);
+		FileSystemUtils.deleteRecursively(Path.of(path));
+		assertThat(send(cluster, "GET", "/actuator/health/vr").body()).doesNotContain("setAside");
 	}
 
 	private static ReplicaReport report(EmbeddedVrCluster cluster, int memberId) {

@@ -1,6 +1,8 @@
 package dev.viewstamped.internal.diagnostics;
 
+import dev.viewstamped.GroupCondition.Code;
 import dev.viewstamped.internal.protocol.replica.port.Condition;
+import dev.viewstamped.internal.protocol.replica.port.GroupFacts;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
 import org.jspecify.annotations.Nullable;
 
@@ -22,7 +24,10 @@ public final class ConditionGuide {
 	 * @param replica the local replica, or {@code null} in client mode
 	 */
 	public static String of(Condition condition, boolean durable, @Nullable ReplicaReport replica) {
-		return risk(condition, durable, replica) + ". See docs/" + page(condition, durable) + ".md";
+		boolean oneSided = condition instanceof Condition.OtherGroup || condition instanceof Condition.Succeeded
+				|| condition instanceof Condition.Superseded || condition instanceof Condition.LogMismatch;
+		return ((oneSided && replica != null) ? ConflictText.describe(GroupFacts.of(replica)) + ". " : "")
+				+ risk(condition, durable, replica) + ". See docs/" + page(condition, durable) + ".md";
 	}
 
 	private static String risk(Condition condition, boolean durable, @Nullable ReplicaReport replica) {
@@ -46,24 +51,30 @@ public final class ConditionGuide {
 		if (condition instanceof Condition.RestoreBlocked) {
 			return NO_RISK;
 		}
+		if (condition instanceof Condition.LogMismatch) {
+			return AT_RISK;
+		}
 		boolean onlyMember = replica != null && replica.configuration().size() == 1
 				&& replica.configuration().contains(replica.memberId());
 		return switch (condition.code()) {
 			case NO_QUORUM, STATE_TRANSFER, SLOW_PROCESS, UNAUTHORIZED -> NO_RISK;
-			case RECOVERING -> "This instance does not protect the data yet";
+			case RECOVERING -> "This instance does not protect the data yet"
+					+ (durable ? ". Keep its directory, which the group may need" : "");
 			case STATE_LOST, UNDER_REPLICATED, MISSING_ENTRIES, GROUP_REPLACED -> AT_RISK;
-			case MEMBER_MISMATCH -> (condition instanceof Condition.SeveralWitnesses) ? AT_RISK : NO_RISK;
+			case MEMBER_MISMATCH -> (condition instanceof Condition.SeveralWitnesses) ? AT_RISK
+					: "Keep this directory, which may have the only copy of the data";
 			case GROUP_MISMATCH -> "Writes that only this instance has are lost if you "
-					+ (durable ? "discard its state" : "restart or repair it");
+					+ (durable ? "delete its directory" : "restart or repair it");
 			case RETIRED -> "The data is safe once the new members have it";
-			case SUPERSEDED, DIVERGED, OUTDATED, HANDLER_ERROR, STORAGE_ERROR, SLOW_DISK, FILES_LOST ->
-				onlyMember ? "The data may be at risk, because no other member has a copy"
-						: "The data is safe while a majority of the members is healthy";
+			case SUPERSEDED, DIVERGED, OUTDATED, HANDLER_ERROR, STORAGE_ERROR, SLOW_DISK, FILES_LOST -> onlyMember
+					? "The data may be at risk, because no other member has a copy"
+					: "This instance cannot tell whether the data is safe. Check that the other members serve before you give up its state";
 		};
 	}
 
 	private static String page(Condition condition, boolean durable) {
-		if (condition instanceof Condition.Yielded || condition instanceof Condition.Fenced) {
+		if (condition instanceof Condition.Yielded || condition instanceof Condition.Fenced
+				|| (condition instanceof Condition.Discovering && condition.code() == Code.GROUP_MISMATCH)) {
 			return durable ? "reference/volume-rules" : "reference/discovery-rules";
 		}
 		if (condition instanceof Condition.CannotRecover || condition instanceof Condition.SeveralWitnesses) {

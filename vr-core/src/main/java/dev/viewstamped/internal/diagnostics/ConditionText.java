@@ -21,7 +21,8 @@ public final class ConditionText {
 	/** The way to the data of a directory that no replica can use. */
 	public static final String SAVE_DIRECTORY = "To get at the data of a storage directory, keep it or a copy, and start one instance without peers, with vr.restore.from set to its path and with a new vr.storage.directory";
 
-	public static final String UNFENCE = "Only if this directory is the right one, stop the instances that it has yielded to, delete the file 'fenced' in vr.storage.directory, and restart this instance";
+	/** The first step after any start without data in durable mode. */
+	public static final String CHECK_MOUNT = "Unless this is the first start, check that the volume is mounted at vr.storage.directory on every instance, because the data may still be on it";
 
 	private final boolean durable;
 
@@ -99,61 +100,38 @@ public final class ConditionText {
 			case UNMARKED -> "No group forms, because something other than this library answers at " + subjects
 					+ ". That may be a proxy, or a release with another context path, vr.transport.path or port. Fix the proxy, undo the rollout, or remove the address from the name. "
 					+ "Only if it is a release without the starter, set vr.bootstrap=first-rollout for this one rollout. That setting loses the state of an existing group that cannot be reached";
-			case AWAITING_OTHERS -> "Only " + subjects
-					+ " can be found. A smaller group forms once the discovered addresses have been the same for 15 s";
+			case AWAITING_OTHERS -> "Only " + subjects + " can be found. " + volumeAdvice()
+					+ "A smaller group forms once the discovered addresses have been the same for 15 s";
 			case REFUSED -> "No discovered instance has the state, and a new group is refused by " + subjects
 					+ ". An instance refuses if vr.bootstrap=never is set, or if it has had state. "
-					+ "First check that discovery (normally vr.discovery.dns) lists all instances"
-					+ (this.durable ? " and that all volumes are mounted" : "") + ", because the data may still exist. "
-					+ newGroupAdvice(subjects);
+					+ (this.durable ? "First check that all volumes are mounted, and that" : "First check that")
+					+ " discovery (normally vr.discovery.dns) lists all instances, because the data may still exist"
+					+ ((this.durable && condition.needed() == 1) ? "" : ". " + newGroupAdvice(subjects));
 			case TOO_FEW -> "The first group needs " + condition.needed() + " instances, and has only " + subjects
-					+ ": start more, or lower vr.discovery.min-instances";
+					+ ". " + volumeAdvice() + "To form it, start more instances, or lower vr.discovery.min-instances";
 			case SILENT_REPLICAS -> "The last group's replicas at " + subjects
 					+ " do not answer, and may still serve or have the state. If they are gone for good, follow the condition of an instance that has kept a copy, or else restart this one";
 			case RETAINED -> "The group's replicas at " + subjects
 					+ " do not answer, and may still serve or have a later state. This instance has kept a copy of the state. "
 					+ ifMajorityIsGone(List.of());
-			case UNSETTLED -> "The first group forms once all instances have seen the same addresses for some seconds, "
+			case UNSETTLED -> volumeAdvice()
+					+ "The first group forms once all instances have seen the same addresses for some seconds, "
 					+ "and have the same vr.discovery.voters. Waiting for " + subjects;
-			case OTHERS_FORM -> "Waiting for " + subjects + " to form the group";
+			case OTHERS_FORM -> volumeAdvice() + "Waiting for " + subjects + " to form the group";
 			case OTHERS_START -> "This instance resumes once " + subjects
 					+ " have read their directories and resolved vr.discovery.dns, because they may have a larger group";
-			case DUPLICATE -> "This instance resumes once the instance at " + subjects
-					+ " has stopped, which has an older copy of the same directory. If that one keeps running, stop whichever of the two is not the original. "
-					+ SAVE_DIRECTORY;
-			case OTHER_GROUP -> "This instance does not resume, because the instances at " + subjects
-					+ " have the data of another group of the same name. Neither overwrites the other. If this lasts, stop the instances of the group that you do not want. "
-					+ SAVE_DIRECTORY;
-		};
-	}
-
-	public static String whySucceeded(Condition.Succeeded condition) {
-		return "This replica stopped because a forced recovery has replaced its group %s with group %s"
-			.formatted(Header.format(condition.ownGroupId()), Header.format(condition.successor()));
-	}
-
-	public static String whyYielded(Condition.Yielded condition) {
-		String addresses = String.join(", ", condition.addresses());
-		String groups = "two groups have the same name. Its group %s yields to group %s at %s, because "
-			.formatted(Header.format(condition.ownGroupId()), Header.format(condition.otherGroupId()), addresses);
-		return "This replica stopped because " + switch (condition.reason()) {
-			case PREDECESSOR -> groups + "a forced recovery has replaced it";
-			case NO_QUORUM -> groups + "it has no quorum";
-			case YOUNGER -> groups + "it is younger than that group";
-			case SMALLER -> groups + "it has fewer voters";
-			case DUPLICATE ->
-				"the instance at " + addresses + " runs the same member, so one of the two directories is a copy";
-			case OUTDATED_COPY -> "its directory is an outdated copy: the instance at " + addresses
-					+ " knows of later members of its group";
+			case DUPLICATE, OTHER_GROUP, YOUNGER_GROUP -> ConflictText.waiting(condition, this.commands);
 		};
 	}
 
 	private String saveAndJoin(String group) {
-		return ". It may have commands that the %s lacks, so save its state before it joins. %s. To discard it and join the %s, run %s, or POST /actuator/vr/repair"
-			.formatted(group, howToSaveState(), group, this.commands.of("repair", "-X POST")) + saveDirectory();
+		return ". It may have commands that the %s lacks".formatted(group) + (this.durable
+				? saveDirectory() + ". " + ConflictText.repair(this.commands)
+				: ", so save its state before it joins. %s. To discard it and join the %s, run %s, or POST /actuator/vr/repair"
+					.formatted(howToSaveState(), group, this.commands.of("repair", "-X POST")));
 	}
 
-	private static String phase(Condition.Recovering condition) {
+	private String phase(Condition.Recovering condition) {
 		String count = condition.done() + " of " + condition.total();
 		return switch (condition.phase()) {
 			case NOT_STARTED -> "The replica has not been started yet";
@@ -161,7 +139,7 @@ public final class ConditionText {
 			case NEW_INCARNATION -> "Starting a new incarnation of this replica because the membership changed";
 			case DISCOVERING_MEMBERS -> "Checking whether other members joined since this replica last ran alone";
 			case PROBING -> "Waiting for the other members: " + count + " responded, and none of them has the state. "
-					+ "A new group starts only when all of its members are running";
+					+ volumeAdvice() + "A new group starts only when all of its members are running";
 			case FORMING -> "Forming a new group with the other members";
 			case READING_BACKUP ->
 				"Restoring the group from vr.restore.from: " + count + " members have verified the backup";
@@ -188,20 +166,22 @@ public final class ConditionText {
 
 	private String outOfService(Condition condition) {
 		if (condition instanceof Condition.StateLost it) {
-			return "Members %s restarted without state, and the group needs %s members with state. Acknowledged commands may be lost. "
-				.formatted(it.withoutState(), it.needed()) + volumeAdvice() + afterStateLoss(it);
+			return "Members %s restarted without state, and the group needs %s members with state. "
+				.formatted(it.withoutState(), it.needed()) + volumeAdvice() + "Acknowledged commands may be lost. "
+					+ afterStateLoss(it);
 		}
 		if (condition instanceof Condition.CannotRecover it) {
-			return ("This replica cannot recover, because that needs %s members with state and only %s have it. If "
-					+ "one of them is still the primary, no command is lost: reconfigure the group to those members and "
-					+ "this one, and then add the others again. Otherwise, follow the condition that those members report")
-				.formatted(it.needed(), it.withState());
+			return volumeAdvice()
+					+ ("This replica cannot recover, because that needs %s members with state and only %s have it. If "
+							+ "one of them is still the primary, no command is lost: reconfigure the group to those members and "
+							+ "this one, and then add the others again. Otherwise, follow the condition that those members report")
+						.formatted(it.needed(), it.withState());
 		}
 		if (condition instanceof Condition.BootstrapRefused it) {
 			return bootstrapRefused(it);
 		}
 		if (condition instanceof Condition.RestoreBlocked it) {
-			return restoreBlocked(it);
+			return volumeAdvice() + restoreBlocked(it);
 		}
 		if (condition instanceof Condition.Retired it) {
 			return "This replica is not a member in epoch %s. The members are %s. %s".formatted(
@@ -279,13 +259,18 @@ public final class ConditionText {
 	}
 
 	private String bootstrapRefused(Condition.BootstrapRefused condition) {
+		if (this.durable && condition.size() == 1) {
+			return (condition.diskProblem() != null) ? condition.diskProblem() + ". " + recovery(
+					"This instance has no other copy. To continue with the part of the log that is still readable, copy the directory for safety. Then")
+					: "This instance has found no data, and does not start empty, because vr.bootstrap=never is set. Mount its volume at vr.storage.directory, and restart it";
+		}
 		List<Integer> ids = condition.refusing();
 		String refusing = (ids.size() == 1) ? "member " + ids.get(0) : "members " + ids;
 		String problem = " has the state, and a new group is refused by " + refusing + ". ";
 		if (condition.diskProblem() != null) {
 			return condition.diskProblem() + ". No other member" + problem + volumeAdvice()
 					+ recovery("To continue with the part of the log that is still readable")
-					+ ". To restore a backup file instead, move vr.storage.directory away, and start with vr.bootstrap=auto and vr.restore.from"
+					+ ". To restore a backup file instead, move the files of vr.storage.directory into a subdirectory, and start with vr.bootstrap=auto and vr.restore.from"
 					+ saveDirectory();
 		}
 		return "No member" + problem
@@ -330,19 +315,23 @@ public final class ConditionText {
 					+ ". Stop one of the two processes. To keep this one, stop the other first. " + discardState();
 		}
 		if (condition instanceof Condition.OtherGroup it) {
-			return "This replica stopped because it belongs to group %s, but member %s belongs to the newer group %s. %s"
+			return "This replica stopped because it belongs to group %s, but member %s belongs to the other group %s. %s. Its last write and its size are in /actuator/vr at that member. %s"
 				.formatted(Header.format(it.ownGroupId()), it.memberId(), Header.format(it.otherGroupId()),
-						discardState());
+						ConflictText.age(it.ownGroupId(), it.otherGroupId()),
+						(this.durable
+								? "If this directory has the data that you want, first take a backup at that member. Then stop all members, mount their volumes, and start them again. "
+										+ SAVE_DIRECTORY + ". " + ConflictText.repair(this.commands)
+								: discardState()));
 		}
 		if (condition instanceof Condition.Succeeded it) {
-			return whySucceeded(it) + saveAndJoin("new group");
+			return ConflictText.whySucceeded(it) + saveAndJoin("new group");
 		}
 		if (condition instanceof Condition.Yielded it) {
-			return whyYielded(it) + saveAndJoin("other group");
+			return this.durable ? ConflictText.fenced(ConflictText.whyYielded(it), this.commands)
+					: ConflictText.whyYielded(it) + saveAndJoin("other group");
 		}
 		if (condition instanceof Condition.Fenced it) {
-			return "%s. Its directory is fenced, and its data is intact. %s. To discard the data and join the running group, run %s, or POST /actuator/vr/repair"
-				.formatted(it.reason(), SAVE_DIRECTORY, this.commands.of("repair", "-X POST"));
+			return ConflictText.fenced(it.reason(), this.commands);
 		}
 		if (condition instanceof Condition.OtherMembers it) {
 			return ("The disk holds the state of a group with members %s, but the configured members are %s. Correct "
@@ -352,13 +341,13 @@ public final class ConditionText {
 		}
 		if (condition instanceof Condition.SeveralWitnesses it) {
 			return ("Members %s are witnesses, but a group can have only one. With more, a single failure can lose "
-					+ "acknowledged commands. Restart all but one of them as full members, one at a time, each with an "
-					+ "empty vr.storage.directory")
+					+ "acknowledged commands. Restart all but one of them as full members, one at a time, each with a "
+					+ "new vr.storage.directory")
 				.formatted(it.witnesses()) + saveDirectory();
 		}
 		if (condition instanceof Condition.OtherKind it) {
 			return ("This replica stopped because vr.storage.directory holds %s. Correct vr.mode and vr.witness.keep. To "
-					+ "convert this member, restart it with an empty directory while all other members are running")
+					+ "convert this member, restart it with a new directory while all other members are running")
 				.formatted(it.hasState() ? "the whole state, which a witness with vr.witness.keep=log would discard"
 						: "only the log of a witness with vr.witness.keep=log, and no state")
 					+ (it.hasState() ? saveDirectory() : "");
@@ -371,11 +360,13 @@ public final class ConditionText {
 				.formatted(it.own().opNumber(), it.own().digest(), it.quorum(), it.quorumDigest()) + saveDirectory();
 		}
 		if (condition instanceof Condition.LogMismatch it) {
-			return "This replica stopped because its log conflicts with the log of view %s at op %s. %s"
-				.formatted(it.view(), it.opNumber(), this.durable
-						? "Call POST /actuator/vr/repair on this replica to discard its state and recover from the other members"
-								+ saveDirectory()
-						: discardState());
+			return ("This replica stopped because its log conflicts with the log of view %s at op %s. The other members may have lost acknowledged writes, "
+					+ "for example because they were started from old snapshots, and this replica may have the only copy. %s")
+				.formatted(it.view(), it.opNumber(),
+						this.durable
+								? "First stop this instance, and read its directory. " + SAVE_DIRECTORY + ". "
+										+ ConflictText.repair(this.commands)
+								: "A stopped replica's memory cannot be read. " + discardState());
 		}
 		if (condition instanceof Condition.Outdated it) {
 			return ("This replica stopped because the group uses %s, but this process supports only %s. Deploy the "
@@ -414,12 +405,12 @@ public final class ConditionText {
 
 	private String newGroupAdvice(String refusing) {
 		return "Only if the data is gone or this is the first start, form a new group: restart " + refusing
-				+ " with vr.bootstrap=auto" + (this.durable ? " and an empty vr.storage.directory" : "")
+				+ " with vr.bootstrap=auto" + (this.durable ? " and a new vr.storage.directory" : "")
 				+ ". The new group is empty unless vr.restore.from is set" + saveDirectory();
 	}
 
 	private String volumeAdvice() {
-		return this.durable ? "First check that all volumes are mounted, because the data may still be on them. " : "";
+		return this.durable ? CHECK_MOUNT + ". " : "";
 	}
 
 	private String saveDirectory() {
@@ -428,7 +419,7 @@ public final class ConditionText {
 
 	private String discardState() {
 		return this.durable
-				? "Restart this replica with an empty vr.storage.directory, so that it recovers from the other members"
+				? "While the other members serve, move the files of vr.storage.directory into a subdirectory and restart this replica, so that it recovers from them"
 						+ saveDirectory()
 				: "Restart this replica so that it recovers the state from the other members";
 	}

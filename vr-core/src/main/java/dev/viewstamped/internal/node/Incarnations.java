@@ -9,6 +9,7 @@ import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 
 import dev.viewstamped.internal.protocol.discovery.Action;
+import dev.viewstamped.internal.protocol.discovery.GroupSummary;
 import dev.viewstamped.internal.protocol.model.Configuration;
 import dev.viewstamped.internal.protocol.model.GroupLocation;
 import dev.viewstamped.internal.protocol.model.Lifecycle;
@@ -84,7 +85,7 @@ final class Incarnations {
 	 */
 	@Nullable Replica startFirst() {
 		StartOptions configured = this.options.start();
-		StoredState stored = this.storage.current().readAhead();
+		StoredState stored = this.storage.readFirst();
 		Configuration members = (stored != null) ? stored.persistentState().configuration() : null;
 		Configuration renumbered = this.storage.renumbered();
 		if (stored == null && renumbered != null) {
@@ -189,9 +190,14 @@ final class Incarnations {
 	 * Give up the replica, which has been closed.
 	 */
 	void end(Transition transition) {
+		GroupSummary last = (this.current != null) ? GroupSummary.of(this.current.report()) : null;
+		if (last != null && identifiesByDirectory()) {
+			this.storage.recordLog(last.id(), last.logPosition());
+		}
 		this.current = null;
 		if (transition.discardsState()) {
-			if (identifiesByDirectory() && transition != Transition.REPAIRED) {
+			if (identifiesByDirectory() || transition == Transition.REPAIRED || transition == Transition.REMOVED) {
+				// Whether the state is replaced or set aside depends on the next group
 				this.storage.close();
 			}
 			else {

@@ -1,10 +1,12 @@
 package dev.viewstamped.internal.node;
 
+import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 
@@ -15,7 +17,6 @@ import dev.viewstamped.internal.node.NodeState.Discovering;
 import dev.viewstamped.internal.node.NodeState.Fenced;
 import dev.viewstamped.internal.node.NodeState.Joining;
 import dev.viewstamped.internal.node.NodeState.Removed;
-import dev.viewstamped.internal.node.NodeState.Repairable;
 import dev.viewstamped.internal.node.NodeState.Resuming;
 import dev.viewstamped.internal.node.NodeState.Running;
 import dev.viewstamped.internal.node.NodeState.Stopped;
@@ -28,6 +29,7 @@ import dev.viewstamped.internal.protocol.discovery.Findings;
 import dev.viewstamped.internal.protocol.discovery.LocalState;
 import dev.viewstamped.internal.protocol.discovery.Round;
 import dev.viewstamped.internal.protocol.message.ClientMessage;
+import dev.viewstamped.internal.protocol.message.GroupFound;
 import dev.viewstamped.internal.protocol.model.Configuration;
 import dev.viewstamped.internal.protocol.model.GroupLocation;
 import dev.viewstamped.internal.protocol.model.Lifecycle;
@@ -60,6 +62,8 @@ public final class Node {
 
 	private final Incarnations incarnations;
 
+	private final NodeStorage storage;
+
 	private final boolean mayJoin;
 
 	private final @Nullable NodeDiscovery discovery;
@@ -75,6 +79,9 @@ public final class Node {
 	/** Whether the current incarnation has ever served as a member. */
 	private boolean hasServed;
 
+	/** The repair that is looking for a group, if any. */
+	private @Nullable RepairRequest repair;
+
 	/**
 	 * Create a node that has not been started.
 	 * @param options the settings. Without a member ID, their configuration is a
@@ -88,6 +95,7 @@ public final class Node {
 	public Node(ReplicaOptions options, int memberId, boolean mayJoin, @Nullable NodeDiscovery discovery,
 			NodeStorage storage, NodeHost host, Time time, RandomGenerator random) {
 		this.incarnations = new Incarnations(options, memberId, storage, host, random);
+		this.storage = storage;
 		this.mayJoin = mayJoin;
 		this.discovery = discovery;
 		this.directory = (discovery != null && options.policy().durable()) ? new NodeDirectory(storage, discovery)
@@ -136,11 +144,17 @@ public final class Node {
 		else if (this.state instanceof Joining it) {
 			it.joiner().tick();
 		}
+		if (this.repair != null) {
+			this.repair.tick();
+		}
 	}
 
 	public void onReply(int target, ClientMessage message) {
 		if (this.state instanceof Joining it) {
 			it.joiner().onMessage(target, message);
+		}
+		else if (this.repair != null) {
+			this.repair.onMessage(message);
 		}
 	}
 
@@ -170,11 +184,11 @@ public final class Node {
 	 * Finish a round of discovery, and carry out its decision.
 	 */
 	public Decision onRound(Round round) {
-		if (this.state instanceof Stopped || this.state instanceof Fenced) {
+		if (this.state instanceof Stopped || this.state instanceof Fenced || this.repair != null) {
 			return new Decision(Decision.Rule.STAY_STOPPED, new Action.CarryOn());
 		}
 		long nowNanos = this.time.monotonicNanos();
-		Decision decision = discovery().finishRound(round, this.state, nowNanos);
+		Decision decision = discovery().finishRound(round, this.state, nowNanos, this.time.wallClockNanos());
 		follow(decision.action());
 		LocalState.Shutdown shutdown = discovery().shutdown();
 		if (this.state instanceof Suspended && shutdown != null
@@ -208,6 +222,10 @@ public final class Node {
 		}
 		else if (action instanceof Action.Wait it && this.state instanceof Resuming) {
 			enterOrUpdate(new Resuming(it.condition()));
+		}
+		else if (action instanceof Action.Wait it && this.directory != null && this.state instanceof WithReplica own
+				&& discovery().hasState(report())) {
+			own.replica().suspend(it.condition());
 		}
 		else if (action instanceof Action.Wait it) {
 			leave(Transition.REDIRECTED);
@@ -314,20 +332,59 @@ public final class Node {
 	}
 
 	/**
-	 * Give up the state of a replica that awaits repair, and obtain it from the group.
+	 * Give up the state of a replica that awaits repair, and obtain it from the group. A
+	 * directory is set aside, and only if a group with a quorum answers.
+	 * @return the result, which is complete within a few seconds
 	 */
-	public void repair() {
-		if (!(this.state instanceof Repairable || this.state instanceof Fenced)) {
-			return;
+	public CompletableFuture<RepairResult> repair() {
+		if (this.repair != null) {
+			return this.repair.result();
+		}
+		if (!awaitsRepair()) {
+			return CompletableFuture.completedFuture(RepairResult.NOT_NEEDED);
+		}
+		if (!this.storage.isDurable()) {
+			leave(Transition.REPAIRED);
+			startRepaired();
+			return CompletableFuture.completedFuture(RepairResult.DISCARDED);
+		}
+		List<String> addresses = (this.discovery != null) ? this.discovery.targets()
+				: report().configuration().addresses().stream().toList();
+		this.repair = new RepairRequest(this.host.connect(addresses), this.time, this.incarnations.newProcessId());
+		return this.repair.result();
+	}
+
+	private boolean awaitsRepair() {
+		return !(this.state instanceof Stopped) && ReplicaReports.isRepairable(report());
+	}
+
+	private RepairResult finishRepair(@Nullable GroupFound group) {
+		this.repair = null;
+		this.host.disconnect();
+		if (!awaitsRepair()) {
+			return RepairResult.NOT_NEEDED;
+		}
+		if (group == null) {
+			return RepairResult.NO_GROUP;
+		}
+		long missingBytes = this.storage.setAside().missingBytes(group.stateBytes());
+		if (missingBytes > 0) {
+			return RepairResult.noRoom(missingBytes);
 		}
 		leave(Transition.REPAIRED);
+		String path = this.storage.setAside(now());
+		startRepaired();
+		return RepairResult.setAside(path);
+	}
+
+	private void startRepaired() {
 		if (this.directory != null) {
 			this.directory.onRepaired();
 		}
 		if (this.discovery != null) {
 			// Discover the group again, because the old one may have yielded to another
 			this.incarnations.dropIdentity();
-			enter(locating(this.incarnations.newProcessId()));
+			enterOrUpdate(locating(this.incarnations.newProcessId()));
 		}
 		else {
 			enter(new Running(this.incarnations.startRepaired()));
@@ -339,16 +396,24 @@ public final class Node {
 	 * next input, which may be addressed to the incarnation that has ended.
 	 */
 	public void proceed() {
+		RepairRequest request = this.repair;
+		if (request != null && request.hasEnded()) {
+			request.result().complete(finishRepair(request.found()));
+		}
 		if (this.state instanceof Active it) {
 			proceed(it.replica());
 		}
 		else if (this.state instanceof Joining it && it.joiner().joined() != null) {
 			Joiner.Joined joined = it.joiner().joined();
 			this.host.disconnect();
-			enter((this.directory == null || this.directory.accepts(joined.location()))
-					? new Running(
-							this.incarnations.startIn(joined.location(), joined.memberId(), it.joiner().processId()))
-					: new Discovering(Condition.Discovering.STARTED));
+			if (this.directory == null || this.directory.accepts(joined.location())) {
+				this.storage.releaseTo(joined.location(), now());
+				enter(new Running(
+						this.incarnations.startIn(joined.location(), joined.memberId(), it.joiner().processId())));
+			}
+			else {
+				enter(new Discovering(Condition.Discovering.STARTED));
+			}
 		}
 	}
 
@@ -478,6 +543,10 @@ public final class Node {
 		else {
 			enter(next);
 		}
+	}
+
+	private Instant now() {
+		return Instant.ofEpochSecond(0, this.time.wallClockNanos());
 	}
 
 	private Findings findings() {

@@ -1,6 +1,6 @@
 package dev.viewstamped.internal.node;
 
-import dev.viewstamped.internal.diagnostics.ConditionText;
+import dev.viewstamped.internal.diagnostics.ConflictText;
 import dev.viewstamped.internal.protocol.discovery.StoredReplica;
 import dev.viewstamped.internal.protocol.model.GroupLocation;
 import dev.viewstamped.internal.protocol.replica.WholeLog;
@@ -15,15 +15,14 @@ import org.jspecify.annotations.Nullable;
 record NodeDirectory(NodeStorage storage, NodeDiscovery discovery) {
 
 	NodeState firstState() {
-		StoredState stored = this.storage.current().readAhead();
+		StoredState stored = this.storage.readFirst();
 		WholeLog log = (stored != null) ? WholeLog.of(stored).orElse(null) : null;
 		if (this.storage.isUsed()) {
 			this.discovery.recordUsedDirectory(
 					(stored != null) ? stored.persistentState().groupId() : this.storage.damagedGroup());
 		}
 		if (stored != null && log != null) {
-			this.discovery.setStored(StoredReplica.of(this.storage.formerMember(), stored.persistentState(),
-					log.lastMembership(), log.lastOpNumber()));
+			this.discovery.setStored(StoredReplica.of(this.storage.formerMember(), stored, log.lastMembership()));
 		}
 		String reason = this.storage.fenceFile().read();
 		if (reason != null) {
@@ -50,7 +49,7 @@ record NodeDirectory(NodeStorage storage, NodeDiscovery discovery) {
 
 	/** Fence a directory whose replica has not been started. */
 	NodeState fence(Condition.Yielded cause) {
-		String reason = ConditionText.whyYielded(cause);
+		String reason = ConflictText.whyYielded(cause);
 		this.storage.fenceFile().write(reason);
 		return fenced(new Condition.Fenced(reason));
 	}
@@ -68,10 +67,10 @@ record NodeDirectory(NodeStorage storage, NodeDiscovery discovery) {
 	 */
 	void onStopped(@Nullable Condition condition) {
 		if (condition instanceof Condition.Yielded it) {
-			this.storage.fenceFile().write(ConditionText.whyYielded(it));
+			this.storage.fenceFile().write(ConflictText.whyYielded(it));
 		}
 		else if (condition instanceof Condition.Succeeded it) {
-			this.storage.fenceFile().write(ConditionText.whySucceeded(it));
+			this.storage.fenceFile().write(ConflictText.whySucceeded(it));
 		}
 	}
 

@@ -60,6 +60,9 @@ public final class NodeDiscovery {
 
 	private volatile LocalState.@Nullable Shutdown shutdown;
 
+	/** The addresses that the latest round has probed. */
+	private List<String> targets = List.of();
+
 	public NodeDiscovery(ReplicaOptions options, UUID processId) {
 		this.settings = options.policy();
 		this.autopilot = Objects.requireNonNull(options.autopilot());
@@ -142,11 +145,18 @@ public final class NodeDiscovery {
 		LocalState local = local(state);
 		Memory remembered = memory().afterLookup(name, answer, local);
 		this.memory = remembered;
-		return Discoverer.targets(remembered, addresses, local, this.settings);
+		Set<String> probed = Discoverer.targets(remembered, addresses, local, this.settings);
+		this.targets = List.copyOf(probed);
+		return probed;
 	}
 
-	Decision finishRound(Round round, NodeState state, long nowNanos) {
-		Observations seen = new Observations(this.settings, this.autopilot, round, local(state), nowNanos);
+	List<String> targets() {
+		return this.targets;
+	}
+
+	Decision finishRound(Round round, NodeState state, long nowNanos, long wallClockNanos) {
+		Observations seen = new Observations(this.settings, this.autopilot, round, local(state), nowNanos,
+				wallClockNanos);
 		Memory remembered = Discoverer.remember(this.memory, seen);
 		Decision decision = Discoverer.decide(remembered, seen);
 		this.memory = remembered.afterAction(decision.action(), nowNanos);

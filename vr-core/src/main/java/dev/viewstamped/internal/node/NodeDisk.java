@@ -35,4 +35,8 @@ public interface NodeDisk {
 	default void onDiscarded() {
 	}
 
+	/** Called after the state has been moved into a subdirectory. */
+	default void onSetAside(String path) {
+	}
+
 }

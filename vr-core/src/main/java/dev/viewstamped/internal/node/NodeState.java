@@ -23,12 +23,13 @@ public sealed interface NodeState {
 		new Edge(Created.class,        Joining.class,        "has vr.join"),
 		new Edge(Created.class,        Discovering.class,    "uses discovery"),
 		new Edge(Created.class,        Resuming.class,       "uses discovery, and has an intact directory"),
-			new Edge(Created.class,        Fenced.class,         "has a fenced directory"),
-			new Edge(Resuming.class,       Running.class,        "finds no obstacle"),
-			new Edge(Resuming.class,       Joining.class,        "a successor has its log"),
-			new Edge(Resuming.class,       Fenced.class,         "is a copy, or yields"),
-			new Edge(Fenced.class,         Discovering.class,    "REPAIRED"),
-			new Edge(Discovering.class,    Joining.class,        "finds a group"),
+		new Edge(Created.class,        Fenced.class,         "has a fenced directory"),
+		new Edge(Resuming.class,       Running.class,        "finds no obstacle"),
+		new Edge(Resuming.class,       Joining.class,        "a successor has its log"),
+		new Edge(Resuming.class,       Fenced.class,         "is a copy, or yields"),
+		new Edge(Resuming.class,       Discovering.class,    "REPAIRED"),
+		new Edge(Fenced.class,         Discovering.class,    "REPAIRED"),
+		new Edge(Discovering.class,    Joining.class,        "finds a group"),
 		new Edge(Discovering.class,    Running.class,        "is a founder, or has the best copy"),
 		new Edge(Joining.class,        Running.class,        "gets an ID, or is a founder after all"),
 		new Edge(Joining.class,        Joining.class,        "finds other replicas to ask"),
@@ -37,16 +38,16 @@ public sealed interface NodeState {
 		new Edge(Running.class,        Joining.class,        "REMOVED, REDIRECTED, RENUMBERED"),
 		new Edge(Running.class,        Discovering.class,    "REMOVED, REDIRECTED"),
 		new Edge(Running.class,        Removed.class,        "is no longer listed, and may not join"),
-		new Edge(Running.class,        Suspended.class,      "yields, and is set to continue"),
+		new Edge(Running.class,        Suspended.class,      "yields and is set to continue, or waits beside a younger group"),
 		new Edge(Running.class,        AwaitingRepair.class, "diverges, yields otherwise, or a successor stops it"),
 		new Edge(Running.class,        Stopped.class,        "any other fault"),
 		new Edge(Removed.class,        Running.class,        "is listed again"),
 		new Edge(Removed.class,        AwaitingRepair.class, "diverges, or a successor stops it"),
 		new Edge(Removed.class,        Stopped.class,        "any other fault"),
-		new Edge(Suspended.class,      Running.class,        "the other group is gone"),
+		new Edge(Suspended.class,      Running.class,        "the other group is gone, or has lost its quorum"),
 		new Edge(Suspended.class,      Joining.class,        "a successor has its log"),
 		new Edge(Suspended.class,      Discovering.class,    "REPAIRED"),
-		new Edge(Suspended.class,      AwaitingRepair.class, "the application stops"),
+		new Edge(Suspended.class,      AwaitingRepair.class, "the application stops, or its directory is fenced"),
 		new Edge(Suspended.class,      Stopped.class,        "a fault"),
 		new Edge(AwaitingRepair.class, Running.class,        "REPAIRED, without discovery"),
 		new Edge(AwaitingRepair.class, Discovering.class,    "REPAIRED, with discovery"),
@@ -100,7 +101,7 @@ public sealed interface NodeState {
 
 	}
 
-	/** A state whose replica only keeps its state, until an operator discards it. */
+	/** A state whose replica only keeps its state, until an operator repairs it. */
 	sealed interface Repairable extends WithReplica {
 
 	}

@@ -1,19 +1,24 @@
 package dev.viewstamped.internal.node;
 
+import java.time.Instant;
 import java.util.Objects;
 import java.util.UUID;
 import java.util.function.Function;
 
+import dev.viewstamped.Viewstamp;
 import dev.viewstamped.internal.diagnostics.ConditionText;
+import dev.viewstamped.internal.diagnostics.ConflictText;
 import dev.viewstamped.internal.protocol.model.Configuration;
 import dev.viewstamped.internal.protocol.model.GroupLocation;
 import dev.viewstamped.internal.protocol.model.Member;
+import dev.viewstamped.internal.protocol.model.Membership;
 import dev.viewstamped.internal.protocol.replica.port.PersistentState;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaOptions;
 import dev.viewstamped.internal.protocol.replica.port.StartOptions;
 import dev.viewstamped.internal.protocol.replica.port.Storage;
 import dev.viewstamped.internal.protocol.replica.port.StoredState;
 import dev.viewstamped.internal.storage.FenceFile;
+import dev.viewstamped.internal.storage.SetAside;
 import dev.viewstamped.internal.storage.StorageDirectory;
 import dev.viewstamped.internal.storage.StorageException;
 import dev.viewstamped.internal.storage.StorageIdentity;
@@ -34,6 +39,9 @@ public final class NodeStorage {
 
 	private Storage current = Storage.NONE;
 
+	/** The group and the log that the directory holds, if it is intact. */
+	private @Nullable StoredLog log;
+
 	/**
 	 * Open the storage of the configured member, or else of the member that has last used
 	 * the directory.
@@ -44,10 +52,13 @@ public final class NodeStorage {
 		this.groupName = groupName;
 		this.disk = disk;
 		StorageDirectory directory = disk.directory();
+		if (directory != null) {
+			setAside().completeInterruptedMove();
+		}
 		if (directory != null && !options.policy().identifiesByDirectory() && fenceFile().read() != null) {
 			throw new StorageException(
 					"The directory %s is fenced. %s".formatted(directory.location(), fenceFile().read()),
-					ConditionText.UNFENCE + ". " + ConditionText.SAVE_DIRECTORY, null);
+					ConflictText.UNFENCE + ". " + ConditionText.SAVE_DIRECTORY, null);
 		}
 		this.renumbered = (directory != null && memberId != Node.NO_MEMBER) ? findRenumbered(directory, options.start())
 				: null;
@@ -87,6 +98,53 @@ public final class NodeStorage {
 
 	public Storage current() {
 		return this.current;
+	}
+
+	/** Read the state with which the process starts, if there is one. */
+	@Nullable StoredState readFirst() {
+		StoredState stored = this.current.readAhead();
+		if (stored != null) {
+			this.log = new StoredLog(stored.persistentState().groupId(), stored.logPosition(), stored.lastCommitted());
+		}
+		return stored;
+	}
+
+	/** Record how far the log of an incarnation has come. */
+	void recordLog(UUID groupId, Viewstamp position) {
+		boolean same = this.log != null && this.log.groupId().equals(groupId);
+		this.log = new StoredLog(groupId, position,
+				same ? Objects.requireNonNull(this.log).committed() : Viewstamp.ZERO);
+	}
+
+	/**
+	 * Prepare to replace the state with that of a group. Set it aside if that group may
+	 * lack any of its acknowledged writes.
+	 */
+	void releaseTo(GroupLocation location, Instant now) {
+		if (this.log != null && !this.log.isKeptBy(location)) {
+			setAside(now);
+		}
+	}
+
+	/**
+	 * Close the open storage, and move its state into a subdirectory.
+	 * @return the path of the subdirectory
+	 */
+	String setAside(Instant now) {
+		close();
+		String path = setAside().move(this.groupName, now);
+		this.log = null;
+		this.disk.onDiscarded();
+		this.disk.onSetAside(path);
+		return path;
+	}
+
+	SetAside setAside() {
+		return new SetAside(Objects.requireNonNull(this.disk.directory()));
+	}
+
+	boolean isDurable() {
+		return this.disk.directory() != null;
 	}
 
 	/**
@@ -152,6 +210,7 @@ public final class NodeStorage {
 		StorageDirectory directory = this.disk.directory();
 		if (directory != null) {
 			new StorageIdentity(this.groupName, memberId).clearPreviousState(directory);
+			this.log = null;
 			this.disk.onDiscarded();
 		}
 		open(memberId);
@@ -172,12 +231,7 @@ public final class NodeStorage {
 		StorageDirectory directory = this.disk.directory();
 		if (directory != null) {
 			StorageIdentity.markLost(directory);
-			if (fenceFile().read() != null) {
-				// After a restart, the journal's group would keep the directory out of
-				// any other
-				StorageIdentity.deleteState(directory);
-				fenceFile().delete();
-			}
+			this.log = null;
 			this.disk.onDiscarded();
 		}
 	}
@@ -203,6 +257,27 @@ public final class NodeStorage {
 
 	FenceFile fenceFile() {
 		return new FenceFile(Objects.requireNonNull(this.disk.directory()));
+	}
+
+	/**
+	 * The log in a directory.
+	 *
+	 * @param committed one of its committed entries
+	 */
+	private record StoredLog(UUID groupId, Viewstamp position, Viewstamp committed) {
+
+		boolean isKeptBy(GroupLocation location) {
+			Membership membership = location.membership();
+			if (!location.groupId().equals(this.groupId)) {
+				return membership.ancestry().hasInherited(this.groupId, this.position);
+			}
+			// A group that has not reached the entry's epoch, or has ended that epoch
+			// before
+			// the entry, has resumed from old copies
+			return this.committed.epoch() == membership.epoch() || (this.committed.epoch() < membership.epoch()
+					&& this.committed.opNumber() <= membership.epochStart().opNumber());
+		}
+
 	}
 
 }

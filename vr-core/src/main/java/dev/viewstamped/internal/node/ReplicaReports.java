@@ -42,14 +42,18 @@ public final class ReplicaReports {
 	}
 
 	/**
-	 * Return whether a replica stopped because its state cannot be trusted, so that
-	 * recovering the state from the other members would fix it.
+	 * Return whether a replica has stopped or waits because its state is not that of the
+	 * running group, so that fetching that group's state would fix it.
 	 */
 	public static boolean isRepairable(ReplicaReport report) {
 		Condition condition = report.condition();
+		if (condition instanceof Condition.Discovering) {
+			return condition.code() == Code.GROUP_MISMATCH;
+		}
 		return report.status() == Status.STOPPED && condition != null
 				&& (condition.code() == Code.DIVERGED || condition instanceof Condition.Succeeded
-						|| condition instanceof Condition.Yielded || condition instanceof Condition.Fenced);
+						|| condition instanceof Condition.Yielded || condition instanceof Condition.Fenced
+						|| condition instanceof Condition.OtherGroup);
 	}
 
 	/**

@@ -25,7 +25,7 @@ public enum Transition {
 	/** The position in {@code vr.members} may not be the member ID, so the process asks the group. */
 	RENUMBERED (Disk.DISCARD, Identity.DROP, "the running group numbers its members differently from vr.members"),
 
-	/** An operator discards the state, and the replica recovers it from the others. */
+	/** An operator gives up the state, and the replica gets that of the others. A disk is set aside. */
 	REPAIRED   (Disk.DISCARD, Identity.KEEP, "an operator has asked for a repair"),
 
 	/**
@@ -50,8 +50,8 @@ public enum Transition {
 	/**
 	 * Return whether the state is invalidated on disk, and all connections are reopened,
 	 * so that nothing that was meant for this incarnation reaches the next one. With
-	 * discovery, only a repair invalidates the disk. Otherwise its state remains until
-	 * the next incarnation has stored one.
+	 * discovery or after a removal, the state remains on disk until the next incarnation
+	 * has stored one.
 	 */
 	public boolean discardsState() {
 		return this.disk == Disk.DISCARD;

@@ -45,8 +45,12 @@ public record DirectoryContents(StorageIdentity owner, StoredState state, @Nulla
 		}
 	}
 
-	private static DirectoryContents read(StorageDirectory directory, boolean salvage, SizeCheck check,
+	static DirectoryContents read(StorageDirectory directory, boolean salvage, SizeCheck check,
 			Consumer<String> notices) throws IOException {
+		if (directory.list().stream().anyMatch(SetAside::isMoveInProgress)) {
+			throw new IOException(
+					"A crash has interrupted a repair of this directory. Start its instance once, which finishes setting the data aside, and use the subdirectory that it logs");
+		}
 		Superblock found = new SuperblockFile(directory, DirectoryFormat.NEWEST).read();
 		if (!StorageIdentity.isUsed(directory)) {
 			throw new IOException(

@@ -44,14 +44,4 @@ public record FenceFile(StorageDirectory directory) {
 		}
 	}
 
-	public void delete() {
-		try {
-			this.directory.delete(NAME);
-			this.directory.syncDirectory();
-		}
-		catch (IOException ex) {
-			throw StorageException.unwritable(this.directory, ex);
-		}
-	}
-
 }

@@ -243,6 +243,23 @@ public final class FileDirectory implements StorageDirectory {
 	}
 
 	@Override
+	public void moveInto(String subdirectory, List<String> names) throws IOException {
+		Path target = this.path.resolve(subdirectory);
+		use(() -> Files.createDirectories(target, OwnerOnly.DIRECTORY.attributes(target)));
+		syncDirectory();
+		for (String name : names) {
+			rename(name, subdirectory + "/" + name);
+		}
+		sync(target);
+		syncDirectory();
+	}
+
+	@Override
+	public long usableBytes() throws IOException {
+		return Files.getFileStore(this.path).getUsableSpace();
+	}
+
+	@Override
 	public void delete(String name) throws IOException {
 		use(() -> {
 			closeChannel(name);
@@ -252,13 +269,17 @@ public final class FileDirectory implements StorageDirectory {
 
 	@Override
 	public void syncDirectory() throws IOException {
+		sync(this.path);
+	}
+
+	private void sync(Path directory) throws IOException {
 		if (File.separatorChar == '\\') {
 			// Windows cannot sync a directory, and its file system journals changes to
 			// file names
 			return;
 		}
 		use(() -> {
-			try (FileChannel channel = open(this.path, StandardOpenOption.READ)) {
+			try (FileChannel channel = open(directory, StandardOpenOption.READ)) {
 				channel.force(true);
 			}
 		});

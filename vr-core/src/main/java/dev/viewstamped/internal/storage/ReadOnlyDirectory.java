@@ -65,6 +65,11 @@ record ReadOnlyDirectory(Path path) implements StorageDirectory {
 	}
 
 	@Override
+	public void moveInto(String subdirectory, List<String> names) {
+		throw new ReadOnlyFileSystemException();
+	}
+
+	@Override
 	public void delete(String name) {
 		throw new ReadOnlyFileSystemException();
 	}

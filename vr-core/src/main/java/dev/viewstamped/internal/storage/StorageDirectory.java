@@ -77,6 +77,21 @@ public interface StorageDirectory extends AutoCloseable {
 	void rename(String from, String to) throws IOException;
 
 	/**
+	 * Durably move files into a subdirectory, which is created if necessary. After a
+	 * crash, each file is in one of the two places.
+	 * @throws IOException if an I/O error occurs
+	 */
+	void moveInto(String subdirectory, List<String> names) throws IOException;
+
+	/**
+	 * Return the free space of the volume.
+	 * @throws IOException if an I/O error occurs
+	 */
+	default long usableBytes() throws IOException {
+		return Long.MAX_VALUE;
+	}
+
+	/**
 	 * Delete a file if it exists.
 	 * @throws IOException if an I/O error occurs
 	 */

@@ -27,7 +27,7 @@ public class StorageException extends RuntimeException {
 	static StorageException unreadable(StorageDirectory directory, Exception cause) {
 		return new StorageException("The directory %s cannot be read: %s".formatted(directory.location(), cause),
 				"The data is unchanged. Check the disk, and start the application again. If the error persists and the "
-						+ "other members have the state, start this member with an empty vr.storage.directory. "
+						+ "other members have the state, move the files of vr.storage.directory into a subdirectory, and start this member without them. "
 						+ ConditionText.SAVE_DIRECTORY,
 				cause);
 	}

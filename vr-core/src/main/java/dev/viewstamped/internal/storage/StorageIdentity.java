@@ -51,7 +51,7 @@ public record StorageIdentity(String groupName, int memberId) {
 	}
 
 	/**
-	 * Durably mark a directory's state as lost, at an operator's request. The files
+	 * Durably mark a directory's state as lost, because its group has moved on. The files
 	 * remain until a new state is stored. A directory that has never held state is left
 	 * unchanged.
 	 * @param directory the directory, whose storage must be closed
@@ -99,7 +99,7 @@ public record StorageIdentity(String groupName, int memberId) {
 	/**
 	 * Delete the journal and the checkpoints of a directory that is no longer trusted.
 	 */
-	public static void deleteState(StorageDirectory directory) {
+	private static void deleteState(StorageDirectory directory) {
 		try {
 			for (String name : directory.list()) {
 				if (holdsState(name)) {

@@ -99,13 +99,21 @@ final class SuperblockFile {
 	 * @throws IOException if an I/O error occurs
 	 */
 	void create(Superblock superblock) throws IOException {
+		create(superblock, FILE);
+	}
+
+	/**
+	 * Create the file atomically under the given name.
+	 * @throws IOException if an I/O error occurs
+	 */
+	void create(Superblock superblock, String name) throws IOException {
 		this.counter++;
 		this.directory.delete(TEMP_FILE);
 		for (int copy = 0; copy < COPIES; copy++) {
 			this.directory.write(TEMP_FILE, (long) copy * BLOCK_BYTES, block(superblock));
 		}
 		this.directory.sync(TEMP_FILE);
-		this.directory.rename(TEMP_FILE, FILE);
+		this.directory.rename(TEMP_FILE, name);
 		this.directory.syncDirectory();
 	}
 

@@ -132,7 +132,10 @@ public final class ClientMessageCodec {
 				new WireFormat<>(74, GroupFound.class, (out, found) -> {
 					out.writeUuid(found.client());
 					ModelCodec.write(out, found.location());
-				}, (in) -> new GroupFound(in.readUuid(), ModelCodec.readLocation(in))),
+					out.writeBoolean(found.serving());
+					out.writeNumber(found.stateBytes());
+				}, (in) -> new GroupFound(in.readUuid(), ModelCodec.readLocation(in), in.readBoolean(),
+						in.readNumber())),
 				new WireFormat<>(75, Join.class, (out, join) -> {
 					out.writeUuid(join.client());
 					out.writeString(join.address());

@@ -1,18 +1,23 @@
 package dev.viewstamped.internal.node;
 
 import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
+import java.util.stream.LongStream;
 
 import dev.viewstamped.Viewstamp;
 import dev.viewstamped.internal.protocol.model.Configuration;
 import dev.viewstamped.internal.protocol.model.CrashVector;
+import dev.viewstamped.internal.protocol.model.Entry;
 import dev.viewstamped.internal.protocol.model.GroupAncestry;
 import dev.viewstamped.internal.protocol.model.GroupLocation;
 import dev.viewstamped.internal.protocol.model.Member;
 import dev.viewstamped.internal.protocol.model.Membership;
+import dev.viewstamped.internal.protocol.model.Operation;
 import dev.viewstamped.internal.protocol.model.Versions;
 import dev.viewstamped.internal.protocol.replica.port.PersistentState;
 import org.junit.jupiter.api.Test;
@@ -114,6 +119,40 @@ class NodeStorageTests {
 			assertThat(storage.current().load()).isNull();
 			assertThat(storage.current().whyStateLost()).isNotNull();
 		});
+	}
+
+	@Test
+	void stateIsSetAsideBeforeAnUnrelatedGroupReplacesIt() {
+		writeStandbyState();
+		assertThat(setAsideFor(location(GROUP, 0))).isEmpty();
+		assertThat(setAsideFor(location(new UUID(3, 4), 0))).hasSize(1);
+	}
+
+	@Test
+	void stateIsSetAsideIfItsGroupHasEndedItsEpochBeforeACommittedEntry() {
+		TestDisk.use(this.path, (storage, disk) -> {
+			storage.open(1);
+			storage.current().load();
+			storage.current()
+				.replace(0,
+						LongStream.rangeClosed(1, 5)
+							.mapToObj((op) -> new Entry(0, 0, op, op, Operation.COMMAND, GROUP, 1, op, 0, new byte[0]))
+							.toList(),
+						new PersistentState(GROUP, FIRST, 0, 0, 0, CrashVector.of(0, 0), 5, Versions.OLDEST_PROTOCOL));
+			storage.current().flush();
+			disk.awaitStored();
+		});
+		assertThat(setAsideFor(location(GROUP, 0))).hasSize(1);
+	}
+
+	private List<String> setAsideFor(GroupLocation location) {
+		List<String> paths = new ArrayList<>();
+		TestDisk.use(this.path, (storage, disk) -> {
+			storage.readFirst();
+			storage.releaseTo(location, Instant.EPOCH);
+			paths.addAll(storage.setAside().paths());
+		});
+		return paths;
 	}
 
 	private void writeStandbyState() {

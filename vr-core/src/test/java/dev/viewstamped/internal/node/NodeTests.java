@@ -30,6 +30,7 @@ import dev.viewstamped.internal.protocol.replica.Replica;
 import dev.viewstamped.internal.protocol.replica.SettableTime;
 import dev.viewstamped.internal.protocol.replica.port.AutopilotOptions;
 import dev.viewstamped.internal.protocol.replica.port.Condition;
+import dev.viewstamped.internal.protocol.replica.port.GroupFacts;
 import dev.viewstamped.internal.protocol.replica.port.PolicySettings;
 import dev.viewstamped.internal.protocol.replica.port.PolicySettings.Bootstrap;
 import dev.viewstamped.internal.protocol.replica.port.PolicySettings.OnStateLoss;
@@ -55,6 +56,8 @@ class NodeTests {
 
 	private static final UUID ID = new UUID(1, 1);
 
+	private static final GroupFacts FACTS = new GroupFacts(ID, 0, 0);
+
 	private static final Configuration ALONE = new Configuration(0, List.of(new Member(0, "a")));
 
 	private static final Consumer<Node> FORM = (node) -> node.follow(new Action.Form(ALONE, 0, false));
@@ -63,8 +66,8 @@ class NodeTests {
 
 	private static final Consumer<Node> WAIT = (node) -> node.follow(new Action.Wait(Condition.Discovering.STARTED));
 
-	private static final Consumer<Node> YIELD = (node) -> node
-		.follow(new Action.Yield(new Condition.Yielded(ID, ID, List.of(), Condition.Yielded.Reason.YOUNGER)));
+	private static final Consumer<Node> YIELD = (node) -> node.follow(new Action.Yield(
+			new Condition.Yielded(new GroupFacts.Pair(FACTS, FACTS), List.of(), Condition.Yielded.Reason.YOUNGER)));
 
 	private static final Consumer<Node> RESUME = (node) -> node.follow(new Action.Resume());
 

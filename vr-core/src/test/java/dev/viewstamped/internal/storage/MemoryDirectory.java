@@ -167,6 +167,14 @@ final class MemoryDirectory implements StorageDirectory {
 		return next;
 	}
 
+	/** Return a copy of a subdirectory. */
+	MemoryDirectory subdirectory(String name) {
+		MemoryDirectory subdirectory = new MemoryDirectory();
+		this.files.subMap(name + "/", name + "0")
+			.forEach((file, content) -> subdirectory.files.put(file.substring(name.length() + 1), content));
+		return subdirectory.afterRestart();
+	}
+
 	SortedMap<String, String> contents() {
 		SortedMap<String, String> contents = new TreeMap<>();
 		this.files
@@ -197,7 +205,7 @@ final class MemoryDirectory implements StorageDirectory {
 
 	@Override
 	public List<String> list() {
-		return List.copyOf(this.files.keySet());
+		return this.files.keySet().stream().map((name) -> name.split("/")[0]).distinct().toList();
 	}
 
 	@Override
@@ -263,6 +271,14 @@ final class MemoryDirectory implements StorageDirectory {
 		Content content = existing(from);
 		this.files.remove(from);
 		this.files.put(to, content);
+	}
+
+	@Override
+	public void moveInto(String subdirectory, List<String> names) throws IOException {
+		for (String name : names) {
+			rename(name, subdirectory + "/" + name);
+		}
+		syncDirectory();
 	}
 
 	@Override

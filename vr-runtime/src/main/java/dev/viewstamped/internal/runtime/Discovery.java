@@ -18,6 +18,8 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
+import dev.viewstamped.internal.diagnostics.ConditionText;
+import dev.viewstamped.internal.diagnostics.ConflictText;
 import dev.viewstamped.internal.node.Node;
 import dev.viewstamped.internal.node.NodeDiscovery;
 import dev.viewstamped.internal.protocol.discovery.Action;
@@ -263,7 +265,7 @@ final class Discovery {
 	 */
 	private void decide(Node node, Round round) {
 		ReplicaReport replica = replica();
-		if (replica != null && hasState()) {
+		if (replica != null && GroupSummary.of(replica) != null) {
 			reportOtherGroups(round, replica);
 		}
 		checkFirstRollout(round);
@@ -280,8 +282,10 @@ final class Discovery {
 		UUID lost = this.state.memory().groupId();
 		if (lost != null && !lost.equals(this.lostGroup)) {
 			this.lostGroup = lost;
-			String message = "The state of group %s is lost, because no instance has it any more. A new group is forming"
-				.formatted(Header.format(lost));
+			String message = (this.policy.durable()
+					? "No instance has the state of group %s. " + ConditionText.CHECK_MOUNT
+					: "The state of group %s is lost, because no instance has it any more")
+				.formatted(Header.format(lost)) + ". A new group is forming";
 			logger.error(NodeWatch.name(this.reports.get()) + ": " + message);
 			this.timeline.add(TimelineEvent.Type.RECOVERY, node.report(), message + ".");
 		}
@@ -330,14 +334,15 @@ final class Discovery {
 		String name = NodeWatch.name(this.reports.get()) + ": ";
 		String found = "group %s at %s".formatted(Header.format(other.id()),
 				String.join(", ", round.addressesOf(other.id())));
-		GroupSummary own = this.policy.continues() ? GroupSummary.of(replica) : null;
+		GroupSummary local = Objects.requireNonNull(GroupSummary.of(replica));
+		GroupSummary own = this.policy.continues() ? local : null;
 		if (own != null && other.ancestry().hasInherited(own.id(), own.logPosition())) {
 			logger.info(name + "Found " + found
 					+ ", which has replaced this group with all its commands. This instance joins it");
 		}
 		else if (own == null || !own.ancestry().hasInherited(other.id(), other.logPosition())) {
-			String message = "Found another group of the same name: %s. This is group %s. One of them yields, and keeps its state for the operator"
-				.formatted(found, Header.format(replica.groupId()));
+			String message = "Found another group of the same name: %s. This is group %s. %s. One of them waits or yields, and keeps its state for the operator"
+				.formatted(found, Header.format(local.id()), ConflictText.compare(local.comparedWith(other)));
 			logger.error(name + message);
 			this.timeline.add(TimelineEvent.Type.OTHER_GROUP, replica, message + ".");
 		}

@@ -1,5 +1,7 @@
 package dev.viewstamped.internal.runtime;
 
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
@@ -7,6 +9,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.Supplier;
 
+import dev.viewstamped.internal.diagnostics.ConditionText;
+import dev.viewstamped.internal.diagnostics.ConflictText;
 import dev.viewstamped.internal.node.NodeDisk;
 import dev.viewstamped.internal.node.NodeStorage;
 import dev.viewstamped.internal.protocol.replica.port.CapturedState;
@@ -15,6 +19,7 @@ import dev.viewstamped.internal.protocol.replica.port.Storage;
 import dev.viewstamped.internal.spi.log.NonBlockingLog;
 import dev.viewstamped.internal.storage.DurableOptions;
 import dev.viewstamped.internal.storage.DurableStorage;
+import dev.viewstamped.internal.storage.SetAside;
 import dev.viewstamped.internal.storage.StorageDirectory;
 import dev.viewstamped.internal.storage.StorageException;
 import dev.viewstamped.internal.storage.StorageIdentity;
@@ -47,6 +52,8 @@ final class ReplicaDisk implements NodeDisk {
 	private volatile CompletableFuture<?> reading = CompletableFuture.completedFuture(null);
 
 	private volatile Supplier<@Nullable CapturedState> finalState = () -> null;
+
+	private volatile StorageWarnings warnings = StorageWarnings.NONE;
 
 	/**
 	 * Lock the directory.
@@ -98,6 +105,35 @@ final class ReplicaDisk implements NodeDisk {
 			throw (ex.getCause() instanceof StorageException failure) ? failure : ex;
 		}
 		storage.current().readAhead();
+	}
+
+	/** Examine the directory at the start, and log what an operator should know. */
+	void logWarnings(NodeStorage storage) {
+		StorageDirectory locked = Objects.requireNonNull(this.directory);
+		StorageWarnings found = new StorageWarnings(Objects.requireNonNull(this.settings).ephemeralWarning().get(),
+				new SetAside(locked).paths());
+		this.warnings = found;
+		if (!storage.isUsed()) {
+			logger.info("The directory " + locked.location() + " has no data. " + ConditionText.CHECK_MOUNT);
+		}
+		if (found.ephemeral() != null) {
+			logger.warn(found.ephemeral());
+		}
+		found.setAside().forEach((path) -> logger.warn(ConflictText.setAside(path)));
+	}
+
+	/** Return the warnings. May be called on any thread. */
+	StorageWarnings warnings() {
+		StorageWarnings known = this.warnings;
+		return new StorageWarnings(known.ephemeral(),
+				known.setAside().stream().filter((path) -> Files.exists(Path.of(path))).toList());
+	}
+
+	@Override
+	public void onSetAside(String path) {
+		logger.warn(ConflictText.setAside(path));
+		this.warnings = new StorageWarnings(this.warnings.ephemeral(),
+				new SetAside(Objects.requireNonNull(this.directory)).paths());
 	}
 
 	@Override

@@ -169,7 +169,7 @@ final class ReplicaLoop implements EventLoop.Handler, NodeHost {
 
 	@Override
 	public long idleNanos(boolean ticked) {
-		if (!this.completions.isIdle()) {
+		if (!this.completions.isIdle() || this.joining != null) {
 			return 0;
 		}
 		if (isDiscovering() || this.node.state() instanceof NodeState.Fenced) {
@@ -282,7 +282,7 @@ final class ReplicaLoop implements EventLoop.Handler, NodeHost {
 	void publish() {
 		ReplicaReport report = this.node.report();
 		this.context.transport().setGroup(report.groupId(), report.configuration().epoch() > 0);
-		if (this.joining != null) {
+		if (this.joining != null && this.node.state() instanceof NodeState.Joining) {
 			this.publisher.publish(report, this.joining);
 		}
 		else {
@@ -350,7 +350,7 @@ final class ReplicaLoop implements EventLoop.Handler, NodeHost {
 	public void onLeaving(Transition transition) {
 		ReplicaReport last = this.publisher.last();
 		if (transition == Transition.REPAIRED) {
-			logger.warn(this.publisher.name() + " is being repaired: it discards its state up to op "
+			logger.warn(this.publisher.name() + " is being repaired: it gives up its state up to op "
 					+ last.appliedNumber() + " and recovers from the other members");
 			return;
 		}

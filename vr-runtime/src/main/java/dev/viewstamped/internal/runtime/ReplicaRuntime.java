@@ -19,6 +19,7 @@ import dev.viewstamped.GroupMonitor;
 import dev.viewstamped.internal.node.DrainRule;
 import dev.viewstamped.internal.node.Node;
 import dev.viewstamped.internal.node.NodeStorage;
+import dev.viewstamped.internal.node.RepairResult;
 import dev.viewstamped.internal.node.ReplicaReports;
 import dev.viewstamped.internal.protocol.client.VrClient;
 import dev.viewstamped.internal.protocol.message.OperatorCommand;
@@ -59,6 +60,8 @@ public final class ReplicaRuntime implements NodeRuntime, AutoCloseable {
 	private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(5);
 
 	private static final long REPORT_MILLIS = 100;
+
+	private static final long REPAIR_SECONDS = 30;
 
 	private final ReplicaTransport transport;
 
@@ -215,12 +218,13 @@ public final class ReplicaRuntime implements NodeRuntime, AutoCloseable {
 		if (replica == null || !ReplicaReports.isRepairable(replica) || !this.loop.isRunning()) {
 			return new RepairResult(false, refusal(report()));
 		}
-		this.mailbox.put((LoopEvent.ForNode) Node::repair);
-		if (replica.condition() instanceof Condition.Fenced) {
-			return new RepairResult(true, "This instance is discarding its state, and will join the running group");
-		}
-		return new RepairResult(true, "Member " + replica.memberId() + " is discarding its state up to op "
-				+ replica.appliedNumber() + " and will recover from the other members");
+		CompletableFuture<RepairResult> result = new CompletableFuture<>();
+		this.mailbox.put((LoopEvent.ForNode) (node) -> node.repair().thenAccept(result::complete));
+		return result
+			.completeOnTimeout(
+					new RepairResult(false, "The repair has not been confirmed. See this instance's condition"),
+					REPAIR_SECONDS, TimeUnit.SECONDS)
+			.join();
 	}
 
 	@Override
@@ -343,6 +347,7 @@ public final class ReplicaRuntime implements NodeRuntime, AutoCloseable {
 			this.publisher.publish(this.publisher.last().withCondition(new Condition.Recovering(Phase.READING_DISK)));
 			// Wait on this thread, so that a disk error fails application startup
 			this.disk.finishReading(this.storage);
+			this.disk.logWarnings(this.storage);
 		}
 		this.started = true;
 		this.transport.start();
@@ -466,6 +471,11 @@ public final class ReplicaRuntime implements NodeRuntime, AutoCloseable {
 			published.completeOnTimeout(false, REPORT_MILLIS, TimeUnit.MILLISECONDS).join();
 		}
 		return report();
+	}
+
+	@Override
+	public StorageWarnings storageWarnings() {
+		return this.disk.warnings();
 	}
 
 	@Override

@@ -6,6 +6,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
 import dev.viewstamped.ReplicaUnavailableException;
+import dev.viewstamped.internal.node.RepairResult;
 import dev.viewstamped.internal.protocol.message.OperatorCommand;
 import dev.viewstamped.internal.protocol.message.OperatorReply;
 import dev.viewstamped.internal.protocol.message.OperatorRequest;
@@ -42,8 +43,17 @@ public interface VrNode {
 	}
 
 	/**
-	 * Repair a replica whose state cannot be trusted. It discards its state and recovers
-	 * from the other members as a new incarnation. Never blocks.
+	 * Return what an operator should know about the storage directory. This reads the
+	 * directory only while it has data that was set aside.
+	 */
+	default StorageWarnings storageWarnings() {
+		return StorageWarnings.NONE;
+	}
+
+	/**
+	 * Repair a replica whose state is not that of the running group. It gives up its
+	 * state, and fetches that of the other members. In durable mode, this blocks for some
+	 * seconds while it looks for a group with a quorum, and sets the old data aside.
 	 * @return the result, which indicates whether the repair has started
 	 */
 	default RepairResult repair() {

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.UUID;
 
+import dev.viewstamped.internal.diagnostics.ConditionText;
 import dev.viewstamped.internal.diagnostics.DecisionText;
 import dev.viewstamped.internal.diagnostics.RecoveryText;
 import dev.viewstamped.internal.protocol.message.Header;
@@ -108,7 +109,10 @@ public final class NodeWatch {
 		Diagnosis diagnosis = report.diagnosis();
 		ReplicaReport replica = report.replica();
 		if (replica != null) {
-			return Arrays.asList(replica.condition(), diagnosis != null && diagnosis.missingMayBeAlive(),
+			// Nor does each write of another group count
+			Object condition = (replica.condition() instanceof Condition.Discovering it)
+					? List.of(it.reason(), it.subjects()) : replica.condition();
+			return Arrays.asList(condition, diagnosis != null && diagnosis.missingMayBeAlive(),
 					VoterWarnings.hasLostClaim(replica), VoterWarnings.arbiterFails(replica));
 		}
 		return (diagnosis == null) ? List.of() : List.of(diagnosis.condition(),
@@ -162,8 +166,9 @@ public final class NodeWatch {
 		else if (replica.membership().formedGroup()) {
 			String message = name(report) + ": Formed a new, empty group " + Header.format(replica.groupId())
 					+ " because none of the members "
-					+ replica.configuration().members().stream().map(Member::memberId).toList()
-					+ " had any state. This is expected on the first start. If the group existed before, its data is lost"
+					+ replica.configuration().members().stream().map(Member::memberId).toList() + " had any state. "
+					+ ((report.storage() != null) ? ConditionText.CHECK_MOUNT
+							: "This is expected on the first start. If the group existed before, its data is lost")
 					+ (GroupAge.isProvisional(replica.groupId())
 							? ". The group is provisional, and yields to any older one" : "");
 			// Log at INFO for a one-member group in memory mode, since it always starts
@@ -237,11 +242,14 @@ public final class NodeWatch {
 	private void logRestore(NodeReport report, ReplicaReport replica, RestoreReport restored) {
 		BackupHeader backup = restored.backup();
 		this.log
-			.warn(("%s: Restored the backup of op %s, taken at %s, as the new group %s, which continues after op %s. "
+			.warn(("%s: Restored the backup of op %s, taken at %s, as the new group %s, which continues after op %s. %s"
 					+ "Commands that group %s executed after the backup are lost. Remove 'vr.restore.from' now. Otherwise the "
 					+ "group returns to this backup whenever all members %s%s")
-				.formatted(name(report), backup.opNumber(), backup.takenAt(), Header.format(replica.groupId()),
-						restored.founding().opNumber(), Header.format(backup.groupId()),
+				.formatted(name(report), backup.opNumber(), backup.takenAt(), Header.format(replica
+					.groupId()), restored.founding().opNumber(), (report.storage() != null)
+							? "If you did not mean to restore, check that the volume is mounted at vr.storage.directory. "
+							: "",
+						Header.format(backup.groupId()),
 						(report.storage() != null) ? "have lost their directories" : "have stopped",
 						RecoveryText.tokens(restored.tokensAheadNanos())));
 		if (restored.founding().timestampNanos() < backup.timestampNanos()) {

@@ -11,6 +11,7 @@ import dev.viewstamped.internal.protocol.discovery.ProbeResult;
 import dev.viewstamped.internal.protocol.model.Lifecycle;
 import dev.viewstamped.internal.protocol.model.Member;
 import dev.viewstamped.internal.protocol.model.Placement;
+import dev.viewstamped.internal.protocol.replica.port.GroupFacts;
 import dev.viewstamped.internal.spi.codec.ByteReader;
 import dev.viewstamped.internal.spi.codec.ByteWriter;
 import dev.viewstamped.internal.spi.codec.MalformedDataException;
@@ -47,6 +48,8 @@ final class ProbeCodec {
 			out.writeString(it.address());
 			out.writeNumber(it.memberId());
 			out.writeUuid(group.id());
+			out.writeLong(group.facts().lastWriteNanos());
+			out.writeNumber(group.facts().sizeBytes());
 			ModelCodec.write(out, group.ancestry());
 			out.writeNumber(group.epoch());
 			out.writeBoolean(group.checked());
@@ -88,7 +91,8 @@ final class ProbeCodec {
 					in.readString(Placement.MAX_LOCATION_BYTES), in.readOptional(ModelCodec::readViewstamp));
 		}
 		return new ProbeResult.InGroup(ModelCodec.readAddress(in), in.readNumber(Member.MAX_ID), new GroupSummary(
-				in.readUuid(), ModelCodec.readAncestry(in), in.readNumber(), in.readBoolean(),
+				new GroupFacts(in.readUuid(), in.readLong(), in.readNumber()), ModelCodec.readAncestry(in),
+				in.readNumber(), in.readBoolean(),
 				in.readList(MAX_REPLICAS,
 						(reader) -> new Member(reader.readNumber(Member.MAX_ID), ModelCodec.readAddress(reader))),
 				in.readNumber(MAX_REPLICAS), in.readBoolean(), ACTIVITIES.read(in), ModelCodec.readViewstamp(in),

@@ -18,10 +18,14 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import dev.viewstamped.GroupCondition;
 import dev.viewstamped.GroupCondition.Code;
 import dev.viewstamped.Viewstamp;
+import dev.viewstamped.internal.node.RepairResult;
 import dev.viewstamped.internal.protocol.client.ClientOptions;
+import dev.viewstamped.internal.protocol.message.GroupFound;
 import dev.viewstamped.internal.protocol.message.Reply;
 import dev.viewstamped.internal.protocol.model.Configuration;
+import dev.viewstamped.internal.protocol.model.GroupLocation;
 import dev.viewstamped.internal.protocol.model.Member;
+import dev.viewstamped.internal.protocol.model.Membership;
 import dev.viewstamped.internal.protocol.replica.Checkpointing;
 import dev.viewstamped.internal.protocol.replica.port.Condition;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaLimits;
@@ -183,6 +187,10 @@ class DurableRuntimeTests {
 				// A late notification from the disk
 				mailbox.put(new LoopEvent.Stored(stored));
 				node.repair();
+				UUID client = (UUID) get(get(node, "repair"), "client");
+				node.onReply(0, new GroupFound(client,
+						new GroupLocation(client, Membership.first(node.report().configuration()), 0), true, 0));
+				node.proceed();
 				mailbox.put((LoopEvent.ForReplica) (next) -> {
 					found[0] = durability(handler);
 					found[1] = get(found[0], "storedSequence");
@@ -228,7 +236,7 @@ class DurableRuntimeTests {
 		StateMachine service = new Appender();
 		StorageSettings opener = new StorageSettings("test",
 				() -> new FragileDirectory(FileDirectory.open(this.path), this.broken, this.failsNextRead),
-				DurableOptions.defaults());
+				DurableOptions.defaults(), () -> null);
 		return new ReplicaRuntime(
 				new RuntimeSettings(options, client, transport, () -> List.of(URI.create("ws://localhost:8080/vr")),
 						opener, null, null),
@@ -286,6 +294,11 @@ class DurableRuntimeTests {
 		@Override
 		public void rename(String from, String to) throws IOException {
 			this.delegate.rename(from, to);
+		}
+
+		@Override
+		public void moveInto(String subdirectory, List<String> names) throws IOException {
+			this.delegate.moveInto(subdirectory, names);
 		}
 
 		@Override

@@ -18,6 +18,7 @@ import dev.viewstamped.GroupCondition;
 import dev.viewstamped.GroupCondition.Code;
 import dev.viewstamped.ReadOptions.Consistency;
 import dev.viewstamped.ReplicaUnavailableException;
+import dev.viewstamped.internal.node.RepairResult;
 import dev.viewstamped.internal.protocol.client.ClientOptions;
 import dev.viewstamped.internal.protocol.message.Header;
 import dev.viewstamped.internal.protocol.message.PrepareOk;

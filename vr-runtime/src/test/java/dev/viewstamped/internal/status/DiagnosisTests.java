@@ -18,10 +18,12 @@ import dev.viewstamped.internal.protocol.model.Build;
 import dev.viewstamped.internal.protocol.model.CheckpointId;
 import dev.viewstamped.internal.protocol.model.Configuration;
 import dev.viewstamped.internal.protocol.model.Digest;
+import dev.viewstamped.internal.protocol.model.GroupAge;
 import dev.viewstamped.internal.protocol.model.Member;
 import dev.viewstamped.internal.protocol.model.Versions;
 import dev.viewstamped.internal.protocol.replica.port.Condition;
 import dev.viewstamped.internal.protocol.replica.port.Condition.Recovering.Phase;
+import dev.viewstamped.internal.protocol.replica.port.GroupFacts;
 import dev.viewstamped.internal.protocol.replica.port.OperatorCommands;
 import dev.viewstamped.internal.protocol.replica.port.PeerReport;
 import dev.viewstamped.internal.protocol.replica.port.QuorumReport;
@@ -51,8 +53,10 @@ public class DiagnosisTests {
 		UUID id = new UUID(1, 1);
 		List<Condition> conditions = List.of(new Condition.OtherMembers(List.of(0), List.of(0, 1, 2)),
 				new Condition.Superseded(0), new Condition.OtherGroup(id, 1, id), new Condition.OtherKind(true),
-				new Condition.BootstrapRefused(List.of(0), null), new Condition.BootstrapRefused(List.of(0), "damaged"),
-				new Condition.Discovering(true, Condition.Discovering.Reason.REFUSED, List.of("a")),
+				new Condition.BootstrapRefused(List.of(0), 3, null),
+				new Condition.BootstrapRefused(List.of(0), 3, "damaged"),
+				new Condition.Discovering(true, Condition.Discovering.Reason.REFUSED, List.of("a", "b")),
+				new Condition.LogMismatch(1, 2),
 				new Condition.Discovering(false, Condition.Discovering.Reason.OTHER_GROUP, List.of("a")),
 				new Condition.Fenced("A copy"));
 		assertThat(conditions).map(new ConditionText(true, OperatorCommands.GENERIC)::of)
@@ -65,8 +69,37 @@ public class DiagnosisTests {
 	}
 
 	@Test
-	void standbyIsToldThatTheOnlyMemberProtectsTheData() {
-		assertThat(filesLostWithOnlyMember(1)).contains("The data is safe");
+	void standbyIsToldToCheckTheOnlyMember() {
+		assertThat(filesLostWithOnlyMember(1)).contains("Check that the other members serve");
+	}
+
+	@Test
+	void conflictInTheLogIsEvidenceOfLostWrites() {
+		Condition conflict = new Condition.LogMismatch(1, 2);
+		assertThat(message(replica(Status.STOPPED, 1, conflict), conflict)).contains("Acknowledged writes are at risk");
+		assertThat(new Diagnosis(conflict).describe(true).message())
+			.containsSubsequence("may have lost acknowledged writes", "vr.restore.from", "repair");
+	}
+
+	@Test
+	void messageAboutTwoGroupsComparesThemAndFirstKeepsTheData() {
+		GroupFacts real = new GroupFacts(GroupAge.stamp(new UUID(1, 0), 1_000), 2 * SECOND, 4_200);
+		GroupFacts empty = new GroupFacts(GroupAge.stamp(new UUID(2, 0), 3_000), 0, 0);
+		Condition yielded = new Condition.Yielded(new GroupFacts.Pair(real, empty), List.of("a:1"),
+				Condition.Yielded.Reason.WAIT_EXPIRED);
+		assertThat(new Diagnosis(yielded).describe(true).message()).containsSubsequence(
+				"formed at 1970-01-01T00:00:01Z", "last write at 1970-01-01T00:00:02Z", "4.2 kB",
+				"younger, and was formed at 1970-01-01T00:00:03Z", "never had a write", "delete the file 'fenced'",
+				"repair");
+	}
+
+	@Test
+	void singleInstanceWithoutUsableDataIsOfferedOneStep() {
+		ConditionText text = new ConditionText(true, OperatorCommands.GENERIC);
+		assertThat(text.of(new Condition.BootstrapRefused(List.of(0), 1, null))).contains("Mount its volume")
+			.doesNotContain("vr.restore.from", "vr.join", "vr.bootstrap=auto", "recovery");
+		assertThat(text.of(new Condition.BootstrapRefused(List.of(0), 1, "damaged"))).contains("recovery")
+			.doesNotContain("vr.restore.from", "vr.join", "vr.bootstrap=auto");
 	}
 
 	private static String filesLostWithOnlyMember(int memberId) {
@@ -86,7 +119,7 @@ public class DiagnosisTests {
 		assertThat(message(replica(Status.STOPPED, 1, REFUSAL), REFUSAL)).contains("no data at risk");
 		assertThat(message(replica(Status.TRANSITIONING, 1, new Condition.NoQuorum(1, 3)), REFUSAL))
 			.contains("Do not restart this instance");
-		assertThat(message(replica(Status.RECOVERING, 1, new Condition.BootstrapRefused(List.of(0), null)), REFUSAL))
+		assertThat(message(replica(Status.RECOVERING, 1, new Condition.BootstrapRefused(List.of(0), 3, null)), REFUSAL))
 			.contains("Acknowledged writes are at risk");
 	}
 
@@ -99,20 +132,21 @@ public class DiagnosisTests {
 	}
 
 	@Test
-	void durableReplicaIsToldToCopyItsDirectoryBeforeARepair() {
+	void durableReplicaIsToldHowToReadItsDirectoryBeforeARepair() {
 		Condition replaced = new Condition.Succeeded(new UUID(0, 1), new UUID(0, 2));
-		assertThat(new Diagnosis(replaced).describe(true).message())
-			.containsSubsequence("copy vr.storage.directory", "repair")
+		assertThat(new Diagnosis(replaced).describe(true).message()).containsSubsequence("vr.restore.from", "repair")
 			.doesNotContain("consistency=stale");
 	}
 
 	@Test
 	void durableGroupWithoutStateIsToldToCheckItsVolumesFirst() {
 		assertThat(List.of(new Condition.StateLost(List.of(1, 2), 2, 7, false),
-				new Condition.BootstrapRefused(List.of(0), null),
-				new Condition.Discovering(true, Condition.Discovering.Reason.REFUSED, List.of("a"))))
+				new Condition.BootstrapRefused(List.of(0), 3, null),
+				new Condition.Discovering(true, Condition.Discovering.Reason.REFUSED, List.of("a")),
+				new Condition.Discovering(true, Condition.Discovering.Reason.TOO_FEW, List.of("a")),
+				new Condition.Recovering(Phase.PROBING)))
 			.map(new ConditionText(true, OperatorCommands.GENERIC)::of)
-			.allSatisfy((text) -> assertThat(text).contains("volumes are mounted").doesNotContain("vr.on-state-loss"));
+			.allSatisfy((text) -> assertThat(text).contains("mounted").doesNotContain("vr.on-state-loss"));
 	}
 
 	@Test
@@ -246,8 +280,7 @@ public class DiagnosisTests {
 		assertThat(mismatch.describe(false).message()).contains("Restart this replica");
 		assertThat(mismatch.describe(true).message()).contains("POST /actuator/vr/repair");
 		// A repair is refused unless the replica has diverged
-		assertThat(new Diagnosis(new Condition.Superseded(1)).describe(true).message())
-			.contains("with an empty vr.storage.directory");
+		assertThat(new Diagnosis(new Condition.Superseded(1)).describe(true).message()).contains("into a subdirectory");
 	}
 
 	@Test
@@ -267,7 +300,7 @@ public class DiagnosisTests {
 				new Condition.PrimaryUnreachable(0), new Condition.Joining("b:1", members), fetching,
 				new Condition.EnteringEpoch(2, fetching), new Condition.Standby(3, 1, 0, null),
 				new Condition.StateLost(List.of(1), 2, -1, false), new Condition.CannotRecover(2, 3),
-				new Condition.BootstrapRefused(List.of(1), null),
+				new Condition.BootstrapRefused(List.of(1), 3, null),
 				new Condition.RestoreBlocked(List.of(1), Map.of(), Map.of(), List.of(2)),
 				new Condition.Retired(members, 0, 1, false), new Condition.NotAMember("b:1", members),
 				new Condition.Superseded(0), REFUSAL, new Condition.OtherGroup(new UUID(0, 1), 1, new UUID(0, 2)),
@@ -288,7 +321,9 @@ public class DiagnosisTests {
 		Stream.of(Condition.Discovering.Reason.values())
 			.forEach((reason) -> conditions.add(new Condition.Discovering(false, reason, List.of("a:1"))));
 		for (Condition.Yielded.Reason reason : Condition.Yielded.Reason.values()) {
-			conditions.add(new Condition.Yielded(new UUID(0, 1), new UUID(0, 2), List.of("a:1"), reason));
+			conditions.add(new Condition.Yielded(
+					new GroupFacts.Pair(new GroupFacts(new UUID(0, 1), 0, 0), new GroupFacts(new UUID(0, 2), 0, 0)),
+					List.of("a:1"), reason));
 		}
 		assertThat(conditions).<Class<?>>map(Object::getClass).contains(Condition.class.getPermittedSubclasses());
 		assertThat(conditions).map(new ConditionText(false, OperatorCommands.GENERIC)::of).doesNotHaveDuplicates();

@@ -94,7 +94,7 @@ class TimelineTests {
 				members, new QuorumReport(2, (this.peer == Status.NORMAL) ? 2 : 1), null,
 				List.of(new PeerReport(1, 0, 0, 0, false, Build.OLDEST, this.peer, Role.NONE)),
 				new ReplicaStatistics(0, 0, 0, 1, 0, CheckpointReport.NONE, null, 0, 0, ClockReport.NONE,
-						StateQuota.NONE, QueueReport.NONE, List.copyOf(this.changes)),
+						StateQuota.NONE, QueueReport.NONE, List.copyOf(this.changes), 0),
 				new MembershipReport(true, new GroupChange(this.epoch, GroupChange.Phase.NONE, List.of(), null), null,
 						List.of(), new Versions(Versions.NEWEST_PROTOCOL, this.level), UpgradeReport.NONE));
 		this.timeline.accept(new NodeReport("test", replica, 0, null,

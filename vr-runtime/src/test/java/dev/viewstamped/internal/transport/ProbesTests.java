@@ -20,6 +20,7 @@ import dev.viewstamped.internal.protocol.model.GroupAncestry;
 import dev.viewstamped.internal.protocol.model.Lifecycle;
 import dev.viewstamped.internal.protocol.model.Member;
 import dev.viewstamped.internal.protocol.model.Succession;
+import dev.viewstamped.internal.protocol.replica.port.GroupFacts;
 import dev.viewstamped.internal.thread.GroupThreads;
 import dev.viewstamped.internal.transport.http.Exchange;
 import org.junit.jupiter.api.AfterEach;
@@ -35,7 +36,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 class ProbesTests {
 
 	private static final ProbeResult ANSWER = new ProbeResult.InGroup("a:1", 7,
-			new GroupSummary(new UUID(1, 2),
+			new GroupSummary(new GroupFacts(new UUID(1, 2), 1234, 56),
 					GroupAncestry.NONE.succeededBy(new UUID(1, 2), new UUID(3, 4), List.of(),
 							new Succession(new Viewstamp(1, 2, 3), false, 8, true, false)),
 					5, true, List.of(new Member(6, "b:1")), 1, true, GroupSummary.Activity.RUNNING,

@@ -36,7 +36,7 @@ export default function members(page) {
 			readOnlyNote(),
 			node.condition?.code === 'diverged' && banner('danger', el('strong', 'This replica has diverged. '), node.condition.message,
 				el('.row', actionButton('Repair', () => repair(node)))),
-			node.condition?.code === 'group-mismatch' && node.status === 'stopped' && banner('danger', el('strong', 'This replica belongs to another group. '),
+			node.condition?.code === 'group-mismatch' && node.condition.message.includes('/actuator/vr/repair') && banner('danger', el('strong', 'This replica belongs to another group. '),
 				node.condition.message, el('.row', actionButton('Repair', () => repair(node)))),
 			recoveryBanners(node),
 			node.controllers?.map(controllerBanner),
@@ -169,7 +169,7 @@ function transferLeadership(node) {
 
 function repair(node) {
 	confirmAndPerform({
-		title: `Repair member ${node.memberId}?`, confirm: 'Discard and recover', danger: true, typeToConfirm: node.group, action: () => write('POST', 'repair'),
-		body: 'The replica discards its state, also on disk, and recovers from the others. This needs a quorum of the other members.',
+		title: 'Repair this replica?', confirm: 'Repair', danger: true, typeToConfirm: node.group, action: () => write('POST', 'repair'),
+		body: `The replica ${(node.storage === 'durable') ? 'sets its data aside' : 'discards its state'}, and fetches the state of the running group. This needs a quorum of the other members.`,
 	});
 }

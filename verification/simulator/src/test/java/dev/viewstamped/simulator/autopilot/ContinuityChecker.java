@@ -226,6 +226,10 @@ final class ContinuityChecker {
 				"'%s' is granted with token %d while token %d is held", lock, token, before.token());
 	}
 
+	List<Acknowledged> writes() {
+		return this.writes;
+	}
+
 	/**
 	 * Return whether a group has served without a write that had been acknowledged.
 	 */

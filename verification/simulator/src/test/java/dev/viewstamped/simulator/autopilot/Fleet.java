@@ -97,6 +97,8 @@ final class Fleet {
 
 	private final Volumes volumes = new Volumes(this);
 
+	private final KeptWrites keptWrites = new KeptWrites(this);
+
 	private final Handshakes handshakes = new Handshakes(this);
 
 	private final Map<String, ApiServer> apiServers = new HashMap<>();
@@ -145,6 +147,9 @@ final class Fleet {
 				until("the group is formed", this::isSettled);
 			}
 			steps.accept(this);
+			if (this.options.durable()) {
+				this.keptWrites.checkAll();
+			}
 		}
 		catch (AssertionError | RuntimeException ex) {
 			throw new SimulationFailure(this.options.seed(),
@@ -278,6 +283,10 @@ final class Fleet {
 
 	Volumes volumes() {
 		return this.volumes;
+	}
+
+	KeptWrites keptWrites() {
+		return this.keptWrites;
 	}
 
 	Handshakes handshakes() {
@@ -559,6 +568,19 @@ final class Fleet {
 	Instance resumeAt(int host, Volume volume) {
 		this.volumes.attach(volume, host);
 		return resumeAt(host);
+	}
+
+	/**
+	 * Restart an instance at its address with another volume.
+	 * @param volume the volume, or {@code null} for a new one. The old one is kept
+	 */
+	Instance remount(Instance instance, @Nullable Volume volume) {
+		if (instance.isUp() && !instance.isStopping()) {
+			instance.stop();
+		}
+		until("it has exited", () -> !instance.isUp());
+		this.volumes.detach(instance.host());
+		return (volume != null) ? resumeAt(instance.host(), volume) : resumeAt(instance.host());
 	}
 
 	/** Start an instance with a volume at the next free address. */

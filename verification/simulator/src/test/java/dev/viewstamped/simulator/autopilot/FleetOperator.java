@@ -1,15 +1,18 @@
 package dev.viewstamped.simulator.autopilot;
 
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.SplittableRandom;
 import java.util.TreeSet;
 
-import dev.viewstamped.internal.node.Node;
 import dev.viewstamped.internal.node.NodeState;
 import dev.viewstamped.internal.protocol.model.Configuration;
+import dev.viewstamped.internal.protocol.replica.port.Condition;
 import dev.viewstamped.internal.protocol.replica.port.PolicySettings.Bootstrap;
+import dev.viewstamped.internal.storage.FenceFile;
 
 import static dev.viewstamped.simulator.check.InvariantViolation.check;
 
@@ -52,21 +55,81 @@ final class FleetOperator {
 	}
 
 	/**
+	 * Run one of the steps that an instance's message offers, without thinking.
+	 * @param choice picks among the steps
+	 */
+	void followAdvice(Instance instance, SplittableRandom choice) {
+		String message = instance.message();
+		List<Runnable> steps = new ArrayList<>();
+		if (message.contains("operation repair")) {
+			steps.add(instance::repair);
+		}
+		// Lifting the fence of a copy or of a replaced group can lose writes, and the
+		// comparison in the message is all that warns of that
+		if (message.contains("delete the file 'fenced'") && message.contains("The other group is")
+				&& !message.contains("forced recovery") && !instance.runsCopy()) {
+			steps.add(() -> liftFence(instance));
+		}
+		if (instance.condition() instanceof Condition.NoQuorum it && it.lasting() && isTrue(it, instance)) {
+			steps.add(() -> recoverAsPrinted(instance, it));
+		}
+		if (!steps.isEmpty()) {
+			steps.get(choice.nextInt(steps.size())).run();
+		}
+	}
+
+	/** Stop the instances that serve, and restart a fenced one without its fence. */
+	Instance liftFence(Instance fenced) {
+		this.fleet.note("FENCE_LIFTED");
+		this.fleet.instances().stream().filter(Instance::hasQuorum).toList().forEach(Instance::kill);
+		fenced.kill();
+		fenced.volume().machine().directory().delete(FenceFile.NAME);
+		return this.fleet.resumeAt(fenced.host());
+	}
+
+	/** Return whether the replicas that a command declares gone are gone. */
+	private boolean isTrue(Condition.NoQuorum condition, Instance survivor) {
+		return survivor.group() != null && !hasMovedOn(survivor)
+				&& this.fleet.instances()
+					.stream()
+					.filter((it) -> survivor.groupId().equals(it.volume().machine().formerGroup())
+							|| survivor.groupId().equals(it.groupId()))
+					.noneMatch((it) -> condition.gone().contains(it.memberId())
+							|| condition.gone().contains(it.volume().machine().storedMember()));
+	}
+
+	void recoverAsPrinted(Instance survivor, Condition.NoQuorum condition) {
+		this.fleet.note("RECOVERY_AS_PRINTED");
+		survivor.recover(Set.copyOf(condition.gone()));
+		this.fleet.later(2.5);
+	}
+
+	/**
 	 * Repair the replicas that have stopped, or else recover from any survivor, or else
 	 * start again.
 	 * @param attempt how often the operator has acted before
 	 */
 	void intervene(int attempt) {
 		List<Instance> instances = this.fleet.instances();
-		if (instances.stream()
-			.anyMatch((it) -> it.state() instanceof NodeState.Repairable || it.state() instanceof NodeState.Fenced)) {
-			this.fleet.note("REPAIRED");
-			instances.forEach((it) -> it.process().command(Node::repair));
+		List<Instance> stopped = instances.stream()
+			.filter((it) -> it.isFenced()
+					|| (it.state() instanceof NodeState.Repairable && !this.fleet.options().durable()))
+			.toList();
+		if (!stopped.isEmpty()) {
+			for (Instance instance : stopped) {
+				if (!instance.repair().started() && this.fleet.options().durable()) {
+					// As the refusal says, the directory is kept for a restore
+					instance.kill();
+					this.fleet.remount(instance, null);
+				}
+			}
 		}
 		else if (!unwanted().isEmpty()) {
 			for (Instance instance : unwanted()) {
-				instance.kill();
-				this.fleet.startAt(instance.host());
+				if (!instance.repair().started()) {
+					instance.kill();
+					this.fleet.remount(instance, null);
+				}
 			}
 		}
 		else if (attempt < 3) {
@@ -84,7 +147,7 @@ final class FleetOperator {
 			this.fleet.note("STARTED_AGAIN");
 			this.fleet.template().bootstrap = Bootstrap.AUTO;
 			instances.forEach(Instance::kill);
-			instances.forEach((it) -> this.fleet.startAt(it.host()));
+			instances.forEach((it) -> this.fleet.remount(it, null));
 			while (this.fleet.instances().size() < this.fleet.template().minCount()) {
 				this.fleet.start();
 			}

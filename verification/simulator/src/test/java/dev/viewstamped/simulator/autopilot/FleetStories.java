@@ -4,9 +4,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
 
-import dev.viewstamped.internal.diagnostics.ConditionText;
 import dev.viewstamped.internal.protocol.model.Membership;
-import dev.viewstamped.internal.protocol.replica.port.OperatorCommands;
 
 import static dev.viewstamped.simulator.check.InvariantViolation.check;
 
@@ -51,13 +49,29 @@ abstract class FleetStories {
 	}
 
 	static void expectCondition(Instance instance, String... phrases) {
-		String text = (instance.condition() != null)
-				? new ConditionText(false, OperatorCommands.GENERIC).of(instance.condition()) : "none";
+		String text = instance.message();
 		expect(Stream.of(phrases).allMatch(text::contains), "its condition has " + List.of(phrases) + ": " + text);
 	}
 
 	static void expect(boolean holds, String expectation) {
 		check(holds, "STORY", "expected that %s", expectation);
+	}
+
+	Volume volumeOfSingleInstance() {
+		Instance instance = this.fleet.startSingle();
+		this.fleet.settle();
+		return takeVolume(instance);
+	}
+
+	List<Volume> volumesOfThree() {
+		List<Instance> all = List.of(this.fleet.start(), this.fleet.start(), this.fleet.start());
+		this.fleet.settle();
+		return all.stream().map(this::takeVolume).toList();
+	}
+
+	Volume takeVolume(Instance instance) {
+		instance.kill();
+		return this.fleet.volumes().detach(instance.host());
 	}
 
 }

@@ -183,8 +183,9 @@ final class HostedReplica implements Network, ClientNetwork {
 			return;
 		}
 		check(report.status() != Status.STOPPED || report.condition() instanceof Condition.Yielded
-				|| report.condition() instanceof Condition.Succeeded, "NOT-STOPPED", "%s stopped: %s", this.instance,
-				report.condition());
+				|| report.condition() instanceof Condition.Succeeded || this.replica.isSuspended()
+				|| (this.instance.isStopping() && report.condition() instanceof Condition.Discovering), "NOT-STOPPED",
+				"%s stopped: %s", this.instance, report.condition());
 		this.fleet.log().noteChange(this.last, report);
 		this.last = report;
 		GroupChecker current = group();

@@ -5,12 +5,15 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.atomic.AtomicReference;
 
+import dev.viewstamped.internal.diagnostics.ConditionText;
 import dev.viewstamped.internal.feature.kubernetes.SimulatedPods;
 import dev.viewstamped.internal.node.DrainRule;
 import dev.viewstamped.internal.node.Node;
 import dev.viewstamped.internal.node.NodeDiscovery;
 import dev.viewstamped.internal.node.NodeState;
+import dev.viewstamped.internal.node.RepairResult;
 import dev.viewstamped.internal.node.Transition;
 import dev.viewstamped.internal.protocol.client.ClientNetwork;
 import dev.viewstamped.internal.protocol.message.ClientMessage;
@@ -20,6 +23,7 @@ import dev.viewstamped.internal.protocol.replica.Replica;
 import dev.viewstamped.internal.protocol.replica.port.AutopilotReport;
 import dev.viewstamped.internal.protocol.replica.port.AutopilotReport.Drain;
 import dev.viewstamped.internal.protocol.replica.port.Condition;
+import dev.viewstamped.internal.protocol.replica.port.OperatorCommands;
 import dev.viewstamped.internal.protocol.replica.port.PolicySettings;
 import dev.viewstamped.internal.protocol.replica.port.PolicySettings.Peers;
 import dev.viewstamped.internal.protocol.replica.port.RecoveryOutcome;
@@ -36,6 +40,7 @@ import dev.viewstamped.simulator.process.SimulatedNode;
 import org.jspecify.annotations.Nullable;
 
 import static dev.viewstamped.simulator.autopilot.FleetOptions.SECOND;
+import static dev.viewstamped.simulator.check.InvariantViolation.check;
 
 /**
  * One process of the application, with its connections and its probes. It drains before
@@ -284,6 +289,39 @@ final class Instance implements SimulatedNode.Environment {
 			this.fleet.log().note(this + " answers " + outcome);
 			this.recoveryAnswer = outcome;
 		}));
+	}
+
+	/**
+	 * Ask for a repair, as an operator would, and wait for the answer. In durable mode,
+	 * it may start only if another instance has had a quorum meanwhile.
+	 */
+	RepairResult repair() {
+		this.fleet.log().note("an operator asks for a repair of " + this);
+		AtomicReference<RepairResult> answer = new AtomicReference<>();
+		this.process.command((node) -> node.repair().thenAccept(answer::set));
+		boolean hadQuorum = false;
+		while (answer.get() == null && isUp()) {
+			hadQuorum |= this.fleet.instances().stream().anyMatch((it) -> it != this && it.hasQuorum());
+			this.fleet.later(0.01);
+		}
+		RepairResult result = Objects.requireNonNullElse(answer.get(), new RepairResult(false, "no answer"));
+		this.fleet.log().note(this + " answers " + result);
+		hadQuorum |= this.fleet.instances().stream().anyMatch((it) -> it != this && it.hasQuorum());
+		check(!result.started() || hadQuorum || !this.policy.durable(), "S39-REPAIR-NEEDS-GROUP",
+				"%s gives up its directory although no group has a quorum", this);
+		this.fleet.note(result.started() ? "REPAIRED" : "REPAIR_REFUSED");
+		return result;
+	}
+
+	boolean hasQuorum() {
+		return this.replica != null && report().status().hasLog() && report().quorum().hasQuorum();
+	}
+
+	/** Return the message that an operator reads, or an empty string if all is well. */
+	String message() {
+		Condition condition = condition();
+		return (condition != null) ? new ConditionText(this.policy.durable(), OperatorCommands.GENERIC).of(condition)
+				: "";
 	}
 
 	/**

@@ -1,5 +1,10 @@
 package dev.viewstamped.simulator.autopilot;
 
+import java.util.List;
+import java.util.Optional;
+
+import dev.viewstamped.internal.protocol.replica.port.StoredState;
+import dev.viewstamped.internal.storage.RestorableDirectories;
 import dev.viewstamped.simulator.disk.DiskContents;
 import dev.viewstamped.simulator.disk.DiskOptions;
 import dev.viewstamped.simulator.disk.SimulatedMachine;
@@ -10,6 +15,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class Volume implements SimulatedMachine.Listener {
 
+	private final Fleet fleet;
+
 	private final SimulatedMachine machine;
 
 	private @Nullable HostedReplica writer;
@@ -17,6 +24,7 @@ final class Volume implements SimulatedMachine.Listener {
 	private @Nullable GroupChecker group;
 
 	Volume(Fleet fleet, int host) {
+		this.fleet = fleet;
 		this.machine = new SimulatedMachine("volume " + host, DiskOptions.quiet(), fleet.events(), fleet.log(),
 				fleet.random().split(), this);
 	}
@@ -36,6 +44,26 @@ final class Volume implements SimulatedMachine.Listener {
 		if (this.group != null && this.writer != null) {
 			this.group.safety().diskLost(this.writer.memberId(), contents);
 		}
+	}
+
+	@Override
+	public void destroy(Runnable fault) {
+		this.fleet.keptWrites().destroy(this, fault);
+	}
+
+	/** Return the state of the directory itself, if a restore accepts it. */
+	Optional<StoredState> restorable() {
+		return RestorableDirectories.read(this.machine.directory());
+	}
+
+	/** Return the states that have been set aside and that a restore accepts. */
+	List<StoredState> setAside() {
+		return this.machine.files()
+			.stream()
+			.filter((name) -> name.endsWith("/superblock"))
+			.flatMap((name) -> RestorableDirectories.read(this.machine.directory().subdirectory(name.split("/")[0]))
+				.stream())
+			.toList();
 	}
 
 	boolean holds(GroupChecker owner, int memberId) {

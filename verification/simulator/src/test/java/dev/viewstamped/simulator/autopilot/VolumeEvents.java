@@ -7,7 +7,6 @@ import java.util.Random;
 import java.util.SplittableRandom;
 import java.util.UUID;
 
-import dev.viewstamped.internal.node.Node;
 import dev.viewstamped.internal.node.NodeState;
 import dev.viewstamped.internal.storage.FenceFile;
 import org.jspecify.annotations.Nullable;
@@ -15,15 +14,18 @@ import org.jspecify.annotations.Nullable;
 import static dev.viewstamped.simulator.check.InvariantViolation.check;
 
 /**
- * What happens to the directories in a random run: they move, are copied and are lost.
+ * What happens to the directories in a random run: they move, are copied, are lost, and
+ * are not mounted.
  */
 record VolumeEvents(Fleet fleet, SplittableRandom random) {
 
 	void happen() {
-		switch (this.random.nextInt(6)) {
+		switch (this.random.nextInt(8)) {
 			case 0, 1 -> stopAndMove(this.fleet.instances());
 			case 2 -> stopAndMove(List.of(this.fleet.any()));
 			case 3 -> startCopy();
+			case 4 -> startWithoutVolumes();
+			case 5 -> followAdvice();
 			default -> shuffled(usableVolumes()).stream().findFirst().ifPresent(this::resume);
 		}
 	}
@@ -85,10 +87,49 @@ record VolumeEvents(Fleet fleet, SplittableRandom random) {
 		check(copy.state() instanceof NodeState.Fenced && !original.isFenced(), "S38-COPY-FENCED", "%s is a copy of %s",
 				copy, original);
 		if (this.random.nextBoolean()) {
-			copy.process().command(Node::repair);
+			copy.repair();
 		}
 		else {
 			copy.kill();
+		}
+	}
+
+	/**
+	 * Restart all instances without their volumes, and mount some or all of those again,
+	 * one at a time. The operator may follow the advice of each before going on.
+	 */
+	private void startWithoutVolumes() {
+		this.fleet.note("STARTED_WITHOUT_VOLUMES");
+		List<Instance> before = this.fleet.instances();
+		before.forEach(Instance::kill);
+		List<Volume> volumes = before.stream().map(Instance::volume).toList();
+		List<Instance> unmounted = before.stream().map((it) -> this.fleet.remount(it, null)).toList();
+		this.fleet.later(this.random.nextDouble(4, 20));
+		int mounted = (this.random.nextInt(4) == 0) ? this.random.nextInt(volumes.size()) + 1 : volumes.size();
+		boolean follows = this.random.nextBoolean();
+		for (int i = 0; i < mounted; i++) {
+			Instance old = unmounted.get(i);
+			if (old.isUp() && this.random.nextBoolean()) {
+				old.kill();
+			}
+			Instance instance = this.fleet.remount(old, volumes.get(i));
+			this.fleet.later(this.random.nextDouble(this.random.nextBoolean() ? 2 : 16));
+			if (instance.message().contains("mount the next instance's volume")) {
+				this.fleet.note("WAITS_BESIDE_YOUNGER_GROUP");
+			}
+			if (follows && instance.isUp()) {
+				new FleetOperator(this.fleet).followAdvice(instance, this.random);
+			}
+		}
+	}
+
+	/** Run a step that each condition offers, on one instance after another. */
+	private void followAdvice() {
+		this.fleet.later(this.random.nextDouble(12));
+		for (Instance instance : shuffled(this.fleet.instances())) {
+			if (instance.isUp()) {
+				new FleetOperator(this.fleet).followAdvice(instance, this.random);
+			}
 		}
 	}
 

@@ -4,6 +4,7 @@ import java.util.List;
 
 import dev.viewstamped.simulator.autopilot.AutopilotMutationTests.Mutation;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.FieldSource;
@@ -38,7 +39,8 @@ class VolumeMutationTests {
 					"(voters > 0) ? voters : this.state.configuration().size()", "voters",
 					"groupDoesNotShrinkBeforeItKnowsTheSettingOfALateInstance", "S31-SIZE"),
 			new Mutation("discards its state before it rejoins",
-					"identifiesByDirectory() && transition != Transition.REPAIRED", "false", REJOINING, "STORY"),
+					"identifiesByDirectory() || transition == Transition.REPAIRED || transition == Transition.REMOVED",
+					"transition == Transition.REPAIRED", REJOINING, "STORY"),
 			new Mutation("is promoted before its state is stored",
 					"return this.durable && !this.resumed && this.storedSequence == 0;", "return false;", REJOINING,
 					"STORY", "S38-STORED-BEFORE-VOTE"),
@@ -54,6 +56,47 @@ class VolumeMutationTests {
 			new Mutation("stays provisional for good",
 					"&& this.voters < Configuration.MIN_FAULT_TOLERANT && this.epoch <= 1", "",
 					"provisionalGroupThatHasHadThreeVotersIgnoresAStaleDisk", "STORY"));
+
+	private static final Mutation REPAIR_DELETES = new Mutation("repair deletes",
+			"String path = setAside().move(this.groupName, now);",
+			"String path = \"set-aside-\"; StorageIdentity.markLost(this.disk.directory()); try { for (String name : this.disk.directory().list()) { if (!name.equals(\"superblock\")) { this.disk.directory().delete(name); } } } catch (java.io.IOException ex) { }",
+			"repairOfEachInstanceInTurnKeepsTheData", "S39-WRITE-KEPT");
+
+	private static final Mutation REPAIR_WITHOUT_GROUP = new Mutation("repair without a group",
+			"if (group == null) { return RepairResult.NO_GROUP; } long missingBytes = this.storage.setAside().missingBytes(group.stateBytes());",
+			"long missingBytes = 0;", "repairIsRefusedWithoutAQuorum", "S39-REPAIR-NEEDS-GROUP");
+
+	static final List<Mutation> ADVICE_MUTATIONS = List.of(REPAIR_DELETES, REPAIR_WITHOUT_GROUP,
+			new Mutation("is fenced beside a younger group", "return formedEmpty &&", "return false &&",
+					"volumesThatAreMountedInTurnResume", "STORY"),
+			new Mutation("waits beside a recovered group", "&& other.ancestry.predecessors().isEmpty();", ";",
+					"recoveredGroupFencesAnOlderDirectory", "L13-"),
+			new Mutation("takes silence for a lost quorum", "|| hasSilentQuorum(seen.round())", "",
+					"majorityWaitsWhileTheYoungerGroupHasAQuorum", "STORY"),
+			new Mutation("takes turns", "&& hasWrittenLater(other)", "&& false", "youngerGroupTakesNoSecondTurn",
+					"STORY"),
+			new Mutation("waits for a directory of another group to replace it",
+					"&& it.group().id().equals(memory.groupId()))", ")", "volumesThatAreMountedInTurnResume", "STORY"),
+			new Mutation("lets any successor replace its directory",
+					"this.storage.releaseTo(joined.location(), now());", "",
+					"removedMemberSetsItsDirectoryAsideForASuccessorThatLacksItsWrites", "S39-WRITE-KEPT"),
+			new Mutation("names only the applied standbys", "&& !members.isEmpty();", "&& false;",
+					"printedRecoveryNamesAStandbyWhoseAdmissionIsOnlyLogged", "STORY"));
+
+	@ParameterizedTest
+	@FieldSource("ADVICE_MUTATIONS")
+	@Tag("mutation")
+	void mutationOfAnAdvisedStepIsCaughtByItsStory(Mutation mutation) {
+		mutation.rule().isCaughtBy(UnmountedVolumeStoryTests.class, mutation.story(), mutation.checks());
+	}
+
+	@Test
+	@Tag("mutation")
+	void randomRunsFindTheMutationsOfRepair() {
+		for (Mutation mutation : List.of(REPAIR_DELETES, REPAIR_WITHOUT_GROUP)) {
+			System.out.println(mutation.rule().isFoundBySeeds(VolumeSimulatorTests.class, 1, 300, mutation.checks()));
+		}
+	}
 
 	@ParameterizedTest
 	@FieldSource("MUTATIONS")

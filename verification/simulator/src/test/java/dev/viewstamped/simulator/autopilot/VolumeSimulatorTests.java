@@ -2,7 +2,10 @@ package dev.viewstamped.simulator.autopilot;
 
 import java.util.List;
 import java.util.Set;
+import java.util.stream.LongStream;
 
+import dev.viewstamped.simulator.SimulationFailure;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
@@ -13,14 +16,16 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
  * are lost.
  */
 @Tag("thorough")
-class VolumeSimulatorTests {
+public class VolumeSimulatorTests {
 
 	@Test
 	@DisabledIfSystemProperty(named = "seed", matches = ".+")
 	void majorityOfDirectoriesResumes() {
 		AutopilotSimulatorTests.runSeeds("Volumes", (seed) -> run(seed, false),
 				List.of("FULL_STOP", "DIRECTORY_MOVED", "DIRECTORY_COPIED", "DIRECTORY_LOST", "OLD_DIRECTORY_RETURNS",
-						"DAMAGED_DISK", "FENCED", "REJOINED", "RECOVERED_BY_OPERATOR", "ONE_VOTER", "TWO_VOTERS"));
+						"DAMAGED_DISK", "FENCED", "STARTED_WITHOUT_VOLUMES", "WAITS_BESIDE_YOUNGER_GROUP", "REPAIRED",
+						"REPAIR_REFUSED", "FENCE_LIFTED", "RECOVERY_AS_PRINTED", "WRITES_ONLY_IN_DIRECTORIES",
+						"REJOINED", "RECOVERED_BY_OPERATOR", "ONE_VOTER", "TWO_VOTERS"));
 	}
 
 	@Test
@@ -28,6 +33,20 @@ class VolumeSimulatorTests {
 	@EnabledIfSystemProperty(named = "test", matches = ".*Volume.*")
 	void oneRun() {
 		System.out.println(run(Long.getLong("seed"), true));
+	}
+
+	/**
+	 * Perform runs until one fails, for a mutation.
+	 * @return the failure, or {@code null} if there is none
+	 */
+	public static @Nullable Throwable firstFailure(long firstSeed, long seeds) {
+		try {
+			LongStream.range(firstSeed, firstSeed + seeds).forEach((seed) -> run(seed, false));
+			return null;
+		}
+		catch (SimulationFailure ex) {
+			return ex;
+		}
 	}
 
 	private static Set<String> run(long seed, boolean printing) {

@@ -5,7 +5,6 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.stream.IntStream;
 
-import dev.viewstamped.internal.node.Node;
 import dev.viewstamped.internal.node.NodeState;
 import dev.viewstamped.internal.protocol.message.Join;
 import dev.viewstamped.internal.protocol.message.Ping;
@@ -221,7 +220,7 @@ class VolumeStoryTests extends FleetStories {
 			expect(stale.memberId() == 1 && fleet.handshakes().receiver(fleet.member(0), 1) == null,
 					"it gets no messages");
 			fleet.until("the younger group serves again", fleet.resume(real)::isReady);
-			fleet.until("the stale directory is fenced", stale::isFenced);
+			fleet.until("the stale directory waits", () -> stale.state() instanceof NodeState.Suspended);
 		});
 	}
 
@@ -237,7 +236,7 @@ class VolumeStoryTests extends FleetStories {
 			Instance again = fleet.resume(takeVolume(copy));
 			fleet.later(10);
 			expect(again.state() instanceof NodeState.Fenced, "the copy is still fenced");
-			again.process().command(Node::repair);
+			expect(again.repair().started(), "the repair starts");
 			fleet.settle();
 			expect(!again.isFenced(), "the fence is gone");
 		});
@@ -430,7 +429,7 @@ class VolumeStoryTests extends FleetStories {
 			List<Instance> production = List.of(fleet.startReady(), fleet.startReady(), fleet.startReady());
 			Instance stale = fleet.resume(old);
 			fleet.later(20);
-			expect(stale.isFenced() && production.stream().allMatch(Instance::isReady), "production serves");
+			expect(!stale.isReady() && production.stream().allMatch(Instance::isReady), "production serves");
 		});
 	}
 
@@ -516,23 +515,6 @@ class VolumeStoryTests extends FleetStories {
 			expect(WholeLog.of(Objects.requireNonNull(stored)).orElseThrow().lastOpNumber() >= acknowledged,
 					"a restore would have the write");
 		});
-	}
-
-	private Volume volumeOfSingleInstance() {
-		Instance instance = this.fleet.startSingle();
-		this.fleet.settle();
-		return takeVolume(instance);
-	}
-
-	private List<Volume> volumesOfThree() {
-		List<Instance> all = List.of(this.fleet.start(), this.fleet.start(), this.fleet.start());
-		this.fleet.settle();
-		return all.stream().map(this::takeVolume).toList();
-	}
-
-	private Volume takeVolume(Instance instance) {
-		instance.kill();
-		return this.fleet.volumes().detach(instance.host());
 	}
 
 }

@@ -52,6 +52,10 @@ final class Volumes {
 		return volume;
 	}
 
+	List<Volume> all() {
+		return this.byHost.keySet().stream().sorted().map(this::at).toList();
+	}
+
 	List<Volume> unused() {
 		return this.byHost.keySet().stream().sorted().filter(this.fleet::isFree).map(this::at).toList();
 	}

@@ -163,7 +163,7 @@ public final class FabricatedReplica implements ReplicaInternals {
 				opNumber(), commit, commit, this.configuration, new QuorumReport(this.configuration.size() / 2 + 1, 3),
 				null, List.of(),
 				new ReplicaStatistics(0, opNumber() - commit, 0, 1, 0, CheckpointReport.NONE, null, 0, 0,
-						ClockReport.NONE, StateQuota.NONE, QueueReport.NONE, List.of()),
+						ClockReport.NONE, StateQuota.NONE, QueueReport.NONE, List.of(), 0),
 				new MembershipReport(false, new GroupChange(this.configuration.epoch(), this.phase, List.of(), null),
 						null, List.of(), Versions.FIRST, UpgradeReport.NONE));
 	}
@@ -259,7 +259,7 @@ public final class FabricatedReplica implements ReplicaInternals {
 		return new ReplicaReport(GROUP, memberId, role, status, view, MEMBERS.primary(view), op, commit, applied,
 				MEMBERS, new QuorumReport(2, 3), null, List.of(),
 				new ReplicaStatistics(0, op - commit, 0, 1, 0, CheckpointReport.NONE, null, 0, 0, ClockReport.NONE,
-						StateQuota.NONE, QueueReport.NONE, List.of()),
+						StateQuota.NONE, QueueReport.NONE, List.of(), 0),
 				false);
 	}
 

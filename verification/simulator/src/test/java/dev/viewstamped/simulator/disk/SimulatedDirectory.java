@@ -15,6 +15,9 @@ public final class SimulatedDirectory implements StorageDirectory {
 
 	private final String location;
 
+	/** What precedes the names of the files of a subdirectory. */
+	private String prefix = "";
+
 	private long operationsLeft = Long.MAX_VALUE;
 
 	private int readsUntilError;
@@ -24,6 +27,13 @@ public final class SimulatedDirectory implements StorageDirectory {
 	public SimulatedDirectory(SimulatedStorage disk, String location) {
 		this.disk = disk;
 		this.location = location;
+	}
+
+	/** Return a view of a subdirectory, for reading. */
+	public SimulatedDirectory subdirectory(String name) {
+		SimulatedDirectory subdirectory = new SimulatedDirectory(this.disk, this.location + "/" + name);
+		subdirectory.prefix = name + "/";
+		return subdirectory;
 	}
 
 	/**
@@ -57,19 +67,24 @@ public final class SimulatedDirectory implements StorageDirectory {
 	@Override
 	public List<String> list() throws IOException {
 		read();
-		return List.copyOf(this.disk.list());
+		return this.disk.list()
+			.stream()
+			.filter((name) -> name.startsWith(this.prefix))
+			.map((name) -> name.substring(this.prefix.length()).split("/")[0])
+			.distinct()
+			.toList();
 	}
 
 	@Override
 	public long size(String name) throws IOException {
 		read();
-		return this.disk.size(name);
+		return this.disk.size(this.prefix + name);
 	}
 
 	@Override
 	public void read(String name, long position, ByteBuffer into) throws IOException {
 		read();
-		into.put(this.disk.read(name, Math.toIntExact(position), into.remaining()));
+		into.put(this.disk.read(this.prefix + name, Math.toIntExact(position), into.remaining()));
 	}
 
 	@Override
@@ -95,6 +110,19 @@ public final class SimulatedDirectory implements StorageDirectory {
 	public void rename(String from, String to) {
 		change();
 		this.disk.rename(from, to);
+	}
+
+	@Override
+	public long usableBytes() {
+		return this.disk.usableBytes();
+	}
+
+	@Override
+	public void moveInto(String subdirectory, List<String> names) {
+		for (String name : names) {
+			rename(name, subdirectory + "/" + name);
+		}
+		syncDirectory();
 	}
 
 	@Override

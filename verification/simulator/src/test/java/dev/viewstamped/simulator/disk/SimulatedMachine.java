@@ -238,7 +238,7 @@ public final class SimulatedMachine {
 	 */
 	public void loseDisk() {
 		note("gets a new, empty disk");
-		this.disk.replace();
+		this.listener.destroy(this.disk::replace);
 		this.copy = false;
 		this.replaced = null;
 		this.model.damaged();
@@ -314,7 +314,7 @@ public final class SimulatedMachine {
 	 * Corrupt the last written sector of the files whose names have the given prefix.
 	 */
 	public void corruptEnd(String prefix) {
-		note("has lost " + this.disk.corruptEnd(prefix));
+		this.listener.destroy(() -> note("has lost " + this.disk.corruptEnd(prefix)));
 		modelOfStoredOwner().damaged();
 		this.model.damaged();
 	}
@@ -331,7 +331,7 @@ public final class SimulatedMachine {
 	 */
 	public void corrupt(String file) {
 		note("has lost " + file);
-		this.disk.corruptAll(file);
+		this.listener.destroy(() -> this.disk.corruptAll(file));
 		this.model.damaged();
 	}
 
@@ -355,7 +355,7 @@ public final class SimulatedMachine {
 	/**
 	 * Fill the disk, leaving little or no free space.
 	 */
-	void fill() {
+	public void fill() {
 		this.failing = true;
 		this.disk.fill(this.random.nextInt(2000));
 	}
@@ -435,6 +435,11 @@ public final class SimulatedMachine {
 		 * Called when the contents of the disk are gone.
 		 */
 		void onLost(DiskContents contents);
+
+		/** Carry out a fault that destroys files. */
+		default void destroy(Runnable fault) {
+			fault.run();
+		}
 
 		default void count(Progress.Kind event) {
 		}

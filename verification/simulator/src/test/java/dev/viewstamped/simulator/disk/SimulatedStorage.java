@@ -301,6 +301,10 @@ public final class SimulatedStorage {
 		this.directoryChanges.add(() -> change.apply(this.durableFiles));
 	}
 
+	long usableBytes() {
+		return this.capacityBytes - usedBytes();
+	}
+
 	private long usedBytes() {
 		return this.files.values().stream().mapToLong(SimulatedFile::size).sum();
 	}

@@ -5,6 +5,8 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 import dev.viewstamped.internal.node.Node;
 import dev.viewstamped.internal.node.NodeState;
@@ -172,7 +174,9 @@ final class Machine implements SimulatedNode.Environment {
 
 	@Override
 	public ClientNetwork connect(List<String> discovered) {
-		return new Sponsor();
+		// Only a repair names addresses
+		return discovered.isEmpty() ? new Contacts(() -> Stream.ofNullable(this.sponsor).toList())
+				: new Contacts(this.world::running);
 	}
 
 	/**
@@ -363,28 +367,35 @@ final class Machine implements SimulatedNode.Environment {
 	}
 
 	/**
-	 * The connection of a process that joins.
+	 * The connections of a process that joins, or looks for a group before a repair.
 	 */
-	private final class Sponsor implements ClientNetwork {
+	private final class Contacts implements ClientNetwork {
+
+		private final Supplier<List<Machine>> machines;
+
+		Contacts(Supplier<List<Machine>> machines) {
+			this.machines = machines;
+		}
 
 		@Override
 		public int targets() {
-			return 1;
+			return this.machines.get().size();
 		}
 
 		@Override
 		public boolean isConnected(int target) {
-			return Machine.this.sponsor != null;
+			return target < targets();
 		}
 
 		@Override
 		public int memberId(int target) {
-			return Objects.requireNonNull(Machine.this.sponsor).memberId;
+			return this.machines.get().get(target).memberId;
 		}
 
 		@Override
 		public boolean send(int target, ClientMessage message) {
-			Objects.requireNonNull(Machine.this.sponsor)
+			this.machines.get()
+				.get(target)
 				.input((replica) -> replica.onClientMessage(JOINING_ORIGIN + Machine.this.memberId, message));
 			return true;
 		}

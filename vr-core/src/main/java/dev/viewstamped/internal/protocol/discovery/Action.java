@@ -34,7 +34,7 @@ public sealed interface Action {
 	}
 
 	/**
-	 * Run no replica, and report why.
+	 * Run no replica, and report why. A replica that has a directory only pauses.
 	 */
 	record Wait(Condition.Discovering condition) implements Action {
 	}

@@ -3,7 +3,6 @@ package dev.viewstamped.internal.protocol.discovery;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.UUID;
 import java.util.function.Predicate;
 
 import dev.viewstamped.Viewstamp;
@@ -56,14 +55,14 @@ record Copies(Memory memory, Observations seen, GroupSummary local, int memberId
 	 */
 	private Optional<Decision> fence(Predicate<ProbeResult.InGroup> evidence, Decision.Rule rule,
 			Condition.Yielded.Reason reason) {
-		UUID group = this.local.id();
 		return this.seen.round()
-			.replicasOf(group)
+			.replicasOf(this.local.id())
 			.filter(evidence)
 			.findFirst()
 			.map((other) -> this.memory.onceLasted(rule, this.local.resuming() ? 0 : PolicyTiming.PATIENCE_NANOS,
-					this.seen, new Decision(rule,
-							new Action.Yield(new Condition.Yielded(group, group, List.of(other.address()), reason)))));
+					this.seen,
+					new Decision(rule, new Action.Yield(new Condition.Yielded(this.local.comparedWith(other.group()),
+							List.of(other.address()), reason)))));
 	}
 
 }

@@ -63,7 +63,8 @@ public final class Discoverer {
 		Memory memory = new Memory(history, before.contacts().after(seen), known, before.findings().after(seen, known),
 				(hasState || !seen.round().groups().isEmpty()) ? before.formation().afterFindingGroup()
 						: before.formation(),
-				before.deferred(), (hasState || seen.local().waiting()) ? null : before.attempt());
+				before.standoff().after(seen, history), before.deferred(),
+				(hasState || seen.local().waiting()) ? null : before.attempt());
 		return (!hasState && new RulesWithoutState(memory, seen).needsFounders()) ? FirstGroup.remember(memory, seen)
 				: memory;
 	}
@@ -91,7 +92,7 @@ public final class Discoverer {
 	 */
 	private static boolean mayHaveStartingInstance(Memory memory, Round round, LocalState.Shutdown shutdown) {
 		return round.startedNanos() - shutdown.sinceNanos() < 0 || round.lookupProblem() != null
-				|| round.replicas().anyMatch((it) -> it.group().resuming())
+				|| round.replicas().anyMatch((it) -> it.group().resuming() && it.group().id().equals(memory.groupId()))
 				|| round.answer()
 					.stream()
 					.anyMatch((address) -> round.results().get(address) instanceof ProbeResult.NoGroup

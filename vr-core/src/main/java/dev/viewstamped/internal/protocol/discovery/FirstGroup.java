@@ -195,7 +195,8 @@ final class FirstGroup {
 		// An instance refuses only an empty group
 		List<String> refusing = addresses((it) -> isSelf(it) ? this.memory.history().refuses() : it.refuses());
 		if (!refusing.isEmpty() && this.heir == null) {
-			return Decision.waiting(Rule.REFUSE_TO_FORM, new Discovering(true, Reason.REFUSED, refusing));
+			return Decision.waiting(Rule.REFUSE_TO_FORM,
+					new Discovering(true, Reason.REFUSED, refusing, minInstances(), null));
 		}
 		if (this.heir != null) {
 			return awaitSilentReplicas(isSelf(this.heir) ? Reason.RETAINED : Reason.SILENT_REPLICAS, List.of());
@@ -204,8 +205,8 @@ final class FirstGroup {
 			return null;
 		}
 		if (!mayBeSmall()) {
-			return Decision.waiting(Rule.AWAIT_MIN_INSTANCES,
-					new Discovering(true, Reason.TOO_FEW, List.copyOf(this.participants.keySet()), minInstances()));
+			return Decision.waiting(Rule.AWAIT_MIN_INSTANCES, new Discovering(true, Reason.TOO_FEW,
+					List.copyOf(this.participants.keySet()), minInstances(), null));
 		}
 		// An empty group yields if the old group reappears at the vacant addresses,
 		// whereas an heir's group would replace it

@@ -16,6 +16,7 @@ import dev.viewstamped.internal.protocol.model.Lifecycle;
 import dev.viewstamped.internal.protocol.model.Member;
 import dev.viewstamped.internal.protocol.replica.port.AutopilotReport;
 import dev.viewstamped.internal.protocol.replica.port.Condition;
+import dev.viewstamped.internal.protocol.replica.port.GroupFacts;
 import dev.viewstamped.internal.protocol.replica.port.MembershipReport;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
 import dev.viewstamped.internal.protocol.replica.port.Status;
@@ -24,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A replica's description of its group, sent in response to a discovery probe.
  *
- * @param id the group ID
+ * @param facts the group ID, and what the replica holds
  * @param ancestry the groups that it has replaced in forced recoveries
  * @param epoch the replica's epoch
  * @param checked whether the reconfiguration that started the epoch is complete
@@ -36,7 +37,7 @@ import org.jspecify.annotations.Nullable;
  * @param lifecycles the stages of the replicas' applications by ID, as far as it knows
  * them
  */
-public record GroupSummary(UUID id, GroupAncestry ancestry, long epoch, boolean checked, List<Member> replicas,
+public record GroupSummary(GroupFacts facts, GroupAncestry ancestry, long epoch, boolean checked, List<Member> replicas,
 		int voters, boolean hasQuorum, Activity activity, Viewstamp logPosition, Map<Integer, Lifecycle> lifecycles) {
 
 	/**
@@ -61,12 +62,26 @@ public record GroupSummary(UUID id, GroupAncestry ancestry, long epoch, boolean 
 			.filter((standby) -> !standby.leaving())
 			.forEach((standby) -> replicas.add(new Member(standby.memberId(), standby.address())));
 		AutopilotReport autopilot = membership.autopilot();
-		return new GroupSummary(report.groupId(), membership.recovery().ancestry(), report.configuration().epoch(),
+		return new GroupSummary(GroupFacts.of(report), membership.recovery().ancestry(), report.configuration().epoch(),
 				report.configuration().epoch() == 0 || membership.change().phase() == GroupChange.Phase.COMPLETE,
 				replicas, report.configuration().size(), report.status().hasLog() && report.quorum().hasQuorum(),
-				(report.status() == Status.STOPPED) ? Activity.STOPPED : Activity.RUNNING,
-				(autopilot != null) ? autopilot.logPosition() : Viewstamp.ZERO,
+				activityOf(report), (autopilot != null) ? autopilot.logPosition() : Viewstamp.ZERO,
 				(autopilot != null) ? autopilot.lifecycles() : Map.of());
+	}
+
+	private static Activity activityOf(ReplicaReport report) {
+		if (report.status() != Status.STOPPED) {
+			return Activity.RUNNING;
+		}
+		return (report.condition() instanceof Condition.Discovering) ? Activity.RESUMING : Activity.STOPPED;
+	}
+
+	public UUID id() {
+		return this.facts.groupId();
+	}
+
+	public GroupFacts.Pair comparedWith(GroupSummary other) {
+		return new GroupFacts.Pair(this.facts, other.facts);
 	}
 
 	/**
@@ -82,20 +97,20 @@ public record GroupSummary(UUID id, GroupAncestry ancestry, long epoch, boolean 
 	 * @return the reason, or {@code null} if this group continues
 	 */
 	public Condition.Yielded.@Nullable Reason yieldsTo(GroupSummary other, boolean durable) {
-		if (other.stopped() || other.id.equals(this.id) || succeeds(other.id)) {
+		if (other.stopped() || other.id().equals(id()) || succeeds(other.id())) {
 			return null;
 		}
-		if (other.succeeds(this.id)) {
+		if (other.succeeds(id())) {
 			return Condition.Yielded.Reason.PREDECESSOR;
 		}
-		boolean younger = GroupAge.OLDEST_FIRST.compare(this.id, other.id) > 0;
+		boolean younger = GroupAge.OLDEST_FIRST.compare(id(), other.id()) > 0;
 		if (durable) {
 			return yieldsDirectoriesTo(other, younger);
 		}
 		// If only one group has a quorum, it wins. The exception is a younger group that
 		// formed with instances missing (provisional), which always yields to the older
 		// one
-		if (this.hasQuorum != other.hasQuorum && !GroupAge.isProvisional(younger ? this.id : other.id)) {
+		if (this.hasQuorum != other.hasQuorum && !GroupAge.isProvisional(younger ? id() : other.id())) {
 			return this.hasQuorum ? null : Condition.Yielded.Reason.NO_QUORUM;
 		}
 		return younger ? Condition.Yielded.Reason.YOUNGER : null;
@@ -125,7 +140,7 @@ public record GroupSummary(UUID id, GroupAncestry ancestry, long epoch, boolean 
 
 	/** Return whether the group is provisional, and cannot have had three voters yet. */
 	boolean isStillProvisional() {
-		return GroupAge.isProvisional(this.id) && this.voters < Configuration.MIN_FAULT_TOLERANT && this.epoch <= 1;
+		return GroupAge.isProvisional(id()) && this.voters < Configuration.MIN_FAULT_TOLERANT && this.epoch <= 1;
 	}
 
 	/**
@@ -133,6 +148,16 @@ public record GroupSummary(UUID id, GroupAncestry ancestry, long epoch, boolean 
 	 */
 	boolean isSmallerThan(GroupSummary other) {
 		return this.voters < Math.min(other.voters, Configuration.MIN_FAULT_TOLERANT);
+	}
+
+	/**
+	 * Return whether another group looks like the instances of this one, started without
+	 * their volumes: it was formed empty after this one, and neither is small.
+	 */
+	boolean mayBeShadowedBy(GroupSummary other) {
+		boolean formedEmpty = !GroupAge.isRestored(other.id()) && other.ancestry.predecessors().isEmpty();
+		return formedEmpty && Math.min(this.voters, other.voters) >= Configuration.MIN_FAULT_TOLERANT
+				&& GroupAge.OLDEST_FIRST.compare(id(), other.id()) < 0 && !succeeds(other.id());
 	}
 
 	boolean isVoter(int memberId) {
@@ -178,7 +203,7 @@ public record GroupSummary(UUID id, GroupAncestry ancestry, long epoch, boolean 
 	/** What a replica does with its state. */
 	public enum Activity {
 
-		/** It has read its directory, and probes the other instances before it starts. */
+		/** It has its directory, and probes the other instances before it runs. */
 		RESUMING,
 
 		RUNNING,

@@ -16,11 +16,11 @@ import org.jspecify.annotations.Nullable;
  * @param attempt the action with which the process is trying to obtain state, if any
  */
 public record Memory(ProcessHistory history, Contacts contacts, KnownReplicas known, Findings findings,
-		Formation formation, Debounce deferred, @Nullable Action attempt) {
+		Formation formation, Standoff standoff, Debounce deferred, @Nullable Action attempt) {
 
 	public static Memory of(ProcessHistory history) {
-		return new Memory(history, Contacts.NONE, KnownReplicas.NONE, Findings.NONE, Formation.NONE, Debounce.NONE,
-				null);
+		return new Memory(history, Contacts.NONE, KnownReplicas.NONE, Findings.NONE, Formation.NONE, Standoff.NONE,
+				Debounce.NONE, null);
 	}
 
 	/**
@@ -32,7 +32,7 @@ public record Memory(ProcessHistory history, Contacts contacts, KnownReplicas kn
 		return new Memory(this.history.afterLookup(name),
 				(own != null) ? this.contacts.afterLookup(answer, own) : this.contacts,
 				(own != null) ? this.known.adopt(own, this.contacts.voters()) : this.known, this.findings,
-				this.formation, this.deferred, local.waiting() ? null : this.attempt);
+				this.formation, this.standoff, this.deferred, local.waiting() ? null : this.attempt);
 	}
 
 	/**
@@ -43,7 +43,7 @@ public record Memory(ProcessHistory history, Contacts contacts, KnownReplicas kn
 				|| action instanceof Action.Continue;
 		boolean abandonsFounding = this.attempt instanceof Action.Form && action instanceof Action.Wait;
 		return new Memory(this.history, this.contacts, this.known, this.findings,
-				abandonsFounding ? this.formation.withoutFounders() : this.formation,
+				abandonsFounding ? this.formation.withoutFounders() : this.formation, this.standoff,
 				(action instanceof Action.Defer it) ? this.deferred.observe(it.observation(), nowNanos) : Debounce.NONE,
 				starts ? action : this.attempt);
 	}
@@ -56,8 +56,8 @@ public record Memory(ProcessHistory history, Contacts contacts, KnownReplicas kn
 	public Memory afterIncarnation(ReplicaReport last, boolean repaired, long nowNanos) {
 		KnownReplicas next = repaired ? KnownReplicas.NONE
 				: this.known.withStops(Stream.ofNullable(GroupSummary.of(last)).toList(), nowNanos);
-		return new Memory(this.history, this.contacts, next, this.findings, this.formation, this.deferred,
-				this.attempt);
+		return new Memory(this.history, this.contacts, next, this.findings, this.formation, this.standoff,
+				this.deferred, this.attempt);
 	}
 
 	/**
@@ -71,13 +71,14 @@ public record Memory(ProcessHistory history, Contacts contacts, KnownReplicas kn
 	}
 
 	Memory with(Formation next) {
-		return new Memory(this.history, this.contacts, this.known, this.findings, next, this.deferred, this.attempt);
+		return new Memory(this.history, this.contacts, this.known, this.findings, next, this.standoff, this.deferred,
+				this.attempt);
 	}
 
 	/** Remember that the directory has held state, which forbids a new group. */
 	public Memory withUsedDirectory(@Nullable UUID groupId) {
 		return new Memory(new ProcessHistory(this.history.installation(), this.history.resolved(), true, true, groupId),
-				this.contacts, this.known, this.findings, this.formation, this.deferred, this.attempt);
+				this.contacts, this.known, this.findings, this.formation, this.standoff, this.deferred, this.attempt);
 	}
 
 	/**

@@ -13,7 +13,7 @@ import dev.viewstamped.internal.protocol.replica.port.PolicySettings;
  * {@link Memory} of earlier rounds.
  */
 public record Observations(PolicySettings settings, AutopilotOptions autopilot, Round round, LocalState local,
-		long nowNanos) {
+		long nowNanos, long wallClockNanos) {
 
 	/**
 	 * Return what the local replica and each probed one say about their groups.

@@ -1,11 +1,14 @@
 package dev.viewstamped.internal.protocol.discovery;
 
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 import dev.viewstamped.internal.protocol.discovery.Decision.Rule;
 import dev.viewstamped.internal.protocol.model.Configuration;
+import dev.viewstamped.internal.protocol.model.GroupAge;
 import dev.viewstamped.internal.protocol.replica.port.Condition.Discovering;
 import dev.viewstamped.internal.protocol.replica.port.Condition.Discovering.Reason;
 import dev.viewstamped.internal.protocol.replica.port.PolicyTiming;
@@ -34,17 +37,14 @@ record Resumption(Memory memory, Observations seen, GroupSummary own, int member
 
 	Decision decide() {
 		Round round = this.seen.round();
-		List<String> duplicates = round.replicasOf(this.own.id())
-			.filter((it) -> it.memberId() == this.memberId)
-			.map(ProbeResult.InGroup::address)
-			.toList();
-		if (!duplicates.isEmpty()) {
-			return Decision.waiting(Rule.AWAIT_DUPLICATE, new Discovering(false, Reason.DUPLICATE, duplicates));
+		for (ProbeResult.InGroup other : round.replicasOf(this.own.id()).toList()) {
+			if (other.memberId() == this.memberId) {
+				return awaitOther(Rule.AWAIT_DUPLICATE, Reason.DUPLICATE, List.of(other.address()), other.group());
+			}
 		}
 		for (GroupSummary other : round.rivalsOf(this.own)) {
 			if (this.memory.isOfOwnInstallation(other) && mustWaitFor(other)) {
-				return Decision.waiting(Rule.AWAIT_OTHER_GROUP,
-						new Discovering(false, Reason.OTHER_GROUP, round.addressesOf(other.id())));
+				return awaitOther(Rule.AWAIT_OTHER_GROUP, Reason.OTHER_GROUP, round.addressesOf(other.id()), other);
 			}
 		}
 		// An instance that has yet to answer may have a larger group, or the original of
@@ -61,6 +61,11 @@ record Resumption(Memory memory, Observations seen, GroupSummary own, int member
 				new Decision(Rule.RESUME_DIRECTORY, new Action.Resume()));
 	}
 
+	private Decision awaitOther(Rule rule, Reason reason, List<String> addresses, GroupSummary other) {
+		GroupSummary local = Objects.requireNonNull(this.seen.local().group());
+		return Decision.waiting(rule, new Discovering(reason, addresses, local.comparedWith(other)));
+	}
+
 	/**
 	 * Return whether another group leaves it open which of the two is meant. A larger one
 	 * may be about to regain its quorum. Beside one that serves, a minority may be stale.
@@ -69,6 +74,10 @@ record Resumption(Memory memory, Observations seen, GroupSummary own, int member
 		if (this.own.hasQuorum() || other.yieldsTo(this.own, true) != null) {
 			return false;
 		}
+		if (other.mayBeShadowedBy(this.own) && hasWrittenLater(other)) {
+			// The older group has taken over already, and the two must not take turns
+			return true;
+		}
 		long present = Stream
 			.concat(Stream.of(this.memberId),
 					this.seen.round().replicasOf(this.own.id()).map(ProbeResult.InGroup::memberId))
@@ -76,6 +85,14 @@ record Resumption(Memory memory, Observations seen, GroupSummary own, int member
 			.filter(this.own::isVoter)
 			.count();
 		return this.own.isSmallerThan(other) || (other.hasQuorum() && present <= this.own.voters() / 2);
+	}
+
+	/** A stale disk whose time had jumped ahead has no later write. */
+	private boolean hasWrittenLater(GroupSummary other) {
+		long formedNanos = TimeUnit.MILLISECONDS.toNanos(GroupAge.formedMillis(this.own.id()));
+		long writeNanos = other.facts().lastWriteNanos();
+		return writeNanos > Math.max(formedNanos, this.own.facts().lastWriteNanos())
+				&& writeNanos < this.seen.wallClockNanos() + PolicyTiming.PATIENCE_NANOS;
 	}
 
 }

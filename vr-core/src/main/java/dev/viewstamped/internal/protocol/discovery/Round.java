@@ -62,6 +62,11 @@ public record Round(long startedNanos, List<String> answer, @Nullable String loo
 		return groups;
 	}
 
+	/** Return the local replica's group as its best informed replica sees it. */
+	GroupSummary bestInformed(GroupSummary local) {
+		return local.orBetter(groups().getOrDefault(local.id(), local));
+	}
+
 	List<GroupSummary> runningGroups() {
 		return groups().values().stream().filter((group) -> !group.stopped()).toList();
 	}

@@ -4,6 +4,7 @@ import java.util.Collection;
 import java.util.Optional;
 
 import dev.viewstamped.internal.protocol.discovery.Decision.Rule;
+import dev.viewstamped.internal.protocol.replica.port.Condition.Discovering;
 import dev.viewstamped.internal.protocol.replica.port.Condition.Yielded;
 import dev.viewstamped.internal.protocol.replica.port.PolicyTiming;
 
@@ -23,11 +24,15 @@ record RulesWithState(Memory memory, Observations seen, GroupSummary local, int 
 				.or(copies::decide)
 				.or(this::joinSuccessor)
 				.or(this::yieldToOtherGroup)
+				.or(this::awaitYoungerGroup)
 				.orElseGet(resumption::decide);
 		}
 		Optional<Decision> first = this.seen.settings().durable()
 				? whileStopped().or(copies::decide).or(this::joinSuccessor) : joinSuccessor().or(this::whileStopped);
-		return first.or(this::yieldToOtherGroup).or(this::rejoin).orElse(Decision.carryOn(Rule.STAY_IN_GROUP));
+		return first.or(this::yieldToOtherGroup)
+			.or(this::awaitYoungerGroup)
+			.or(this::rejoin)
+			.orElse(Decision.carryOn(Rule.STAY_IN_GROUP));
 	}
 
 	/**
@@ -76,13 +81,30 @@ record RulesWithState(Memory memory, Observations seen, GroupSummary local, int 
 		GroupSummary own = bestInformed();
 		for (GroupSummary other : groups()) {
 			Yielded.Reason reason = own.yieldsTo(other, this.seen.settings().durable());
-			if (reason != null) {
+			if (reason != null && !this.memory.standoff().isWith(other)) {
 				return Optional.of(this.memory.onceLasted(other.id(),
 						(own.hasQuorum() || this.local.resuming()) ? 0 : PolicyTiming.PATIENCE_NANOS, this.seen,
 						new Decision(Rule.YIELD, yieldTo(other, reason))));
 			}
 		}
 		return Optional.empty();
+	}
+
+	/**
+	 * Keep the directory unfenced during a {@link Standoff}, until its time is up.
+	 */
+	private Optional<Decision> awaitYoungerGroup() {
+		Standoff standoff = this.memory.standoff();
+		GroupSummary rival = standoff.rival();
+		if (rival == null) {
+			return Optional.empty();
+		}
+		if (standoff.hasExpired(this.seen.nowNanos())) {
+			return Optional.of(new Decision(Rule.YIELD, yieldTo(rival, Yielded.Reason.WAIT_EXPIRED)));
+		}
+		return Optional.of(this.memory.onceLasted(rival.id(), this.local.resuming() ? 0 : PolicyTiming.PATIENCE_NANOS,
+				this.seen, Decision.waiting(Rule.AWAIT_YOUNGER_GROUP, new Discovering(Discovering.Reason.YOUNGER_GROUP,
+						rival.addresses(), this.local.comparedWith(rival)))));
 	}
 
 	/**
@@ -96,11 +118,8 @@ record RulesWithState(Memory memory, Observations seen, GroupSummary local, int 
 				new Decision(Rule.REJOIN, this.seen.round().join(own)))) : Optional.empty();
 	}
 
-	/**
-	 * Return the own group as its best informed replica sees it.
-	 */
 	private GroupSummary bestInformed() {
-		return this.local.orBetter(this.seen.round().groups().getOrDefault(this.local.id(), this.local));
+		return this.seen.round().bestInformed(this.local);
 	}
 
 	private Collection<GroupSummary> groups() {
@@ -109,7 +128,7 @@ record RulesWithState(Memory memory, Observations seen, GroupSummary local, int 
 
 	private Action yieldTo(GroupSummary other, Yielded.Reason reason) {
 		return new Action.Yield(
-				new Yielded(this.local.id(), other.id(), this.seen.round().addressesOf(other.id()), reason));
+				new Yielded(this.local.comparedWith(other), this.seen.round().addressesOf(other.id()), reason));
 	}
 
 }

@@ -11,7 +11,10 @@ import dev.viewstamped.internal.protocol.model.GroupLocation;
  *
  * @param client the client ID of the requesting process
  * @param location the location of the group, as known to the responding replica
+ * @param serving whether that replica has the state, and is in contact with a quorum
+ * @param stateBytes the size of its state
  */
-public record GroupFound(UUID client, GroupLocation location) implements ClientMessage {
+public record GroupFound(UUID client, GroupLocation location, boolean serving,
+		long stateBytes) implements ClientMessage {
 
 }

@@ -6,7 +6,7 @@ import java.util.UUID;
 /**
  * Stores the time at which a group was formed in the last 44 bits of its ID, so that all
  * replicas agree on which of two groups is older. The next higher bit marks a provisional
- * group.
+ * group, and the one above it a restored group.
  */
 public final class GroupAge {
 
@@ -18,6 +18,8 @@ public final class GroupAge {
 
 	private static final long PROVISIONAL = 1L << 44;
 
+	private static final long RESTORED = 1L << 45;
+
 	private static final long MASK = PROVISIONAL - 1;
 
 	private GroupAge() {
@@ -28,7 +30,7 @@ public final class GroupAge {
 	 */
 	public static UUID stamp(UUID random, long formedMillis) {
 		return new UUID(random.getMostSignificantBits(),
-				(random.getLeastSignificantBits() & ~(MASK | PROVISIONAL)) | (formedMillis & MASK));
+				(random.getLeastSignificantBits() & ~(MASK | PROVISIONAL | RESTORED)) | (formedMillis & MASK));
 	}
 
 	public static long formedMillis(UUID groupId) {
@@ -46,6 +48,14 @@ public final class GroupAge {
 
 	public static boolean isProvisional(UUID groupId) {
 		return (groupId.getLeastSignificantBits() & PROVISIONAL) != 0;
+	}
+
+	public static UUID markRestored(UUID groupId) {
+		return new UUID(groupId.getMostSignificantBits(), groupId.getLeastSignificantBits() | RESTORED);
+	}
+
+	public static boolean isRestored(UUID groupId) {
+		return (groupId.getLeastSignificantBits() & RESTORED) != 0;
 	}
 
 }

@@ -4,6 +4,8 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 
 import dev.viewstamped.GroupCondition.Code;
@@ -12,6 +14,8 @@ import dev.viewstamped.internal.protocol.message.HelloResponse;
 import dev.viewstamped.internal.protocol.model.Configuration;
 import dev.viewstamped.internal.protocol.model.Member;
 import dev.viewstamped.internal.protocol.model.Membership;
+import dev.viewstamped.internal.protocol.replica.core.LogApplier;
+import dev.viewstamped.internal.protocol.replica.core.Participants;
 import dev.viewstamped.internal.protocol.replica.core.Quorums;
 import dev.viewstamped.internal.protocol.replica.core.ReplicaState;
 import dev.viewstamped.internal.protocol.replica.port.Condition;
@@ -114,16 +118,28 @@ final class Conditions {
 		Configuration own = this.state.configuration();
 		Configuration latest = Objects.requireNonNullElse(this.protocols.epochs.nextConfiguration(), own);
 		int missing = latest.majority() - (latest.size() - longSilent(latest).size());
-		List<Integer> gone = withSilentStandbys(Stream.concat(longSilent(own).stream(), longSilent(latest).stream()));
+		List<Integer> gone = withSilentStandbys(
+				Stream.concat(longSilent(own).stream(), longSilent(latest).stream()).toList());
 		return (missing > 0) ? new Condition.NoQuorum(missing, latest.size(), true, gone) : null;
 	}
 
 	/**
-	 * An operator must confirm the loss of standbys too, which may have been promoted.
+	 * An operator must confirm the loss of standbys too, which may have been promoted,
+	 * and of the members that have not returned since an earlier recovery. This replica
+	 * has no connection to those whose admission is only in its log.
 	 */
-	private List<Integer> withSilentStandbys(Stream<Integer> members) {
-		List<Integer> standbys = this.state.participants().promotableStandbys();
-		return Stream.concat(members, standbys.stream().filter(this::isLongSilent)).distinct().toList();
+	private List<Integer> withSilentStandbys(List<Integer> members) {
+		Participants participants = this.state.participants();
+		Set<Integer> standbys = new TreeSet<>(participants.promotableStandbys());
+		Membership logged = this.protocols.applier.appliedMembership();
+		for (long op = this.protocols.applier.appliedNumber() + 1; op <= this.state.log().opNumber()
+				&& !members.isEmpty(); op++) {
+			logged = LogApplier.membershipAfter(logged, this.state.log().get(op));
+			logged.standbys().stream().filter((it) -> !it.leaving()).forEach((it) -> standbys.add(it.memberId()));
+		}
+		logged.ancestry().absent().forEach((member) -> standbys.add(member.memberId()));
+		standbys.removeIf((id) -> (id == this.state.self() || participants.isKnown(id)) && !isLongSilent(id));
+		return Stream.concat(members.stream(), standbys.stream()).distinct().toList();
 	}
 
 	private List<Integer> longSilent(Configuration configuration) {
@@ -172,7 +188,7 @@ final class Conditions {
 		List<Integer> silent = longSilent(this.state.configuration());
 		return new Condition.NoQuorum(missing, this.state.configuration().size(),
 				silent.size() >= missing && this.state.kind().keepsState(), this.state.hasAutopilot()
-						? withSilentStandbys(silent.stream().filter((id) -> !blank.contains(id))) : List.of());
+						? withSilentStandbys(silent.stream().filter((id) -> !blank.contains(id)).toList()) : List.of());
 	}
 
 	private Condition recovering() {
@@ -220,7 +236,8 @@ final class Conditions {
 		Collections.sort(refusing);
 		boolean allResponded = this.protocols.bootstrap.latestResponses().size() == others;
 		if (allResponded && !anyFormed && !refusing.isEmpty() && !this.protocols.recovery.hasFoundGroup()) {
-			return new Condition.BootstrapRefused(refusing, this.state.durability().whyStateLost());
+			return new Condition.BootstrapRefused(refusing, this.state.configuration().size(),
+					this.state.durability().whyStateLost());
 		}
 		boolean longEnough = this.state.nowNanos() - this.startedNanos > 3
 				* this.state.timing().viewChangeTimeoutNanos();

@@ -3,8 +3,10 @@ package dev.viewstamped.internal.protocol.replica;
 import java.util.ArrayList;
 import java.util.List;
 
+import dev.viewstamped.internal.protocol.model.Entry;
 import dev.viewstamped.internal.protocol.model.Member;
 import dev.viewstamped.internal.protocol.model.Membership;
+import dev.viewstamped.internal.protocol.model.Operation;
 import dev.viewstamped.internal.protocol.replica.core.ReplicaState;
 import dev.viewstamped.internal.protocol.replica.port.Condition;
 import dev.viewstamped.internal.protocol.replica.port.MembershipReport;
@@ -57,7 +59,19 @@ final class ReportBuilder {
 				transfer.receivedBytes(), this.state.clocks().report(),
 				this.protocols.applier.quota(this.protocols.failureDetector.stateQuotaBytes()),
 				this.protocols.requests.report().plus(this.protocols.clientReads.report()),
-				this.protocols.viewChange.completed());
+				this.protocols.viewChange.completed(), lastWriteNanos());
+	}
+
+	/** A command that this replica has not applied yet may have been acknowledged. */
+	private long lastWriteNanos() {
+		long known = Math.max(this.protocols.applier.appliedNumber(), this.state.log().base().opNumber());
+		for (long op = this.state.log().opNumber(); op > known; op--) {
+			Entry entry = this.state.log().get(op);
+			if (entry.operation() == Operation.COMMAND) {
+				return entry.timestampNanos();
+			}
+		}
+		return this.protocols.applier.lastWriteNanos();
 	}
 
 	private MembershipReport membership() {

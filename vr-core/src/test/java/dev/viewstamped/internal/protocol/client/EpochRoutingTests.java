@@ -93,7 +93,8 @@ class EpochRoutingTests {
 
 	@Test
 	void anotherGroupIsNotFollowed() {
-		this.client.receive(1, new GroupFound(identity(), Groups.location(ClientFixture.OTHER_GROUP, 3, 0, 7)));
+		this.client.receive(1,
+				new GroupFound(identity(), Groups.location(ClientFixture.OTHER_GROUP, 3, 0, 7), true, 0));
 		assertThat(this.client.network.followed()).isEmpty();
 	}
 
@@ -110,7 +111,7 @@ class EpochRoutingTests {
 
 	private void found(int target, long epoch, long view, int... memberIds) {
 		this.client.receive(target,
-				new GroupFound(identity(), Groups.location(ClientFixture.GROUP, epoch, view, memberIds)));
+				new GroupFound(identity(), Groups.location(ClientFixture.GROUP, epoch, view, memberIds), true, 0));
 	}
 
 	private UUID identity() {

@@ -186,7 +186,7 @@ class JoinerTests {
 	void responsesWithoutGroupOrForOtherClientsAreIgnored() {
 		advance(1);
 		found(0, Groups.location(Header.NO_GROUP, 0, 0, 0, 1, 2));
-		this.joiner.onMessage(0, new GroupFound(new UUID(9, 9), Groups.location(GROUP, 0, 0, 0, 1, 2)));
+		this.joiner.onMessage(0, new GroupFound(new UUID(9, 9), Groups.location(GROUP, 0, 0, 0, 1, 2), true, 0));
 		advance(1000);
 		assertThat(this.network.isQuiet()).isTrue();
 	}
@@ -246,7 +246,7 @@ class JoinerTests {
 	}
 
 	private void deliverLocation(Joiner joiner, int target, GroupLocation location) {
-		joiner.onMessage(target, new GroupFound(identity(), location));
+		joiner.onMessage(target, new GroupFound(identity(), location, true, 0));
 	}
 
 	private List<Integer> targetsAsked() {

@@ -49,7 +49,7 @@ class WitnessRoutingTests {
 		refuseAndNamePrimary(again, 7);
 		assertThat(this.client.network.groupLocated()).containsExactly(0);
 		this.client.receive(0,
-				new GroupFound(again.request().client(), Groups.location(ClientFixture.GROUP, 0, 1, 0, 7, 8)));
+				new GroupFound(again.request().client(), Groups.location(ClientFixture.GROUP, 0, 1, 0, 7, 8), true, 0));
 		assertThat(this.client.network.memberId(this.client.awaitSent().target())).isEqualTo(7);
 	}
 

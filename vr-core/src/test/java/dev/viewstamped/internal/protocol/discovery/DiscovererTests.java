@@ -13,6 +13,7 @@ import dev.viewstamped.internal.protocol.model.GroupAncestry;
 import dev.viewstamped.internal.protocol.model.Member;
 import dev.viewstamped.internal.protocol.model.Succession;
 import dev.viewstamped.internal.protocol.replica.port.Condition.Yielded;
+import dev.viewstamped.internal.protocol.replica.port.GroupFacts;
 import dev.viewstamped.internal.protocol.replica.port.PolicySettings.Bootstrap;
 import dev.viewstamped.internal.protocol.replica.port.PolicySettings.OnStateLoss;
 import dev.viewstamped.internal.protocol.replica.port.QuorumReport;
@@ -35,6 +36,8 @@ class DiscovererTests {
 	private static final UUID OLD = GroupAge.stamp(new UUID(9, -1), 1000);
 
 	private static final UUID YOUNG = GroupAge.stamp(new UUID(1, 0), 2000);
+
+	private static final UUID RESTORED = GroupAge.markRestored(YOUNG);
 
 	private static final List<Member> A_AND_B = List.of(new Member(0, "a"), new Member(1, "b"));
 
@@ -69,7 +72,14 @@ class DiscovererTests {
 		new Row(directory(OLD, 1).sees("x", movedOn(true, false)).rounds(1),                  Rule.FENCE_OUTDATED_COPY,   "yield OUTDATED_COPY"),
 		new Row(directory(OLD, 3).sees("x", successor(true)).rounds(1),                       Rule.JOIN_SUCCESSOR,        "join [x]"),
 		new Row(directory(OLD, 3).sees("x", successor(false)).rounds(1),                      Rule.YIELD,                 "yield PREDECESSOR"),
-		new Row(directory(OLD, 3).sees("x", voters(YOUNG, 3, true)).rounds(1),                Rule.YIELD,                 "yield NO_QUORUM"),
+		new Row(directory(YOUNG, 3).sees("x", voters(OLD, 3, true)).rounds(1),                Rule.YIELD,                 "yield NO_QUORUM"),
+		new Row(directory(OLD, 3).sees("x", voters(RESTORED, 3, true)).rounds(1),             Rule.YIELD,                 "yield NO_QUORUM"),
+		new Row(directory(YOUNG, 3).sees("x", lastWrittenAt(3)).rounds(1),                    Rule.AWAIT_OTHER_GROUP,     "wait OTHER_GROUP [x]"),
+		new Row(directory(YOUNG, 3).sees("x", lastWrittenAt(999)).rounds(1),                  Rule.RESUME_DIRECTORY,      "resume"),
+		new Row(besideYoungerGroup().rounds(3600),                                            Rule.AWAIT_YOUNGER_GROUP,   "wait YOUNGER_GROUP [a, b, c]"),
+		new Row(besideYoungerGroup().rounds(3601),                                            Rule.YIELD,                 "yield WAIT_EXPIRED"),
+		new Row(besideYoungerGroup().rounds(1).sees("x", voters(YOUNG, 3, false)).rounds(4),  Rule.AWAIT_YOUNGER_GROUP,   "wait YOUNGER_GROUP [a, b, c]"),
+		new Row(besideYoungerGroup().rounds(1).sees("x", voters(YOUNG, 3, false)).rounds(5),  Rule.RESUME_DIRECTORY,      "resume"),
 		new Row(onDisk(voters(OLD, 1, true)).sees("x", voters(YOUNG, 3, true)).rounds(1),     Rule.YIELD,                 "yield SMALLER"),
 		new Row(onDisk(voters(YOUNG, 3, false)).sees("x", voters(OLD, 1, true)).rounds(99),   Rule.STAY_IN_GROUP,         "carry on"),
 		new Row(directory(OLD, 1).sees("x", voters(YOUNG, 3, false)).rounds(99),              Rule.AWAIT_OTHER_GROUP,     "wait OTHER_GROUP [x]"),
@@ -282,8 +292,19 @@ class DiscovererTests {
 
 	private static GroupSummary summary(UUID id, int voters, boolean hasQuorum, GroupSummary.Activity activity) {
 		List<Member> members = List.of(new Member(0, "a"), new Member(1, "b"), new Member(2, "c"));
-		return new GroupSummary(id, GroupAncestry.NONE, 0, true, members.subList(0, voters), voters, hasQuorum,
-				activity, POSITION, Map.of());
+		return new GroupSummary(new GroupFacts(id, 0, 0), GroupAncestry.NONE, 0, true, members.subList(0, voters),
+				voters, hasQuorum, activity, POSITION, Map.of());
+	}
+
+	/** Return the old group without a quorum. */
+	private static GroupSummary lastWrittenAt(long seconds) {
+		GroupSummary old = voters(OLD, 3, false);
+		return new GroupSummary(new GroupFacts(OLD, seconds * 1_000_000_000, 0), old.ancestry(), 0, true,
+				old.replicas(), 3, false, old.activity(), POSITION, Map.of());
+	}
+
+	private static Rounds besideYoungerGroup() {
+		return directory(OLD, 3).sees("x", voters(YOUNG, 3, true));
 	}
 
 	private static Rounds member(GroupSummary group) {
@@ -291,7 +312,8 @@ class DiscovererTests {
 	}
 
 	private static Rounds yielded(Yielded.Reason reason) {
-		return empty().running(group(OLD, false, true), new Yielded(OLD, YOUNG, List.of("x"), reason));
+		return empty().running(group(OLD, false, true),
+				new Yielded(group(OLD, false, true).comparedWith(group(YOUNG, true, false)), List.of("x"), reason));
 	}
 
 	/** Let the instance see a group at "b", which then falls silent and leaves DNS. */
@@ -317,12 +339,12 @@ class DiscovererTests {
 
 	/** Return the old group in an epoch without "a". */
 	private static GroupSummary movedOn(boolean complete, boolean hasQuorum) {
-		return new GroupSummary(OLD, GroupAncestry.NONE, 1, complete, List.of(), 0, hasQuorum,
+		return new GroupSummary(new GroupFacts(OLD, 0, 0), GroupAncestry.NONE, 1, complete, List.of(), 0, hasQuorum,
 				GroupSummary.Activity.RUNNING, POSITION, Map.of());
 	}
 
 	private static GroupSummary successor(boolean hasWholeLog) {
-		return new GroupSummary(YOUNG,
+		return new GroupSummary(new GroupFacts(YOUNG, 0, 0),
 				GroupAncestry.NONE.succeededBy(YOUNG, OLD, List.of(),
 						new Succession(hasWholeLog ? POSITION : Viewstamp.ZERO, false, 0, false, false)),
 				1, true, List.of(), 0, true, GroupSummary.Activity.RUNNING, POSITION, Map.of());

@@ -151,7 +151,8 @@ final class Rounds {
 			this.answers.forEach((address, result) -> results.put(address, result.get()));
 			Round round = this.platform.apply(new Round(this.nowNanos, answer, null, "a", results));
 			this.nowNanos += 1_000_000_000L;
-			Observations seen = new Observations(this.settings, AUTOPILOT, round, this.local, this.nowNanos);
+			Observations seen = new Observations(this.settings, AUTOPILOT, round, this.local, this.nowNanos,
+					this.nowNanos);
 			this.memory = Discoverer.remember(this.memory, seen);
 			this.decision = Discoverer.decide(this.memory, seen);
 			this.memory = this.memory.afterAction(this.decision.action(), this.nowNanos);

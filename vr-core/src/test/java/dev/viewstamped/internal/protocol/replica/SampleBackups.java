@@ -34,8 +34,9 @@ public final class SampleBackups {
 	 */
 	public static BackupFile of(Snapshot state, long opNumber, long timestampNanos, Versions versions) {
 		Viewstamp viewstamp = new Viewstamp(OLD_MEMBERS.epoch(), 3, opNumber);
-		ProtocolSection section = new ProtocolSection(timestampNanos, 0, new History(viewstamp, List.of()),
-				Membership.first(OLD_MEMBERS).withVersions(versions), new ClientTableSnapshot(List.of()));
+		ProtocolSection section = new ProtocolSection(timestampNanos, timestampNanos, 0,
+				new History(viewstamp, List.of()), Membership.first(OLD_MEMBERS).withVersions(versions),
+				new ClientTableSnapshot(List.of()));
 		return BackupFile.of("old", new UUID(1, 2), timestampNanos, versions, Instant.ofEpochSecond(0, timestampNanos),
 				Checkpoint.take(viewstamp, state.with("replica", section.encode())));
 	}

@@ -1,5 +1,6 @@
 package dev.viewstamped.internal.boot.actuate;
 
+import java.time.Instant;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -17,6 +18,7 @@ import dev.viewstamped.internal.protocol.model.Versions;
 import dev.viewstamped.internal.protocol.replica.port.ArbiterReport;
 import dev.viewstamped.internal.protocol.replica.port.AutopilotReport;
 import dev.viewstamped.internal.protocol.replica.port.CheckpointReport;
+import dev.viewstamped.internal.protocol.replica.port.GroupFacts;
 import dev.viewstamped.internal.protocol.replica.port.PeerReport;
 import dev.viewstamped.internal.protocol.replica.port.QuorumReport;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
@@ -113,6 +115,9 @@ public final class NodeDescription {
 			.with("commitNumber", member, ReplicaReport::commitNumber)
 			.with("checkpointNumber", withState, (it) -> it.statistics().checkpoints().opNumber())
 			.with("state", withState, (it) -> describe(it.statistics().quota()))
+			.with("lastWriteAt", withState,
+					(it) -> GroupFacts.of(it).hasWrites()
+							? Instant.ofEpochSecond(0, it.statistics().lastWriteNanos()).toString() : null)
 			.with("storage", replica, (it) -> (storage != null) ? "durable" : "memory")
 			.with("build", member, (it) -> build(it.membership().upgrade().build()))
 			.with("versions", member, (it) -> versions(it.membership().versions()))

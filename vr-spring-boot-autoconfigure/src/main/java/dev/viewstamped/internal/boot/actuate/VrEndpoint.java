@@ -213,8 +213,8 @@ public class VrEndpoint {
 	/**
 	 * Perform an action that takes no arguments. This is a separate operation because a
 	 * web operation with more parameters requires a request body.
-	 * @param action {@code repair} restarts a replica that stopped because its state
-	 * diverged, as a new incarnation that recovers from the other members.
+	 * @param action {@code repair} makes a replica whose state has diverged or belongs to
+	 * another group fetch the running group's state. Its old directory is set aside.
 	 * {@code recovery} continues as a new group with this replica's state and log, and
 	 * answers 200 once it has. {@code leadership-transfer} transfers leadership to an
 	 * up-to-date backup. {@code upgrade} immediately upgrades the group to the newest

@@ -13,6 +13,7 @@ import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
 import dev.viewstamped.internal.protocol.replica.port.Status;
 import dev.viewstamped.internal.protocol.state.StateQuota;
 import dev.viewstamped.internal.protocol.state.StateQuota.Usage;
+import dev.viewstamped.internal.runtime.StorageWarnings;
 import dev.viewstamped.internal.runtime.VrNode;
 import dev.viewstamped.internal.spi.platform.BootstrapGuard;
 import dev.viewstamped.internal.spi.platform.ReplicaView;
@@ -84,6 +85,7 @@ public class VrHealthIndicator extends AbstractHealthIndicator {
 			describe(builder, replica, report.storage() != null);
 			describe(builder, replica.statistics().quota());
 			describe(builder, report.clock());
+			describe(builder, this.node.storageWarnings());
 		}
 		else if (report.primary() >= 0) {
 			builder.withDetail("primary", report.primary());
@@ -149,6 +151,13 @@ public class VrHealthIndicator extends AbstractHealthIndicator {
 		warn(builder, "arbiterWarning", VoterWarnings.arbiter(replica));
 		warn(builder, "locationWarning", VoterWarnings.location(replica));
 		warn(builder, "recoveryWarning", VoterWarnings.recovery(replica));
+	}
+
+	private static void describe(Health.Builder builder, StorageWarnings storage) {
+		warn(builder, "storageWarning", storage.ephemeral());
+		if (!storage.setAside().isEmpty()) {
+			builder.withDetail("setAside", storage.setAside());
+		}
 	}
 
 	private static void warn(Health.Builder builder, String detail, @Nullable String message) {

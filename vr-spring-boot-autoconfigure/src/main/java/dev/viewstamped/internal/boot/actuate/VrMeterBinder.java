@@ -230,6 +230,11 @@ public class VrMeterBinder implements MeterBinder {
 	private void bindJournal(Meters meters) {
 		gauge(meters, "vr.disk.unavailable", "Whether the disk is slow or hangs, or its files are lost",
 				(replica) -> (replica.quorum().obstacle() == Obstacle.DISK) ? 1 : 0);
+		meters.gauge("vr.disk.ephemeral",
+				"Whether the storage directory is in a container's own file system or in memory", this.node,
+				(node) -> (node.storageWarnings().ephemeral() != null) ? 1 : 0);
+		meters.gauge("vr.disk.set.aside", "Subdirectories with old data that was set aside", this.node,
+				(node) -> node.storageWarnings().setAside().size());
 		meters.counter("vr.disk.losses", "Times that files of the storage were removed or replaced while in use",
 				this.node, (node) -> storage(node, StorageReport::losses));
 		meters.in(BaseUnits.BYTES)

@@ -416,7 +416,8 @@ class NodeSettings {
 		}
 		return new StorageSettings(group(), () -> FileDirectory.open(storage.directory()),
 				(kind().keepsState() ? DurableOptions.defaults() : DurableOptions.withoutState())
-					.withBacklogAtMost(this.heap.diskBacklogBytes()));
+					.withBacklogAtMost(this.heap.diskBacklogBytes()),
+				storage::ephemeralWarning);
 	}
 
 	ClientOptions client() {

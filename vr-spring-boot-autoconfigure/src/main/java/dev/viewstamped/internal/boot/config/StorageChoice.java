@@ -1,8 +1,10 @@
 package dev.viewstamped.internal.boot.config;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.Set;
 
 import dev.viewstamped.autoconfigure.VrProperties;
 import dev.viewstamped.autoconfigure.VrProperties.StorageMode;
@@ -10,14 +12,21 @@ import dev.viewstamped.internal.diagnostics.ConditionText;
 import dev.viewstamped.internal.storage.DirectoryContents;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What {@code vr.storage.mode} and {@code vr.storage.directory} amount to. A directory
  * that is set implies durable mode, unless the mode is set too.
+ *
+ * @param explicit whether the directory is set, instead of being the default
  */
-public record StorageChoice(boolean durable, Path directory) {
+public record StorageChoice(boolean durable, Path directory, boolean explicit) {
 
 	public static final String DEFAULT_DIRECTORY = "./vr-data";
+
+	/** The file systems of containers, and those in memory. */
+	private static final Set<String> EPHEMERAL_FILE_SYSTEMS = Set.of("overlay", "fuse.fuse-overlayfs", "tmpfs",
+			"ramfs");
 
 	private static final Log logger = LogFactory.getLog(StorageChoice.class);
 
@@ -25,7 +34,26 @@ public record StorageChoice(boolean durable, Path directory) {
 		Optional<Path> directory = Optional.ofNullable(storage.directory()).filter((it) -> !it.toString().isBlank());
 		return new StorageChoice(
 				(storage.mode() != null) ? storage.mode() == StorageMode.DURABLE : directory.isPresent(),
-				directory.orElse(Path.of(DEFAULT_DIRECTORY)));
+				directory.orElse(Path.of(DEFAULT_DIRECTORY)), directory.isPresent());
+	}
+
+	/**
+	 * Return a warning if the directory, which must exist, was set but is not on a
+	 * volume.
+	 */
+	@Nullable String ephemeralWarning() {
+		Path path = this.directory.toAbsolutePath().normalize();
+		try {
+			String type = Files.getFileStore(path).type();
+			return (this.explicit && EPHEMERAL_FILE_SYSTEMS.contains(type))
+					? "The directory %s is on a file system of type '%s', so its data is lost when the container is replaced or the machine restarts. Take a backup first, because this may be the only copy. Then mount a volume at vr.storage.directory"
+						.formatted(path, type)
+					: null;
+		}
+		catch (IOException ex) {
+			logger.warn("Cannot tell whether the directory " + path + " is on a volume: " + ex);
+			return null;
+		}
 	}
 
 	/**

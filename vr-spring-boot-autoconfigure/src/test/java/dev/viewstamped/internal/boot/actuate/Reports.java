@@ -106,7 +106,7 @@ public final class Reports {
 				new ReplicaReport(groupId, 0, role, status, 6, primary, 128, 126, 125, CONFIGURATION,
 						new QuorumReport(2, reachable), condition, peers,
 						new ReplicaStatistics(4, 2, 9, 1, 4096, CheckpointReport.NONE, null, 0, 0, clocks,
-								StateQuota.NONE, QueueReport.NONE, List.of()),
+								StateQuota.NONE, QueueReport.NONE, List.of(), 0),
 						false),
 				primary, (condition != null) ? new Diagnosis(condition) : null, CONNECTIONS, COUNTERS, null);
 	}
@@ -125,7 +125,7 @@ public final class Reports {
 				new ReplicaReport(GROUP_ID, 0, Role.BACKUP, Status.NORMAL, 6, 1, 128, 126, 125, CONFIGURATION,
 						new QuorumReport(2, 2), null, List.of(),
 						new ReplicaStatistics(4, 2, 9, 29, 4096, checkpoints, transfer, 21, 99_000, ClockReport.NONE,
-								StateQuota.NONE, QueueReport.NONE, List.of()),
+								StateQuota.NONE, QueueReport.NONE, List.of(), 0),
 						false),
 				1, null, CONNECTIONS, COUNTERS, storage);
 	}
@@ -153,7 +153,7 @@ public final class Reports {
 				new ReplicaReport(GROUP_ID, 0, role, status, 6, primary, 128, 126, 125, configuration,
 						new QuorumReport(2, 2), null, peers,
 						new ReplicaStatistics(4, 2, 9, 1, 4096, CheckpointReport.NONE, null, 0, 0, ClockReport.NONE,
-								StateQuota.NONE, QueueReport.NONE, List.of()),
+								StateQuota.NONE, QueueReport.NONE, List.of(), 0),
 						new MembershipReport(false, change(phase), CONFIGURATION, standbys, Versions.FIRST,
 								new UpgradeReport(new Build(new Versions(2, 2), "1.10"), Versions.FIRST, "member 3"))),
 				primary, null, connections, COUNTERS, null);

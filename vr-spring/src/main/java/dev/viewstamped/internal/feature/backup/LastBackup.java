@@ -17,6 +17,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
 
+import dev.viewstamped.internal.diagnostics.ConditionText;
 import dev.viewstamped.internal.group.GroupSettings;
 import dev.viewstamped.internal.protocol.replica.Replica;
 import dev.viewstamped.internal.protocol.replica.WholeLog;
@@ -175,7 +176,11 @@ final class LastBackup {
 			.map((file) -> "%s (%s bytes), taken at %s".formatted(pathOf(file), BackupFile.sizeBytes(file),
 					file.takenAt()))
 			.toList();
-		if (!earlier.isEmpty()) {
+		if (!earlier.isEmpty() && Objects.requireNonNull(this.group.replica()).storage() != null) {
+			logger.warn("This group has formed empty, although the backup " + earlier.get(0)
+					+ " shows that there was an earlier one. " + ConditionText.CHECK_MOUNT);
+		}
+		else if (!earlier.isEmpty()) {
 			logger.warn("This group has formed empty, but the previous one has left the backup " + earlier.get(0)
 					+ ". Later writes may be missing from it. "
 					+ "To continue with its data, stop all instances, and start them without state and with 'vr.restore.from' set to that file"

@@ -77,7 +77,7 @@ class ActivityTests {
 	private void sample(Status status, long applied, long transferredPages) {
 		this.seconds++;
 		ReplicaStatistics statistics = new ReplicaStatistics(0, 0, 0, 1, 0, CheckpointReport.NONE, null,
-				transferredPages, 0, ClockReport.NONE, StateQuota.NONE, QueueReport.NONE, List.of());
+				transferredPages, 0, ClockReport.NONE, StateQuota.NONE, QueueReport.NONE, List.of(), 0);
 		this.activity.sample(new ReplicaReport(new UUID(1, 1), 0, Role.BACKUP, status, 0, 0, applied, applied, applied,
 				new Configuration(0, List.of(new Member(0, "a:1"))), new QuorumReport(1, 1), null, List.of(),
 				statistics, false), Map.of(), this.seconds * 1000, this.seconds * 1_000_000_000);

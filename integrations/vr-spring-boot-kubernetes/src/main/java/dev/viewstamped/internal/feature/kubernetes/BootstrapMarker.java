@@ -79,8 +79,8 @@ public final class BootstrapMarker implements BootstrapGuard {
 		}
 		if (marker.state() == State.FORMED) {
 			this.refusal = "records that a group was formed, but no member has its state. "
-					+ "Bring back a member that has the state. To discard the state instead, set the marker's state "
-					+ "to NEW and restart all pods";
+					+ "Check that any volumes are mounted, and bring back a member that has the state. "
+					+ "To discard the state instead, set the marker's state to NEW and restart all pods";
 			logger.info("The " + this.name + " records that group " + marker.groupId()
 					+ " was formed, so this replica will not bootstrap a new one");
 			return false;

@@ -45,7 +45,7 @@ class BootstrapMarkerTests {
 		marker.mayBootstrap();
 		Groups lost = Groups.of(3);
 		lost.groupId = Header.NO_GROUP;
-		lost.condition = new Condition.BootstrapRefused(List.of(0), null);
+		lost.condition = new Condition.BootstrapRefused(List.of(0), 3, null);
 		assertWaits(marker.advance(lost.view()), "marker-refuses", "restart the pod (no answer)");
 	}
 
@@ -126,7 +126,7 @@ class BootstrapMarkerTests {
 		Groups lost = Groups.of(3);
 		lost.groupId = Header.NO_GROUP;
 		assertThat(marker.advance(lost.view())).isEqualTo(ReconcilerAction.NONE);
-		lost.condition = new Condition.BootstrapRefused(List.of(0), null);
+		lost.condition = new Condition.BootstrapRefused(List.of(0), 3, null);
 		assertWaits(marker.advance(lost.view()), "marker-refuses", "set the marker's state to NEW");
 	}
 

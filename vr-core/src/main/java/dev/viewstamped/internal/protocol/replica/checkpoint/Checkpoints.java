@@ -228,7 +228,8 @@ public final class Checkpoints {
 			this.stateMachine.reached(section.timestampNanos(), section.membership().versions());
 			rebase(section.base());
 			this.state.commit(checkpoint.opNumber());
-			this.applier.install(checkpoint.opNumber(), section.clientTable(), section.membership());
+			this.applier.install(checkpoint.opNumber(), section.lastWriteNanos(), section.clientTable(),
+					section.membership());
 			this.schedule.restart(checkpoint.opNumber(), section.timestampNanos(), section.payloadBytes());
 			this.policy.onInstalled(checkpoint, section.timestampNanos());
 		}
@@ -361,8 +362,8 @@ public final class Checkpoints {
 
 	private ProtocolSection appliedSection() {
 		long opNumber = this.applier.appliedNumber();
-		return new ProtocolSection(this.state.log().timestampNanos(opNumber), this.schedule.payloadBytes(),
-				history(opNumber), this.state.participants().appliedMembership(),
+		return new ProtocolSection(this.state.log().timestampNanos(opNumber), this.applier.lastWriteNanos(),
+				this.schedule.payloadBytes(), history(opNumber), this.state.participants().appliedMembership(),
 				this.applier.clientTable().snapshot());
 	}
 

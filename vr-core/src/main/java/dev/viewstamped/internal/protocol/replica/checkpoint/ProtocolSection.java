@@ -26,13 +26,14 @@ import dev.viewstamped.internal.spi.codec.MalformedDataException;
  * agreed on, never the build of the writing member.
  *
  * @param timestampNanos the replicated time of the last entry
+ * @param lastWriteNanos the replicated time of the last command, or 0 if there was none
  * @param payloadBytes the total size of all commands up to that entry
  * @param history the viewstamps up to that entry
  * @param membership the membership, without member addresses in epoch 0
  * @param clientTable the client table
  */
-public record ProtocolSection(long timestampNanos, long payloadBytes, History history, Membership membership,
-		ClientTableSnapshot clientTable) {
+public record ProtocolSection(long timestampNanos, long lastWriteNanos, long payloadBytes, History history,
+		Membership membership, ClientTableSnapshot clientTable) {
 
 	/** The name of the section in a checkpoint. */
 	static final String NAME = "replica";
@@ -44,6 +45,7 @@ public record ProtocolSection(long timestampNanos, long payloadBytes, History hi
 	public byte[] encode() {
 		ByteWriter out = VersionedBytes.writer(this.membership.versions().protocol());
 		out.writeLong(this.timestampNanos);
+		out.writeLong(this.lastWriteNanos);
 		out.writeNumber(this.payloadBytes);
 		ModelCodec.write(out, this.history);
 		ModelCodec.write(out, withoutLocalSettings(this.membership));
@@ -76,7 +78,7 @@ public record ProtocolSection(long timestampNanos, long payloadBytes, History hi
 	public static ProtocolSection decode(byte[] bytes) {
 		try {
 			ByteReader in = VersionedBytes.reader(bytes, Versions.NEWEST_PROTOCOL);
-			return new ProtocolSection(in.readLong(), in.readNumber(), ModelCodec.readHistory(in),
+			return new ProtocolSection(in.readLong(), in.readLong(), in.readNumber(), ModelCodec.readHistory(in),
 					ModelCodec.readMembership(in), ClientTableSnapshot.read(in));
 		}
 		catch (MalformedDataException ex) {

@@ -127,8 +127,8 @@ public final class RestorableState {
 			return new WitnessBase(history, founding.timestampNanos(), membership, founding.opNumber(), 0)
 				.toCheckpoint();
 		}
-		ProtocolSection section = new ProtocolSection(founding.timestampNanos(), 0, history, membership,
-				new ClientTableSnapshot(List.of()));
+		ProtocolSection section = new ProtocolSection(founding.timestampNanos(), founding.timestampNanos(), 0, history,
+				membership, new ClientTableSnapshot(List.of()));
 		Snapshot founded = this.layout.advanceCounters(this.maps, this.timestampNanos,
 				founding.opNumber() - this.id.opNumber());
 		return Checkpoint.take(viewstamp, founded.with(ProtocolSection.NAME, section.encode()));

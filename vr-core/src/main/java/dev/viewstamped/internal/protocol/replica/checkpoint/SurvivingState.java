@@ -18,6 +18,7 @@ import dev.viewstamped.internal.protocol.model.Standby;
 import dev.viewstamped.internal.protocol.model.Succession;
 import dev.viewstamped.internal.protocol.replica.core.LogApplier;
 import dev.viewstamped.internal.protocol.replica.core.MembershipPayload;
+import dev.viewstamped.internal.protocol.replica.port.GroupFacts;
 import dev.viewstamped.internal.protocol.replica.port.PersistentState;
 import dev.viewstamped.internal.protocol.replica.port.StoredState;
 import dev.viewstamped.internal.protocol.replica.session.ClientTableSnapshot;
@@ -58,7 +59,7 @@ public record SurvivingState(UUID groupId, Snapshot state, Membership membership
 		if (checkpoint != null && WitnessBase.isBase(checkpoint)) {
 			return null;
 		}
-		ProtocolSection section = (checkpoint != null) ? Checkpoints.section(checkpoint) : new ProtocolSection(0, 0,
+		ProtocolSection section = (checkpoint != null) ? Checkpoints.section(checkpoint) : new ProtocolSection(0, 0, 0,
 				History.EMPTY, Membership.first(firstConfiguration(stored)), new ClientTableSnapshot(List.of()));
 		Membership membership = section.membership();
 		if (membership.epoch() == 0) {
@@ -69,6 +70,23 @@ public record SurvivingState(UUID groupId, Snapshot state, Membership membership
 		return new SurvivingState(persistent.groupId(), (checkpoint != null) ? checkpoint.snapshot() : Snapshot.EMPTY,
 				membership, entries, (last != null) ? last.viewstamp() : section.base().viewstamp(),
 				(last != null) ? last.timestampNanos() : section.timestampNanos(), persistent.commitNumber());
+	}
+
+	/**
+	 * Describe what a disk holds, without applying its log. The size includes the
+	 * commands in that log.
+	 */
+	public static GroupFacts factsOf(StoredState stored) {
+		Checkpoint checkpoint = stored.checkpoint();
+		long lastWriteNanos = (checkpoint != null) ? Checkpoints.section(checkpoint).lastWriteNanos() : 0;
+		long sizeBytes = (checkpoint != null) ? checkpoint.snapshot().encodedBytes() : 0;
+		for (Entry entry : stored.entries()) {
+			if (entry.operation() == Operation.COMMAND) {
+				lastWriteNanos = entry.timestampNanos();
+				sizeBytes += entry.payload().length;
+			}
+		}
+		return new GroupFacts(stored.persistentState().groupId(), lastWriteNanos, sizeBytes);
 	}
 
 	private static Configuration firstConfiguration(StoredState stored) {
@@ -151,11 +169,11 @@ public record SurvivingState(UUID groupId, Snapshot state, Membership membership
 
 	/**
 	 * Build a checkpoint without clients and without a history, at the time of the last
-	 * entry.
+	 * entry, which also counts as the time of the last write.
 	 */
 	public Checkpoint checkpoint(Snapshot maps, Membership members, Viewstamp viewstamp) {
-		ProtocolSection section = new ProtocolSection(this.timestampNanos, 0, new History(viewstamp, List.of()),
-				members, new ClientTableSnapshot(List.of()));
+		ProtocolSection section = new ProtocolSection(this.timestampNanos, this.timestampNanos, 0,
+				new History(viewstamp, List.of()), members, new ClientTableSnapshot(List.of()));
 		return Checkpoint.take(viewstamp, maps.with(ProtocolSection.NAME, section.encode()));
 	}
 

@@ -30,7 +30,7 @@ public record WitnessBase(History history, long timestampNanos, Membership membe
 	private static final String MARK = "witness";
 
 	public Checkpoint toCheckpoint() {
-		ProtocolSection section = new ProtocolSection(this.timestampNanos, 0, this.history, this.membership,
+		ProtocolSection section = new ProtocolSection(this.timestampNanos, 0, 0, this.history, this.membership,
 				new ClientTableSnapshot(List.of()));
 		byte[] mark = ByteBuffer.allocate(2 * Long.BYTES)
 			.putLong(this.stableOpNumber)

@@ -52,6 +52,8 @@ public final class LogApplier {
 
 	private long appliedNumber;
 
+	private long lastWriteNanos;
+
 	private long firstCommitNumber = Long.MAX_VALUE;
 
 	public LogApplier(ReplicaState state, StateMachine stateMachine, ReplyRoutes routes, Consumer<Entry> onApplied) {
@@ -65,6 +67,13 @@ public final class LogApplier {
 
 	public long appliedNumber() {
 		return this.appliedNumber;
+	}
+
+	/**
+	 * Return the replicated time of the last applied command, or 0 if there was none.
+	 */
+	public long lastWriteNanos() {
+		return this.lastWriteNanos;
 	}
 
 	/**
@@ -110,11 +119,13 @@ public final class LogApplier {
 	/**
 	 * Adopt the state of a checkpoint instead of applying the entries that it covers.
 	 * @param opNumber the last op-number that the checkpoint covers
+	 * @param writeNanos the time of its last command
 	 * @param clients the client table
 	 * @param membership the membership as of the checkpoint
 	 */
-	public void install(long opNumber, ClientTableSnapshot clients, Membership membership) {
+	public void install(long opNumber, long writeNanos, ClientTableSnapshot clients, Membership membership) {
 		this.appliedNumber = opNumber;
+		this.lastWriteNanos = writeNanos;
 		adoptMembership(membership);
 		this.clientTable.restore(clients);
 		this.inFlight.rebuild(this.state.log(), opNumber);
@@ -210,6 +221,7 @@ public final class LogApplier {
 			if (result == null) {
 				return;
 			}
+			this.lastWriteNanos = entry.timestampNanos();
 		}
 		ClientTableEntry session = this.clientTable.find(entry.client(), entry.session());
 		if (session == null) {

@@ -1,5 +1,6 @@
 package dev.viewstamped.internal.protocol.replica.epoch;
 
+import java.util.UUID;
 import java.util.regex.Pattern;
 
 import dev.viewstamped.internal.protocol.message.GroupFound;
@@ -14,8 +15,8 @@ import dev.viewstamped.internal.protocol.replica.core.FailureDetector;
 import dev.viewstamped.internal.protocol.replica.core.LogApplier;
 import dev.viewstamped.internal.protocol.replica.core.MembershipPayload;
 import dev.viewstamped.internal.protocol.replica.core.ReplicaState;
-import dev.viewstamped.internal.protocol.replica.normal.ClientRequests;
 import dev.viewstamped.internal.protocol.replica.normal.Backpressure;
+import dev.viewstamped.internal.protocol.replica.normal.ClientRequests;
 import dev.viewstamped.internal.protocol.replica.normal.NormalCase;
 import dev.viewstamped.internal.protocol.replica.port.Status;
 import org.jspecify.annotations.Nullable;
@@ -66,7 +67,7 @@ public final class JoinRequests {
 	 */
 	public void on(long origin, LocateGroup message) {
 		if (this.state.hasGroup() && this.state.status() != Status.RECOVERING) {
-			this.requests.reply(origin, new GroupFound(message.client(), location()));
+			this.requests.reply(origin, groupFound(message.client()));
 		}
 	}
 
@@ -75,7 +76,7 @@ public final class JoinRequests {
 			return;
 		}
 		if (isKnown(message)) {
-			this.requests.reply(origin, new GroupFound(message.client(), location()));
+			this.requests.reply(origin, groupFound(message.client()));
 		}
 		else if (this.state.isPrimary()) {
 			if (!this.backpressure.mustQueue()) {
@@ -119,7 +120,7 @@ public final class JoinRequests {
 			if (!existing.processId().equals(message.replaced())) {
 				// The request does not name the standby that is at this address now, so
 				// it is outdated. Reply with the current membership
-				this.requests.reply(origin, new GroupFound(message.client(), location()));
+				this.requests.reply(origin, groupFound(message.client()));
 			}
 			else if (this.failureDetector.isSilent(existing.memberId())) {
 				// Restart the silence timer, which was measuring the previous process
@@ -176,6 +177,12 @@ public final class JoinRequests {
 			}
 		}
 		return silent;
+	}
+
+	private GroupFound groupFound(UUID client) {
+		boolean serving = this.state.status().hasLog() && this.state.kind().keepsState() && this.applier.hasCaughtUp()
+				&& this.failureDetector.quorum().hasQuorum();
+		return new GroupFound(client, location(), serving, this.applier.quota(Long.MAX_VALUE).used().totalBytes());
 	}
 
 	private GroupLocation location() {

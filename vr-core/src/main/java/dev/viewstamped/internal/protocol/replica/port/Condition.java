@@ -154,20 +154,27 @@ public sealed interface Condition {
 	 * @param reason what the instance is waiting for
 	 * @param subjects the addresses that the reason refers to, each with its problem if
 	 * any
-	 * @param needed the number of instances that a new group needs, if there are too few
+	 * @param needed the number of instances that a new group needs, if too few may form
+	 * it
+	 * @param conflict this directory and what keeps it from resuming, if that is known
 	 */
-	record Discovering(boolean noGroup, Reason reason, List<String> subjects, int needed) implements Condition {
+	record Discovering(boolean noGroup, Reason reason, List<String> subjects, int needed,
+			GroupFacts.@Nullable Pair conflict) implements Condition {
 
 		/** The condition until the first round of discovery has ended. */
 		public static final Discovering STARTED = new Discovering(false, Reason.STARTED, List.of());
 
 		public Discovering(boolean noGroup, Reason reason, List<String> subjects) {
-			this(noGroup, reason, subjects, 0);
+			this(noGroup, reason, subjects, 0, null);
+		}
+
+		public Discovering(Reason reason, List<String> subjects, GroupFacts.Pair conflict) {
+			this(false, reason, subjects, 0, conflict);
 		}
 
 		@Override
 		public Code code() {
-			if (this.reason == Reason.OTHER_GROUP) {
+			if (this.reason == Reason.OTHER_GROUP || this.reason == Reason.YOUNGER_GROUP) {
 				return Code.GROUP_MISMATCH;
 			}
 			return (this.reason == Reason.REFUSED || this.reason == Reason.RETAINED) ? Code.STATE_LOST
@@ -226,6 +233,12 @@ public sealed interface Condition {
 			 */
 			OTHER_GROUP,
 
+			/**
+			 * The directory does not resume while a group that was formed empty after its
+			 * own has a quorum.
+			 */
+			YOUNGER_GROUP,
+
 			/** The directory does not resume until a lesser copy of it has stopped. */
 			DUPLICATE,
 
@@ -243,11 +256,19 @@ public sealed interface Condition {
 	 * Discovery has found another group of the same name, which takes precedence, or the
 	 * original of this replica's directory.
 	 */
-	record Yielded(UUID ownGroupId, UUID otherGroupId, List<String> addresses, Reason reason) implements Condition {
+	record Yielded(GroupFacts.Pair conflict, List<String> addresses, Reason reason) implements Condition {
+
+		public UUID ownGroupId() {
+			return this.conflict.own().groupId();
+		}
+
+		public UUID otherGroupId() {
+			return this.conflict.other().groupId();
+		}
 
 		public enum Reason {
 
-			PREDECESSOR, NO_QUORUM, YOUNGER, SMALLER, DUPLICATE, OUTDATED_COPY
+			PREDECESSOR, NO_QUORUM, YOUNGER, SMALLER, WAIT_EXPIRED, DUPLICATE, OUTDATED_COPY
 
 		}
 
@@ -324,8 +345,10 @@ public sealed interface Condition {
 
 	/**
 	 * No member has the state, and some refuse to bootstrap a new group.
+	 *
+	 * @param size the number of members
 	 */
-	record BootstrapRefused(List<Integer> refusing, @Nullable String diskProblem) implements Condition {
+	record BootstrapRefused(List<Integer> refusing, int size, @Nullable String diskProblem) implements Condition {
 	}
 
 	/**

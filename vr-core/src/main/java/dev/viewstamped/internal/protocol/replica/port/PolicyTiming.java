@@ -49,6 +49,9 @@ public final class PolicyTiming {
 	/** How long the other group must be silent before a replica that yielded resumes. */
 	public static final long RESUME_NANOS = 60 * SECOND;
 
+	/** How long a directory waits beside a younger group's quorum before it is fenced. */
+	public static final long STANDOFF_NANOS = 3600 * SECOND;
+
 	/** How many view-change timeouts a survivor waits for votes. */
 	public static final int ELECTION_TIMEOUTS = 2;
 

@@ -23,13 +23,16 @@ import org.jspecify.annotations.Nullable;
  * @param quota the size of the applied state, and its quota
  * @param queue the requests that wait at this replica
  * @param latestViewChanges the latest completed view changes, oldest first
+ * @param lastWriteNanos the replicated time of the last command in the log, or 0 if there
+ * was none
  */
 public record ReplicaStatistics(long viewChanges, long pendingRequests, int sessions, long firstOpNumber, long logBytes,
 		CheckpointReport checkpoints, @Nullable TransferReport transfer, long transferredPages, long transferredBytes,
-		ClockReport clock, StateQuota quota, QueueReport queue, List<ViewChangeReport> latestViewChanges) {
+		ClockReport clock, StateQuota quota, QueueReport queue, List<ViewChangeReport> latestViewChanges,
+		long lastWriteNanos) {
 
 	public static final ReplicaStatistics NONE = new ReplicaStatistics(0, 0, 0, 1, 0, CheckpointReport.NONE, null, 0, 0,
-			ClockReport.NONE, StateQuota.NONE, QueueReport.NONE, List.of());
+			ClockReport.NONE, StateQuota.NONE, QueueReport.NONE, List.of(), 0);
 
 	/**
 	 * Return a copy of these statistics with no work in progress.
@@ -37,7 +40,7 @@ public record ReplicaStatistics(long viewChanges, long pendingRequests, int sess
 	public ReplicaStatistics asIdle() {
 		return new ReplicaStatistics(this.viewChanges, 0, this.sessions, this.firstOpNumber, this.logBytes,
 				this.checkpoints, null, this.transferredPages, this.transferredBytes, this.clock, this.quota,
-				new QueueReport(0, 0, this.queue.refusals()), this.latestViewChanges);
+				new QueueReport(0, 0, this.queue.refusals()), this.latestViewChanges, this.lastWriteNanos);
 	}
 
 }

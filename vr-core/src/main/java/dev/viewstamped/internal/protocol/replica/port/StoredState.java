@@ -6,6 +6,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.function.Consumer;
 
+import dev.viewstamped.Viewstamp;
 import dev.viewstamped.internal.protocol.model.Entry;
 import dev.viewstamped.internal.protocol.state.Checkpoint;
 import org.jspecify.annotations.Nullable;
@@ -21,6 +22,24 @@ public record StoredState(PersistentState persistentState, @Nullable Checkpoint 
 
 	public StoredState {
 		entries = new ArrayList<>(entries);
+	}
+
+	/**
+	 * Return how recent the log is, for comparison with other logs.
+	 */
+	public Viewstamp logPosition() {
+		long base = (this.checkpoint != null) ? this.checkpoint.opNumber() : 0;
+		return new Viewstamp(this.persistentState.configuration().epoch(), this.persistentState.lastNormalView(),
+				base + this.entries.size());
+	}
+
+	/**
+	 * Return the viewstamp of the last entry that is known to be committed.
+	 */
+	public Viewstamp lastCommitted() {
+		Viewstamp base = (this.checkpoint != null) ? this.checkpoint.viewstamp() : Viewstamp.ZERO;
+		int count = (int) (this.persistentState.commitNumber() - base.opNumber());
+		return (count > 0) ? this.entries.get(count - 1).viewstamp() : base;
 	}
 
 	/**

@@ -17,6 +17,7 @@ import dev.viewstamped.internal.protocol.message.Propose;
 import dev.viewstamped.internal.protocol.message.Withdraw;
 import dev.viewstamped.internal.protocol.model.CrashVector;
 import dev.viewstamped.internal.protocol.model.Founding;
+import dev.viewstamped.internal.protocol.model.GroupAge;
 import dev.viewstamped.internal.protocol.model.Member;
 import dev.viewstamped.internal.protocol.model.Versions;
 import dev.viewstamped.internal.protocol.replica.checkpoint.Checkpoints;
@@ -395,8 +396,10 @@ public final class Bootstrap {
 
 	private UUID newGroupId() {
 		AutopilotOptions autopilot = this.state.options().autopilot();
-		return this.state.newGroupId(this.state.time().wallClockNanos() / 1_000_000,
-				autopilot != null && autopilot.provisional() && this.state.options().backup() == null);
+		boolean restored = this.state.options().backup() != null;
+		UUID id = this.state.newGroupId(this.state.time().wallClockNanos() / 1_000_000,
+				autopilot != null && autopilot.provisional() && !restored);
+		return restored ? GroupAge.markRestored(id) : id;
 	}
 
 	/**

@@ -34,7 +34,7 @@ class ClientTableSnapshotTests {
 			new Configuration(1, List.of(new Member(0, "a:1"), new Member(1, "b:1"))), new Viewstamp(1, 2, 9),
 			List.of(new Standby(5, "f:1", new UUID(3, 4), 2)), 6, 1, Versions.FIRST, GroupAncestry.NONE);
 
-	private static final String RECORDED = "010000000000000011d20900010502000109000480a094a58d1d02020103623a310403653a310000030101020003613a"
+	private static final String RECORDED = "0100000000000000110000000000000010d20900010502000109000480a094a58d1d02020103623a310403653a310000030101020003613a"
 			+ "310103623a3100010209010503663a310000000000000003000000000000000402000601010000000100000000000000000000"
 			+ "0000000000010000010c00010000000000000001010100000200020708";
 
@@ -116,11 +116,11 @@ class ClientTableSnapshotTests {
 	@Test
 	void sectionHasTheRecordedBytes() {
 		Membership first = Membership.first(new Configuration(0, List.of(new Member(0, "a:1"))));
-		ProtocolSection section = new ProtocolSection(17, 1234,
+		ProtocolSection section = new ProtocolSection(17, 16, 1234,
 				new History(new Viewstamp(0, 1, 5), List.of(new Run(0, 1, 9))), first.withVersions(new Versions(1, 7)),
 				new ClientTableSnapshot(List.of()));
 		assertThat(HexFormat.of().formatHex(section.encode()))
-			.isEqualTo("010000000000000011d20900010501000109000100000000000000000001000107000000");
+			.isEqualTo("0100000000000000110000000000000010d20900010501000109000100000000000000000001000107000000");
 		assertThat(ProtocolSection.decode(section.encode()).encode()).isEqualTo(section.encode());
 	}
 
@@ -129,11 +129,12 @@ class ClientTableSnapshotTests {
 		Membership later = MEMBERSHIP.withVersions(new Versions(Versions.NEWEST_PROTOCOL, 7));
 		ClientTableSnapshot nothing = new ClientTable(Entries.options(0), (client) -> {
 		}).snapshot();
-		assertThat(ProtocolSection.decode(new ProtocolSection(17, 1234, HISTORY, later, nothing).encode()).membership())
-			.isEqualTo(later);
+		assertThat(ProtocolSection.decode(new ProtocolSection(17, 16, 1234, HISTORY, later, nothing).encode())
+			.membership()).isEqualTo(later);
 		Membership unknown = MEMBERSHIP.withVersions(new Versions(Versions.NEWEST_PROTOCOL + 1, 7));
 		assertThatIllegalArgumentException()
-			.isThrownBy(() -> ProtocolSection.decode(new ProtocolSection(17, 1234, HISTORY, unknown, nothing).encode()))
+			.isThrownBy(
+					() -> ProtocolSection.decode(new ProtocolSection(17, 16, 1234, HISTORY, unknown, nothing).encode()))
 			.withMessageContaining("cannot read protocol version " + (Versions.NEWEST_PROTOCOL + 1));
 	}
 
@@ -176,7 +177,7 @@ class ClientTableSnapshotTests {
 	}
 
 	private static ProtocolSection section(ClientTableSnapshot snapshot) {
-		return new ProtocolSection(17, 1234, HISTORY, MEMBERSHIP, snapshot);
+		return new ProtocolSection(17, 16, 1234, HISTORY, MEMBERSHIP, snapshot);
 	}
 
 }

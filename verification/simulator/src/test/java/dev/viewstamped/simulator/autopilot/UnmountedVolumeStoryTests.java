@@ -1,0 +1,248 @@
+package dev.viewstamped.simulator.autopilot;
+
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+
+import dev.viewstamped.internal.node.NodeState;
+import dev.viewstamped.internal.node.RepairResult;
+import dev.viewstamped.internal.protocol.message.Join;
+import dev.viewstamped.internal.protocol.message.PrepareOk;
+import dev.viewstamped.internal.protocol.replica.port.Condition;
+import dev.viewstamped.simulator.network.PacketSimulator.Verdict;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
+
+/**
+ * Stories of instances that start without their volumes, and of the operator who follows
+ * their messages. Each ends with the check that no acknowledged write is gone.
+ */
+@DisabledIfSystemProperty(named = "seed", matches = ".+")
+class UnmountedVolumeStoryTests extends FleetStories {
+
+	private List<Volume> real = List.of();
+
+	private List<Instance> unmounted = List.of();
+
+	UnmountedVolumeStoryTests() {
+		super(DURABLE);
+		this.fleet.template().minInstances = null;
+	}
+
+	@Test
+	void volumesThatAreMountedInTurnResume() {
+		this.fleet.run(0, (fleet) -> {
+			startWithoutVolumes();
+			Instance first = mount(0);
+			fleet.later(30);
+			expectCondition(first, "The other group is younger", "has never had a write", "had its last write at",
+					"mount the next instance's volume");
+			expect(!first.isFenced() && this.unmounted.get(1).isReady(), "the running group keeps serving");
+			expect(stop(this.unmounted.get(1)) < 5, "the waiting directory delays no stop");
+			Instance second = mount(1);
+			fleet.until("the real group serves", () -> first.isReady() && second.isReady());
+			fleet.until("the younger directory is fenced", this.unmounted.get(2)::isFenced);
+			mount(2);
+			fleet.settle();
+			expect(!fleet.continuity().hasLostWrites(), "all writes are served");
+		});
+	}
+
+	@Test
+	void majorityWaitsWhileTheYoungerGroupHasAQuorum() {
+		this.fleet.run(0, (fleet) -> {
+			startWithoutVolumes();
+			fleet.settle();
+			List<Instance> waiting = this.real.stream().map(fleet::resume).toList();
+			fleet.later(30);
+			expectCondition(waiting.get(0), "first take a backup");
+			fleet.isolate(waiting.toArray(Instance[]::new));
+			fleet.later(90);
+			expect(waiting.stream().noneMatch(Instance::hasState), "silence is no loss of the quorum");
+			fleet.heal();
+			this.unmounted.get(0).crash();
+			fleet.later(20);
+			expect(waiting.stream().noneMatch(Instance::hasState), "nor is a failover");
+			Instance empty = fleet.startReady();
+			expect(empty.group() == this.unmounted.get(1).group(), "a new instance joins the running group");
+			List.of(empty, this.unmounted.get(1)).forEach(Instance::crash);
+			fleet.until("the older group serves", () -> waiting.stream().allMatch(Instance::isReady));
+		});
+	}
+
+	@Test
+	void directoryThatWasAlreadyRunningWaitsToo() {
+		this.fleet.run(0, (fleet) -> {
+			startWithoutVolumes();
+			List<Volume> younger = this.unmounted.stream().map(this::takeVolume).toList();
+			Instance first = fleet.resume(this.real.get(0));
+			fleet.until("it runs", first::hasState);
+			List<Instance> others = List.of(fleet.resume(younger.get(1)), fleet.resume(younger.get(2)));
+			fleet.until("one stale disk does not stop production", others.get(0)::isReady);
+			fleet.later(20);
+			expectCondition(first, "mount the next instance's volume");
+			fleet.remount(others.get(0), this.real.get(1));
+			fleet.until("the real group serves", first::isReady);
+		});
+	}
+
+	@Test
+	void youngerGroupTakesNoSecondTurn() {
+		this.fleet.run(0, (fleet) -> {
+			startWithoutVolumes();
+			List<Volume> younger = this.unmounted.stream().map(this::takeVolume).toList();
+			List<Instance> older = this.real.stream().map(fleet::resume).toList();
+			// The group's time catches up once its members have compared their clocks
+			fleet.later(5);
+			fleet.settle();
+			older.get(0).kill();
+			older.get(1).kill();
+			fleet.later(3);
+			List<Instance> back = List.of(fleet.resume(younger.get(0)), fleet.resume(younger.get(1)));
+			fleet.later(30);
+			expectCondition(back.get(0), "does not resume", "The other group is older");
+			fleet.resume(this.real.get(0));
+			fleet.until("they are fenced", () -> back.stream().allMatch(Instance::isFenced));
+		});
+	}
+
+	@Test
+	@Tag("thorough")
+	void waitingDirectoryIsFencedAfterAnHour() {
+		this.fleet.run(0, (fleet) -> {
+			startWithoutVolumes();
+			Instance first = mount(0);
+			fleet.later(3590);
+			expect(!first.isFenced(), "it still waits");
+			fleet.later(20);
+			expectCondition(first, "waited for an hour", "The other group is younger", "delete the file 'fenced'");
+			Instance lifted = new FleetOperator(fleet).liftFence(first);
+			fleet.resume(this.real.get(1));
+			fleet.until("the real group serves", lifted::isReady);
+		});
+	}
+
+	@Test
+	void recoveredGroupFencesAnOlderDirectory() {
+		this.fleet.run(0, (fleet) -> {
+			startWithoutVolumes();
+			this.unmounted.stream().limit(2).forEach(Instance::kill);
+			fleet.later(5);
+			this.unmounted.get(2).recover(Set.of(0, 1, 2));
+			fleet.startReady();
+			fleet.startReady();
+			fleet.settle();
+			fleet.until("it is fenced", fleet.resume(this.real.get(0))::isFenced);
+		});
+	}
+
+	@Test
+	void repairOfEachInstanceInTurnKeepsTheData() {
+		this.fleet.run(0, (fleet) -> {
+			startWithoutVolumes();
+			for (int index = 0; index < 3; index++) {
+				Instance instance = mount(index);
+				fleet.later(3);
+				RepairResult result = instance.repair();
+				expect(result.started() && result.message().contains("set-aside-"), "the answer names the path");
+				fleet.settle();
+			}
+			expect(fleet.continuity().hasLostWrites(), "the empty group serves");
+		});
+	}
+
+	@Test
+	void repairIsRefusedWithoutAQuorum() {
+		this.fleet.run(3, (fleet) -> {
+			Instance copy = fleet.resume(fleet.volumes().copyOf(fleet.member(1)));
+			fleet.until("it is fenced", copy::isFenced);
+			fleet.member(0).kill();
+			fleet.member(1).kill();
+			fleet.later(1.5);
+			RepairResult result = copy.repair();
+			expect(!result.started() && copy.isFenced(), "nothing changes");
+			expect(result.message().contains("'fenced'") && result.message().contains("vr.restore.from"),
+					"the refusal names the ways out");
+		});
+	}
+
+	@Test
+	void repairIsRefusedWithoutRoomForBothStates() {
+		this.fleet.run(0, (fleet) -> {
+			startWithoutVolumes();
+			Instance first = mount(0);
+			fleet.later(3);
+			first.volume().machine().fill();
+			RepairResult result = first.repair();
+			expect(!result.started() && result.message().contains("to another volume"), "the refusal says how to copy");
+			expect(first.volume().restorable().isPresent(), "nothing changes");
+		});
+	}
+
+	@Test
+	void damagedDirectoryOfAnotherGroupCanBeRepaired() {
+		this.fleet.run(0, (fleet) -> {
+			startWithoutVolumes();
+			this.real.get(0).machine().corrupt("superblock");
+			Instance damaged = fleet.resume(this.real.get(0));
+			fleet.later(5);
+			expect(damaged.repair().started(), "the repair starts");
+			fleet.settle();
+		});
+	}
+
+	@Test
+	void removedMemberSetsItsDirectoryAsideForASuccessorThatLacksItsWrites() {
+		this.fleet.run(3, (fleet) -> {
+			fleet.settle();
+			Volume behind = takeVolume(fleet.member(2));
+			fleet.startReady();
+			fleet.settle();
+			Volume replaced = takeVolume(fleet.member(1));
+			fleet.startReady();
+			fleet.settle();
+			Instance rejoining = fleet.resume(replaced);
+			fleet.packets().setFilter((packet) -> (packet.message() instanceof Join) ? Verdict.DROP : Verdict.PASS);
+			fleet.until("it asks for a new ID", () -> rejoining.state() instanceof NodeState.Joining);
+			for (Instance other : fleet.instances().stream().filter((it) -> it != rejoining).toList()) {
+				takeVolume(other).machine().loseDisk();
+			}
+			Instance survivor = fleet.resume(behind);
+			fleet.later(10);
+			survivor.recover(Set.copyOf(fleet.usedIds()));
+			fleet.until("the successor serves", survivor::isReady);
+			fleet.packets().setFilter(null);
+			fleet.settle();
+		});
+	}
+
+	@Test
+	void printedRecoveryNamesAStandbyWhoseAdmissionIsOnlyLogged() {
+		this.fleet.run(3, (fleet) -> {
+			Instance primary = fleet.member(0);
+			long opNumber = primary.report().opNumber();
+			fleet.packets()
+				.setFilter((packet) -> (packet.message() instanceof PrepareOk) ? Verdict.DROP : Verdict.PASS);
+			fleet.start();
+			fleet.until("its admission is logged", () -> primary.report().opNumber() > opNumber);
+			fleet.instances().stream().skip(1).forEach(Instance::kill);
+			fleet.later(40);
+			new FleetOperator(fleet).recoverAsPrinted(primary,
+					(Condition.NoQuorum) Objects.requireNonNull(primary.condition()));
+			expect(primary.askedAbout().isEmpty(), "the command works as printed");
+			fleet.settle();
+		});
+	}
+
+	private void startWithoutVolumes() {
+		this.real = volumesOfThree();
+		this.unmounted = List.of(this.fleet.start(), this.fleet.start(), this.fleet.start());
+		this.fleet.until("an empty group serves", this.fleet::isSettled);
+	}
+
+	private Instance mount(int index) {
+		return this.fleet.remount(this.unmounted.get(index), this.real.get(index));
+	}
+
+}
