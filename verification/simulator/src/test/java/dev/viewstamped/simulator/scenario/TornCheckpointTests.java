@@ -48,8 +48,8 @@ class TornCheckpointTests {
 	@Tag("mutation")
 	void installingStateAheadOfAppliedNumberIsCaught() {
 		NaiveRule
-			.replace("this.appliedNumber = opNumber; adoptMembership(membership);",
-					"this.appliedNumber = opNumber - 1; adoptMembership(membership);")
+			.replace("this.appliedNumber = opNumber; this.lastWriteNanos = writeNanos;",
+					"this.appliedNumber = opNumber - 1; this.lastWriteNanos = writeNanos;")
 			.isCaughtBy(getClass(), "memberResumesFromCheckpointTakenUnderLoad", "S1-NO-GAP", "S4-APPLIED-EXECUTED",
 					"S10-APPLIED-ONCE", "is not in the log");
 	}
