@@ -268,7 +268,7 @@ class AutopilotLifeTests extends FleetStories {
 			members.forEach(fleet.dns()::hide);
 			fleet.later(25);
 			expectCondition(added, "No discovered instance has the state",
-					"First check that discovery (normally vr.discovery.dns) lists all instances");
+					"First check that all volumes are mounted, and that discovery (normally vr.discovery.dns) lists all instances");
 
 			fleet.dns().repair();
 			fleet.heal();

@@ -29,7 +29,8 @@ class RecoveryMutationTests {
 					NaiveRule.replace("RECOVERED (Disk.KEEP", "RECOVERED (Disk.DISCARD"),
 					"survivorKeepsItsDiskUntilTheSuccessorIsDurable", "STORY"),
 			new Mutation("keeps its disk in a repair",
-					NaiveRule.replace("REPAIRED (Disk.DISCARD", "REPAIRED (Disk.KEEP"),
+					NaiveRule.replace("REPAIRED (Disk.DISCARD", "REPAIRED (Disk.KEEP")
+						.and("String path = this.storage.setAside(now());", "String path = \"\";"),
 					"repairedMemberOfThePredecessorJoinsTheSuccessor", "L12-LIVENESS"),
 			new Mutation("returns with the predecessor's disk",
 					NaiveRule.replace("READMITTED (Disk.DISCARD", "READMITTED (Disk.KEEP")
