@@ -8,10 +8,11 @@ import dev.viewstamped.internal.protocol.model.CheckpointId;
  * @param id the checkpoint ID
  * @param generation the generation of the journal that follows the checkpoint
  * @param bytes the size of the file
+ * @param checksum the CRC32C of the file
  * @param writtenAtMillis the time at which it was written, in milliseconds since the Unix
  * epoch
  */
-record CheckpointFile(CheckpointId id, long generation, long bytes, long writtenAtMillis) {
+record CheckpointFile(CheckpointId id, long generation, long bytes, long checksum, long writtenAtMillis) {
 
 	private static final String PREFIX = "checkpoint-";
 

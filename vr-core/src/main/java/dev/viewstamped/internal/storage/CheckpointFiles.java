@@ -2,7 +2,11 @@ package dev.viewstamped.internal.storage;
 
 import java.io.DataInputStream;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.zip.CRC32C;
+import java.util.zip.CheckedInputStream;
 
 import dev.viewstamped.internal.protocol.model.CheckpointId;
 import dev.viewstamped.internal.protocol.model.Digest;
@@ -16,9 +20,10 @@ import org.jspecify.annotations.Nullable;
  * <p>
  * Each file holds a full checkpoint. It is written once the journal since the previous
  * checkpoint exceeds half the size of the state, so checkpoint writes amount to at most
- * about twice the journal writes. The file needs no checksums, because the superblock
- * holds the digest of the checkpoint, which covers the digests of all its pages. The file
- * starts with a copy of that digest, for the case that the superblock is lost.
+ * about twice the journal writes. The superblock holds the digest of the checkpoint,
+ * which covers the digests of all its pages. The file starts with a copy of that digest,
+ * for the case that the superblock is lost. The superblock also holds a checksum of the
+ * file, with which a running replica can verify it without loading a second state.
  */
 final class CheckpointFiles {
 
@@ -60,7 +65,7 @@ final class CheckpointFiles {
 		checkpoint.write(out);
 		out.flush();
 		return new CheckpointFile(new CheckpointId(checkpoint.viewstamp(), checkpoint.digest()), generation,
-				out.position(), nowMillis);
+				out.position(), out.checksum(), nowMillis);
 	}
 
 	/**
@@ -71,6 +76,31 @@ final class CheckpointFiles {
 		this.directory.sync(file.fileName() + TEMP_SUFFIX);
 		this.directory.rename(file.fileName() + TEMP_SUFFIX, file.fileName());
 		this.directory.syncDirectory();
+	}
+
+	/**
+	 * Read a file back, and return whether it is as it was written.
+	 * @param published whether the file has its final name
+	 * @throws IOException if an I/O error occurs
+	 */
+	boolean isIntact(CheckpointFile file, boolean published) throws IOException {
+		String fileName = file.fileName() + (published ? "" : TEMP_SUFFIX);
+		CheckedInputStream in = new CheckedInputStream(SequentialInput.open(this.directory, fileName), new CRC32C());
+		return in.transferTo(OutputStream.nullOutputStream()) == file.bytes()
+				&& in.getChecksum().getValue() == file.checksum();
+	}
+
+	/**
+	 * Delete the files that a writer has left unfinished.
+	 * @param names the files of the directory
+	 * @throws IOException if an I/O error occurs
+	 */
+	void deleteTemporary(List<String> names) throws IOException {
+		for (String name : names) {
+			if (CheckpointFile.isName(name) && isTemporary(name)) {
+				this.directory.delete(name);
+			}
+		}
 	}
 
 	/**

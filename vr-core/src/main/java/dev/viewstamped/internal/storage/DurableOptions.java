@@ -12,15 +12,35 @@ package dev.viewstamped.internal.storage;
  * leaves disk bandwidth for the journal
  * @param backlogBytes the size of the entries that may wait for the disk. Beyond it they
  * are dropped, and the whole state is written instead
+ * @param quotaBytes the state quota of the replica, from which the bound of its files
+ * follows
  */
 public record DurableOptions(long segmentBytes, int batchBytes, long checkpointBytes, long checkpointBytesPerSecond,
-		long backlogBytes) {
+		long backlogBytes, long quotaBytes) {
+
+	/** A quota that no volume reaches, and that cannot overflow the bound. */
+	private static final long NO_QUOTA = 1L << 56;
+
+	private static final double BOUND_PER_STATE = 3.5;
+
+	/** Two checkpoints, and the journal between them. */
+	private static final double MIN_VOLUME_PER_STATE = 2.5;
+
+	private static final int BOUND_SEGMENTS = 4;
 
 	public DurableOptions {
 		if (segmentBytes < 1 || batchBytes < 1 || checkpointBytes < 1 || checkpointBytesPerSecond < 1
-				|| backlogBytes < 1) {
+				|| backlogBytes < 1 || quotaBytes < 1) {
 			throw new IllegalArgumentException("All sizes must be positive");
 		}
+	}
+
+	/**
+	 * Create options without a quota, so that only the volume limits the files.
+	 */
+	public DurableOptions(long segmentBytes, int batchBytes, long checkpointBytes, long checkpointBytesPerSecond,
+			long backlogBytes) {
+		this(segmentBytes, batchBytes, checkpointBytes, checkpointBytesPerSecond, backlogBytes, NO_QUOTA);
 	}
 
 	public static DurableOptions defaults() {
@@ -43,7 +63,43 @@ public record DurableOptions(long segmentBytes, int batchBytes, long checkpointB
 	 */
 	public DurableOptions withBacklogAtMost(long bytes) {
 		return new DurableOptions(this.segmentBytes, this.batchBytes, this.checkpointBytes,
-				this.checkpointBytesPerSecond, Math.min(this.backlogBytes, bytes));
+				this.checkpointBytesPerSecond, Math.min(this.backlogBytes, bytes), this.quotaBytes);
+	}
+
+	public DurableOptions withQuota(long bytes) {
+		return new DurableOptions(this.segmentBytes, this.batchBytes, this.checkpointBytes,
+				this.checkpointBytesPerSecond, this.backlogBytes, Math.min(bytes, NO_QUOTA));
+	}
+
+	/**
+	 * Return the most space that the journal and the checkpoints take.
+	 * @param stateBytes the size of the stored state, which may exceed the quota
+	 */
+	public long boundBytes(long stateBytes) {
+		return (long) (BOUND_PER_STATE * Math.max(this.quotaBytes, stateBytes)) + BOUND_SEGMENTS * this.segmentBytes;
+	}
+
+	/**
+	 * Return whether a volume is smaller than the bound that follows from the quota.
+	 */
+	public boolean outgrows(long volumeBytes) {
+		return this.quotaBytes != NO_QUOTA && boundBytes(0) > volumeBytes;
+	}
+
+	/**
+	 * Return the largest quota whose bound fits into a volume. The result is at least a
+	 * sixteenth of a segment, so that a replica on a tiny volume still accepts commands.
+	 */
+	public long quotaWithin(long volumeBytes) {
+		return Math.max(this.segmentBytes / 16,
+				(long) ((volumeBytes - BOUND_SEGMENTS * this.segmentBytes) / BOUND_PER_STATE));
+	}
+
+	/**
+	 * Return the size of the smallest volume on which a replica can keep a given state.
+	 */
+	long minVolumeBytes(long stateBytes) {
+		return (long) (MIN_VOLUME_PER_STATE * stateBytes) + 2 * this.segmentBytes;
 	}
 
 }

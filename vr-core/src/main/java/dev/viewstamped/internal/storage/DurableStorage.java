@@ -61,6 +61,8 @@ public final class DurableStorage implements Storage, AutoCloseable {
 
 	private final StorageQueue queue;
 
+	private final long volumeQuotaBytes;
+
 	private final AtomicBoolean failed = new AtomicBoolean();
 
 	private volatile boolean closed;
@@ -100,6 +102,8 @@ public final class DurableStorage implements Storage, AutoCloseable {
 		this.listener = listener;
 		this.queue = new StorageQueue(options.backlogBytes());
 		this.context = JournalContext.of(directory, options, lanes, newest);
+		long volumeBytes = directory.totalBytes();
+		this.volumeQuotaBytes = options.outgrows(volumeBytes) ? options.quotaWithin(volumeBytes) : Long.MAX_VALUE;
 	}
 
 	/**
@@ -227,6 +231,11 @@ public final class DurableStorage implements Storage, AutoCloseable {
 		long base = (checkpoint != null) ? checkpoint.opNumber() : 0;
 		add(new StorageQueue.Rewrite(new StorageQueue.Replace(base, checkpoint, suffix, persistentState)));
 		this.bytesAtOffer = this.submittedBytes;
+	}
+
+	@Override
+	public long volumeQuotaBytes() {
+		return this.volumeQuotaBytes;
 	}
 
 	@Override

@@ -39,6 +39,12 @@ public final class FileDirectory implements StorageDirectory {
 
 	private static final String PROPERTY = "vr.storage.directory";
 
+	/**
+	 * The most bytes per read or write. A channel copies them into direct memory, of
+	 * which a container may have only a few megabytes.
+	 */
+	private static final int PIECE_BYTES = 1 << 18;
+
 	/** The maximum wait for free disk space, and for running operations on close. */
 	private static final long TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(30);
 
@@ -98,7 +104,7 @@ public final class FileDirectory implements StorageDirectory {
 				throw inUse(directory);
 			}
 			LOCKS.put(real, channel);
-			OwnerOnly.DIRECTORY.apply(directory);
+			OwnerOnly.warnIfShared(directory);
 			OwnerOnly.FILE.apply(directory.resolve(LOCK));
 			keys.put(LOCK, key(directory.resolve(LOCK)));
 			return channel;
@@ -205,8 +211,13 @@ public final class FileDirectory implements StorageDirectory {
 	static void read(FileChannel channel, long position, ByteBuffer into) throws IOException {
 		int count = 0;
 		for (long at = position; count >= 0 && into.hasRemaining(); at += count) {
-			count = channel.read(into, at);
+			count = channel.read(piece(into), at);
+			into.position(into.position() + Math.max(0, count));
 		}
+	}
+
+	private static ByteBuffer piece(ByteBuffer buffer) {
+		return buffer.slice(buffer.position(), Math.min(buffer.remaining(), PIECE_BYTES));
 	}
 
 	@Override
@@ -216,7 +227,9 @@ public final class FileDirectory implements StorageDirectory {
 			long at = position;
 			while (from.hasRemaining()) {
 				long next = at;
-				at += this.shortage.retry(() -> channel.write(from, next));
+				int count = this.shortage.retry(() -> channel.write(piece(from), next));
+				from.position(from.position() + count);
+				at += count;
 			}
 		});
 	}
@@ -255,8 +268,15 @@ public final class FileDirectory implements StorageDirectory {
 	}
 
 	@Override
-	public long usableBytes() throws IOException {
-		return Files.getFileStore(this.path).getUsableSpace();
+	public long usableBytes() {
+		return (totalBytes() == Long.MAX_VALUE) ? Long.MAX_VALUE : this.path.toFile().getUsableSpace();
+	}
+
+	@Override
+	public long totalBytes() {
+		// Some network file systems report no size
+		long bytes = this.path.toFile().getTotalSpace();
+		return (bytes > 0) ? bytes : Long.MAX_VALUE;
 	}
 
 	@Override

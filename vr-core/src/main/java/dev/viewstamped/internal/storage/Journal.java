@@ -87,6 +87,26 @@ final class Journal {
 		return (first != null) ? first.number() : this.active.header().segment();
 	}
 
+	String activeFile() {
+		return SegmentHeader.fileName(this.active.header().segment());
+	}
+
+	boolean hasOneSegment() {
+		return this.full.isEmpty();
+	}
+
+	/**
+	 * Return how much space a batch needs beyond the active segment.
+	 */
+	long growthBytes(long batchBytes) {
+		long segmentBytes = this.context.options().segmentBytes();
+		if (this.active.position() + batchBytes <= segmentBytes) {
+			return 0;
+		}
+		return this.active.isFresh() ? this.active.position() + batchBytes - segmentBytes
+				: Math.max(segmentBytes, batchBytes);
+	}
+
 	/**
 	 * Start a new segment if a batch does not fit into the active one. Must be called
 	 * only between batches.
@@ -94,7 +114,7 @@ final class Journal {
 	 * @throws IOException if an I/O error occurs
 	 */
 	void reserve(long batchBytes) throws IOException {
-		if (this.active.isFresh() || this.active.position() + batchBytes <= this.context.options().segmentBytes()) {
+		if (this.active.isFresh() || growthBytes(batchBytes) == 0) {
 			return;
 		}
 		Segment done = this.active.segment();
@@ -188,7 +208,7 @@ final class Journal {
 	Map<String, Long> files() {
 		Map<String, Long> files = new LinkedHashMap<>();
 		this.full.forEach((segment) -> files.put(SegmentHeader.fileName(segment.number()), segment.bytes()));
-		files.put(SegmentHeader.fileName(this.active.header().segment()), 0L);
+		files.put(activeFile(), 0L);
 		files.put(SyncedMark.FILE, 0L);
 		return files;
 	}
@@ -202,7 +222,15 @@ final class Journal {
 		if (this.mark.isAfter(SyncedMark.read(this.context.directory()))) {
 			return SyncedMark.FILE;
 		}
-		return this.active.isUntouched() ? null : SegmentHeader.fileName(this.active.header().segment());
+		return this.active.isUntouched() ? null : activeFile();
+	}
+
+	/**
+	 * Return whether {@link #dropThrough} would drop a segment.
+	 */
+	boolean hasSegmentsThrough(long opNumber) {
+		Segment first = this.full.peekFirst();
+		return first != null && first.maxOpNumber() <= opNumber;
 	}
 
 	/**
@@ -211,13 +239,11 @@ final class Journal {
 	 */
 	List<String> dropThrough(long opNumber) {
 		List<String> dropped = new ArrayList<>();
-		Segment first = this.full.peekFirst();
-		while (first != null && first.maxOpNumber() <= opNumber) {
+		while (hasSegmentsThrough(opNumber)) {
+			Segment first = this.full.removeFirst();
 			dropped.add(SegmentHeader.fileName(first.number()));
 			this.fullBytes -= first.bytes();
-			this.full.removeFirst();
 			this.hasDropped = true;
-			first = this.full.peekFirst();
 		}
 		updateMeter();
 		return dropped;

@@ -12,8 +12,8 @@ import dev.viewstamped.internal.spi.log.NonBlockingLog;
 import org.apache.commons.logging.Log;
 
 /**
- * Restricts storage files and directories to their owner, where the file system supports
- * POSIX permissions.
+ * Restricts storage files, and the directories that the library creates, to their owner,
+ * where the file system supports POSIX permissions.
  */
 public final class OwnerOnly {
 
@@ -42,8 +42,8 @@ public final class OwnerOnly {
 	}
 
 	/**
-	 * Restrict an existing file or directory to its owner. A path that belongs to another
-	 * user, such as a mounted volume, is left unchanged.
+	 * Restrict an existing file of the library to its owner. A file that belongs to
+	 * another user is left unchanged.
 	 * @throws IOException if the path does not exist
 	 */
 	void apply(Path path) throws IOException {
@@ -56,6 +56,21 @@ public final class OwnerOnly {
 		catch (IOException ex) {
 			logger.warn(
 					"Failed to restrict the permissions of " + path + ", so other users may be able to read it: " + ex);
+		}
+	}
+
+	/**
+	 * Warn if all users can read or change a directory that the library has not created.
+	 * It is left as it is, because other programs may depend on its permissions.
+	 * @throws IOException if the directory does not exist
+	 */
+	static void warnIfShared(Path directory) throws IOException {
+		Set<PosixFilePermission> found = isSupported(directory) ? Files.getPosixFilePermissions(directory) : Set.of();
+		if (found.contains(PosixFilePermission.OTHERS_READ) || found.contains(PosixFilePermission.OTHERS_WRITE)) {
+			logger
+				.warn(("The directory %s is accessible to all users (%s). The replica's files in it are readable only "
+						+ "by their owner. If nothing else needs the directory, restrict it with 'chmod 700'")
+					.formatted(directory, PosixFilePermissions.toString(found)));
 		}
 	}
 

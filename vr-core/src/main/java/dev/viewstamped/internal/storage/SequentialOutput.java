@@ -3,6 +3,7 @@ package dev.viewstamped.internal.storage;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;
+import java.util.zip.CRC32C;
 
 /**
  * Writes a file in a {@link StorageDirectory} sequentially. Syncs periodically, so that
@@ -21,6 +22,8 @@ final class SequentialOutput extends OutputStream {
 	private final Progress progress;
 
 	private final ByteBuffer buffer = ByteBuffer.allocate(BUFFER_BYTES);
+
+	private final CRC32C checksum = new CRC32C();
 
 	private long position;
 
@@ -69,6 +72,7 @@ final class SequentialOutput extends OutputStream {
 	public void flush() throws IOException {
 		this.buffer.flip();
 		int count = this.buffer.remaining();
+		this.checksum.update(this.buffer.array(), 0, count);
 		this.directory.write(this.fileName, this.position, this.buffer);
 		this.buffer.clear();
 		this.position += count;
@@ -85,6 +89,13 @@ final class SequentialOutput extends OutputStream {
 	 */
 	long position() {
 		return this.position;
+	}
+
+	/**
+	 * Return the CRC32C of the file as of the last {@link #flush()}.
+	 */
+	long checksum() {
+		return this.checksum.getValue();
 	}
 
 }

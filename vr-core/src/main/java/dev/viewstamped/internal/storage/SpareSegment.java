@@ -11,7 +11,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
  */
 final class SpareSegment {
 
-	private static final String FILE = "journal.spare";
+	static final String FILE = "journal.spare";
 
 	private static final int CHUNK_BYTES = 1 << 18;
 
@@ -35,12 +35,12 @@ final class SpareSegment {
 	}
 
 	/**
-	 * Allocate the spare file unless it is already available. Runs on the background
-	 * lane.
+	 * Allocate the spare file, unless it is already available or the volume is nearly
+	 * full. Runs on the background lane.
 	 * @throws IOException if an I/O error occurs
 	 */
 	void allocate() throws IOException {
-		if (!this.ready.get()) {
+		if (!this.ready.get() && hasRoom()) {
 			this.directory.delete(FILE);
 			fill(FILE);
 			this.ready.set(true);
@@ -75,7 +75,7 @@ final class SpareSegment {
 			this.directory.rename(FILE, fileName);
 			this.ready.set(false);
 		}
-		else if (wait) {
+		else if (wait && hasRoom()) {
 			fill(fileName);
 		}
 	}
@@ -89,6 +89,14 @@ final class SpareSegment {
 
 	boolean isReady() {
 		return this.ready.get();
+	}
+
+	/**
+	 * Return whether a segment can be allocated in advance without filling the volume.
+	 * @throws IOException if an I/O error occurs
+	 */
+	boolean hasRoom() throws IOException {
+		return this.directory.usableBytes() >= 2 * this.bytes;
 	}
 
 	private void fill(String fileName) throws IOException {

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 
 import dev.viewstamped.internal.protocol.model.Entry;
 import dev.viewstamped.internal.protocol.replica.port.PersistentState;
@@ -160,6 +161,32 @@ final class StateFiles {
 	}
 
 	/**
+	 * Return whether files are kept only for the case that the latest checkpoint turns
+	 * out to be damaged.
+	 */
+	boolean hasFallback() {
+		Superblock current = this.superblock;
+		return current.checkpoints().size() > 1 || (!current.checkpoints().isEmpty()
+				&& Objects.requireNonNull(this.journal).hasSegmentsThrough(current.latestOpNumber()));
+	}
+
+	/**
+	 * Give up the older checkpoint, and the journal up to the latest one. The caller must
+	 * have verified the latest checkpoint.
+	 * @return the names of the files that can be deleted
+	 * @throws IOException if an I/O error occurs
+	 */
+	List<String> dropFallback() throws IOException {
+		Journal current = Objects.requireNonNull(this.journal);
+		Superblock before = this.superblock;
+		List<String> garbage = new ArrayList<>(current.dropThrough(before.latestOpNumber()));
+		before.checkpoints().stream().skip(1).map(CheckpointFile::fileName).forEach(garbage::add);
+		write(before.withCheckpoints(before.checkpoints().subList(0, 1), before.latestOpNumber(),
+				current.firstSegment()));
+		return garbage;
+	}
+
+	/**
 	 * Check that the files of the state are still in the directory. Writes to an open
 	 * file succeed even after it was deleted, but a restart would not find them.
 	 * @return what is wrong, or {@code null} if nothing is
@@ -210,11 +237,7 @@ final class StateFiles {
 		if (found == null || this.journal == null || !this.journal.isMarked()) {
 			this.superblockFile.create(this.superblock.lost());
 		}
-		for (String name : directory.list()) {
-			if (CheckpointFile.isName(name) && CheckpointFiles.isTemporary(name)) {
-				directory.delete(name);
-			}
-		}
+		this.checkpointFiles.deleteTemporary(directory.list());
 	}
 
 	private void write(Superblock next) throws IOException {

@@ -58,14 +58,17 @@ final class StateLoader {
 	 * @throws StorageException if an I/O error occurs, in which case no data is lost
 	 */
 	Loaded load(boolean replacing) {
+		List<String> names;
 		Writes writes;
 		try {
-			writes = read(replacing);
+			names = this.directory.list();
+			writes = read(names, replacing);
 		}
 		catch (IOException ex) {
 			throw StorageException.unreadable(this.directory, ex);
 		}
 		try {
+			this.checkpointFiles.deleteTemporary(names);
 			return writes.perform();
 		}
 		catch (IOException ex) {
@@ -73,9 +76,8 @@ final class StateLoader {
 		}
 	}
 
-	private Writes read(boolean replacing) throws IOException {
+	private Writes read(List<String> names, boolean replacing) throws IOException {
 		this.context.spare().open();
-		List<String> names = this.directory.list();
 		Superblock found = this.superblockFile.read();
 		if (found == null) {
 			Superblock created = Superblock.empty(this.identity);
@@ -110,13 +112,22 @@ final class StateLoader {
 		StoredState state = contents.state();
 		JournalScan scan = contents.scan();
 		ByteBuffer unsynced = scan.readUnsynced();
-		Superblock current = found.upgradedFor(state.persistentState(), this.context.newestFormat())
+		Superblock intact = found.upgradedFor(state.persistentState(), this.context.newestFormat())
 			.withCheckpoints(contents.checkpoints(), found.journalBase(), found.firstSegment());
+		// On a full volume, give up the older checkpoint. The latest one has just been
+		// read
+		boolean full = !this.context.spare().hasRoom();
+		Superblock current = (full && intact.checkpoints().size() > 1)
+				? intact.withCheckpoints(intact.checkpoints().subList(0, 1), found.journalBase(), found.firstSegment())
+				: intact;
 		return () -> {
 			// Write and sync the superblock before deleting the files that it makes
 			// obsolete, because the previous process may have crashed before syncing it
 			this.superblockFile.write(current);
-			removeObsoleteFiles(names, found.firstSegment(), scan.last().number(), contents.checkpoints());
+			removeObsoleteFiles(names, found.firstSegment(), scan.last().number(), current.checkpoints());
+			if (full) {
+				this.directory.trim(SegmentHeader.fileName(scan.last().number()), scan.last().bytes());
+			}
 			Journal journal = Journal.resume(this.context, found.generation(), scan, unsynced, state.persistentState());
 			return new Loaded(files(current, journal), state, null);
 		};

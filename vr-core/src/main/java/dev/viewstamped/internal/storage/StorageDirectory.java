@@ -92,6 +92,13 @@ public interface StorageDirectory extends AutoCloseable {
 	}
 
 	/**
+	 * Return the size of the volume.
+	 */
+	default long totalBytes() {
+		return Long.MAX_VALUE;
+	}
+
+	/**
 	 * Delete a file if it exists.
 	 * @throws IOException if an I/O error occurs
 	 */

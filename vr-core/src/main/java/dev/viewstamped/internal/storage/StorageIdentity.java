@@ -161,6 +161,15 @@ public record StorageIdentity(String groupName, int memberId) {
 		}
 	}
 
+	/**
+	 * Return the size of the checkpoint from which a replica would resume, or 0 if there
+	 * is none.
+	 */
+	public static long peekCheckpointBytes(StorageDirectory directory) {
+		Superblock superblock = read(directory, DirectoryFormat.NEWEST);
+		return (superblock != null && superblock.state() == Superblock.State.STORED) ? superblock.latestFileBytes() : 0;
+	}
+
 	static boolean holdsState(String name) {
 		return SegmentHeader.segment(name) > 0 || CheckpointFile.isName(name) || name.equals(SyncedMark.FILE);
 	}

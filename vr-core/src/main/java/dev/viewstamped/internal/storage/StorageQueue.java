@@ -68,6 +68,16 @@ final class StorageQueue {
 			return !(this instanceof Offer || this instanceof Commit);
 		}
 
+		/**
+		 * Return the state with which this task replaces all files, if it does.
+		 */
+		default @Nullable Replace wholeState() {
+			if (this instanceof Rewrite rewrite) {
+				return rewrite.state();
+			}
+			return (this instanceof Replace replace && replace.checkpoint() != null) ? replace : null;
+		}
+
 	}
 
 	record Append(Entry entry) implements Task {
@@ -157,6 +167,14 @@ final class StorageQueue {
 	 */
 	record Batch(List<Task> tasks, long bytes, long upTo, long commitNumber) {
 
+		/**
+		 * Return the state with which this batch replaces all files, if it does. Such a
+		 * task is alone in its batch.
+		 */
+		@Nullable Replace wholeState() {
+			return this.tasks.isEmpty() ? null : this.tasks.get(0).wholeState();
+		}
+
 	}
 
 	synchronized void add(Task task) {
@@ -239,7 +257,8 @@ final class StorageQueue {
 		List<Task> batch = new ArrayList<>();
 		long bytes = 0;
 		Task next = this.tasks.peek();
-		while (next != null && (batch.isEmpty() || bytes + next.bytes() <= maxBytes)) {
+		while (next != null && (batch.isEmpty() || (bytes + next.bytes() <= maxBytes && next.wholeState() == null
+				&& batch.get(0).wholeState() == null))) {
 			batch.add(next);
 			bytes += next.bytes();
 			this.backlogBytes -= backlogBytes(next);

@@ -18,6 +18,10 @@ import org.jspecify.annotations.Nullable;
  * commit), and writes checkpoint files in the background. An exception stops all further
  * work, unless it was caused by the removal of files. In that case, nothing is reported
  * as durable until the whole state has been written again.
+ * <p>
+ * A batch waits if the {@link DiskBudget} has no room for it. The worker then frees space
+ * by finishing the checkpoint in progress, by dropping the older checkpoint, or as a last
+ * resort by writing the whole state again.
  */
 final class StorageWorker {
 
@@ -32,6 +36,8 @@ final class StorageWorker {
 	private final StateFiles files;
 
 	private final JournalContext context;
+
+	private final DiskBudget budget;
 
 	private final StorageLanes lanes;
 
@@ -65,6 +71,14 @@ final class StorageWorker {
 
 	private long checkedSyncCount;
 
+	/** The room after the latest batch that needed space. */
+	private volatile long roomBytes = Long.MAX_VALUE;
+
+	/** Whether background work was submitted since a batch last waited for it. */
+	private volatile boolean hasBackgroundWork;
+
+	private boolean droppingFallback;
+
 	@FunctionalInterface
 	private interface Work {
 
@@ -77,6 +91,7 @@ final class StorageWorker {
 		this.queue = queue;
 		this.files = files;
 		this.context = files.context();
+		this.budget = new DiskBudget(files);
 		this.lanes = files.context().lanes();
 		this.listener = listener;
 		this.stopped = stopped;
@@ -143,8 +158,7 @@ final class StorageWorker {
 	}
 
 	long latestFileBytes() {
-		Superblock current = superblock();
-		return current.checkpoints().isEmpty() ? 0 : current.checkpoints().get(0).bytes();
+		return superblock().latestFileBytes();
 	}
 
 	/**
@@ -171,16 +185,98 @@ final class StorageWorker {
 	 * Write the next batch of queued tasks to the journal. Runs on the journal's thread.
 	 */
 	void write() {
-		StorageQueue.Batch batch = this.queue.take(this.context.options().batchBytes());
-		run(() -> write(batch));
-		if (!this.stopped.getAsBoolean()) {
-			this.lanes.execute(Lane.COMMIT, () -> sync(batch.upTo()));
+		writeWhenRoom(this.queue.take(this.context.options().batchBytes()));
+	}
+
+	private void writeWhenRoom(StorageQueue.Batch batch) {
+		Step step = Step.WRITE;
+		try {
+			step = this.stopped.getAsBoolean() ? step : nextStep(batch);
 		}
+		catch (IOException | RuntimeException ex) {
+			onError(ex);
+		}
+		switch (step) {
+			case WRITE -> {
+				run(() -> write(batch));
+				if (!this.stopped.getAsBoolean()) {
+					this.lanes.execute(Lane.COMMIT, () -> sync(batch.upTo()));
+				}
+			}
+			case AWAIT_BACKGROUND_WORK -> {
+				this.hasBackgroundWork = false;
+				this.lanes.execute(Lane.BACKGROUND, () -> this.lanes.execute(Lane.COMMIT, () -> writeWhenRoom(batch)));
+			}
+			case AWAIT_WHOLE_STATE -> {
+				this.queue.abandon();
+				writeNext();
+			}
+		}
+	}
+
+	private Step nextStep(StorageQueue.Batch batch) throws IOException {
+		Journal journal = journal();
+		StorageQueue.Replace state = batch.wholeState();
+		if (journal == null) {
+			return Step.WRITE;
+		}
+		long neededBytes = (state != null) ? neededBytes(state) : journal.growthBytes(batch.bytes());
+		if (neededBytes == 0 && this.roomBytes != Long.MAX_VALUE) {
+			return Step.WRITE;
+		}
+		long room = this.budget.roomBytes(journal) - neededBytes;
+		this.roomBytes = room;
+		// Start early, so that no batch has to wait for the verification
+		if (room < latestFileBytes() / 4 && this.files.hasFallback() && !this.droppingFallback) {
+			verifyAndDropFallback(superblock().checkpoints().get(0));
+		}
+		if (room >= 0) {
+			return Step.WRITE;
+		}
+		if (this.hasBackgroundWork) {
+			return Step.AWAIT_BACKGROUND_WORK;
+		}
+		// If nothing can free space, use what is left. The volume may yet be enlarged
+		return (state == null && this.budget.isWorthRewriting(journal)) ? Step.AWAIT_WHOLE_STATE : Step.WRITE;
+	}
+
+	/**
+	 * Return the room that a whole state needs. Its checkpoint uses the reserved space,
+	 * unless a checkpoint in progress has taken that.
+	 */
+	private long neededBytes(StorageQueue.Replace state) {
+		Checkpoint checkpoint = state.checkpoint();
+		return state.bytes() + ((checkpoint != null && isWriting()) ? checkpoint.snapshot().encodedBytes() : 0);
+	}
+
+	private void verifyAndDropFallback(CheckpointFile latest) {
+		this.droppingFallback = true;
+		inBackground(this.losses, () -> {
+			// A new state may have replaced the file meanwhile
+			boolean intact = !isLatest(latest) || this.files.checkpointFiles().isIntact(latest, true);
+			this.lanes.execute(Lane.COMMIT, () -> run(() -> {
+				this.droppingFallback = false;
+				if (this.loss != null || !isLatest(latest)) {
+					return;
+				}
+				if (intact) {
+					remove(this.files.dropFallback());
+				}
+				else {
+					this.context.directory().delete(latest.fileName());
+					lose("'%s' is damaged".formatted(latest.fileName()));
+				}
+			}));
+		});
+	}
+
+	private boolean isLatest(CheckpointFile file) {
+		return superblock().checkpoints().indexOf(file) == 0;
 	}
 
 	private void write(StorageQueue.Batch batch) throws IOException {
 		Journal journal = journal();
-		if (journal != null) {
+		if (journal != null && batch.wholeState() == null) {
 			journal.reserve(batch.bytes());
 			if (journal.needsSpareSoon()) {
 				prepareSpare();
@@ -212,6 +308,10 @@ final class StorageWorker {
 				writeOffered();
 			}
 		});
+		writeNext();
+	}
+
+	private void writeNext() {
 		if (!this.stopped.getAsBoolean() && this.queue.next()) {
 			this.lanes.execute(Lane.COMMIT, this::write);
 		}
@@ -269,16 +369,32 @@ final class StorageWorker {
 			this.files.reclaim();
 		}
 		startGeneration(state);
-		this.listener.onNotice("The whole state was written to the directory %s again, because %s".formatted(
-				this.context.directory().location(),
-				(this.loss != null) ? "files were lost" : "too many entries were waiting for the disk"));
+		this.listener.onNotice("The whole state was written to the directory %s again, because %s"
+			.formatted(this.context.directory().location(), (this.loss != null) ? "files were lost"
+					: "too many entries were waiting for the disk or for room on it"));
 		this.loss = null;
 		checkpointEnded();
 	}
 
 	private void startGeneration(StorageQueue.Replace state) throws IOException {
 		cancelOffer();
+		checkVolumeHolds(state.checkpoint());
 		remove(this.files.install(state.checkpoint(), state.suffix(), state.persistentState(), (bytes) -> checkOpen()));
+	}
+
+	/**
+	 * Refuse the first state of a replica if its volume is too small for it.
+	 */
+	private void checkVolumeHolds(@Nullable Checkpoint checkpoint) throws IOException {
+		if (checkpoint != null && this.files.journal() == null) {
+			long stateBytes = checkpoint.snapshot().encodedBytes();
+			long neededBytes = this.context.options().minVolumeBytes(stateBytes);
+			long volumeBytes = this.context.directory().totalBytes();
+			if (volumeBytes < neededBytes) {
+				throw new IOException("Its volume has %s bytes, and the state of %s bytes needs a volume of at least %s"
+					.formatted(volumeBytes, stateBytes, neededBytes));
+			}
+		}
 	}
 
 	/**
@@ -300,8 +416,13 @@ final class StorageWorker {
 		CheckpointFile file = this.files.checkpointFiles()
 			.write(checkpoint, generation, this.lanes.currentTimeMillis(), this::pace);
 		inBackground(lossesBefore, () -> {
+			// Keeping the previous checkpoint takes room for this file, and for the
+			// journal
+			// up to the next one
+			boolean replacesPrevious = superblock().checkpoints().size() < 2 && this.roomBytes < file.bytes() * 3 / 2
+					&& this.files.checkpointFiles().isIntact(file, false);
 			this.files.checkpointFiles().publish(file);
-			this.lanes.execute(Lane.COMMIT, () -> retain(file));
+			this.lanes.execute(Lane.COMMIT, () -> retain(file, replacesPrevious));
 		});
 	}
 
@@ -309,7 +430,9 @@ final class StorageWorker {
 		checkOpen();
 		long addedBytes = bytes - this.writtenBytes;
 		this.writtenBytes = bytes;
-		this.lanes.pause(addedBytes * 1_000_000_000 / bytesPerSecond());
+		// Write at full speed if the journal might otherwise have to wait for this file
+		boolean urgent = this.roomBytes < Math.max(0, latestFileBytes() - bytes);
+		this.lanes.pause(urgent ? 0 : addedBytes * 1_000_000_000 / bytesPerSecond());
 	}
 
 	private void checkOpen() throws IOException {
@@ -318,10 +441,13 @@ final class StorageWorker {
 		}
 	}
 
-	private void retain(CheckpointFile file) {
+	private void retain(CheckpointFile file, boolean replacesPrevious) {
 		run(() -> {
 			if (this.loss == null) {
 				remove(this.files.register(file));
+				if (replacesPrevious && isLatest(file)) {
+					remove(this.files.dropFallback());
+				}
 			}
 			checkpointEnded();
 		});
@@ -369,6 +495,7 @@ final class StorageWorker {
 				});
 			}
 		});
+		this.hasBackgroundWork = true;
 	}
 
 	private void run(Work work) {
@@ -409,6 +536,7 @@ final class StorageWorker {
 		this.loss = describe(problem);
 		this.losses++;
 		this.preparingSpare = false;
+		this.droppingFallback = false;
 		this.queue.abandon();
 		this.listener
 			.onNotice(this.loss + ". This member does not count as durable until it has written its state again");
@@ -417,6 +545,13 @@ final class StorageWorker {
 	private String describe(String problem) {
 		return "The directory %s has lost files while in use: %s".formatted(this.context.directory().location(),
 				problem);
+	}
+
+	/** What to do with a batch. */
+	private enum Step {
+
+		WRITE, AWAIT_BACKGROUND_WORK, AWAIT_WHOLE_STATE
+
 	}
 
 }

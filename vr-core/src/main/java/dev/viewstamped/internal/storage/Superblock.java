@@ -84,6 +84,10 @@ record Superblock(DirectoryFormat format, StorageIdentity identity, State state,
 		return this.checkpoints.isEmpty() ? 0 : this.checkpoints.get(0).opNumber();
 	}
 
+	long latestFileBytes() {
+		return this.checkpoints.isEmpty() ? 0 : this.checkpoints.get(0).bytes();
+	}
+
 	void write(ByteWriter out) {
 		out.writeString(this.identity.groupName());
 		out.writeNumber(this.identity.memberId());
@@ -95,6 +99,7 @@ record Superblock(DirectoryFormat format, StorageIdentity identity, State state,
 			ModelCodec.write(to, file.id());
 			to.writeNumber(file.generation());
 			to.writeNumber(file.bytes());
+			to.writeNumber(file.checksum());
 			to.writeSignedNumber(file.writtenAtMillis());
 		});
 	}
@@ -110,7 +115,7 @@ record Superblock(DirectoryFormat format, StorageIdentity identity, State state,
 		long journalBase = in.readNumber();
 		List<CheckpointFile> checkpoints = in.readList(Integer.MAX_VALUE,
 				(file) -> new CheckpointFile(ModelCodec.readCheckpointId(file), file.readNumber(), file.readNumber(),
-						file.readSignedNumber()));
+						file.readNumber(), file.readSignedNumber()));
 		in.expectEnd();
 		return new Superblock(format, identity, STATES.get(state), generation, firstSegment, journalBase, checkpoints);
 	}

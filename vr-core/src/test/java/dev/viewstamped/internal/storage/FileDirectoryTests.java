@@ -205,8 +205,8 @@ class FileDirectoryTests {
 		try (FileDirectory directory = FileDirectory.open(path)) {
 			directory.read("new", 0, ByteBuffer.allocate(1));
 		}
-		assertThat(permissions(path)).as("copied by hand").isEqualTo("rwx------");
-		assertThat(permissions(path.resolve("new"))).isEqualTo("rw-------");
+		assertThat(permissions(path)).as("not created by the library").isEqualTo("rwxr-xr-x");
+		assertThat(permissions(path.resolve("new"))).as("copied by hand").isEqualTo("rw-------");
 	}
 
 	private static String permissions(Path path) throws IOException {

@@ -26,6 +26,11 @@ final class MemoryDirectory implements StorageDirectory {
 
 	private SortedMap<String, Content> durableFiles = new TreeMap<>();
 
+	long capacityBytes = Long.MAX_VALUE;
+
+	/** The most that the files have taken at any time. */
+	long peakBytes;
+
 	private int operations;
 
 	private int crashAt = Integer.MAX_VALUE;
@@ -228,6 +233,11 @@ final class MemoryDirectory implements StorageDirectory {
 		Content content = this.files.computeIfAbsent(name, (missing) -> new Content());
 		byte[] bytes = new byte[from.remaining()];
 		from.get(bytes);
+		long growthBytes = Math.max(0, position + bytes.length - content.cached.length);
+		if (growthBytes > usableBytes()) {
+			throw new IOException("No space left on device");
+		}
+		this.peakBytes = Math.max(this.peakBytes, usedBytes() + growthBytes);
 		boolean crashes = ++this.operations >= this.crashAt;
 		boolean fails = this.operations >= this.failAt && !this.failsOnlySync;
 		if (crashes || fails) {
@@ -241,6 +251,20 @@ final class MemoryDirectory implements StorageDirectory {
 		if (fails) {
 			throw new IOException("No space left on device");
 		}
+	}
+
+	long usedBytes() {
+		return this.files.values().stream().mapToLong((content) -> content.cached.length).sum();
+	}
+
+	@Override
+	public long usableBytes() {
+		return this.capacityBytes - usedBytes();
+	}
+
+	@Override
+	public long totalBytes() {
+		return this.capacityBytes;
 	}
 
 	@Override

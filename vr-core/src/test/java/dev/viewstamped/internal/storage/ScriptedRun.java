@@ -30,6 +30,8 @@ final class ScriptedRun implements StorageListener {
 
 	final List<Expected> states = new ArrayList<>();
 
+	DurableOptions options = Samples.SMALL;
+
 	long stored;
 
 	int protocol = Versions.OLDEST_PROTOCOL;
@@ -114,7 +116,7 @@ final class ScriptedRun implements StorageListener {
 	}
 
 	@Nullable StoredState open() {
-		this.opened = DurableStorage.open(this.directory.withReadErrors(), Samples.IDENTITY, Samples.SMALL, this.lanes,
+		this.opened = DurableStorage.open(this.directory.withReadErrors(), Samples.IDENTITY, this.options, this.lanes,
 				this, this.newest);
 		return storage().load();
 	}

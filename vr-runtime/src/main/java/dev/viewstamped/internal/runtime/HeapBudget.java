@@ -15,6 +15,11 @@ public record HeapBudget(long bytes) {
 
 	private static final int HEAP_PER_STATE = 5;
 
+	/** What a small Spring Boot application needs for itself. */
+	private static final long APPLICATION_BYTES = 64L << 20;
+
+	private static final int HEAP_PER_COMMAND = 5;
+
 	private static final int HEAP_PER_RETAINED_LOG_IF_SMALL = 12;
 
 	/**
@@ -42,10 +47,31 @@ public record HeapBudget(long bytes) {
 	}
 
 	/**
+	 * Return the budget whose default quota holds a given state.
+	 */
+	static HeapBudget forState(long stateBytes) {
+		return new HeapBudget(stateBytes * HEAP_PER_STATE);
+	}
+
+	/**
+	 * Return whether a state can be loaded at all, even if it exceeds the quota.
+	 */
+	boolean canLoad(long stateBytes) {
+		return stateBytes <= Math.max(this.bytes / 2, (this.bytes - APPLICATION_BYTES) / 4 * 3);
+	}
+
+	/**
 	 * Return the default quota for the replicated state.
 	 */
 	public long stateBytes() {
 		return this.bytes / HEAP_PER_STATE;
+	}
+
+	/**
+	 * Return the limit for the entries that one command reads and changes, as objects.
+	 */
+	public long commandBytes() {
+		return this.bytes / HEAP_PER_COMMAND;
 	}
 
 	/**

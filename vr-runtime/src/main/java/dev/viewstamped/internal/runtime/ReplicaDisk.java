@@ -88,9 +88,34 @@ final class ReplicaDisk implements NodeDisk {
 		Storage current = storage.current();
 		this.reading = CompletableFuture.runAsync(() -> {
 			if (storage.isUsed()) {
-				current.readAhead();
+				readWithinHeap(current);
 			}
 		}, (task) -> this.threads.newThread("reader", task).start());
+	}
+
+	private void readWithinHeap(Storage storage) {
+		HeapBudget heap = HeapBudget.sharedBy(1);
+		long stateBytes = StorageIdentity.peekCheckpointBytes(Objects.requireNonNull(this.directory));
+		if (!heap.canLoad(stateBytes)) {
+			throw heapTooSmall(heap, stateBytes, null);
+		}
+		try {
+			storage.readAhead();
+		}
+		catch (OutOfMemoryError ex) {
+			// The journal after the checkpoint, or the application, took the rest
+			throw heapTooSmall(heap, stateBytes, ex);
+		}
+	}
+
+	private StorageException heapTooSmall(HeapBudget heap, long stateBytes, @Nullable Throwable cause) {
+		long neededBytes = Math.max(HeapBudget.forState(stateBytes).bytes(), 2 * heap.bytes());
+		return new StorageException(
+				"The state in the directory %s does not fit into the heap of %s MB: its checkpoint alone has %s MB"
+					.formatted(Objects.requireNonNull(this.directory).location(), heap.bytes() >> 20, stateBytes >> 20),
+				"The data is unchanged. Start the application with a heap of at least %1$s MB (-Xmx%1$sm)"
+					.formatted((neededBytes >> 20) + 1),
+				cause);
 	}
 
 	/**
@@ -111,7 +136,7 @@ final class ReplicaDisk implements NodeDisk {
 	void logWarnings(NodeStorage storage) {
 		StorageDirectory locked = Objects.requireNonNull(this.directory);
 		StorageWarnings found = new StorageWarnings(Objects.requireNonNull(this.settings).ephemeralWarning().get(),
-				new SetAside(locked).paths());
+				smallVolumeWarning(locked, this.settings.options()), new SetAside(locked).paths());
 		this.warnings = found;
 		if (!storage.isUsed()) {
 			logger.info("The directory " + locked.location() + " has no data. " + ConditionText.CHECK_MOUNT);
@@ -119,21 +144,34 @@ final class ReplicaDisk implements NodeDisk {
 		if (found.ephemeral() != null) {
 			logger.warn(found.ephemeral());
 		}
+		if (found.smallVolume() != null) {
+			logger.warn(found.smallVolume());
+		}
 		found.setAside().forEach((path) -> logger.warn(ConflictText.setAside(path)));
+	}
+
+	private static @Nullable String smallVolumeWarning(StorageDirectory directory, DurableOptions options) {
+		long volumeBytes = directory.totalBytes();
+		if (!options.outgrows(volumeBytes)) {
+			return null;
+		}
+		return ("The volume of the directory %s has %s MB, but a quota of %s MB needs up to %s MB. The quota is lowered "
+				+ "to %s MB, or to the present state plus a tenth if that is more. Enlarge the volume and restart "
+				+ "this instance, or lower vr.limits.state-size")
+			.formatted(directory.location(), volumeBytes >> 20, options.quotaBytes() >> 20,
+					(options.boundBytes(0) >> 20) + 1, options.quotaWithin(volumeBytes) >> 20);
 	}
 
 	/** Return the warnings. May be called on any thread. */
 	StorageWarnings warnings() {
 		StorageWarnings known = this.warnings;
-		return new StorageWarnings(known.ephemeral(),
-				known.setAside().stream().filter((path) -> Files.exists(Path.of(path))).toList());
+		return known.withSetAside(known.setAside().stream().filter((path) -> Files.exists(Path.of(path))).toList());
 	}
 
 	@Override
 	public void onSetAside(String path) {
 		logger.warn(ConflictText.setAside(path));
-		this.warnings = new StorageWarnings(this.warnings.ephemeral(),
-				new SetAside(Objects.requireNonNull(this.directory)).paths());
+		this.warnings = this.warnings.withSetAside(new SetAside(Objects.requireNonNull(this.directory)).paths());
 	}
 
 	@Override

@@ -9,10 +9,15 @@ import org.jspecify.annotations.Nullable;
  * replica.
  *
  * @param ephemeral why the directory will not outlast the container or the machine, if so
+ * @param smallVolume why the volume is too small for the quota, if so
  * @param setAside the paths of the data that was set aside, oldest first
  */
-public record StorageWarnings(@Nullable String ephemeral, List<String> setAside) {
+public record StorageWarnings(@Nullable String ephemeral, @Nullable String smallVolume, List<String> setAside) {
 
-	static final StorageWarnings NONE = new StorageWarnings(null, List.of());
+	static final StorageWarnings NONE = new StorageWarnings(null, null, List.of());
+
+	StorageWarnings withSetAside(List<String> paths) {
+		return new StorageWarnings(this.ephemeral, this.smallVolume, paths);
+	}
 
 }

@@ -148,15 +148,17 @@ public final class DiskModel {
 	/**
 	 * Wrap the storage of a new process so that this model observes its calls.
 	 * @param storage the storage
+	 * @param bound is told the size of what the process stores
 	 * @param onResume called when the process resumes from the disk
 	 * @param onRewrite called when the process writes its whole state again
 	 * @param onLoss called when the contents of the disk turn out to be lost
 	 * @return the wrapped storage
 	 */
-	Storage watch(Storage storage, Runnable onResume, Runnable onRewrite, Consumer<DiskContents> onLoss) {
+	Storage watch(Storage storage, DiskBound bound, Runnable onResume, Runnable onRewrite,
+			Consumer<DiskContents> onLoss) {
 		this.flushes.clear();
 		this.storedSequence = 0;
-		return new Watched(storage, onResume, onRewrite, onLoss);
+		return new Watched(storage, bound, onResume, onRewrite, onLoss);
 	}
 
 	/**
@@ -288,14 +290,18 @@ public final class DiskModel {
 
 		private final Storage storage;
 
+		private final DiskBound bound;
+
 		private final Runnable onResume;
 
 		private final Runnable onRewrite;
 
 		private final Consumer<DiskContents> onLoss;
 
-		private Watched(Storage storage, Runnable onResume, Runnable onRewrite, Consumer<DiskContents> onLoss) {
+		private Watched(Storage storage, DiskBound bound, Runnable onResume, Runnable onRewrite,
+				Consumer<DiskContents> onLoss) {
 			this.storage = storage;
+			this.bound = bound;
 			this.onResume = onResume;
 			this.onRewrite = onRewrite;
 			this.onLoss = onLoss;
@@ -349,6 +355,7 @@ public final class DiskModel {
 			List<Entry> copy = List.copyOf(suffix);
 			written(copy);
 			add((disk) -> disk.replace(keep, copy, persistentState));
+			measure(null, copy);
 			this.storage.replace(keep, copy, persistentState);
 		}
 
@@ -359,6 +366,7 @@ public final class DiskModel {
 			DiskModel.this.versions = DiskModel.this.versions.union(ReplicaInternals.versions(checkpoint));
 			written(checkpoint);
 			addWholeState((disk) -> disk.install(checkpoint, copy, persistentState));
+			measure(checkpoint, copy);
 			this.storage.install(checkpoint, copy, persistentState);
 		}
 
@@ -373,6 +381,7 @@ public final class DiskModel {
 				addWholeState((disk) -> disk.replace(0, copy, persistentState));
 			}
 			this.onRewrite.run();
+			measure(checkpoint, copy);
 			this.storage.rewrite(checkpoint, copy, persistentState);
 		}
 
@@ -389,6 +398,7 @@ public final class DiskModel {
 		@Override
 		public void checkpoint(Checkpoint checkpoint) {
 			written(checkpoint);
+			measure(checkpoint, List.of());
 			this.storage.checkpoint(checkpoint);
 		}
 
@@ -406,6 +416,13 @@ public final class DiskModel {
 				stored(DiskModel.this.storedSequence);
 			}
 			return sequence;
+		}
+
+		private void measure(@Nullable Checkpoint checkpoint, List<Entry> log) {
+			if (checkpoint != null) {
+				this.bound.onCheckpoint(checkpoint);
+			}
+			this.bound.onLog(log);
 		}
 
 		private void addWholeState(Consumer<DiskContents> effect) {

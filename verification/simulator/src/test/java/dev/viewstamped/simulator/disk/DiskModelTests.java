@@ -1,6 +1,7 @@
 package dev.viewstamped.simulator.disk;
 
 import java.util.List;
+import java.util.SplittableRandom;
 import java.util.UUID;
 
 import dev.viewstamped.internal.protocol.message.PrepareOk;
@@ -42,7 +43,7 @@ class DiskModelTests {
 			watched.append(entry(3));
 			watched.append(entry(4));
 			this.storage.found = state(1, 2 + more);
-			assertThat(model.watch(this.storage, () -> {
+			assertThat(model.watch(this.storage, unbounded(), () -> {
 			}, () -> {
 			}, (previous) -> {
 			}).load()).isNotNull();
@@ -113,7 +114,7 @@ class DiskModelTests {
 	}
 
 	private Storage write(DiskModel model) {
-		Storage watched = model.watch(this.storage, () -> {
+		Storage watched = model.watch(this.storage, unbounded(), () -> {
 		}, () -> {
 		}, (previous) -> {
 		});
@@ -125,7 +126,7 @@ class DiskModelTests {
 	}
 
 	private Storage watch() {
-		return this.disk.watch(this.storage, () -> {
+		return this.disk.watch(this.storage, unbounded(), () -> {
 		}, () -> {
 		}, (previous) -> this.lost++);
 	}
@@ -212,6 +213,11 @@ class DiskModelTests {
 			return this.calls;
 		}
 
+	}
+
+	private static DiskBound unbounded() {
+		return new DiskBound("member", DiskOptions.quiet().options(),
+				new SimulatedStorage(StorageOptions.reliable(), new SplittableRandom(1)));
 	}
 
 }

@@ -20,6 +20,8 @@ import dev.viewstamped.internal.storage.DurableOptions;
 public record DiskOptions(long meanNanos, DurableOptions options, long powerLossNanos, long lostDiskNanos,
 		long corruptionNanos, long failureNanos, long passingFaultNanos, boolean everywhere) {
 
+	static final long MAX_QUOTA_BYTES = 1L << 30;
+
 	private static final long MILLI = 1_000_000L;
 
 	/**
@@ -37,6 +39,22 @@ public record DiskOptions(long meanNanos, DurableOptions options, long powerLoss
 	public DiskOptions atEverySecondMember() {
 		return new DiskOptions(Math.min(this.meanNanos, MILLI), this.options, this.powerLossNanos, this.lostDiskNanos,
 				this.corruptionNanos, this.failureNanos, this.passingFaultNanos, false);
+	}
+
+	/**
+	 * Return these options with a quota that bounds the files. The other sizes have the
+	 * proportions of the production settings.
+	 * @param segmentBytes the size of a segment, which must hold the largest entry
+	 */
+	public DiskOptions bounded(int segmentBytes, long quotaBytes) {
+		DurableOptions sizes = new DurableOptions(segmentBytes, segmentBytes / 4, segmentBytes / 2,
+				this.options.checkpointBytesPerSecond(), this.options.backlogBytes(), quotaBytes);
+		return new DiskOptions(this.meanNanos, sizes, this.powerLossNanos, this.lostDiskNanos, this.corruptionNanos,
+				this.failureNanos, this.passingFaultNanos, this.everywhere);
+	}
+
+	boolean isBounded() {
+		return this.options.quotaBytes() < MAX_QUOTA_BYTES;
 	}
 
 	/**

@@ -102,8 +102,9 @@ public final class SimulatedDirectory implements StorageDirectory {
 	}
 
 	@Override
-	public void trim(String name, long size) {
+	public void trim(String name, long size) throws IOException {
 		operate();
+		this.disk.trim(name, Math.toIntExact(size));
 	}
 
 	@Override

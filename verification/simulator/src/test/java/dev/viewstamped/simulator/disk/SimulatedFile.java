@@ -42,6 +42,16 @@ final class SimulatedFile {
 	}
 
 	/**
+	 * Cut the file off. Journals do so only beyond their last record, so the moment at
+	 * which that becomes durable is not modeled.
+	 */
+	void truncate(int size) {
+		this.unsynced.removeIf((write) -> write.position() >= size);
+		this.cached.truncate(size);
+		this.durable.truncate(size);
+	}
+
+	/**
 	 * Persist all pending writes.
 	 */
 	void synchronize() {
@@ -115,6 +125,11 @@ final class SimulatedFile {
 			}
 			System.arraycopy(written, 0, this.bytes, position, written.length);
 			this.size = Math.max(this.size, end);
+		}
+
+		private void truncate(int newSize) {
+			this.size = Math.min(this.size, newSize);
+			this.bytes = Arrays.copyOf(this.bytes, this.size);
 		}
 
 		private byte[] get(int position, int length) {

@@ -43,6 +43,8 @@ public final class SimulatedMachine {
 
 	private final SimulatedStorage disk;
 
+	private final DiskBound bound;
+
 	private DiskModel model;
 
 	/** The model of the former owner, whose state a crash may yet leave on the disk. */
@@ -75,6 +77,10 @@ public final class SimulatedMachine {
 		this.random = random;
 		this.disk = new SimulatedStorage(StorageOptions.reliable(), this.random.split());
 		this.model = new DiskModel(name);
+		this.bound = new DiskBound(name, options.options(), this.disk);
+		if (options.isBounded()) {
+			this.disk.enforce(this.bound, this.random.nextBoolean());
+		}
 	}
 
 	public DiskModel model() {
@@ -152,7 +158,8 @@ public final class SimulatedMachine {
 		if (this.copy) {
 			return open.get();
 		}
-		return this.model.watch(start(opened, open), () -> this.listener.count(Progress.Kind.RESUMED_FROM_DISK),
+		return this.model.watch(start(opened, open), this.bound,
+				() -> this.listener.count(Progress.Kind.RESUMED_FROM_DISK),
 				() -> this.listener.count(Progress.Kind.STATE_REWRITTEN), (previous) -> {
 					this.listener.count(Progress.Kind.DISK_NOT_TRUSTED);
 					this.listener.onLost(previous);

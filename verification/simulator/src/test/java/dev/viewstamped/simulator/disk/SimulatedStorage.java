@@ -37,6 +37,10 @@ public final class SimulatedStorage {
 
 	private boolean failsNextSync;
 
+	private @Nullable DiskBound bound;
+
+	private boolean tight;
+
 	/**
 	 * Create an empty disk.
 	 * @param options the fault settings
@@ -46,6 +50,24 @@ public final class SimulatedStorage {
 		this.options = options;
 		this.random = random;
 		this.capacityBytes = options.capacityBytes();
+	}
+
+	/**
+	 * Check the size of the files after every write.
+	 * @param tight whether the capacity is just the bound
+	 */
+	void enforce(DiskBound bound, boolean tight) {
+		this.bound = bound;
+		this.tight = tight;
+	}
+
+	/**
+	 * Free the space after a position, if the size of the files matters in this run.
+	 */
+	void trim(String name, int size) throws IOException {
+		if (this.bound != null) {
+			file(name).truncate(size);
+		}
 	}
 
 	/**
@@ -92,6 +114,9 @@ public final class SimulatedStorage {
 			throw new IOException("No space left on device");
 		}
 		file.write(position, bytes);
+		if (this.bound != null && growth > 0) {
+			this.bound.check();
+		}
 	}
 
 	/**
@@ -302,7 +327,8 @@ public final class SimulatedStorage {
 	}
 
 	long usableBytes() {
-		return this.capacityBytes - usedBytes();
+		long limitBytes = (this.bound != null && this.tight) ? this.bound.volumeBytes() : Long.MAX_VALUE;
+		return Math.min(this.capacityBytes, limitBytes) - usedBytes();
 	}
 
 	private long usedBytes() {

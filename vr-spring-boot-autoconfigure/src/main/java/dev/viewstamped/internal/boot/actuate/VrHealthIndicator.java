@@ -155,6 +155,7 @@ public class VrHealthIndicator extends AbstractHealthIndicator {
 
 	private static void describe(Health.Builder builder, StorageWarnings storage) {
 		warn(builder, "storageWarning", storage.ephemeral());
+		warn(builder, "volumeWarning", storage.smallVolume());
 		if (!storage.setAside().isEmpty()) {
 			builder.withDetail("setAside", storage.setAside());
 		}

@@ -338,7 +338,7 @@ class NodeSettings {
 		ReplicaLimits limits = new ReplicaLimits(this.properties.pipeline().maxRequests(),
 				this.properties.pipeline().maxBatch(), MAX_BATCH_BYTES, this.properties.client().window(),
 				this.properties.client().maxSessions(), MAX_REPLY_BYTES, MIN_SESSION_IDLE.toNanos(), commandBytes(),
-				this.properties.limits().commandTime().toNanos(), stateQuotaBytes());
+				this.properties.limits().commandTime().toNanos(), checkedStateQuotaBytes());
 		return new ReplicaOptions(memberId, processId, new Configuration(0, members), mayBootstrap, timing, limits,
 				checkpoints())
 			.withUpgrades(upgrades())
@@ -349,16 +349,18 @@ class NodeSettings {
 
 	private long stateQuotaBytes() {
 		DataSize configured = this.properties.limits().stateSize();
-		if (configured == null) {
-			return this.heap.stateBytes();
-		}
-		if (kind().keepsState() && configured.toBytes() > this.heap.bytes() / 2) {
+		return (configured != null) ? configured.toBytes() : this.heap.stateBytes();
+	}
+
+	private long checkedStateQuotaBytes() {
+		long quotaBytes = stateQuotaBytes();
+		if (kind().keepsState() && quotaBytes > this.heap.bytes() / 2) {
 			logger.warn(("'vr.limits.state-size' is %s bytes, more than half of this replica's heap of %s bytes. "
 					+ "All replicas may run out of memory before the quota rejects a command. "
 					+ "Lower the quota, or increase -Xmx")
-				.formatted(configured.toBytes(), this.heap.bytes()));
+				.formatted(quotaBytes, this.heap.bytes()));
 		}
-		return configured.toBytes();
+		return quotaBytes;
 	}
 
 	private UpgradeOptions upgrades() {
@@ -415,7 +417,8 @@ class NodeSettings {
 			return null;
 		}
 		return new StorageSettings(group(), () -> FileDirectory.open(storage.directory()),
-				(kind().keepsState() ? DurableOptions.defaults() : DurableOptions.withoutState())
+				(kind().keepsState() ? DurableOptions.defaults().withQuota(stateQuotaBytes())
+						: DurableOptions.withoutState())
 					.withBacklogAtMost(this.heap.diskBacklogBytes()),
 				storage::ephemeralWarning);
 	}

@@ -128,6 +128,9 @@ public final class Checkpoints {
 	 * the replica is idle and due to compare its digest with other members.
 	 */
 	public void tick() {
+		if (this.applier.hasCaughtUp()) {
+			this.state.durability().onCaughtUp(() -> this.applier.quota(Long.MAX_VALUE).used().totalBytes());
+		}
 		if (this.witnessLog == null && this.state.isNormal()) {
 			onLogTruncated(this.retention.dropHeldEntries(Math.min(this.startedOpNumber, this.applier.appliedNumber()),
 					this.latest));

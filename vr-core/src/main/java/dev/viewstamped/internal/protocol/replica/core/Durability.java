@@ -3,6 +3,7 @@ package dev.viewstamped.internal.protocol.replica.core;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.LongSupplier;
 
 import dev.viewstamped.internal.protocol.message.PeerMessage;
 import dev.viewstamped.internal.protocol.model.Entry;
@@ -93,6 +94,10 @@ public final class Durability {
 
 	private long writtenCommitNumber;
 
+	private boolean hasMeasuredState;
+
+	private long volumeQuotaBytes = Long.MAX_VALUE;
+
 	/**
 	 * The highest protocol version that the log has reached. It does not decrease when
 	 * entries are discarded.
@@ -149,6 +154,11 @@ public final class Durability {
 		this.watch.observe(Math.max(disk.unansweredNanos(), this.pending.waitedNanos()), isInstallingState(),
 				this.state.nowNanos());
 		this.needsRewrite |= disk.needsRewrite();
+		if (disk.needsRewrite() && this.state.kind().keepsState()) {
+			// Wait for a new checkpoint, because the log since the last one may be longer
+			// than the disk has room for
+			onLogTruncated(this.state.commitNumber());
+		}
 		if (this.needsRewrite && !this.baseReleased) {
 			rewrite(Objects.requireNonNull(this.written));
 		}
@@ -160,6 +170,26 @@ public final class Durability {
 	 */
 	public boolean awaitsCheckpoint() {
 		return this.needsRewrite && this.baseReleased;
+	}
+
+	/**
+	 * Lower a quota to what the volume can hold. The state that the replica has at its
+	 * start may still grow by a tenth, so that a small volume does not stop the
+	 * application. Until that state is known and stored, nothing is lowered.
+	 */
+	public long limitQuota(long quotaBytes) {
+		return Math.min(quotaBytes, this.volumeQuotaBytes);
+	}
+
+	/**
+	 * Record the size of the state, once the replica has caught up after its start.
+	 */
+	public void onCaughtUp(LongSupplier stateBytes) {
+		if (!this.hasMeasuredState && !awaitsFirstWrite()) {
+			this.hasMeasuredState = true;
+			long bytes = stateBytes.getAsLong();
+			this.volumeQuotaBytes = Math.max(this.storage.volumeQuotaBytes(), bytes + bytes / 10);
+		}
 	}
 
 	/**

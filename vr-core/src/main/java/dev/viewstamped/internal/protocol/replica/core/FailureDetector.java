@@ -353,7 +353,7 @@ public final class FailureDetector {
 	 * the quota from its latest heartbeat, because it will have to recover the state.
 	 */
 	public long stateQuotaBytes() {
-		long smallest = this.state.limits().stateQuotaBytes();
+		long smallest = ownQuotaBytes();
 		for (Member member : this.state.configuration().members()) {
 			if (member.memberId() != this.state.self()) {
 				Peer peer = this.state.peer(member.memberId());
@@ -366,6 +366,10 @@ public final class FailureDetector {
 			}
 		}
 		return smallest;
+	}
+
+	private long ownQuotaBytes() {
+		return this.state.durability().limitQuota(this.state.limits().stateQuotaBytes());
 	}
 
 	public void on(Ping ping) {
@@ -399,7 +403,7 @@ public final class FailureDetector {
 	}
 
 	private Ping ping() {
-		long quotaBytes = this.state.kind().keepsState() ? this.state.limits().stateQuotaBytes() : Long.MAX_VALUE;
+		long quotaBytes = this.state.kind().keepsState() ? ownQuotaBytes() : Long.MAX_VALUE;
 		return new Ping(this.state.header(), this.state.isNormal(), this.ownLifecycle, location(this.state.self()),
 				ownVoters(), this.ownObstacle, this.state.stalls().isStalling(this.state.nowNanos()),
 				this.state.options().upgrades().build(), quotaBytes, this.state.nowNanos(),

@@ -111,6 +111,13 @@ public interface Storage {
 	}
 
 	/**
+	 * Return the largest state quota for which the volume is large enough.
+	 */
+	default long volumeQuotaBytes() {
+		return Long.MAX_VALUE;
+	}
+
+	/**
 	 * Return whether the journal is so long that an offered checkpoint would be written.
 	 */
 	default boolean wantsCheckpoint() {
@@ -119,8 +126,8 @@ public interface Storage {
 
 	/**
 	 * Offer a new checkpoint of the current state. The storage decides whether it is
-	 * worth writing. Once it is written, the storage may delete the log up to the
-	 * second-newest checkpoint on disk.
+	 * worth writing. Once it is written, the storage may delete the log up to the newest
+	 * checkpoint on disk.
 	 */
 	void checkpoint(Checkpoint checkpoint);
 
