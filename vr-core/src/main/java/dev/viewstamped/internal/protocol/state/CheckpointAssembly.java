@@ -57,9 +57,7 @@ public final class CheckpointAssembly {
 		}
 		this.top = new Family(List.of(), new Digest[] { digest }, new Page[1], false);
 		enqueue(this.top);
-		if (isComplete()) {
-			this.available.clear();
-		}
+		releaseUnusedPages();
 	}
 
 	/**
@@ -181,7 +179,16 @@ public final class CheckpointAssembly {
 		else {
 			this.fetchedLeaves++;
 		}
-		if (isComplete()) {
+		releaseUnusedPages();
+	}
+
+	/**
+	 * Let go of the pages of other checkpoints once all branches are known, since each
+	 * page that can be reused is then in its place. Otherwise every abandoned attempt
+	 * would pass its pages on to all later ones.
+	 */
+	private void releaseUnusedPages() {
+		if (this.missingBranches == 0 && !this.available.isEmpty()) {
 			this.available.clear();
 		}
 	}

@@ -124,4 +124,20 @@ class CheckpointAssemblyTests {
 		assertThat(Checkpoints.fetched(twice, List.of(this.source)).snapshot().map("copy").size()).isEqualTo(5000);
 	}
 
+	@Test
+	void pagesThatAnAttemptHasNoUseForAreNotPassedOn() {
+		int all = fetch(this.source, new CheckpointAssembly(this.source.digest(), List.of(), null), ALL);
+		fetch(this.source, this.assembly, all - 1);
+		for (int i = 0; i < 5000; i++) {
+			this.maps.map("m").put(key(i), bytes("rewritten value " + i));
+		}
+		Checkpoint later = checkpoint(this.maps);
+		int allOfLater = fetch(later, new CheckpointAssembly(later.digest(), List.of(), null), ALL);
+		CheckpointAssembly next = new CheckpointAssembly(later.digest(), List.of(), this.assembly);
+		fetch(later, next, allOfLater - 1);
+		assertThat(fetch(this.source, new CheckpointAssembly(this.source.digest(), List.of(), next), ALL))
+			.as("pages of the first attempt that must be fetched again")
+			.isGreaterThan(all - 5);
+	}
+
 }
