@@ -63,7 +63,8 @@ public record Diagnosis(Condition condition, List<ConnectionReport> unreachable,
 		String message = text.of(this.condition);
 		if (!this.unreachable.isEmpty()) {
 			message += this.unreachable.stream()
-				.map((it) -> it.address() + " (" + Objects.requireNonNullElse(it.problem(), "knows no primary") + ")")
+				.map((it) -> it.address() + " ("
+						+ Objects.requireNonNullElse(it.problem(), "connected, but has named no primary") + ")")
 				.collect(Collectors.joining(", ", (code() == Code.NO_QUORUM) ? ": " : ". Unreachable: ", ""));
 		}
 		if (this.condition instanceof Condition.NoQuorum it && it.lasting()) {

@@ -5,6 +5,7 @@ import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 
 import dev.viewstamped.internal.protocol.message.Message;
@@ -18,6 +19,9 @@ import org.springframework.web.socket.CloseStatus;
 /**
  * Base class for one end of a connection. Passes incoming frames first to the handshake
  * and then to the message receiver, and handles closing. Frames arrive one at a time.
+ * <p>
+ * Both ends of a client's connection can be idle, so the client sends an empty frame as a
+ * keep-alive, and the replica echoes it. Silence then means that the connection is dead.
  */
 abstract class Connection {
 
@@ -50,6 +54,8 @@ abstract class Connection {
 
 	private volatile @Nullable Runnable closeCallback;
 
+	private volatile long lastReceivedNanos;
+
 	/**
 	 * Create a connection that is not open yet.
 	 * @param maxFrameBytes the maximum frame size after the handshake
@@ -58,6 +64,7 @@ abstract class Connection {
 		this.context = context;
 		this.maxFrameBytes = maxFrameBytes;
 		this.assembler = new FrameAssembler(context.frameBudget());
+		this.lastReceivedNanos = context.nanoTime();
 	}
 
 	final TransportContext context() {
@@ -134,6 +141,7 @@ abstract class Connection {
 		if (this.cut) {
 			return;
 		}
+		this.lastReceivedNanos = this.context.nanoTime();
 		if (!last) {
 			onFrameStarted();
 		}
@@ -142,7 +150,10 @@ abstract class Connection {
 			if (frame != null) {
 				onFrameReceived();
 				Receiver established = this.receiver;
-				if (established != null) {
+				if (established != null && !frame.hasRemaining() && isClient()) {
+					onKeepAlive();
+				}
+				else if (established != null) {
 					established.receive(frame);
 				}
 				else {
@@ -155,6 +166,42 @@ abstract class Connection {
 		}
 		catch (IOException ex) {
 			cut(CloseStatus.SERVER_ERROR, "sending failed");
+		}
+	}
+
+	final long lastReceivedNanos() {
+		return this.lastReceivedNanos;
+	}
+
+	/**
+	 * Return whether this is the connection of a client or a joining replica.
+	 */
+	final boolean isClient() {
+		ConnectionRole connectionRole = this.role;
+		return connectionRole != null && !connectionRole.isMember();
+	}
+
+	/**
+	 * Send a keep-alive, unless other frames are still waiting to be sent.
+	 */
+	final void sendKeepAlive() {
+		try {
+			if (frameSocket().unsentBytes() == 0) {
+				frameSocket().send(new byte[0]);
+			}
+		}
+		catch (IOException ex) {
+			cut(CloseStatus.SERVER_ERROR, "sending failed");
+		}
+	}
+
+	/**
+	 * Close the connection if nothing has arrived for too long.
+	 */
+	final void disconnectIfSilent() {
+		long silenceNanos = this.context.nanoTime() - this.lastReceivedNanos;
+		if (silenceNanos > this.context.settings().silenceTimeout().toNanos()) {
+			cut(CloseStatus.GOING_AWAY, "nothing received for " + TimeUnit.NANOSECONDS.toSeconds(silenceNanos) + " s");
 		}
 	}
 
@@ -292,7 +339,11 @@ abstract class Connection {
 	void onFrameStarted() {
 	}
 
-	abstract void onFrameReceived();
+	void onFrameReceived() {
+	}
+
+	void onKeepAlive() {
+	}
 
 	/**
 	 * Close the connection if the remote end is overdue with data that it must send, such

@@ -63,7 +63,7 @@ final class ConnectionProblem {
 			silentNanos = now - this.waitingSince;
 		}
 		else if (this.description == null && connection != null
-				&& now - connection.lastReceivedNanos() > SILENCE_NANOS) {
+				&& now - connection.lastReceivedNanos() > longestSilenceNanos(connection)) {
 			silentNanos = now - connection.lastReceivedNanos();
 		}
 		if (silentNanos == 0) {
@@ -72,6 +72,12 @@ final class ConnectionProblem {
 		return new ConnectionReport(memberId, address, connected,
 				unanswered ? "it accepts connections, so it is busy or paused" : null,
 				Duration.ofNanos(silentNanos).toSeconds(), unanswered || !this.waiting);
+	}
+
+	private long longestSilenceNanos(OutboundConnection connection) {
+		// A client hears from an idle replica only in answer to its keep-alives
+		return SILENCE_NANOS + (connection.isClient()
+				? OutboundConnection.KEEP_ALIVE_INTERVAL.plus(this.context.settings().ioTimeout()).toNanos() : 0);
 	}
 
 }

@@ -103,8 +103,7 @@ final class Connector {
 		synchronized (this) {
 			connection = (this.processId != null) ? this.current : null;
 		}
-		return this.problem.report(memberId, address(), connected,
-				(this.role == ConnectionRole.PEER) ? connection : null, this.attempts.areUnanswered());
+		return this.problem.report(memberId, address(), connected, connection, this.attempts.areUnanswered());
 	}
 
 	/**

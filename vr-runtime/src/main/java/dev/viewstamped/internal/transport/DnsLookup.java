@@ -49,23 +49,24 @@ public final class DnsLookup {
 	}
 
 	/**
-	 * Return the IPv4 addresses of a name, or its IPv6 addresses if it has none, so that
-	 * an instance with both appears once. Blocks.
+	 * Return the addresses of a name in the preferred family, or in the other one if it
+	 * has none, so that an instance with both appears once. Blocks.
 	 */
-	public Answer resolve(String name) throws IOException {
+	public Answer resolve(String name, boolean prefersIpv6) throws IOException {
 		try {
-			return query(candidates(name));
+			return query(candidates(name), prefersIpv6);
 		}
 		catch (NamingException ex) {
-			return answer("", fallBack(name, ex));
+			return answer("", fallBack(name, ex), prefersIpv6);
 		}
 	}
 
-	private static Answer answer(String name, List<InetAddress> found) {
-		boolean ipv4 = found.stream().anyMatch(Inet4Address.class::isInstance);
+	static Answer answer(String name, List<InetAddress> found, boolean prefersIpv6) {
+		boolean ipv4 = prefersIpv6 ? found.stream().allMatch(Inet4Address.class::isInstance)
+				: found.stream().anyMatch(Inet4Address.class::isInstance);
 		return new Answer(StringUtils.trimTrailingCharacter(name, '.').toLowerCase(Locale.ROOT),
 				found.stream()
-					.filter((address) -> !ipv4 || address instanceof Inet4Address)
+					.filter((address) -> ipv4 == (address instanceof Inet4Address))
 					.map((address) -> ipv4 ? address.getHostAddress() : "[" + address.getHostAddress() + "]")
 					.toList());
 	}
@@ -108,17 +109,17 @@ public final class DnsLookup {
 
 	// The DNS provider takes a Hashtable
 	@SuppressWarnings("JdkObsolete")
-	private Answer query(List<String> names) throws NamingException, UnknownHostException {
+	private Answer query(List<String> names, boolean prefersIpv6) throws NamingException, UnknownHostException {
 		DirContext context = new InitialDirContext(new Hashtable<>(Map.of(Context.INITIAL_CONTEXT_FACTORY,
 				"com.sun.jndi.dns.DnsContextFactory", "com.sun.jndi.dns.timeout.retries", "2")));
 		try {
 			NamingException failure = new NameNotFoundException("it has no address");
 			for (String name : names) {
 				try {
-					List<InetAddress> found = records(context, name, "A");
-					found = found.isEmpty() ? records(context, name, "AAAA") : found;
+					List<InetAddress> found = records(context, name, prefersIpv6 ? "AAAA" : "A");
+					found = found.isEmpty() ? records(context, name, prefersIpv6 ? "A" : "AAAA") : found;
 					if (!found.isEmpty()) {
-						return answer(name, found);
+						return answer(name, found, prefersIpv6);
 					}
 				}
 				catch (NameNotFoundException | ServiceUnavailableException | OperationNotSupportedException ex) {

@@ -93,6 +93,14 @@ final class InboundConnection extends Connection {
 		else if (since != 0 && now - since > context().settings().silenceTimeout().toNanos()) {
 			cut(CloseStatus.POLICY_VIOLATION, "timed out waiting for the rest of a frame");
 		}
+		else if (isEstablished() && isClient()) {
+			disconnectIfSilent();
+		}
+	}
+
+	@Override
+	void onKeepAlive() {
+		sendKeepAlive();
 	}
 
 	@Override

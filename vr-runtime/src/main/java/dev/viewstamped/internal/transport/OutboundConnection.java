@@ -5,7 +5,6 @@ import java.net.URI;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 
 import dev.viewstamped.internal.transport.HandshakeFrames.Challenge;
@@ -22,6 +21,8 @@ import org.springframework.web.socket.CloseStatus;
  * handshake, then receives frames.
  */
 final class OutboundConnection extends Connection {
+
+	static final Duration KEEP_ALIVE_INTERVAL = Duration.ofSeconds(2);
 
 	private final ConnectionRole role;
 
@@ -43,7 +44,7 @@ final class OutboundConnection extends Connection {
 
 	private volatile @Nullable ConnectAttempt connectAttempt;
 
-	private volatile long lastReceivedNanos;
+	private volatile long keepAliveNanos;
 
 	private volatile String closeReason = "closed";
 
@@ -61,7 +62,7 @@ final class OutboundConnection extends Connection {
 		this.targetAddress = targetAddress;
 		this.onEstablished = onEstablished;
 		this.secret = context.secret(role);
-		this.lastReceivedNanos = context.nanoTime();
+		this.keepAliveNanos = context.nanoTime();
 	}
 
 	/**
@@ -111,10 +112,6 @@ final class OutboundConnection extends Connection {
 		return this.closeReason;
 	}
 
-	long lastReceivedNanos() {
-		return this.lastReceivedNanos;
-	}
-
 	/**
 	 * Abort the connection unless the handshake has completed.
 	 */
@@ -125,17 +122,21 @@ final class OutboundConnection extends Connection {
 	}
 
 	/**
-	 * Close a connection to a peer if nothing has arrived for too long, since a live peer
-	 * sends continually. This end only receives on such a connection, so no failed write
-	 * would reveal that the peer is gone.
+	 * Close the connection if nothing has arrived for too long, since a live replica
+	 * sends continually to a peer, and answers the keep-alives of a client. No failed
+	 * write would reveal in time that packets are being dropped.
 	 */
 	@Override
 	void disconnectIfStuck() {
-		long silence = context().nanoTime() - this.lastReceivedNanos;
-		if (this.role == ConnectionRole.PEER && isEstablished()
-				&& silence > context().settings().silenceTimeout().toNanos()) {
-			cut(CloseStatus.GOING_AWAY, "nothing received for " + TimeUnit.NANOSECONDS.toSeconds(silence) + " s");
+		if (!isEstablished() || isCut() || this.role == ConnectionRole.PROBE) {
+			return;
 		}
+		long nowNanos = context().nanoTime();
+		if (isClient() && nowNanos - this.keepAliveNanos >= KEEP_ALIVE_INTERVAL.toNanos()) {
+			this.keepAliveNanos = nowNanos;
+			sendKeepAlive();
+		}
+		disconnectIfSilent();
 	}
 
 	@Override
@@ -143,11 +144,6 @@ final class OutboundConnection extends Connection {
 		int newest = context().protocols(this.role).newest();
 		this.helloFrame = HandshakeFrames.hello(new Hello(newest, this.role, this.secret.isSet(), context().nonce()));
 		frameSocket().send(this.helloFrame);
-	}
-
-	@Override
-	void onFrameReceived() {
-		this.lastReceivedNanos = context().nanoTime();
 	}
 
 	@Override

@@ -263,7 +263,7 @@ public class DiagnosisTests {
 	void clientWithoutPrimaryReportsConnectionProblems() {
 		assertThat(Diagnosis.ofClient(new Condition.NoPrimary(-1), CLIENT_CONNECTIONS, null).describe(false))
 			.isEqualTo(new GroupCondition(Code.NO_QUORUM, List.of("shop1:8080"),
-					"Waiting for a primary: shop1:8080 (unknown host shop1), shop2:8080 (knows no primary)"));
+					"Waiting for a primary: shop1:8080 (unknown host shop1), shop2:8080 (connected, but has named no primary)"));
 	}
 
 	@Test

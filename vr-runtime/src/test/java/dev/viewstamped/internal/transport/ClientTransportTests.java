@@ -8,6 +8,8 @@ import java.util.Map;
 import java.util.Queue;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongSupplier;
 import java.util.stream.IntStream;
 
 import dev.viewstamped.GroupCondition.Code;
@@ -35,6 +37,8 @@ class ClientTransportTests {
 	private final List<AutoCloseable> resources = new ArrayList<>();
 
 	private final Queue<Map.Entry<Integer, ClientMessage>> received = new ConcurrentLinkedQueue<>();
+
+	private LongSupplier nanoTime = System::nanoTime;
 
 	@AfterEach
 	void closeAll() throws Exception {
@@ -80,6 +84,19 @@ class ClientTransportTests {
 		client.close();
 		eventually().until(() -> replica.closedClients.contains(2L));
 		assertThat(replica.closedClients).containsExactly(1L, 2L);
+	}
+
+	@Test
+	void clientReconnectsAfterALongSilence() {
+		AtomicLong now = new AtomicLong();
+		this.nanoTime = now::get;
+		Ports ports = new Ports(1);
+		TransportNode replica = node(0, ports);
+		ClientTransport client = client("test", 1, "a secret", ports);
+		eventually().until(() -> client.isConnected(0));
+		now.addAndGet(Duration.ofMinutes(1).toNanos());
+		eventually().until(() -> replica.closedClients.contains(1L));
+		eventually().until(() -> client.isConnected(0));
 	}
 
 	@Test
@@ -184,7 +201,7 @@ class ClientTransportTests {
 	private ClientTransport client(String group, int members, @Nullable String secret, Ports ports) {
 		TransportSettings settings = TransportNode.settings(group, TransportSettings.NO_MEMBER, members, secret);
 		ClientTransport client = new ClientTransport(settings, ports, new Recorder(), SocketLoop.SELECTOR,
-				new SecureRandom(), System::nanoTime, new GroupThreads());
+				new SecureRandom(), this.nanoTime, new GroupThreads());
 		this.resources.add(client);
 		client.start();
 		return client;

@@ -14,6 +14,7 @@ import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 
+import dev.viewstamped.internal.protocol.model.Versions;
 import dev.viewstamped.internal.thread.GroupThreads;
 import dev.viewstamped.internal.transport.websocket.ByteSocket;
 import dev.viewstamped.internal.transport.websocket.ChannelSocket;
@@ -285,6 +286,24 @@ class ConnectionFairnessTests {
 			this.accepted.close();
 		}
 
+	}
+
+	@Test
+	void clientStaysConnectedOnlyWhileItSendsKeepAlives() throws IOException {
+		Remote client = new Remote().authenticated();
+		assertThat(client.connection.selectVersion(Versions.NEWEST_PROTOCOL, ConnectionRole.CLIENT)).isNull();
+		for (int i = 1; i <= 3; i++) {
+			this.nanoTime.addAndGet(this.settings.silenceTimeout().toNanos());
+			client.send(new byte[] { (byte) 0x82, (byte) 0x80, 0, 0, 0, 0 });
+			while (client.writes < i) {
+				round();
+			}
+			ByteBuffer echo = ByteBuffer.allocate(2);
+			client.channel.read(echo);
+			assertThat(echo.array()).containsExactly(0x82, 0);
+		}
+		assertThat(client.messages).isZero();
+		assertThatItIsCutAfter(client, this.settings.silenceTimeout());
 	}
 
 }

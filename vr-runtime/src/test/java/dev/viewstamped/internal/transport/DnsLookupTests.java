@@ -1,8 +1,11 @@
 package dev.viewstamped.internal.transport;
 
 import java.io.IOException;
+import java.net.InetAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -28,6 +31,21 @@ class DnsLookupTests {
 			throws IOException {
 		Path file = Files.writeString(directory.resolve("resolv.conf"), lines.replace(',', '\n'));
 		assertThat(new DnsLookup(file).candidates(name)).containsExactly(expected.split(" "));
+	}
+
+	@ParameterizedTest
+	@CsvSource(delimiter = '|', textBlock = """
+			10.0.0.1 fd00::1 | false | 10.0.0.1
+			10.0.0.1 fd00::1 | true  | [fd00:0:0:0:0:0:0:1]
+			10.0.0.1         | true  | 10.0.0.1
+			fd00::1          | false | [fd00:0:0:0:0:0:0:1]
+			""")
+	void answerHasOnlyThePreferredFamily(String records, boolean prefersIpv6, String expected) throws IOException {
+		List<InetAddress> found = new ArrayList<>();
+		for (String address : records.split(" ", -1)) {
+			found.add(InetAddress.getByName(address));
+		}
+		assertThat(DnsLookup.answer("shop", found, prefersIpv6).addresses()).containsExactly(expected);
 	}
 
 }

@@ -111,6 +111,11 @@ public final class SessionFrameSocket implements FrameSocket {
 				this.onFailure.run();
 				abandon();
 			}
+			catch (Error ex) {
+				this.onFailure.run();
+				abandon();
+				logger.error("Failed to send a frame, so the connection is closed", ex);
+			}
 		}
 		closeIfRequested();
 	}

@@ -1,6 +1,7 @@
 package dev.viewstamped.internal.boot.config;
 
 import java.io.IOException;
+import java.net.Inet6Address;
 import java.net.InetAddress;
 import java.net.URI;
 import java.net.UnknownHostException;
@@ -128,7 +129,8 @@ final class DiscoverySource {
 						.toList());
 		}
 		MemberEntry name = Objects.requireNonNull(this.dns);
-		DnsLookup.Answer answer = new DnsLookup().resolve(name.host());
+		DnsLookup.Answer answer = new DnsLookup().resolve(name.host(),
+				boundAddress() instanceof Inet6Address || Boolean.getBoolean("java.net.preferIPv6Addresses"));
 		return new DnsLookup.Answer(answer.name(),
 				answer.addresses().stream().map((host) -> host + ":" + name.port()).toList());
 	}
@@ -141,10 +143,14 @@ final class DiscoverySource {
 		return entry.port() == ((this.dns != null) ? this.dns.port() : port().number()) && listensOn(entry.host());
 	}
 
+	private @Nullable InetAddress boundAddress() {
+		return Binder.get(this.environment).bind("server.address", InetAddress.class).orElse(null);
+	}
+
 	private boolean listensOn(String name) {
 		try {
 			InetAddress host = InetAddress.getByName(name);
-			InetAddress bound = Binder.get(this.environment).bind("server.address", InetAddress.class).orElse(null);
+			InetAddress bound = boundAddress();
 			return (bound != null && !bound.isAnyLocalAddress()) ? bound.equals(host) : LocalHosts.isLocal(host);
 		}
 		catch (UnknownHostException ex) {
