@@ -1,6 +1,7 @@
 package dev.viewstamped.autoconfigure;
 
 import java.util.List;
+import java.util.Map;
 
 import dev.viewstamped.internal.boot.actuate.Backlog;
 import dev.viewstamped.internal.boot.actuate.CatchUpReadiness;
@@ -10,6 +11,7 @@ import dev.viewstamped.internal.boot.actuate.ReadinessGroupCheck;
 import dev.viewstamped.internal.boot.actuate.ReadinessGroupMember;
 import dev.viewstamped.internal.boot.actuate.VrHealthIndicator;
 import dev.viewstamped.internal.boot.context.GroupReadyPublisher;
+import dev.viewstamped.internal.feature.backup.BackupExtension;
 import dev.viewstamped.internal.group.ReplicaGroup;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
 import dev.viewstamped.internal.runtime.VrNode;
@@ -62,7 +64,9 @@ public final class VrHealthContributorAutoConfiguration {
 		GroupReadyPublisher ready = (group != null) ? group.extension(GroupReadyPublisher.class).orElse(null) : null;
 		MapWarnings maps = (group != null && group.hasFullReplica()) ? new MapWarnings(group) : null;
 		return new VrHealthIndicator(node, guards.orderedStream().toList(), () -> obstacle(node, maps, ready),
-				(group != null && maps != null) ? List.of(new Backlog(group)::warnings, maps) : List.of());
+				(group != null && maps != null) ? List.of(new Backlog(group)::warnings, maps,
+						() -> group.extension(BackupExtension.class).map(BackupExtension::warnings).orElse(Map.of()))
+						: List.of());
 	}
 
 	/**

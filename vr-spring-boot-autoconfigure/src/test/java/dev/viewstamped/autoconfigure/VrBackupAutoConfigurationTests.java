@@ -3,12 +3,14 @@ package dev.viewstamped.autoconfigure;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 
 import dev.viewstamped.ReplicaUnavailableException;
 import dev.viewstamped.internal.boot.actuate.VrEndpoint;
 import dev.viewstamped.internal.feature.backup.BackupExtension;
 import dev.viewstamped.internal.feature.backup.Backups;
 import dev.viewstamped.internal.group.ReplicaGroup;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -33,10 +35,17 @@ class VrBackupAutoConfigurationTests {
 	private Path directory;
 
 	@Test
-	void directoryThatCannotBeWrittenFailsTheStart() throws IOException {
+	void directoryThatCannotBeWrittenDoesNotFailTheStart() throws IOException {
 		Path below = Files.createFile(this.directory.resolve("file")).resolve("backups");
-		assertStartupFails("has the value '" + below + "': backups cannot be written there",
-				"vr.backup.directory=" + below);
+		this.contextRunner.withPropertyValues("vr.backup.directory=" + below).run((context) -> {
+			BackupExtension backups = context.getBean(ReplicaGroup.class)
+				.extension(BackupExtension.class)
+				.orElseThrow();
+			Awaitility.await()
+				.atMost(Duration.ofMinutes(1))
+				.untilAsserted(() -> assertThat(backups.warnings().get("backupWarning"))
+					.startsWith("Backups cannot be written to " + below));
+		});
 	}
 
 	@Test

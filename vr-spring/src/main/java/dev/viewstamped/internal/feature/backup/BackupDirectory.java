@@ -66,15 +66,21 @@ public final class BackupDirectory {
 	private final Pattern drafts;
 
 	/**
-	 * Open a directory, and create it if it does not exist.
+	 * Refer to a directory, without accessing it.
 	 * @param path the directory
 	 * @param group the name of the group
-	 * @throws IOException if files cannot be created in it
 	 */
-	public BackupDirectory(Path path, String group) throws IOException {
+	public BackupDirectory(Path path, String group) {
 		this.path = path.toAbsolutePath().normalize();
 		this.group = group;
 		this.drafts = Pattern.compile(Pattern.quote("." + prefix(group)) + "-member\\d+" + Pattern.quote(DRAFT_SUFFIX));
+	}
+
+	/**
+	 * Create the directory if it does not exist, and check that it is writable.
+	 * @throws IOException if files cannot be created in it
+	 */
+	void prepare() throws IOException {
 		create();
 		Files.delete(Files.createTempFile(this.path, ".probe", ".tmp"));
 	}

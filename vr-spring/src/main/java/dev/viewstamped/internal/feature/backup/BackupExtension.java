@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Map;
 import java.util.function.Supplier;
 
 import dev.viewstamped.GroupMonitor;
@@ -14,7 +15,6 @@ import dev.viewstamped.internal.protocol.replica.port.Time;
 import dev.viewstamped.internal.protocol.state.BackupHeader;
 import dev.viewstamped.internal.spi.GroupExtension;
 import dev.viewstamped.internal.spi.Stage;
-import dev.viewstamped.internal.spi.StartupException;
 import dev.viewstamped.internal.spi.log.NonBlockingLog;
 import dev.viewstamped.internal.spi.thread.Worker;
 import dev.viewstamped.internal.thread.GroupThreads;
@@ -47,10 +47,6 @@ public final class BackupExtension implements GroupExtension {
 
 	private final Worker worker;
 
-	/**
-	 * Create the extension.
-	 * @throws StartupException if the directory for scheduled backups cannot be used
-	 */
 	public BackupExtension(BackupSettings settings, GroupSettings group, Backups backups, Partitioning partitioning,
 			GroupMonitor monitor, Time time, GroupThreads threads) {
 		this.monitor = monitor;
@@ -61,18 +57,11 @@ public final class BackupExtension implements GroupExtension {
 		String directory = settings.directory();
 		boolean first = group.links().number() == 0;
 		Supplier<Instant> clock = () -> Instant.ofEpochSecond(0, time.wallClockNanos());
-		try {
-			BackupDirectory files = (first && StringUtils.hasText(directory))
-					? new BackupDirectory(Path.of(directory), group.transport().group()) : null;
-			this.schedule = (files != null)
-					? new BackupSchedule(files, settings.interval(), settings.retain(), new LocalSource(), clock)
-					: null;
-			this.lastBackup = (files != null) ? new LastBackup(files, settings.retain(), group, clock, threads) : null;
-		}
-		catch (IOException ex) {
-			throw StartupException.ofProperty(DIRECTORY, directory, "backups cannot be written there (" + ex + ")",
-					"Use a directory that the user of this process can create or write to.");
-		}
+		BackupDirectory files = (first && StringUtils.hasText(directory))
+				? new BackupDirectory(Path.of(directory), group.transport().group()) : null;
+		this.schedule = (files != null)
+				? new BackupSchedule(files, settings.interval(), settings.retain(), new LocalSource(), clock) : null;
+		this.lastBackup = (files != null) ? new LastBackup(files, settings.retain(), group, clock, threads) : null;
 		if (!first && StringUtils.hasText(directory)) {
 			logger.info("'" + DIRECTORY + "' is ignored, because group 0 takes the scheduled backups of all groups");
 		}
@@ -95,6 +84,14 @@ public final class BackupExtension implements GroupExtension {
 		BackupHeader stored = (this.schedule != null) ? this.schedule.files().stream().findFirst().orElse(null) : null;
 		return (stored != null && (own == null || stored.takenAt().isAfter(own.header().takenAt())))
 				? new CompletedBackup(stored, null) : own;
+	}
+
+	/**
+	 * Return the health detail about the latest scheduled backup, if that has failed.
+	 */
+	public Map<String, String> warnings() {
+		BackupSchedule.Failure failure = (this.schedule != null) ? this.schedule.lastFailure() : null;
+		return (failure != null) ? Map.of("backupWarning", failure.message()) : Map.of();
 	}
 
 	@Override

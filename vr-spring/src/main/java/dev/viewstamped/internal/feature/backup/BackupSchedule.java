@@ -62,7 +62,7 @@ public final class BackupSchedule {
 
 	private final AtomicLong failures = new AtomicLong();
 
-	private volatile List<BackupHeader> files;
+	private volatile List<BackupHeader> files = List.of();
 
 	private volatile @Nullable Failure lastFailure;
 
@@ -71,15 +71,15 @@ public final class BackupSchedule {
 	/** Whether the replica has been able to serve since it started. */
 	private boolean hasServed;
 
-	BackupSchedule(BackupDirectory directory, Duration interval, int retain, Source source, Supplier<Instant> clock)
-			throws IOException {
+	private boolean prepared;
+
+	BackupSchedule(BackupDirectory directory, Duration interval, int retain, Source source, Supplier<Instant> clock) {
 		this.directory = directory;
 		this.interval = interval;
 		this.retain = retain;
 		this.source = source;
 		this.clock = clock;
 		this.startedAt = clock.get();
-		this.files = directory.list();
 	}
 
 	/**
@@ -87,6 +87,9 @@ public final class BackupSchedule {
 	 * @return how long to wait before the next call
 	 */
 	Duration runIfDue() {
+		if (!this.prepared && !prepare()) {
+			return min(this.interval, MAX_RETRY_WAIT);
+		}
 		GroupStatus status = this.source.status();
 		this.hasServed |= status.available();
 		GroupStatus.Replica replica = status.replica();
@@ -109,6 +112,22 @@ public final class BackupSchedule {
 			failed("The scheduled backup to " + this.directory.path() + " failed", ex);
 			return min(this.interval, MAX_RETRY_WAIT);
 		}
+	}
+
+	/**
+	 * Check the directory, so that a problem shows before a backup is due.
+	 */
+	private boolean prepare() {
+		try {
+			this.files = this.directory.list();
+			this.directory.prepare();
+			this.prepared = true;
+			this.lastFailure = null;
+		}
+		catch (IOException ex) {
+			failed("Backups cannot be written to " + this.directory.path() + " ('vr.backup.directory')", ex);
+		}
+		return this.prepared;
 	}
 
 	private Duration untilDue(@Nullable UUID groupId) throws IOException {

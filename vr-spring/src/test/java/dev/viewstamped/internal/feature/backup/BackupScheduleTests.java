@@ -64,6 +64,19 @@ class BackupScheduleTests {
 	}
 
 	@Test
+	void unusableDirectoryIsReportedAndRetried() throws IOException {
+		Path obstacle = Files.createFile(this.directory.resolve("obstacle"));
+		this.directory = obstacle.resolve("backups");
+		BackupSchedule schedule = schedule(0);
+		schedule.runIfDue();
+		assertThat(schedule.lastFailure()).isNotNull();
+		Files.delete(obstacle);
+		schedule.runIfDue();
+		assertThat(schedule.lastFailure()).isNull();
+		assertThat(names()).hasSize(1);
+	}
+
+	@Test
 	@DisabledOnOs(OS.WINDOWS)
 	void onlyTheOwnerCanReadABackup() throws IOException {
 		this.directory = this.directory.resolve("new");
@@ -80,6 +93,7 @@ class BackupScheduleTests {
 			advance(Duration.ofMinutes(20));
 		}
 		BackupSchedule restarted = schedule(0);
+		restarted.runIfDue();
 		assertThat(restarted.files()).map(BackupHeader::opNumber).containsExactly(4L, 1L);
 		assertThat(restarted.age()).hasMinutes(20);
 	}
@@ -188,7 +202,7 @@ class BackupScheduleTests {
 		}
 	}
 
-	private BackupSchedule schedule(int memberId) throws IOException {
+	private BackupSchedule schedule(int memberId) {
 		return new BackupSchedule(new BackupDirectory(this.directory, "shop"), INTERVAL, 2,
 				new BackupSchedule.Source() {
 
