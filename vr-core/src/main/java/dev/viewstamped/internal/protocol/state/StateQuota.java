@@ -82,6 +82,14 @@ public record StateQuota(long quotaBytes, StateLayout layout, StateSize used) {
 	 * @return the limit that the changes exceed the most, or {@code null} if they fit
 	 */
 	public @Nullable Excess check(StateGrowth growth, boolean mayUseReserve) {
+		return check(growth, mayUseReserve, null);
+	}
+
+	/**
+	 * Variant of {@link #check(StateGrowth, boolean)} that lets one area exceed its
+	 * share.
+	 */
+	public @Nullable Excess check(StateGrowth growth, boolean mayUseReserve, @Nullable StateArea exempt) {
 		StateSize size = growth.size();
 		boolean reserved = mayUseReserve || growth.removesEntries();
 		long extraBytes = reserved ? reserveBytes() : 0;
@@ -94,7 +102,8 @@ public record StateQuota(long quotaBytes, StateLayout layout, StateSize used) {
 						|| (area.reserve() == Reserve.ON_REMOVAL && reserved))
 						&& this.used.bytes(area) + size.bytes(area) <= reserveBytes();
 				leavesRoom |= area.leavesRoom();
-				if (limitBytes(area) < this.quotaBytes && !shrinksOversizedState(growth, area)) {
+				if (limitBytes(area) < this.quotaBytes && !area.equals(exempt)
+						&& !shrinksOversizedState(growth, area)) {
 					worst = worse(worst, area,
 							excessBytes(this.used.bytes(area), size.bytes(area), limitBytes(area), extraBytes));
 				}

@@ -7,23 +7,50 @@ import dev.viewstamped.VrOperations;
 import dev.viewstamped.internal.feature.event.OutboxOperations;
 import dev.viewstamped.internal.feature.event.OutboxOperations.CountEvents;
 import dev.viewstamped.internal.feature.event.OutboxOperations.DiscardEvent;
+import dev.viewstamped.internal.feature.event.OutboxOperations.DiscardEvents;
 import dev.viewstamped.internal.feature.event.OutboxOperations.EventCounts;
 import dev.viewstamped.internal.feature.event.OutboxOperations.ListEvents;
 import dev.viewstamped.internal.feature.event.OutboxOperations.ListedEvent;
 import dev.viewstamped.internal.feature.event.OutboxOperations.RetryEvent;
+import dev.viewstamped.internal.spi.actuate.EndpointPart;
 import dev.viewstamped.internal.spi.actuate.JsonObject;
 import dev.viewstamped.internal.spi.actuate.ReadRequest;
 import dev.viewstamped.internal.support.Listing;
 import dev.viewstamped.internal.support.OperatorOutcome;
 import org.jspecify.annotations.Nullable;
 
+import org.springframework.boot.actuate.endpoint.OperationResponseBody;
+import org.springframework.boot.actuate.endpoint.web.WebEndpointResponse;
+
 /**
  * Implements {@code /actuator/vr/events}.
  */
 final class EventsPart extends WorkPart<String> {
 
+	private final VrOperations operations;
+
 	EventsPart(VrOperations operations) {
 		super("event", operations);
+		this.operations = operations;
+	}
+
+	/**
+	 * Discard one event, or all events of the listener that the item names.
+	 */
+	@Override
+	public WebEndpointResponse<OperationResponseBody> delete(String item) {
+		if (this.operations.query(new CountEvents()).stream().map(EventCounts::listener).noneMatch(item::equals)) {
+			return super.delete(item);
+		}
+		long total = 0;
+		int count;
+		do {
+			count = this.operations.execute(new DiscardEvents(item));
+			total += count;
+		}
+		while (count == DiscardEvents.MAX_EVENTS);
+		return EndpointPart.messageResponse(WebEndpointResponse.STATUS_OK,
+				"Discarded %s events of the listener '%s'".formatted(total, item));
 	}
 
 	@Override

@@ -15,6 +15,7 @@ import dev.viewstamped.internal.group.FeatureLayout.Maps;
 import dev.viewstamped.internal.group.GroupCalls;
 import dev.viewstamped.internal.group.GroupSettings;
 import dev.viewstamped.internal.handler.execution.ChangeFeed;
+import dev.viewstamped.internal.handler.execution.OutboxShare;
 import dev.viewstamped.internal.handler.execution.ServiceStateMachine;
 import dev.viewstamped.internal.map.ReplicatedMaps;
 import dev.viewstamped.internal.protocol.replica.port.Condition;
@@ -93,7 +94,7 @@ public final class EventExtension implements GroupExtension {
 	public static List<Maps> maps(int outboxPercent) {
 		StateArea outbox = new StateArea(2, "outbox", outboxPercent, Reserve.ON_REMOVAL, false, StateArea.REJECTED,
 				"Fix the listener that is failing or falling behind, retry or discard parked events");
-		return List.of(new Maps("vr.outbox", outbox, true), new Maps(EventPublisher.MAP, null, true));
+		return List.of(new Maps(OutboxShare.MAP, outbox, true), new Maps(EventPublisher.MAP, null, true));
 	}
 
 	private void statusChanged(GroupEvent event) {

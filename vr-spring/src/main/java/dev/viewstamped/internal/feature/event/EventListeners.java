@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.Future;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
@@ -73,6 +74,8 @@ final class EventListeners {
 	private final List<Thread> threads = new ArrayList<>();
 
 	private @Nullable ListenerThreads listenerThreads;
+
+	private @Nullable Future<?> attemptWatch;
 
 	private boolean detached;
 
@@ -248,7 +251,7 @@ final class EventListeners {
 			if (!unknown.isEmpty()) {
 				logger.warn(("The replicated state holds events for @ReplicatedEventListener methods that do not "
 						+ "exist in this release: %s. To deliver the events, set these names as the 'id' of the "
-						+ "methods that should handle them")
+						+ "methods that should handle them. To discard them, send DELETE /actuator/vr/events/{name}")
 					.formatted(unknown));
 			}
 		}
@@ -280,6 +283,10 @@ final class EventListeners {
 
 		}
 		this.deliveries.forEach((id, delivery) -> start(delivery, "outbox-" + id));
+		if (!this.deliveries.isEmpty()) {
+			this.attemptWatch = this.groupThreads.repeat(OutboxDelivery.LONG_ATTEMPT.dividedBy(2),
+					() -> this.deliveries.values().forEach(OutboxDelivery::reportLongAttempt));
+		}
 	}
 
 	private void start(Runnable task, String name) {
@@ -323,7 +330,9 @@ final class EventListeners {
 
 	private void stop(Duration timeout, Duration outboxTimeout) {
 		this.deliveries.values().forEach(OutboxDelivery::stop);
-
+		if (this.attemptWatch != null) {
+			this.attemptWatch.cancel(false);
+		}
 		if (this.listenerThreads != null) {
 			this.listenerThreads.stop(timeout);
 		}

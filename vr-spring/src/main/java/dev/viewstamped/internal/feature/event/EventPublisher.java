@@ -8,7 +8,6 @@ import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 
-import dev.viewstamped.CommandContext;
 import dev.viewstamped.internal.feature.event.Publication.Event;
 import dev.viewstamped.internal.handler.PayloadMapper;
 import dev.viewstamped.internal.handler.execution.CallContext;
@@ -161,7 +160,7 @@ public final class EventPublisher implements Publisher {
 		 * @param published all events that the command has published so far
 		 * @param index the index of the new event
 		 */
-		void published(CommandContext command, Publication published, int index);
+		void published(CallContext command, Publication published, int index);
 
 	}
 

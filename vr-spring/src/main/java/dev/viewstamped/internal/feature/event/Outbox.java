@@ -16,6 +16,8 @@ import dev.viewstamped.ReplicatedCommand;
 import dev.viewstamped.ReplicatedMap;
 import dev.viewstamped.ReplicatedQuery;
 import dev.viewstamped.ReplicatedState;
+import dev.viewstamped.internal.handler.execution.CallContext;
+import dev.viewstamped.internal.handler.execution.OutboxShare;
 import dev.viewstamped.internal.spi.InternalCommandContext;
 import dev.viewstamped.internal.spi.LocalQuery;
 import dev.viewstamped.internal.support.FailedAttempt;
@@ -40,6 +42,11 @@ final class Outbox {
 	 */
 	private static final int MAX_BATCH_CHARACTERS = 1 << 20;
 
+	/** The approximate size of an event in the outbox, without its JSON. */
+	private static final int STORED_EVENT_BYTES = 256;
+
+	private static final int MAX_EVENTS_WITHOUT_BACKLOG = 500;
+
 	private final ReplicatedMap<Key, StoredEvent> events;
 
 	private final ReplicatedMap<Key, StoredEvent> parked;
@@ -47,7 +54,7 @@ final class Outbox {
 	private final int maxParked;
 
 	Outbox(ReplicatedState state, int maxParked) {
-		this.events = state.map("vr.outbox", Key.class, StoredEvent.class);
+		this.events = state.map(OutboxShare.MAP, Key.class, StoredEvent.class);
 		this.parked = state.map("vr.outbox.parked", Key.class, StoredEvent.class);
 		this.maxParked = maxParked;
 	}
@@ -64,12 +71,31 @@ final class Outbox {
 	 * Store an event that the current command publishes.
 	 * @param listener the ID of the listener to deliver it to
 	 */
-	void store(String listener, CommandContext command, Publication publication, int index) {
+	void store(String listener, CallContext command, Publication publication, int index) {
 		Publication.Event event = publication.events().get(index);
 
-		this.events.put(new Key(listener, publication.opNumber(), index),
-				new StoredEvent(EventPublisher.idOf(publication, index), event, command.time().toEpochMilli(),
-						InternalCommandContext.of(command).cause(), null));
+		this.events.put(new Key(listener, publication.opNumber(), index), new StoredEvent(
+				EventPublisher.idOf(publication, index), event, command.time().toEpochMilli(), command.cause(), null));
+		command.outboxShare().onStored((maxBytes) -> exceeds(listener, maxBytes));
+	}
+
+	/**
+	 * Return whether the events of a listener take more than the given size, or are too
+	 * many to add up.
+	 */
+	private boolean exceeds(String listener, long maxBytes) {
+		long bytes = 0;
+		int count = 0;
+		for (ReplicatedMap<Key, StoredEvent> map : List.of(this.events, this.parked)) {
+			Iterator<StoredEvent> stored = map.startingWith(listener).values().iterator();
+			while (stored.hasNext()) {
+				bytes += (long) STORED_EVENT_BYTES + stored.next().event().json().length();
+				if (bytes > maxBytes || ++count > MAX_EVENTS_WITHOUT_BACKLOG) {
+					return true;
+				}
+			}
+		}
+		return false;
 	}
 
 	/**

@@ -7,6 +7,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 
@@ -53,6 +54,9 @@ final class OutboxDelivery implements Runnable {
 	private static final long INITIAL_BACKOFF_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
 	private static final long MAX_BACKOFF_NANOS = TimeUnit.MINUTES.toNanos(1);
+
+	/** How long an attempt may take before it is reported. */
+	static final Duration LONG_ATTEMPT = Duration.ofSeconds(10);
 
 	private static final String LOCK_PREFIX = "outbox:";
 
@@ -107,6 +111,9 @@ final class OutboxDelivery implements Runnable {
 	private volatile boolean retryRequested;
 
 	private volatile Activity activity = Activity.IDLE;
+
+	/** The attempt in progress, unless it has been reported. */
+	private final AtomicReference<@Nullable Attempt> attempt = new AtomicReference<>();
 
 	private volatile boolean woken;
 
@@ -329,17 +336,36 @@ final class OutboxDelivery implements Runnable {
 		CallScope scope = this.propagation.follow("outbox", this.listener.id(), stored.cause());
 		try {
 			Object value = decode(stored);
+			this.attempt.set(new Attempt(event.key(), Thread.currentThread(), this.nanoTime.getAsLong()));
 			this.listener.invoke(value, new EventContext(stored.opNumber(event.key()), stored.id(), this.group));
 			return true;
 		}
 		catch (Throwable ex) {
+			this.attempt.set(null);
 			Throwable failure = describable(ex);
 			scope.failed(failure);
 			onFailure(event, failure, lock);
 			return false;
 		}
 		finally {
+			this.attempt.set(null);
 			scope.close();
+		}
+	}
+
+	/**
+	 * Warn, once, of an attempt that has not returned for a long time. Can be called from
+	 * any thread.
+	 */
+	void reportLongAttempt() {
+		Attempt current = this.attempt.get();
+		long nanos = (current != null) ? this.nanoTime.getAsLong() - current.startNanos() : 0;
+		if (current != null && nanos >= LONG_ATTEMPT.toNanos() && this.attempt.compareAndSet(current, null)) {
+			RuntimeException where = new RuntimeException("Stack trace of the listener");
+			where.setStackTrace(current.thread().getStackTrace());
+			logger.warn(("%s has not returned from the event %s for %s s. Its later events wait, and fill the outbox. "
+					+ "Give the calls that it makes a timeout")
+				.formatted(this.listener, current.event().toText(), TimeUnit.NANOSECONDS.toSeconds(nanos)), where);
 		}
 	}
 
@@ -446,6 +472,10 @@ final class OutboxDelivery implements Runnable {
 			}
 		}
 		while (lock.isHeld());
+	}
+
+	private record Attempt(Key event, Thread thread, long startNanos) {
+
 	}
 
 	private enum Activity {

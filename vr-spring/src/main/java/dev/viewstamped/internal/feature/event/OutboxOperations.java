@@ -125,6 +125,24 @@ public final class OutboxOperations {
 	}
 
 	/**
+	 * Discard a batch of a listener's events.
+	 * @return their number
+	 */
+	@ReplicatedCommand
+	int discardBatch(DiscardEvents command) {
+		int count = 0;
+		for (ReplicatedMap<Key, StoredEvent> events : List.of(this.pending, this.parked)) {
+			List<Key> keys = events.startingWith(command.listener())
+				.keys()
+				.limit(DiscardEvents.MAX_EVENTS - count)
+				.toList();
+			keys.forEach(events::remove);
+			count += keys.size();
+		}
+		return count;
+	}
+
+	/**
 	 * Check the form of an event's key.
 	 * @param key the key, as given by an operator
 	 * @return the same key
@@ -194,6 +212,16 @@ public final class OutboxOperations {
 
 	@ReplicatedName("vr.outbox.discard")
 	public record DiscardEvent(String key) implements Command<OperatorOutcome> {
+
+	}
+
+	/**
+	 * Command that discards the oldest events of a listener, at most {@link #MAX_EVENTS}.
+	 */
+	@ReplicatedName("vr.outbox.discard-batch")
+	public record DiscardEvents(String listener) implements Command<Integer> {
+
+		public static final int MAX_EVENTS = 1000;
 
 	}
 

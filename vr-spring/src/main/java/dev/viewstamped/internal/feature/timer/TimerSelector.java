@@ -17,6 +17,7 @@ import dev.viewstamped.internal.handler.execution.Admission;
 import dev.viewstamped.internal.handler.execution.ChangeListener;
 import dev.viewstamped.internal.handler.execution.DecodedCall;
 import dev.viewstamped.internal.handler.execution.Deferral;
+import dev.viewstamped.internal.handler.execution.OutboxShare;
 import dev.viewstamped.internal.handler.execution.QuotaRefusal;
 import dev.viewstamped.internal.handler.execution.ServiceStateMachine;
 import dev.viewstamped.internal.map.Ownership;
@@ -230,13 +231,15 @@ final class TimerSelector {
 	private boolean isStillRefused(UUID timer, StateQuota quota) {
 		Refusal refusal = this.refusals.get(timer);
 		return refusal != null && this.lastNanos - refusal.atNanos() < REFUSED_RETRY_NANOS
-				&& quota.check(refusal.growth(), false) != null;
+				&& (quota.check(refusal.growth(), false) != null
+						|| OutboxShare.isLeftToCallers(quota, refusal.growth()));
 	}
 
 	void onRefused(DueTimer timer, QuotaRefusal refusal) {
 		if (this.refusals.isEmpty()) {
-			logger.warn("Timer %s is due but is delayed until the state has capacity for its changes. %s"
-				.formatted(timer.id(), refusal.message(timer.handler().name())));
+			logger.warn(
+					"Timer %s is due but is delayed until the state has capacity for its changes. Timers leave half of the outbox's share to callers. %s"
+						.formatted(timer.id(), refusal.message(timer.handler().name())));
 		}
 		this.refusals.put(timer.position(), new Refusal(refusal.growth(), this.lastNanos));
 		skipUntil(this.timers.keyCodec().encode(timer.position()), this.lastNanos);

@@ -43,6 +43,8 @@ public final class CallContext implements InternalCommandContext, JobContext {
 
 	private final RollbackScope rollback;
 
+	private final OutboxShare outboxShare;
+
 	private boolean exempt;
 
 	private boolean mayUseReserve;
@@ -69,6 +71,7 @@ public final class CallContext implements InternalCommandContext, JobContext {
 		this.invocation = invocation;
 		this.work = work;
 		this.quota = quota;
+		this.outboxShare = new OutboxShare(quota);
 		this.transaction = transaction;
 		this.environment = environment;
 		this.rollback = new RollbackScope(work, () -> {
@@ -188,13 +191,18 @@ public final class CallContext implements InternalCommandContext, JobContext {
 
 	private @Nullable QuotaRefusal checkQuota(WriteSetWriter changes, StateQuota limits) {
 		StateGrowth growth = changes.growth(limits.layout());
-		StateQuota.Excess excess = this.exempt ? null : limits.check(growth, this.mayUseReserve);
+		StateQuota.Excess excess = this.exempt ? null : this.outboxShare.check(limits, growth, this.mayUseReserve,
+				this.origin.isScheduled() && !this.origin.handler().isOwn());
 		return (excess != null) ? new QuotaRefusal(limits, growth, excess) : null;
 	}
 
 	@Override
 	public long shareBytes(String map) {
 		return this.quota.limitBytes(Objects.requireNonNull(this.quota.layout().areaOf(map)));
+	}
+
+	public OutboxShare outboxShare() {
+		return this.outboxShare;
 	}
 
 	StateQuota quota() {

@@ -2,6 +2,7 @@ package dev.viewstamped.internal.boot.actuate;
 
 import java.net.URI;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -145,6 +146,17 @@ class ParkedWorkTests {
 		await(() -> assertThat(get("events", null).path("listeners")).isEmpty());
 		assertThat(attemptsOf("wanted")).hasSize(1);
 		assertThat(attemptsOf("unwanted")).isEmpty();
+	}
+
+	@Test
+	void oneRequestDiscardsAllEventsOfAListener() {
+		failing.add("surplus");
+		vr().execute(new Publish(false, Collections.nCopies(2500, "surplus")));
+		await(() -> assertThat(attemptsOf("surplus")).isNotEmpty());
+		assertThat(web().delete().uri("/actuator/vr/events/unlimited")).hasStatusOk()
+			.bodyText()
+			.contains("Discarded 2500 events");
+		assertThat(get("events", null).path("listeners")).isEmpty();
 	}
 
 	@Test

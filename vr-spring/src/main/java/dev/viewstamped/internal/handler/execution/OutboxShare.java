@@ -1,0 +1,75 @@
+package dev.viewstamped.internal.handler.execution;
+
+import java.util.Objects;
+import java.util.function.LongPredicate;
+
+import dev.viewstamped.internal.protocol.state.StateArea;
+import dev.viewstamped.internal.protocol.state.StateGrowth;
+import dev.viewstamped.internal.protocol.state.StateQuota;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Decides who may use the outbox's share of the quota once half of it is taken. Timers
+ * can wait, so they leave the second half to callers. A command whose events go only to
+ * listeners without a backlog is not refused for the backlog of another.
+ */
+public final class OutboxShare {
+
+	/** The name of the map with the pending events. */
+	public static final String MAP = "vr.outbox";
+
+	/** A listener has a backlog once its events take the share divided by this value. */
+	private static final int SHARE_PER_BACKLOG = 4;
+
+	private final StateQuota quota;
+
+	private boolean addsToListenerWithoutBacklog;
+
+	private boolean addsToBacklog;
+
+	OutboxShare(StateQuota quota) {
+		this.quota = quota;
+	}
+
+	/**
+	 * Record that the command has stored an event for a listener.
+	 * @param exceeds tells whether the listener's events take more than a number of bytes
+	 */
+	public void onStored(LongPredicate exceeds) {
+		if (!this.addsToBacklog && isHalfFull(this.quota)) {
+			this.addsToBacklog = exceeds.test(this.quota.limitBytes(area(this.quota)) / SHARE_PER_BACKLOG);
+			this.addsToListenerWithoutBacklog = true;
+		}
+	}
+
+	/**
+	 * Check the command's changes against a quota.
+	 * @param canWait whether the command is that of a timer
+	 * @return the limit that they exceed, or {@code null} if they fit
+	 */
+	StateQuota.@Nullable Excess check(StateQuota limits, StateGrowth growth, boolean mayUseReserve, boolean canWait) {
+		if (this.addsToListenerWithoutBacklog && !this.addsToBacklog) {
+			return limits.check(growth, mayUseReserve, area(limits));
+		}
+		if (canWait && isLeftToCallers(limits, growth)) {
+			return new StateQuota.Excess(area(limits), growth.size().bytes(area(limits)));
+		}
+		return limits.check(growth, mayUseReserve);
+	}
+
+	/**
+	 * Return whether a timer with the given changes has to wait for the outbox to drain.
+	 */
+	public static boolean isLeftToCallers(StateQuota quota, StateGrowth growth) {
+		return growth.size().bytes(area(quota)) > 0 && isHalfFull(quota);
+	}
+
+	private static boolean isHalfFull(StateQuota quota) {
+		return quota.used().bytes(area(quota)) > quota.limitBytes(area(quota)) / 2;
+	}
+
+	private static StateArea area(StateQuota quota) {
+		return Objects.requireNonNull(quota.layout().areaOf(MAP));
+	}
+
+}
