@@ -399,6 +399,8 @@ public final class ConditionText {
 					"If it ran out of memory, increase the heap. Then restart the application");
 			case INSTALL_CHECKPOINT -> stopped.formatted("it could not install the checkpoint of " + op, cause,
 					"Restart it with the version of vr-spring-boot that the other members run");
+			case OTHER_THREAD -> "This instance stopped because a thread that it needs has failed: " + cause
+					+ ". If it ran out of memory, raise the limit that the error names. " + restart;
 			case EVENT_LOOP -> "The event loop failed: " + cause + ". " + restart;
 		};
 	}

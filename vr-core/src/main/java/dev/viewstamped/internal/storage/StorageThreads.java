@@ -9,7 +9,8 @@ import dev.viewstamped.internal.thread.GroupThreads;
 
 /**
  * Runs a replica's disk I/O on two threads: one for journal commits, and one for
- * background work such as writing checkpoints.
+ * background work such as writing checkpoints. A task that throws may have been halfway
+ * through a write, so that is a fatal error, and no further task runs.
  */
 public final class StorageThreads implements StorageLanes {
 
@@ -19,7 +20,12 @@ public final class StorageThreads implements StorageLanes {
 
 	private final CountDownLatch closing = new CountDownLatch(1);
 
+	private final GroupThreads threads;
+
+	private volatile boolean failed;
+
 	public StorageThreads(GroupThreads threads) {
+		this.threads = threads;
 		this.commit = lane(threads, "storage");
 		this.background = lane(threads, "checkpoint");
 	}
@@ -32,7 +38,20 @@ public final class StorageThreads implements StorageLanes {
 
 	@Override
 	public void execute(Lane lane, Runnable task) {
-		((lane == Lane.COMMIT) ? this.commit : this.background).execute(task);
+		((lane == Lane.COMMIT) ? this.commit : this.background).execute(() -> run(task));
+	}
+
+	private void run(Runnable task) {
+		try {
+			if (!this.failed) {
+				task.run();
+			}
+		}
+		catch (RuntimeException | Error ex) {
+			this.failed = true;
+			this.threads.reportFatalError(ex);
+			throw ex;
+		}
 	}
 
 	@Override

@@ -12,6 +12,7 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.Consumer;
 
 import dev.viewstamped.internal.spi.log.NonBlockingLog;
 import org.apache.commons.logging.Log;
@@ -40,14 +41,14 @@ public final class GroupThreads implements AutoCloseable {
 
 	private final Scheduler scheduler = new Scheduler((task) -> newThread("scheduler", task));
 
-	private volatile Runnable fatalErrorListener = () -> {
+	private volatile Consumer<Throwable> fatalErrorListener = (failure) -> {
 	};
 
 	/**
 	 * Set the listener for fatal errors, which are uncaught failures that ended work of
 	 * the library, so that only a restart of the process is sure to help.
 	 */
-	public void onFatalError(Runnable listener) {
+	public void onFatalError(Consumer<Throwable> listener) {
 		this.fatalErrorListener = listener;
 	}
 
@@ -55,10 +56,10 @@ public final class GroupThreads implements AutoCloseable {
 	 * Call the fatal error listener, unless the group is closed. The call is retried
 	 * after an {@link OutOfMemoryError}, because the heap may be full only briefly.
 	 */
-	public void reportFatalError() {
+	public void reportFatalError(Throwable failure) {
 		while (!this.scheduler.isShutdown()) {
 			try {
-				this.fatalErrorListener.run();
+				this.fatalErrorListener.accept(failure);
 				return;
 			}
 			catch (OutOfMemoryError ex) {
@@ -76,7 +77,7 @@ public final class GroupThreads implements AutoCloseable {
 	public Thread newThread(String name, Runnable task) {
 		Thread thread = newReplaceableThread(name, task);
 		thread.setUncaughtExceptionHandler((failed, failure) -> {
-			reportFatalError();
+			reportFatalError(failure);
 			uncaught(failed, failure);
 		});
 		return thread;
@@ -242,12 +243,12 @@ public final class GroupThreads implements AutoCloseable {
 					if (ex.getCause() instanceof Error) {
 						// Treat an Error as fatal, because a task that reschedules itself
 						// may now never run again
-						reportFatalError();
+						reportFatalError(ex.getCause());
 					}
 					logger.error("A scheduled task failed", ex.getCause());
 				}
 				catch (OutOfMemoryError ex) {
-					reportFatalError();
+					reportFatalError(ex);
 				}
 				catch (InterruptedException ex) {
 					Thread.currentThread().interrupt();

@@ -63,7 +63,7 @@ class GroupThreadsTests {
 	@Test
 	void deathOfAThreadThatNothingReplacesIsFatal() throws InterruptedException {
 		AtomicInteger reports = new AtomicInteger();
-		this.threads.onFatalError(() -> {
+		this.threads.onFatalError((failure) -> {
 			if (reports.incrementAndGet() == 1) {
 				throw new OutOfMemoryError("The first report finds no memory either");
 			}
@@ -79,7 +79,7 @@ class GroupThreadsTests {
 	@Test
 	void errorInAScheduledTaskIsFatal() {
 		CompletableFuture<Void> reported = new CompletableFuture<>();
-		this.threads.onFatalError(() -> reported.complete(null));
+		this.threads.onFatalError((failure) -> reported.complete(null));
 		this.threads.scheduler().execute(() -> {
 			throw new OutOfMemoryError("deliberate");
 		});

@@ -101,7 +101,7 @@ final class BackgroundThreads implements BackgroundExecutor, AutoCloseable {
 			catch (OutOfMemoryError undelivered) {
 				// Treat this as fatal, because the replica would wait forever for the
 				// result
-				this.threads.reportFatalError();
+				this.threads.reportFatalError(ex);
 			}
 		}
 	}

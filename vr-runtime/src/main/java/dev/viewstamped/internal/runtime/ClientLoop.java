@@ -42,7 +42,7 @@ final class ClientLoop implements EventLoop.Handler {
 
 	private final LongSupplier nanoTime;
 
-	private final Runnable onFatalError;
+	private final Consumer<Throwable> onFatalError;
 
 	private long publishedNanos;
 
@@ -53,7 +53,7 @@ final class ClientLoop implements EventLoop.Handler {
 	private boolean published;
 
 	ClientLoop(String group, ClientSessions sessions, ClientTransport transport, CompletionThreads completions,
-			LongSupplier nanoTime, long graceNanos, Consumer<NodeReport> publisher, Runnable onFatalError) {
+			LongSupplier nanoTime, long graceNanos, Consumer<NodeReport> publisher, Consumer<Throwable> onFatalError) {
 		this.onFatalError = onFatalError;
 		this.group = group;
 		this.sessions = sessions;
@@ -79,6 +79,10 @@ final class ClientLoop implements EventLoop.Handler {
 		}
 		else if (event instanceof LoopEvent.Members members) {
 			this.transport.updateTargets(members.members());
+		}
+		else if (event instanceof LoopEvent.ThreadFailed failed) {
+			throw new IllegalStateException("A thread that the client needs has failed: " + failed.failure(),
+					failed.failure());
 		}
 	}
 
@@ -117,7 +121,7 @@ final class ClientLoop implements EventLoop.Handler {
 	public void onStop(Mailbox mailbox, @Nullable Throwable failure) {
 		try {
 			if (failure != null) {
-				this.onFatalError.run();
+				this.onFatalError.accept(failure);
 				logger.error("The client of group '" + this.group + "' is stopping because its event loop failed",
 						failure);
 				publish(new Condition.Failed(Activity.EVENT_LOOP, 0, failure));

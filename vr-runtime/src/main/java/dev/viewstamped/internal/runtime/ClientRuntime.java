@@ -114,6 +114,11 @@ public final class ClientRuntime implements NodeRuntime {
 		this.status.stop(timeout);
 	}
 
+	@Override
+	public void fail(Throwable failure) {
+		this.mailbox.put(new LoopEvent.ThreadFailed(failure));
+	}
+
 	/**
 	 * Fail the pending calls and close the connections, without waiting for either.
 	 */

@@ -213,6 +213,19 @@ sealed interface LoopEvent {
 	}
 
 	/**
+	 * Notification that another thread, without which the replica or client cannot work,
+	 * has failed.
+	 */
+	record ThreadFailed(Throwable failure) implements ForNode {
+
+		@Override
+		public void handle(Node node) {
+			node.stop(new Condition.Failed(Condition.Failed.Activity.OTHER_THREAD, 0, this.failure));
+		}
+
+	}
+
+	/**
 	 * A request for the applied state.
 	 *
 	 * @param minOpNumber the op-number that the state must include

@@ -39,4 +39,9 @@ public interface NodeRuntime extends VrNode {
 	 */
 	void stop(Duration timeout);
 
+	/**
+	 * Stop with a condition that names the failure of a thread. Does not wait.
+	 */
+	void fail(Throwable failure);
+
 }

@@ -213,6 +213,11 @@ public final class ReplicaRuntime implements NodeRuntime, AutoCloseable {
 	}
 
 	@Override
+	public void fail(Throwable failure) {
+		this.mailbox.put(new LoopEvent.ThreadFailed(failure));
+	}
+
+	@Override
 	public RepairResult repair() {
 		ReplicaReport replica = report().replica();
 		if (replica == null || !ReplicaReports.isRepairable(replica) || !this.loop.isRunning()) {

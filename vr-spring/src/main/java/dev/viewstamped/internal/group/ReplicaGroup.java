@@ -121,10 +121,14 @@ public final class ReplicaGroup implements GroupContext, AutoCloseable {
 				: validators.create(this.handlers, this.maps.handlers());
 		this.service = new ServiceStateMachine(this.handlers, mapper, this.maps, settings.links().number(),
 				settings.transport().maxCommandBytes(), settings.layout(), replica != null && replica.inlineHandlers(),
-				System::nanoTime);
-		this.threads.onFatalError(onFatalError);
+				settings.heap().commandBytes(), System::nanoTime);
+		this.threads.onFatalError((failure) -> onFatalError.run());
 		this.runtime = (replica != null)
 				? createReplica(replica, bootstrapPolicy.apply(replica.options()), onFatalError) : createClient();
+		this.threads.onFatalError((failure) -> {
+			this.runtime.fail(failure);
+			onFatalError.run();
+		});
 		ClientLinks links = new ClientLinks(settings, localLink(), this.time, this.threads);
 		this.partitioning = new Partitioning(settings, this.service, this.runtime, links, this.threads);
 		this.calls = new GroupCalls(links, this.partitioning, (replica != null) ? this.service.snapshots() : null,
@@ -139,10 +143,6 @@ public final class ReplicaGroup implements GroupContext, AutoCloseable {
 				new SecureRandom(), this.threads, onFatalError);
 		this.service.onFatalError(created::transferLeadership);
 		this.service.onFatalError(onFatalError);
-		this.threads.onFatalError(() -> {
-			created.transferLeadership();
-			onFatalError.run();
-		});
 		return created;
 	}
 

@@ -140,8 +140,11 @@ final class ManagedMap<V> {
 	 * size.
 	 */
 	private ManagedValue<V> detach(byte[] key, boolean exact) {
-		ManagedValue<V> value = this.values.computeIfAbsent(key,
-				(absent) -> ManagedValue.unread(exact ? this.stored.get(absent) : this.stored.peek(absent)));
+		ManagedValue<V> value = this.values.computeIfAbsent(key, (absent) -> {
+			byte[] before = exact ? this.stored.get(absent) : this.stored.peek(absent);
+			this.view.held().add(absent, before);
+			return ManagedValue.unread(before);
+		});
 		if (value.isSet() ? value.value() != null : value.stored() != null) {
 			this.size--;
 		}

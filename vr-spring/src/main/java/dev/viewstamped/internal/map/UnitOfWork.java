@@ -36,6 +36,8 @@ public final class UnitOfWork extends StateView {
 	 */
 	private @Nullable Map<Object, Origin> origins;
 
+	private final HeldEntries held = new HeldEntries();
+
 	private @Nullable PendingTrees trees;
 
 	private @Nullable MigrationsOfWrites migrationsOfWrites;
@@ -143,10 +145,18 @@ public final class UnitOfWork extends StateView {
 	}
 
 	/**
+	 * Return the heap usage of the command's entries, in all groups.
+	 */
+	public HeldEntries held() {
+		return call().held;
+	}
+
+	/**
 	 * Discard everything that the command has read and changed, because it failed.
 	 */
 	public void clear() {
 		this.maps.clear();
+		this.held.clear();
 		this.origins = null;
 		this.trees = null;
 		this.remotes.forEach(UnitOfWork::clear);
@@ -211,6 +221,7 @@ public final class UnitOfWork extends StateView {
 		if (this.readOnly) {
 			return;
 		}
+		held().check();
 		PendingTrees direct = this.trees;
 		this.trees = (direct != null) ? direct.copy() : null;
 		try {
@@ -338,6 +349,7 @@ public final class UnitOfWork extends StateView {
 	}
 
 	private <V> V manage(TypedMap<?, V> map, byte[] key, byte @Nullable [] stored, byte[] readFrom) {
+		held().addDecoded(key, readFrom);
 		ManagedValue<V> managed;
 		try {
 			managed = ManagedValue.read(stored, readFrom, map.valueCodec());

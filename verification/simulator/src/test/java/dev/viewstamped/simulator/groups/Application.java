@@ -99,7 +99,7 @@ final class Application {
 		HandlerRegistry registry = new HandlerRegistry(MAPPER, member != null);
 		this.service = new ServiceStateMachine(registry, MAPPER, this.maps,
 				(member != null) ? member.group().number() : 0, release.maxCommandBytes(), StandardLayout.DEFAULT,
-				options.inlineHandlers(), nanoTime);
+				options.inlineHandlers(), Long.MAX_VALUE, nanoTime);
 		this.service
 			.onFatalError(() -> deployment.fail("NOT-STOPPED", "node " + process.node() + " asks for a restart"));
 		Timers timers = Timers.plugInto(this.service, MAX_PARKED_TIMERS);

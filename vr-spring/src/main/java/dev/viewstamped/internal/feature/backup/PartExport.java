@@ -150,7 +150,7 @@ final class PartExport {
 			this.backups.write(state, () -> checkWanted(reservation),
 					(header, content) -> content.writeTo(new BufferedOutputStream(reservation, CHUNK_BYTES)));
 		}
-		catch (IOException | RuntimeException | OutOfMemoryError ex) {
+		catch (IOException | RuntimeException | Error ex) {
 			boolean expected = ex instanceof VrException;
 			if (!expected) {
 				logger.warn("This group's part of a backup cannot be written", ex);

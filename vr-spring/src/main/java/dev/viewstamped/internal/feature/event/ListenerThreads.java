@@ -44,7 +44,7 @@ final class ListenerThreads {
 		this.subscribers = subscribers;
 		this.rings = rings;
 		this.executor = threads.cachedPool("events");
-		this.thread = threads.newThread("events", this::dispatch);
+		this.thread = threads.newThread("events", () -> GroupThreads.runUntilDone(this::dispatch));
 	}
 
 	void start() {
@@ -72,8 +72,7 @@ final class ListenerThreads {
 			}
 			this.rings.all().forEach(this::releaseRead);
 			if (!this.due.isEmpty() && this.runners.get() <= slow) {
-				this.runners.incrementAndGet();
-				this.executor.execute(this::runDue);
+				addRunner();
 			}
 			LockSupport.parkNanos(INTERVAL_NANOS);
 		}
@@ -93,6 +92,17 @@ final class ListenerThreads {
 	void flush() {
 		if (this.subscribers.stream().anyMatch(Subscriber::isDue)) {
 			LockSupport.unpark(this.thread);
+		}
+	}
+
+	private void addRunner() {
+		this.runners.incrementAndGet();
+		try {
+			this.executor.execute(this::runDue);
+		}
+		catch (OutOfMemoryError ex) {
+			this.runners.decrementAndGet();
+			throw ex;
 		}
 	}
 

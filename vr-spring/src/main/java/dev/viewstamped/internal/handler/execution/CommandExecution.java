@@ -85,6 +85,7 @@ final class CommandExecution {
 		UnitOfWork work = new UnitOfWork(this.inline ? head::entries : head.snapshot(), invocation.timestampNanos(),
 				invocation.versions());
 		this.work = work;
+		work.held().limitTo(environment.maxHeldBytes());
 		this.context = new CallContext(origin, invocation, work, quota, transaction, environment);
 		if (this.handler.type().kind() == HandlerKind.QUERY) {
 			work.makeReadOnly();

@@ -21,11 +21,12 @@ import dev.viewstamped.internal.map.Footprint;
  * @param plugins the hooks for features such as timers, events and transactions
  * @param nanoTime the clock that measures how long handlers take
  * @param maxPayloadBytes the maximum size of a command's result
+ * @param maxHeldBytes the heap that the entries of one command may take
  * @param inlineHandlers whether fast handlers may run on the event loop
  * @param hasGlobalState whether this is group 0
  */
 record HandlerEnvironment(PayloadMapper mapper, HandlerFailures failures, CurrentHandler handlers,
-		ContextPropagation propagation, Plugins plugins, LongSupplier nanoTime, int maxPayloadBytes,
+		ContextPropagation propagation, Plugins plugins, LongSupplier nanoTime, int maxPayloadBytes, long maxHeldBytes,
 		boolean inlineHandlers, boolean hasGlobalState) {
 
 	boolean mayRunInline(Handler handler) {

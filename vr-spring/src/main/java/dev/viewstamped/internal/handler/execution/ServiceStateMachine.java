@@ -96,10 +96,11 @@ public final class ServiceStateMachine implements StateMachine {
 	 * @param maxPayloadBytes the maximum size of a command, and of its result
 	 * @param layout the areas of the state
 	 * @param inlineHandlers whether fast handlers may run on the event loop
+	 * @param maxHeldBytes the heap that the entries of one command may take
 	 * @param nanoTime the clock that measures how long handlers take
 	 */
 	public ServiceStateMachine(HandlerRegistry registry, PayloadMapper mapper, ReplicatedMaps maps, int groupNumber,
-			int maxPayloadBytes, StateLayout layout, boolean inlineHandlers, LongSupplier nanoTime) {
+			int maxPayloadBytes, StateLayout layout, boolean inlineHandlers, long maxHeldBytes, LongSupplier nanoTime) {
 		this.registry = registry;
 		this.mapper = mapper;
 		this.maps = maps;
@@ -109,7 +110,7 @@ public final class ServiceStateMachine implements StateMachine {
 		HandlerFailures failures = new HandlerFailures(mapper.failures(), () -> this.memberId,
 				() -> this.fatalErrorListeners.forEach(Runnable::run));
 		this.environment = new HandlerEnvironment(mapper, failures, maps.handlers(), this.propagation, this.plugins,
-				nanoTime, maxPayloadBytes, inlineHandlers, groupNumber == 0);
+				nanoTime, maxPayloadBytes, maxHeldBytes, inlineHandlers, groupNumber == 0);
 		this.watchdog = new CommandWatchdog(failures);
 		this.snapshots = new LocalSnapshots(this::view, maps.handlers());
 		this.queries = new QueryDispatcher(registry, maps, this.changes, this.snapshots, this::view, this.environment);

@@ -63,7 +63,7 @@ class EventListenersTests {
 	private final PayloadMapper mapper = new PayloadMapper();
 
 	private final ServiceStateMachine service = new ServiceStateMachine(new HandlerRegistry(this.mapper, false),
-			this.mapper, this.maps, 0, 1 << 20, StandardLayout.DEFAULT, true, System::nanoTime);
+			this.mapper, this.maps, 0, 1 << 20, StandardLayout.DEFAULT, true, Long.MAX_VALUE, System::nanoTime);
 
 	private final RecentChanges recent = new RecentChanges(this.maps, this.service.changes(), 16 << 20,
 			System::nanoTime);

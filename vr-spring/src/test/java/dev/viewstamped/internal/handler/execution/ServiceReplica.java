@@ -45,6 +45,8 @@ public final class ServiceReplica {
 	/** The maximum number of parked timers. */
 	public static final int MAX_PARKED = 3;
 
+	public static final long MAX_HELD_BYTES = 48L << 20;
+
 	private static final UUID CLIENT = new UUID(0xC11E47, 1);
 
 	private final PayloadMapper mapper;
@@ -105,7 +107,7 @@ public final class ServiceReplica {
 		this.maps = new ReplicatedMaps(mapper);
 		this.registry = new HandlerRegistry(this.mapper, false);
 		this.service = new ServiceStateMachine(this.registry, this.mapper, this.maps, 0, 1 << 20,
-				StandardLayout.DEFAULT, inlineHandlers, nanoTime);
+				StandardLayout.DEFAULT, inlineHandlers, MAX_HELD_BYTES, nanoTime);
 		this.service.onFatalError(this.fatalErrors::incrementAndGet);
 		this.timers = Timers.plugInto(this.service, MAX_PARKED);
 		this.idempotency = IdempotencyStore.plugInto(this.service, idempotency);

@@ -1,0 +1,74 @@
+package dev.viewstamped.internal.map;
+
+import dev.viewstamped.internal.support.OversizedChangesException;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Estimates and limits the heap that the entries of one command take. A command keeps
+ * every entry that it changes, and every value that it reads and could change in place.
+ * Without a limit, a command that scans a large map would exhaust the heap of one primary
+ * after another.
+ */
+public final class HeldEntries {
+
+	/** The objects that track one entry. */
+	private static final int ENTRY_BYTES = 128;
+
+	/** The average object or field behind a property or element in JSON. */
+	private static final int ELEMENT_BYTES = 32;
+
+	private long maxBytes = Long.MAX_VALUE;
+
+	private long bytes;
+
+	private long entries;
+
+	public void limitTo(long newMaxBytes) {
+		this.maxBytes = newMaxBytes;
+	}
+
+	/**
+	 * Count an entry that the command has written without reading it.
+	 * @throws OversizedChangesException if the command holds too much
+	 */
+	void add(byte[] key, byte @Nullable [] stored) {
+		this.entries++;
+		this.bytes += (long) ENTRY_BYTES + key.length + ((stored != null) ? stored.length : 0);
+		check();
+	}
+
+	/**
+	 * Count an entry whose value the command holds both as JSON and as an object.
+	 * @throws OversizedChangesException if the command holds too much
+	 */
+	void addDecoded(byte[] key, byte[] json) {
+		long elements = 1;
+		for (byte character : json) {
+			elements += (character == ',' || character == '{' || character == '[') ? 1 : 0;
+		}
+		// Commas in a long text are no elements, but no value takes many times its JSON
+		this.bytes += json.length + Math.min(elements * ELEMENT_BYTES, ELEMENT_BYTES + 6L * json.length);
+		add(key, json);
+	}
+
+	/**
+	 * Check the limit. Once it is exceeded, every check fails, so that a handler cannot
+	 * catch the exception and commit half of its work.
+	 * @throws OversizedChangesException if the command holds too much
+	 */
+	void check() {
+		if (this.bytes > this.maxBytes) {
+			throw new OversizedChangesException(("it holds %s entries in memory, which take more than the limit of "
+					+ "about %s MB, a fifth of the heap. A command keeps every entry that it changes, and every value "
+					+ "that it reads and could change in place. Find the keys with a query or an index, and change them "
+					+ "in several commands")
+				.formatted(this.entries, this.maxBytes >> 20));
+		}
+	}
+
+	void clear() {
+		this.bytes = 0;
+		this.entries = 0;
+	}
+
+}

@@ -1,0 +1,109 @@
+package dev.viewstamped.internal.map;
+
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+
+import dev.viewstamped.Command;
+import dev.viewstamped.CommandContext;
+import dev.viewstamped.CommandFailedException;
+import dev.viewstamped.Query;
+import dev.viewstamped.ReplicatedCommand;
+import dev.viewstamped.ReplicatedMap;
+import dev.viewstamped.ReplicatedQuery;
+import dev.viewstamped.internal.handler.execution.ServiceReplica;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+
+/**
+ * Tests for the limit on what one command holds in memory.
+ */
+class HeldEntriesTests {
+
+	private static final int ITEMS = 1000;
+
+	/** More orders than a command may hold. */
+	private static final int ORDERS = (int) (ServiceReplica.MAX_HELD_BYTES / (12 * ITEMS));
+
+	private final ServiceReplica replica = new ServiceReplica(
+			(state) -> new Orders(state.map("orders", Integer.class, Order.class)));
+
+	@BeforeEach
+	void fill() {
+		this.replica.run(1, new Fill());
+	}
+
+	@ParameterizedTest
+	@ValueSource(booleans = { false, true })
+	void commandThatHoldsTooMuchHasNoEffect(boolean catches) {
+		assertThatExceptionOfType(CommandFailedException.class).isThrownBy(() -> this.replica.run(2, new Scan(catches)))
+			.withMessageContaining("Find the keys with a query or an index");
+		assertThat(this.replica.query(new Count())).isEqualTo(ORDERS);
+	}
+
+	@Test
+	void timerThatHoldsTooMuchFailsAsForAnyOtherReason() {
+		this.replica.run(2, new ScanLater());
+		this.replica.runTimer(3);
+		assertThat(this.replica.timers().failedAttempts()).isOne();
+		assertThat(this.replica.fatalErrors).hasValue(0);
+	}
+
+	record Order(List<Integer> items) {
+	}
+
+	record Fill() implements Command<Void> {
+	}
+
+	record Scan(boolean catches) implements Command<Long> {
+	}
+
+	record ScanLater() implements Command<Void> {
+	}
+
+	record Count() implements Query<Long> {
+	}
+
+	record Orders(ReplicatedMap<Integer, Order> orders) {
+
+		@ReplicatedCommand
+		void fill(Fill command) {
+			Order order = new Order(new ArrayList<>(Collections.nCopies(ITEMS, 1)));
+			for (int i = 0; i < ORDERS; i++) {
+				this.orders.put(i, order);
+			}
+		}
+
+		@ReplicatedCommand
+		long scan(Scan command) {
+			this.orders.remove(0);
+			try {
+				return count(new Count());
+			}
+			catch (RuntimeException ex) {
+				if (command.catches()) {
+					return -1;
+				}
+				throw ex;
+			}
+		}
+
+		@ReplicatedCommand
+		void scanLater(ScanLater command, CommandContext context) {
+			context.schedule(Instant.EPOCH, new Scan(false));
+		}
+
+		@ReplicatedQuery
+		long count(Count query) {
+			return this.orders.values().filter((order) -> !order.items().isEmpty()).count();
+		}
+
+	}
+
+}
