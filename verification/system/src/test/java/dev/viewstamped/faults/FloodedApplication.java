@@ -60,7 +60,7 @@ class FloodedApplication {
 
 	@Bean
 	SecurityFilterChain security(HttpSecurity http) {
-		return http.csrf((csrf) -> csrf.ignoringRequestMatchers("/values/**"))
+		return http.csrf((csrf) -> csrf.ignoringRequestMatchers("/values/**", "/actuator/**"))
 			.authorizeHttpRequests(
 					(requests) -> requests.requestMatchers("/me").authenticated().anyRequest().permitAll())
 			.formLogin(Customizer.withDefaults())
