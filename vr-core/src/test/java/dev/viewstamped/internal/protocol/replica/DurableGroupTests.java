@@ -134,7 +134,7 @@ class DurableGroupTests {
 				assertThat(condition.code()).isEqualTo(Code.STATE_LOST);
 				assertThat(ConditionMessages.of(condition)).contains(directory)
 					.contains("journal-1 is damaged")
-					.contains("move vr.storage.directory away");
+					.contains("move the files of vr.storage.directory into a subdirectory");
 			});
 		}
 	}
@@ -165,7 +165,7 @@ class DurableGroupTests {
 		assertThat(alone.report().condition()).isNotNull().satisfies((condition) -> {
 			assertThat(condition.code()).isEqualTo(Code.STATE_LOST);
 			assertThat(ConditionMessages.of(condition)).contains("/data/0: journal-1 is damaged")
-				.contains("move vr.storage.directory away");
+				.contains("move the files of vr.storage.directory into a subdirectory");
 		});
 	}
 
