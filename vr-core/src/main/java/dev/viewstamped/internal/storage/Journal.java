@@ -61,17 +61,19 @@ final class Journal {
 	 * the next fsync would skip it, so that data is written again.
 	 * @param unsynced the end of the last segment, which may not be durable
 	 */
-	static Journal resume(JournalContext context, long generation, JournalScan scan, ByteBuffer unsynced,
+	static Journal resume(JournalContext context, Superblock superblock, JournalScan scan, ByteBuffer unsynced,
 			PersistentState persistentState) throws IOException {
 		Segment last = scan.last();
 		String fileName = SegmentHeader.fileName(last.number());
 		context.directory().write(fileName, last.bytes() - unsynced.remaining(), unsynced);
 		context.directory().sync(fileName);
-		Journal journal = new Journal(context, new SegmentHeader(generation, last.number() + 1, last.bytes()),
-				persistentState);
+		Journal journal = new Journal(context,
+				new SegmentHeader(superblock.generation(), last.number() + 1, last.bytes()), persistentState);
 		for (Segment segment : scan.segments()) {
-			journal.full.add(segment);
-			journal.fullBytes += segment.bytes();
+			if (segment.number() >= superblock.firstSegment()) {
+				journal.full.add(segment);
+				journal.fullBytes += segment.bytes();
+			}
 		}
 		journal.commitNumber = persistentState.commitNumber();
 		journal.lastOpNumber = scan.replay().lastOpNumber();

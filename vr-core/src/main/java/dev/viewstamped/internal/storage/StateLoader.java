@@ -114,23 +114,33 @@ final class StateLoader {
 		ByteBuffer unsynced = scan.readUnsynced();
 		Superblock intact = found.upgradedFor(state.persistentState(), this.context.newestFormat())
 			.withCheckpoints(contents.checkpoints(), found.journalBase(), found.firstSegment());
-		// On a full volume, give up the older checkpoint. The latest one has just been
-		// read
 		boolean full = !this.context.spare().hasRoom();
-		Superblock current = (full && intact.checkpoints().size() > 1)
-				? intact.withCheckpoints(intact.checkpoints().subList(0, 1), found.journalBase(), found.firstSegment())
-				: intact;
+		Superblock current = (full && !intact.checkpoints().isEmpty()) ? withoutFallback(intact, scan) : intact;
 		return () -> {
 			// Write and sync the superblock before deleting the files that it makes
 			// obsolete, because the previous process may have crashed before syncing it
 			this.superblockFile.write(current);
-			removeObsoleteFiles(names, found.firstSegment(), scan.last().number(), current.checkpoints());
+			removeObsoleteFiles(names, current.firstSegment(), scan.last().number(), current.checkpoints());
 			if (full) {
 				this.directory.trim(SegmentHeader.fileName(scan.last().number()), scan.last().bytes());
 			}
-			Journal journal = Journal.resume(this.context, found.generation(), scan, unsynced, state.persistentState());
+			Journal journal = Journal.resume(this.context, current, scan, unsynced, state.persistentState());
 			return new Loaded(files(current, journal), state, null);
 		};
+	}
+
+	/**
+	 * Give up the older checkpoint, and the journal up to the latest one, which has just
+	 * been read.
+	 */
+	private static Superblock withoutFallback(Superblock superblock, JournalScan scan) {
+		long base = superblock.latestOpNumber();
+		Segment first = scan.segments()
+			.stream()
+			.filter((segment) -> segment.maxOpNumber() > base)
+			.findFirst()
+			.orElse(scan.last());
+		return superblock.withCheckpoints(superblock.checkpoints().subList(0, 1), base, first.number());
 	}
 
 	/**

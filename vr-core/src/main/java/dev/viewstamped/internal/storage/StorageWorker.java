@@ -79,6 +79,9 @@ final class StorageWorker {
 
 	private boolean droppingFallback;
 
+	/** Whether a batch was dropped, and the whole state has not been written since. */
+	private boolean hasDroppedBatch;
+
 	@FunctionalInterface
 	private interface Work {
 
@@ -208,6 +211,7 @@ final class StorageWorker {
 				this.lanes.execute(Lane.BACKGROUND, () -> this.lanes.execute(Lane.COMMIT, () -> writeWhenRoom(batch)));
 			}
 			case AWAIT_WHOLE_STATE -> {
+				this.hasDroppedBatch = true;
 				this.queue.abandon();
 				writeNext();
 			}
@@ -241,12 +245,13 @@ final class StorageWorker {
 	}
 
 	/**
-	 * Return the room that a whole state needs. Its checkpoint uses the reserved space,
-	 * unless a checkpoint in progress has taken that.
+	 * Return the room that a whole state needs. Its checkpoint uses the space that is
+	 * reserved for one like the latest, unless a checkpoint in progress has taken that.
 	 */
 	private long neededBytes(StorageQueue.Replace state) {
 		Checkpoint checkpoint = state.checkpoint();
-		return state.bytes() + ((checkpoint != null && isWriting()) ? checkpoint.snapshot().encodedBytes() : 0);
+		long checkpointBytes = (checkpoint != null) ? checkpoint.snapshot().encodedBytes() : 0;
+		return state.bytes() + Math.max(0, checkpointBytes - (isWriting() ? 0 : latestFileBytes()));
 	}
 
 	private void verifyAndDropFallback(CheckpointFile latest) {
@@ -303,7 +308,7 @@ final class StorageWorker {
 				journal.sync();
 				journal.mark();
 			}
-			if (this.loss == null) {
+			if (this.loss == null && !this.hasDroppedBatch) {
 				this.listener.stored(upTo);
 				writeOffered();
 			}
@@ -373,6 +378,7 @@ final class StorageWorker {
 			.formatted(this.context.directory().location(), (this.loss != null) ? "files were lost"
 					: "too many entries were waiting for the disk or for room on it"));
 		this.loss = null;
+		this.hasDroppedBatch = false;
 		checkpointEnded();
 	}
 

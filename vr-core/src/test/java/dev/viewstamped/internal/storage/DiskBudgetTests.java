@@ -62,14 +62,31 @@ class DiskBudgetTests {
 	}
 
 	@Test
+	void droppedBatchIsNotAcknowledgedIfTheRewriteIsDroppedToo() {
+		start(Samples.SMALL.withQuota(900));
+		this.run.append(1, 60);
+		this.run.flushAndRun();
+		long stored = this.run.stored;
+		this.run.storage().rewrite(Samples.checkpoint(60), List.of(), Samples.persistentState(1));
+		this.run.storage().flush();
+		this.run.append(1, 100);
+		this.run.lanes.runAll();
+		assertThat(this.run.stored).isEqualTo(stored);
+		assertThat(this.run.storage().poll(0).needsRewrite()).isTrue();
+	}
+
+	@Test
 	void replicaOnAFullVolumeFreesItsOwnFilesAndStarts() throws IOException {
 		start(Samples.SMALL);
 		writeCheckpoints(3);
 		MemoryDirectory full = this.directory.afterRestart();
 		full.delete(SpareSegment.FILE);
 		full.capacityBytes = full.usedBytes();
+		assertThat(full.list()).contains("journal-6");
 		assertResumes(full);
 		assertThat(checkpoints(full)).hasSize(1);
+		assertThat(full.list()).doesNotContain("journal-6");
+		assertResumes(full.afterPowerLoss(MemoryDirectory.PowerLoss.FORGETS));
 	}
 
 	@Test
