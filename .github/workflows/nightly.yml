@@ -80,7 +80,7 @@ jobs:
           - { name: discovery, tests: 'DiscoveryVerification,SharedFateVerification', root: true, packages: dnsmasq-base }
           - { name: arbiter-database, tests: ArbiterDatabaseVerification, root: true, packages: dnsmasq-base postgresql pgbouncer }
           - { name: volumes, tests: VolumesVerification, root: true, packages: dnsmasq-base }
-          - { name: exhaustion, tests: ExhaustionVerification, root: true }
+          - { name: exhaustion, tests: 'ExhaustionVerification,TrainingRunVerification', root: true }
           - { name: unattended, tests: UnattendedVerification, root: true, packages: dnsmasq-base }
     steps:
       - uses: actions/checkout@v5

@@ -4,6 +4,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.stream.Stream;
+
+import dev.viewstamped.internal.boot.address.MemberEntry;
 
 import org.springframework.boot.EnvironmentPostProcessor;
 import org.springframework.boot.SpringApplication;
@@ -12,6 +15,7 @@ import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.context.support.DefaultLifecycleProcessor;
 import org.springframework.core.SpringProperties;
 import org.springframework.core.env.ConfigurableEnvironment;
+import org.springframework.core.env.Environment;
 import org.springframework.core.env.MapPropertySource;
 
 /**
@@ -28,15 +32,31 @@ public final class TrainingRunPostProcessor implements EnvironmentPostProcessor 
 			.equalsIgnoreCase(SpringProperties.getProperty(DefaultLifecycleProcessor.EXIT_PROPERTY_NAME))) {
 			return;
 		}
-		Map<String, Object> overrides = new HashMap<>(Map.of("vr.transport.secret", UUID.randomUUID().toString(),
-				"vr.storage.mode", "memory", "vr.backup.directory", "", "vr.restore.from", ""));
+		environment.getPropertySources().addFirst(new MapPropertySource("vrTrainingRun", overrides(environment)));
+	}
+
+	private static Map<String, Object> overrides(Environment environment) {
+		String secret = UUID.randomUUID().toString();
+		Map<String, Object> overrides = new HashMap<>(Map.of("vr.transport.secret", secret, "vr.storage.mode", "memory",
+				"vr.backup.directory", "", "vr.restore.from", "", "vr.discovery.arbiter", "none"));
 		Binder binder = Binder.get(environment);
-		List<String> members = binder.bind("vr.members", Bindable.listOf(String.class)).orElse(List.of());
-		if (!members.isEmpty() && OnReplicaCondition.matches(environment)) {
+		for (String name : List.of("vr.client.secret", "vr.client.accepted-secret", "vr.transport.accepted-secret")) {
+			binder.bind(name, String.class).ifBound((unused) -> overrides.put(name, UUID.randomUUID().toString()));
+		}
+		if (binder.bind("vr.discovery.voters", String.class).orElse("").equals("1")) {
+			// Only durable mode allows a single voter
+			overrides.put("vr.discovery.voters", 3);
+		}
+		List<MemberEntry> members = MemberEntry.parseAll("vr.members",
+				binder.bind("vr.members", Bindable.listOf(String.class)).orElse(List.of()), true);
+		boolean identified = members.stream().anyMatch(MemberEntry::isLoopback)
+				|| Stream.of("vr.member-id", "vr.address")
+					.anyMatch((name) -> binder.bind(name, String.class).isBound());
+		if (!members.isEmpty() && !identified && OnReplicaCondition.matches(environment)) {
 			// The last member may be of any kind, while the first cannot be a witness
 			overrides.put("vr.member-id", members.size() - 1);
 		}
-		environment.getPropertySources().addFirst(new MapPropertySource("vrTrainingRun", overrides));
+		return overrides;
 	}
 
 }
