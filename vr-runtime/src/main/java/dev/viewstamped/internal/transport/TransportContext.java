@@ -2,6 +2,7 @@ package dev.viewstamped.internal.transport;
 
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -84,7 +85,8 @@ final class TransportContext {
 		this.threads = threads;
 		this.writers = threads.cachedPool("writer");
 		this.writers.setRejectedExecutionHandler(new ThreadPoolExecutor.DiscardPolicy());
-		every(settings.ioTimeout().dividedBy(2), () -> this.connections.forEach(Connection::closeIfStuck));
+		every(Collections.min(List.of(settings.ioTimeout().dividedBy(2), OutboundConnection.KEEP_ALIVE_INTERVAL)),
+				() -> this.connections.forEach(Connection::closeIfStuck));
 	}
 
 	TransportSettings settings() {

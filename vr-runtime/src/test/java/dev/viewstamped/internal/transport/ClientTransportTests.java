@@ -88,14 +88,16 @@ class ClientTransportTests {
 
 	@Test
 	void clientReconnectsAfterALongSilence() {
-		AtomicLong now = new AtomicLong();
-		this.nanoTime = now::get;
+		AtomicLong skippedNanos = new AtomicLong();
+		this.nanoTime = () -> System.nanoTime() + skippedNanos.get();
 		Ports ports = new Ports(1);
 		TransportNode replica = node(0, ports);
 		ClientTransport client = client("test", 1, "a secret", ports);
 		eventually().until(() -> client.isConnected(0));
-		now.addAndGet(Duration.ofMinutes(1).toNanos());
-		eventually().until(() -> replica.closedClients.contains(1L));
+		eventually().until(() -> {
+			skippedNanos.addAndGet(Duration.ofMinutes(1).toNanos());
+			return replica.closedClients.contains(1L);
+		});
 		eventually().until(() -> client.isConnected(0));
 	}
 

@@ -1,13 +1,13 @@
 package dev.viewstamped.internal.map;
 
+import dev.viewstamped.internal.json.ValueCodec;
 import dev.viewstamped.internal.support.OversizedChangesException;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Estimates and limits the heap that the entries of one command take. A command keeps
- * every entry that it changes, and every value that it reads and could change in place.
- * Without a limit, a command that scans a large map would exhaust the heap of one primary
- * after another.
+ * every entry that it gets or changes, and every streamed value that could change in
+ * place. Without a limit, a command that scans a large map would exhaust the heap of one
+ * primary after another.
  */
 public final class HeldEntries {
 
@@ -17,24 +17,57 @@ public final class HeldEntries {
 	/** The average object or field behind a property or element in JSON. */
 	private static final int ELEMENT_BYTES = 32;
 
+	private static final int VALUES_PER_SAMPLE = 64;
+
 	private long maxBytes = Long.MAX_VALUE;
 
 	private long bytes;
 
 	private long entries;
 
+	private long values;
+
+	private int sampleBytes;
+
 	public void limitTo(long newMaxBytes) {
 		this.maxBytes = newMaxBytes;
 	}
 
 	/**
-	 * Count an entry that the command has written without reading it.
+	 * Count an entry that the command changes without having read it.
 	 * @throws OversizedChangesException if the command holds too much
 	 */
-	void add(byte[] key, byte @Nullable [] stored) {
+	void add(byte[] key) {
 		this.entries++;
-		this.bytes += (long) ENTRY_BYTES + key.length + ((stored != null) ? stored.length : 0);
+		this.bytes += (long) ENTRY_BYTES + key.length;
 		check();
+	}
+
+	/**
+	 * Count a value that the command has put into such an entry. Values are encoded only
+	 * when the command ends, so their size is estimated from samples.
+	 * @throws OversizedChangesException if the command holds too much
+	 */
+	<V> void addValue(V value, ValueCodec<V> codec) {
+		if (++this.values % VALUES_PER_SAMPLE == 0) {
+			int before = this.sampleBytes;
+			this.sampleBytes = encodedBytes(value, codec);
+			// Take the smaller of two samples, so that one large value does not stand for
+			// many
+			this.bytes += 2L * VALUES_PER_SAMPLE * Math.min(before, this.sampleBytes);
+			check();
+		}
+	}
+
+	private static <V> int encodedBytes(V value, ValueCodec<V> codec) {
+		try {
+			return codec.encode(value).length;
+		}
+		catch (RuntimeException ex) {
+			// The handler may yet complete the value. If not, the end of the command
+			// fails
+			return 0;
+		}
 	}
 
 	/**
@@ -47,8 +80,8 @@ public final class HeldEntries {
 			elements += (character == ',' || character == '{' || character == '[') ? 1 : 0;
 		}
 		// Commas in a long text are no elements, but no value takes many times its JSON
-		this.bytes += json.length + Math.min(elements * ELEMENT_BYTES, ELEMENT_BYTES + 6L * json.length);
-		add(key, json);
+		this.bytes += 2L * json.length + Math.min(elements * ELEMENT_BYTES, ELEMENT_BYTES + 6L * json.length);
+		add(key);
 	}
 
 	/**
@@ -59,9 +92,9 @@ public final class HeldEntries {
 	void check() {
 		if (this.bytes > this.maxBytes) {
 			throw new OversizedChangesException(("it holds %s entries in memory, which take more than the limit of "
-					+ "about %s MB, a fifth of the heap. A command keeps every entry that it changes, and every value "
-					+ "that it reads and could change in place. Find the keys with a query or an index, and change them "
-					+ "in several commands")
+					+ "about %s MB, a fifth of the heap. A command keeps every entry that it gets or changes, and every "
+					+ "value from a stream that it could change in place. Find the keys with a query or an index, and "
+					+ "change them in several commands")
 				.formatted(this.entries, this.maxBytes >> 20));
 		}
 	}

@@ -113,6 +113,9 @@ final class ManagedMap<V> {
 		// Load the old value only if an index update needs it, because loading may mean a
 		// request to another group
 		ManagedValue<V> entry = detach(key, !this.map.indexes().isEmpty());
+		if (!entry.wasRead() && !entry.isSet()) {
+			this.view.held().addValue(value, this.map.valueCodec());
+		}
 		entry.set(value, origin);
 		this.size++;
 		if (isInEmptyRange(key)) {
@@ -141,9 +144,8 @@ final class ManagedMap<V> {
 	 */
 	private ManagedValue<V> detach(byte[] key, boolean exact) {
 		ManagedValue<V> value = this.values.computeIfAbsent(key, (absent) -> {
-			byte[] before = exact ? this.stored.get(absent) : this.stored.peek(absent);
-			this.view.held().add(absent, before);
-			return ManagedValue.unread(before);
+			this.view.held().add(absent);
+			return ManagedValue.unread(exact ? this.stored.get(absent) : this.stored.peek(absent));
 		});
 		if (value.isSet() ? value.value() != null : value.stored() != null) {
 			this.size--;

@@ -36,7 +36,7 @@ class HeldEntriesTests {
 
 	@BeforeEach
 	void fill() {
-		this.replica.run(1, new Fill());
+		this.replica.run(1, new Fill(ORDERS));
 	}
 
 	@ParameterizedTest
@@ -45,6 +45,13 @@ class HeldEntriesTests {
 		assertThatExceptionOfType(CommandFailedException.class).isThrownBy(() -> this.replica.run(2, new Scan(catches)))
 			.withMessageContaining("Find the keys with a query or an index");
 		assertThat(this.replica.query(new Count())).isEqualTo(ORDERS);
+	}
+
+	@Test
+	void newValuesCountToo() {
+		assertThatExceptionOfType(CommandFailedException.class)
+			.isThrownBy(() -> this.replica.run(2, new Fill(10 * ORDERS)))
+			.withMessageContaining("entries in memory");
 	}
 
 	@Test
@@ -58,7 +65,7 @@ class HeldEntriesTests {
 	record Order(List<Integer> items) {
 	}
 
-	record Fill() implements Command<Void> {
+	record Fill(int orders) implements Command<Void> {
 	}
 
 	record Scan(boolean catches) implements Command<Long> {
@@ -75,7 +82,7 @@ class HeldEntriesTests {
 		@ReplicatedCommand
 		void fill(Fill command) {
 			Order order = new Order(new ArrayList<>(Collections.nCopies(ITEMS, 1)));
-			for (int i = 0; i < ORDERS; i++) {
+			for (int i = 0; i < command.orders(); i++) {
 				this.orders.put(i, order);
 			}
 		}

@@ -1,6 +1,7 @@
 package dev.viewstamped.internal.feature.backup;
 
 import java.io.File;
+import java.io.FilterOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.channels.Channels;
@@ -51,6 +52,8 @@ public final class BackupDirectory {
 		.withZone(ZoneOffset.UTC);
 
 	private static final int MAX_PREFIX_LENGTH = 100;
+
+	private static final int PIECE_BYTES = 1 << 18;
 
 	private static final int ID_DIGITS = 8;
 
@@ -254,7 +257,7 @@ public final class BackupDirectory {
 		 * @throws IOException if a step fails
 		 */
 		public void publish(BackupHeader header, Content content) throws IOException {
-			content.writeTo(Channels.newOutputStream(this.channel));
+			content.writeTo(inPieces(Channels.newOutputStream(this.channel)));
 			this.channel.force(true);
 			this.channel.close();
 			if (!BackupFiles.verify(this.file).equals(header)) {
@@ -268,6 +271,22 @@ public final class BackupDirectory {
 					entries.force(true);
 				}
 			}
+		}
+
+		/**
+		 * Split large writes, which a channel would copy into direct memory as a whole.
+		 */
+		private static OutputStream inPieces(OutputStream target) {
+			return new FilterOutputStream(target) {
+
+				@Override
+				public void write(byte[] bytes, int offset, int length) throws IOException {
+					for (int done = 0; done < length; done += PIECE_BYTES) {
+						target.write(bytes, offset + done, Math.min(PIECE_BYTES, length - done));
+					}
+				}
+
+			};
 		}
 
 		@Override

@@ -73,10 +73,9 @@ final class Outbox {
 	 */
 	void store(String listener, CallContext command, Publication publication, int index) {
 		Publication.Event event = publication.events().get(index);
-
+		command.outboxShare().beforeStoring(listener, (maxBytes) -> exceeds(listener, maxBytes));
 		this.events.put(new Key(listener, publication.opNumber(), index), new StoredEvent(
 				EventPublisher.idOf(publication, index), event, command.time().toEpochMilli(), command.cause(), null));
-		command.outboxShare().onStored((maxBytes) -> exceeds(listener, maxBytes));
 	}
 
 	/**

@@ -1,6 +1,8 @@
 package dev.viewstamped.internal.handler.execution;
 
+import java.util.HashSet;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.LongPredicate;
 
 import dev.viewstamped.internal.protocol.state.StateArea;
@@ -23,7 +25,8 @@ public final class OutboxShare {
 
 	private final StateQuota quota;
 
-	private boolean addsToListenerWithoutBacklog;
+	/** The listeners whose backlog has been examined. */
+	private final Set<String> examined = new HashSet<>(0);
 
 	private boolean addsToBacklog;
 
@@ -32,13 +35,12 @@ public final class OutboxShare {
 	}
 
 	/**
-	 * Record that the command has stored an event for a listener.
+	 * Record that the command is about to store an event for a listener.
 	 * @param exceeds tells whether the listener's events take more than a number of bytes
 	 */
-	public void onStored(LongPredicate exceeds) {
-		if (!this.addsToBacklog && isHalfFull(this.quota)) {
+	public void beforeStoring(String listener, LongPredicate exceeds) {
+		if (!this.addsToBacklog && isHalfFull(this.quota) && this.examined.add(listener)) {
 			this.addsToBacklog = exceeds.test(this.quota.limitBytes(area(this.quota)) / SHARE_PER_BACKLOG);
-			this.addsToListenerWithoutBacklog = true;
 		}
 	}
 
@@ -48,7 +50,7 @@ public final class OutboxShare {
 	 * @return the limit that they exceed, or {@code null} if they fit
 	 */
 	StateQuota.@Nullable Excess check(StateQuota limits, StateGrowth growth, boolean mayUseReserve, boolean canWait) {
-		if (this.addsToListenerWithoutBacklog && !this.addsToBacklog) {
+		if (!this.examined.isEmpty() && !this.addsToBacklog) {
 			return limits.check(growth, mayUseReserve, area(limits));
 		}
 		if (canWait && isLeftToCallers(limits, growth)) {

@@ -46,7 +46,7 @@ class OutboxShareTests {
 		publishUntilRefused("mails");
 		assertThat(pending("mails")).isBetween(90L, 100L);
 		publishUntilRefused("audit");
-		assertThat(pending("audit")).as("until it has a backlog of its own").isBetween(20L, 25L);
+		assertThat(pending("audit")).as("until it has a backlog of its own").isBetween(20L, 26L);
 	}
 
 	@Test
