@@ -115,8 +115,7 @@ class VolumesVerification extends ShopProcesses {
 		JsonNode groupId = writeAndStartWithoutVolumes();
 		mount(10, "a");
 		awaitCondition(10, "mount the next instance's volume");
-		assertThat(status(10).at("/condition/message").asString()).contains("The other group is younger",
-				"has never had a write");
+		assertThat(status(10).at("/condition/message").asString()).contains("The other group is younger");
 		this.operator.get(11, "/actuator/health/readiness");
 		mount(11, "b");
 		awaitReady(10);

@@ -29,6 +29,7 @@ class PolicyCoverageTests {
 
 	private static final List<String> STORIES = List.of("autopilot.AutopilotLifeTests",
 			"autopilot.AutopilotSettingsTests", "autopilot.AutopilotStateTests", "autopilot.VolumeStoryTests",
+			"autopilot.UnmountedVolumeStoryTests#repairOfEachInstanceInTurnKeepsTheData",
 			"autopilot.AutopilotWaitTests#groupResumesWithoutInstancesThatHaveStoppedMeanwhile",
 			"autopilot.AutopilotWaitTests#dismissedStandbyJoinsTheSuccessorByItself",
 			"autopilot.ArbiterStoryTests#winnerThatHasRestartedNeitherRevivesTheOldGroupNorHidesTheLoss",
