@@ -183,7 +183,7 @@ class AutopilotMutationTests {
 					"awaitSilentReplicas(Reason.SILENT_REPLICAS, vacant())", "null",
 					"processThatHasSeenAGroupFormsNoSmallOne", "STORY"),
 			new Mutation("prefers the quorum of a small group",
-					"&& !GroupAge.isProvisional(younger ? this.id : other.id)", "",
+					"&& !GroupAge.isProvisional(younger ? id() : other.id())", "",
 					"smallGroupYieldsToAnOlderOneWithoutAQuorum", "S34-OLDER-STAYS"),
 			new Mutation("takes a proxy for an older release", "it && !this.settings.isFirstRollout()", "it && false",
 					"proxyThatRefusesStallsARollout", "STORY", "S12-ONE-GROUP"),
@@ -357,7 +357,7 @@ class AutopilotMutationTests {
 					"S31-LEAVES-EARLY"),
 			new Mutation("follows discovery into an epoch that may need it", "&& own.checked() && own.hasQuorum()", "",
 					"cutOffMemberKeepsItsStateUntilTheNewEpochWorks", "S31-LEAVES-EARLY"),
-			new Mutation("repairs a replica that runs", "this.state instanceof Repairable", "true",
+			new Mutation("repairs a replica that runs", "&& ReplicaReports.isRepairable(report());", ";",
 					"repairDiscardsOnlyAReplicaThatHasStopped", "S31-LEAVES-EARLY"),
 			new Mutation("forms a group over a damaged disk", "if (this.storage.isUsed())", "if (false)",
 					"damagedJournalsOfAllMembersPreventANewGroup", "STORY"));
