@@ -62,7 +62,7 @@ class ThreadErrorTests {
 				case "scheduler" -> group.threads().scheduler().execute(task);
 				default -> group.threads().newThread(kind, task).start();
 			}
-			Awaitility.await().atMost(TIMEOUT).untilAsserted(() -> {
+			Awaitility.await().dontCatchUncaughtExceptions().atMost(TIMEOUT).untilAsserted(() -> {
 				Health health = cluster.replica(0).getBean(VrHealthIndicator.class).health();
 				assertThat(health.getStatus()).isEqualTo(Status.DOWN);
 				assertThat(health.getDetails().get("message")).asString()
@@ -87,6 +87,7 @@ class ThreadErrorTests {
 			assertThat(CompletableFuture.allOf(repeated, resumed)).succeedsWithin(TIMEOUT);
 			periodic.cancel(false);
 			Awaitility.await()
+				.dontCatchUncaughtExceptions()
 				.atMost(TIMEOUT)
 				.untilAsserted(() -> assertThat(output).contains("Injected on pool", "Injected on periodic",
 						"Injected on worker"));
