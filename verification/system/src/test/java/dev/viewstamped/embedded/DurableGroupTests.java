@@ -35,6 +35,7 @@ import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
 import org.springframework.stereotype.Component;
+import org.springframework.util.FileSystemUtils;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatException;
@@ -129,7 +130,7 @@ class DurableGroupTests {
 			Awaitility.await().atMost(TIMEOUT).until(() -> output.getAll().contains("of type 'tmpfs'"));
 		}
 		finally {
-			delete(path);
+			FileSystemUtils.deleteRecursively(path);
 		}
 	}
 

@@ -261,7 +261,7 @@ public final class ConditionText {
 	private String bootstrapRefused(Condition.BootstrapRefused condition) {
 		if (this.durable && condition.size() == 1) {
 			return (condition.diskProblem() != null) ? condition.diskProblem() + ". " + recovery(
-					"This instance has no other copy. To continue with the part of the log that is still readable, copy the directory for safety. Then")
+					"This is the only instance. To continue with the part of the log that is still readable, copy the directory for safety. Then")
 					: "This instance has found no data, and does not start empty, because vr.bootstrap=never is set. Mount its volume at vr.storage.directory, and restart it";
 		}
 		List<Integer> ids = condition.refusing();

@@ -87,8 +87,8 @@ public final class ConflictText {
 		GroupFacts own = conflict.own();
 		GroupFacts other = conflict.other();
 		if (own.groupId().equals(other.groupId())) {
-			return "Their group was formed at %s. This copy %s. The other copy %s".formatted(formed(own.groupId()),
-					contents(own), contents(other));
+			return "Their group was formed at %s. This directory %s. The other directory %s"
+				.formatted(formed(own.groupId()), contents(own), contents(other));
 		}
 		return "%s. %s. It %s".formatted(describe(own), age(own.groupId(), other.groupId()), contents(other));
 	}

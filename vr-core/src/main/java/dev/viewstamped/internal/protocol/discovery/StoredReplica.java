@@ -8,7 +8,7 @@ import java.util.stream.Stream;
 import dev.viewstamped.internal.protocol.model.Configuration;
 import dev.viewstamped.internal.protocol.model.Member;
 import dev.viewstamped.internal.protocol.model.Membership;
-import dev.viewstamped.internal.protocol.replica.checkpoint.SurvivingState;
+import dev.viewstamped.internal.protocol.replica.WholeLog;
 import dev.viewstamped.internal.protocol.replica.port.StoredState;
 
 /** A replica with state, which need not have been started. */
@@ -29,7 +29,7 @@ public record StoredReplica(int memberId, GroupSummary group) {
 		last.replicas().forEach((it) -> replicas.putIfAbsent(it.memberId(), it));
 		long epoch = configuration.epoch();
 		return new StoredReplica(memberId,
-				new GroupSummary(SurvivingState.factsOf(stored), last.ancestry(), epoch, last.checkedEpoch() >= epoch,
+				new GroupSummary(WholeLog.factsOf(stored), last.ancestry(), epoch, last.checkedEpoch() >= epoch,
 						List.copyOf(replicas.values()), voters, false, GroupSummary.Activity.RESUMING,
 						stored.logPosition(), Map.of()));
 	}

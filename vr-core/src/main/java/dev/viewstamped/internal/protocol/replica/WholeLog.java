@@ -10,6 +10,7 @@ import dev.viewstamped.internal.protocol.model.Member;
 import dev.viewstamped.internal.protocol.model.Membership;
 import dev.viewstamped.internal.protocol.model.Versions;
 import dev.viewstamped.internal.protocol.replica.checkpoint.SurvivingState;
+import dev.viewstamped.internal.protocol.replica.port.GroupFacts;
 import dev.viewstamped.internal.protocol.replica.port.StoredState;
 import dev.viewstamped.internal.protocol.state.BackupFile;
 import dev.viewstamped.internal.protocol.state.Snapshot;
@@ -67,6 +68,13 @@ public final class WholeLog {
 			.withVersions(versions);
 		return Optional.of(BackupFile.of(group, this.state.groupId(), this.state.timestampNanos(), versions, takenAt,
 				this.state.checkpoint(maps.without(omitted), placeholder, this.state.last())));
+	}
+
+	/**
+	 * Describe what a disk holds, without applying its log.
+	 */
+	public static GroupFacts factsOf(StoredState stored) {
+		return SurvivingState.factsOf(stored);
 	}
 
 }
