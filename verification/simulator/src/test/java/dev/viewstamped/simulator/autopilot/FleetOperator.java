@@ -162,7 +162,7 @@ final class FleetOperator {
 		List<Instance> holders = this.fleet.instances()
 			.stream()
 			.filter((it) -> this.fleet.options().durable() && it.volume().machine().formerGroup() != null)
-			.sorted(Comparator.comparing((it) -> !it.isReady()))
+			.sorted(Comparator.comparing((Instance it) -> !it.isReady()).thenComparing((it) -> !it.hasState()))
 			.toList();
 		return holders.stream()
 			.filter((it) -> !Objects.equals(it.volume().machine().formerGroup(),
