@@ -133,13 +133,13 @@ final class HostedReplica implements Network, ClientNetwork {
 		return this.group;
 	}
 
-	void leave() {
+	void leave(boolean setsAside) {
 		if (this.replica.ending() instanceof Ending.Recovered recovered) {
 			HostedReplica survivor = (this.group != null) ? this : this.instance.lastWithState();
 			this.fleet.group(recovered.successor().outcome().predecessor())
 				.continueAs(recovered.successor(), this.instance, survivor);
 		}
-		else if (this.group != null) {
+		else if (this.group != null && !setsAside) {
 			this.group.discards(this);
 		}
 		end();

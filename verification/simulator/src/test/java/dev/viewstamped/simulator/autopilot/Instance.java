@@ -176,7 +176,11 @@ final class Instance implements SimulatedNode.Environment {
 			this.hearsay.onLeaving(replica());
 			this.lastWithState = this.replica;
 		}
-		replica().leave();
+		// An operator may repair a directory that waits beside another group. That sets
+		// its
+		// state aside, which S39-WRITE-KEPT and S39-REPAIR-NEEDS-GROUP check
+		boolean setsAside = transition == Transition.REPAIRED && state() instanceof NodeState.Suspended;
+		replica().leave(setsAside);
 		this.replica = null;
 	}
 
