@@ -42,6 +42,8 @@ final class Trials {
 
 	Trials() {
 		this.trials.put("commands", inTurns(row("commands", KV, 3), Options::clients));
+		this.trials.put("durable",
+				inTurns(row("durable", KV, 3).arguments("--vr.storage.mode=durable").onDisk(), Options::clients));
 		this.trials.put("many-keys", inTurns(row("many-keys", KV, 2).keys(this.keys), (options) -> MANY_KEYS_CLIENTS));
 		this.trials.put("heap", Trial.ofEach(this::heap));
 		this.trials.put("restart", Trial.ofEach(this::restart));
@@ -87,7 +89,7 @@ final class Trials {
 		long load = options.warmupSeconds() + options.seconds();
 		long fill = this.keys / ENTRIES_IN_SECOND;
 		return switch (name) {
-			case "commands" -> burnIn + options.turns() * options.clients().size() * load;
+			case "commands", "durable" -> burnIn + options.turns() * options.clients().size() * load;
 			case "many-keys" -> fill + burnIn + options.turns() * load;
 			case IdleCost.NAME -> 2 * START_SECONDS;
 			case "start" -> options.turns() * START_SECONDS / 2;
