@@ -44,9 +44,8 @@ final class DiskBudget {
 		}
 		long latestBytes = this.files.superblock().latestFileBytes();
 		long largestBytes = Math.max(this.options.quotaBytes(), latestBytes);
-		// A state that replaces the stored one comes with log entries, for which a
-		// quarter
-		// of its size is reserved too
+		// A state that replaces the stored one comes with log entries, so a quarter of
+		// its size is reserved too
 		long withinBound = this.options.boundBytes(latestBytes) - usedBytes - largestBytes - largestBytes / 4;
 		long nextBytes = Math.min(largestBytes, latestBytes + this.files.context().meter().bytes());
 		long withinVolume = this.directory.usableBytes() - Math.max(0, nextBytes - temporaryBytes);

@@ -423,8 +423,7 @@ final class StorageWorker {
 			.write(checkpoint, generation, this.lanes.currentTimeMillis(), this::pace);
 		inBackground(lossesBefore, () -> {
 			// Keeping the previous checkpoint takes room for this file, and for the
-			// journal
-			// up to the next one
+			// journal up to the next one
 			boolean replacesPrevious = superblock().checkpoints().size() < 2 && this.roomBytes < file.bytes() * 3 / 2
 					&& this.files.checkpointFiles().isIntact(file, false);
 			this.files.checkpointFiles().publish(file);

@@ -52,8 +52,7 @@ public final class HeldEntries {
 		if (++this.values % VALUES_PER_SAMPLE == 0) {
 			int before = this.sampleBytes;
 			this.sampleBytes = encodedBytes(value, codec);
-			// Take the smaller of two samples, so that one large value does not stand for
-			// many
+			// Use the smaller of two samples, so that one large value is no trend
 			this.bytes += 2L * VALUES_PER_SAMPLE * Math.min(before, this.sampleBytes);
 			check();
 		}
@@ -64,8 +63,7 @@ public final class HeldEntries {
 			return codec.encode(value).length;
 		}
 		catch (RuntimeException ex) {
-			// The handler may yet complete the value. If not, the end of the command
-			// fails
+			// The handler may yet complete the value, or the command fails at its end
 			return 0;
 		}
 	}
