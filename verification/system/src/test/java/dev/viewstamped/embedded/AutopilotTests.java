@@ -101,9 +101,12 @@ class AutopilotTests {
 	@Test
 	void recoveryOfTwoVotersLosesNothingAndTheGroupGrowsBack() throws IOException {
 		try (DiscoveredInstances instances = new DiscoveredInstances()) {
-			// What a fatal error in a handler does
-			instances.group(0).replica().transferLeadership();
-			await(() -> instances.report(1).primary() > 0);
+			// A fatal error in a handler requests this transfer. The request has no
+			// effect until the primary has heard that a backup is eligible
+			await(() -> {
+				instances.group(0).replica().transferLeadership();
+				return instances.report(1).primary() > 0;
+			});
 			assertThat(instances.report(1).peers()).hasSize(2).noneMatch(PeerReport::stopping);
 			instances.stop(0).join();
 			instances.increment(1);
