@@ -1,7 +1,6 @@
 package dev.viewstamped.internal.feature.backup;
 
 import java.io.File;
-import java.io.FilterOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.channels.Channels;
@@ -52,8 +51,6 @@ public final class BackupDirectory {
 		.withZone(ZoneOffset.UTC);
 
 	private static final int MAX_PREFIX_LENGTH = 100;
-
-	private static final int PIECE_BYTES = 1 << 18;
 
 	private static final int ID_DIGITS = 8;
 
@@ -257,7 +254,8 @@ public final class BackupDirectory {
 		 * @throws IOException if a step fails
 		 */
 		public void publish(BackupHeader header, Content content) throws IOException {
-			content.writeTo(inPieces(Channels.newOutputStream(this.channel)));
+			content.writeTo(new Backups.ProgressStream(Channels.newOutputStream(this.channel), (bytes) -> {
+			}));
 			this.channel.force(true);
 			this.channel.close();
 			if (!BackupFiles.verify(this.file).equals(header)) {
@@ -271,22 +269,6 @@ public final class BackupDirectory {
 					entries.force(true);
 				}
 			}
-		}
-
-		/**
-		 * Split large writes, which a channel would copy into direct memory as a whole.
-		 */
-		private static OutputStream inPieces(OutputStream target) {
-			return new FilterOutputStream(target) {
-
-				@Override
-				public void write(byte[] bytes, int offset, int length) throws IOException {
-					for (int done = 0; done < length; done += PIECE_BYTES) {
-						target.write(bytes, offset + done, Math.min(PIECE_BYTES, length - done));
-					}
-				}
-
-			};
 		}
 
 		@Override

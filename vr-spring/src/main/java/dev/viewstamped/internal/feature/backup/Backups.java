@@ -285,9 +285,9 @@ public final class Backups {
 
 	/**
 	 * Reports each write. A large page is written in parts, so that a slow target is not
-	 * mistaken for one that has stalled.
+	 * mistaken for one that has stalled, and a file channel needs little direct memory.
 	 */
-	private static final class ProgressStream extends FilterOutputStream {
+	static final class ProgressStream extends FilterOutputStream {
 
 		private final IntConsumer progress;
 
