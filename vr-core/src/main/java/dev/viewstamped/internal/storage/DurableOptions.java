@@ -19,7 +19,7 @@ public record DurableOptions(long segmentBytes, int batchBytes, long checkpointB
 		long backlogBytes, long quotaBytes) {
 
 	/** A quota that no volume reaches, and that cannot overflow the bound. */
-	private static final long NO_QUOTA = 1L << 56;
+	public static final long NO_QUOTA = 1L << 56;
 
 	private static final double BOUND_PER_STATE = 3.5;
 
@@ -35,16 +35,8 @@ public record DurableOptions(long segmentBytes, int batchBytes, long checkpointB
 		}
 	}
 
-	/**
-	 * Create options without a quota, so that only the volume limits the files.
-	 */
-	public DurableOptions(long segmentBytes, int batchBytes, long checkpointBytes, long checkpointBytesPerSecond,
-			long backlogBytes) {
-		this(segmentBytes, batchBytes, checkpointBytes, checkpointBytesPerSecond, backlogBytes, NO_QUOTA);
-	}
-
 	public static DurableOptions defaults() {
-		return new DurableOptions(16L << 20, 4 << 20, 8L << 20, 64L << 20, 256L << 20);
+		return new DurableOptions(16L << 20, 4 << 20, 8L << 20, 64L << 20, 256L << 20, NO_QUOTA);
 	}
 
 	/**
@@ -55,7 +47,7 @@ public record DurableOptions(long segmentBytes, int batchBytes, long checkpointB
 	public static DurableOptions withoutState() {
 		DurableOptions defaults = defaults();
 		return new DurableOptions(defaults.segmentBytes, defaults.batchBytes, 2L << 20,
-				defaults.checkpointBytesPerSecond, defaults.backlogBytes);
+				defaults.checkpointBytesPerSecond, defaults.backlogBytes, NO_QUOTA);
 	}
 
 	/**

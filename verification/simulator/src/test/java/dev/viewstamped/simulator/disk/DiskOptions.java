@@ -28,7 +28,8 @@ public record DiskOptions(long meanNanos, DurableOptions options, long powerLoss
 	 * Return options without disk faults.
 	 */
 	public static DiskOptions quiet() {
-		return new DiskOptions(MILLI, new DurableOptions(1 << 14, 1 << 12, 1 << 12, 1 << 20, 1 << 13), 0, 0, 0, 0, 0,
+		return new DiskOptions(MILLI,
+				new DurableOptions(1 << 14, 1 << 12, 1 << 12, 1 << 20, 1 << 13, DurableOptions.NO_QUOTA), 0, 0, 0, 0, 0,
 				true);
 	}
 
@@ -65,7 +66,7 @@ public record DiskOptions(long meanNanos, DurableOptions options, long powerLoss
 	public static DiskOptions random(SplittableRandom random, long timeoutNanos) {
 		long meanNanos = random.nextLong(50_000, random.nextInt(4) == 0 ? 30 * MILLI : 3 * MILLI);
 		DurableOptions options = new DurableOptions(random.nextLong(600, 20_000), random.nextInt(300, 5000),
-				random.nextLong(500, 10_000), 1 << 20, 1L << random.nextInt(12, 22));
+				random.nextLong(500, 10_000), 1 << 20, 1L << random.nextInt(12, 22), DurableOptions.NO_QUOTA);
 		return new DiskOptions(meanNanos, options, interval(random, 2, timeoutNanos), interval(random, 3, timeoutNanos),
 				interval(random, 2, timeoutNanos), interval(random, 3, timeoutNanos), interval(random, 2, timeoutNanos),
 				true);
