@@ -6,13 +6,17 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 import dev.viewstamped.internal.protocol.model.Configuration;
+import dev.viewstamped.internal.protocol.model.Entry;
 import dev.viewstamped.internal.protocol.model.Member;
 import dev.viewstamped.internal.protocol.model.Membership;
+import dev.viewstamped.internal.protocol.model.Operation;
 import dev.viewstamped.internal.protocol.model.Versions;
+import dev.viewstamped.internal.protocol.replica.checkpoint.Checkpoints;
 import dev.viewstamped.internal.protocol.replica.checkpoint.SurvivingState;
 import dev.viewstamped.internal.protocol.replica.port.GroupFacts;
 import dev.viewstamped.internal.protocol.replica.port.StoredState;
 import dev.viewstamped.internal.protocol.state.BackupFile;
+import dev.viewstamped.internal.protocol.state.Checkpoint;
 import dev.viewstamped.internal.protocol.state.Snapshot;
 import dev.viewstamped.internal.protocol.state.StateLayout;
 
@@ -71,10 +75,20 @@ public final class WholeLog {
 	}
 
 	/**
-	 * Describe what a disk holds, without applying its log.
+	 * Describe what a disk holds, without applying its log. The size includes the
+	 * commands in that log.
 	 */
 	public static GroupFacts factsOf(StoredState stored) {
-		return SurvivingState.factsOf(stored);
+		Checkpoint checkpoint = stored.checkpoint();
+		long lastWriteNanos = (checkpoint != null) ? Checkpoints.section(checkpoint).lastWriteNanos() : 0;
+		long sizeBytes = (checkpoint != null) ? checkpoint.snapshot().encodedBytes() : 0;
+		for (Entry entry : stored.entries()) {
+			if (entry.operation() == Operation.COMMAND) {
+				lastWriteNanos = entry.timestampNanos();
+				sizeBytes += entry.payload().length;
+			}
+		}
+		return new GroupFacts(stored.persistentState().groupId(), lastWriteNanos, sizeBytes);
 	}
 
 }

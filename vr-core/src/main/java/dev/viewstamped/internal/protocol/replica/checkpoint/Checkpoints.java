@@ -433,7 +433,7 @@ public final class Checkpoints {
 		return LogBase.recent(this.state.log().history().upTo(opNumber));
 	}
 
-	static ProtocolSection section(Checkpoint checkpoint) {
+	public static ProtocolSection section(Checkpoint checkpoint) {
 		byte[] bytes = checkpoint.snapshot().section(ProtocolSection.NAME);
 		if (bytes == null) {
 			throw new IllegalArgumentException("The checkpoint has no section '" + ProtocolSection.NAME + "'");

@@ -18,7 +18,6 @@ import dev.viewstamped.internal.protocol.model.Standby;
 import dev.viewstamped.internal.protocol.model.Succession;
 import dev.viewstamped.internal.protocol.replica.core.LogApplier;
 import dev.viewstamped.internal.protocol.replica.core.MembershipPayload;
-import dev.viewstamped.internal.protocol.replica.port.GroupFacts;
 import dev.viewstamped.internal.protocol.replica.port.PersistentState;
 import dev.viewstamped.internal.protocol.replica.port.StoredState;
 import dev.viewstamped.internal.protocol.replica.session.ClientTableSnapshot;
@@ -70,23 +69,6 @@ public record SurvivingState(UUID groupId, Snapshot state, Membership membership
 		return new SurvivingState(persistent.groupId(), (checkpoint != null) ? checkpoint.snapshot() : Snapshot.EMPTY,
 				membership, entries, (last != null) ? last.viewstamp() : section.base().viewstamp(),
 				(last != null) ? last.timestampNanos() : section.timestampNanos(), persistent.commitNumber());
-	}
-
-	/**
-	 * Describe what a disk holds, without applying its log. The size includes the
-	 * commands in that log.
-	 */
-	public static GroupFacts factsOf(StoredState stored) {
-		Checkpoint checkpoint = stored.checkpoint();
-		long lastWriteNanos = (checkpoint != null) ? Checkpoints.section(checkpoint).lastWriteNanos() : 0;
-		long sizeBytes = (checkpoint != null) ? checkpoint.snapshot().encodedBytes() : 0;
-		for (Entry entry : stored.entries()) {
-			if (entry.operation() == Operation.COMMAND) {
-				lastWriteNanos = entry.timestampNanos();
-				sizeBytes += entry.payload().length;
-			}
-		}
-		return new GroupFacts(stored.persistentState().groupId(), lastWriteNanos, sizeBytes);
 	}
 
 	private static Configuration firstConfiguration(StoredState stored) {
