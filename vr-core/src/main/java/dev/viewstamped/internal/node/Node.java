@@ -29,7 +29,6 @@ import dev.viewstamped.internal.protocol.discovery.Findings;
 import dev.viewstamped.internal.protocol.discovery.LocalState;
 import dev.viewstamped.internal.protocol.discovery.Round;
 import dev.viewstamped.internal.protocol.message.ClientMessage;
-import dev.viewstamped.internal.protocol.message.GroupFound;
 import dev.viewstamped.internal.protocol.model.Configuration;
 import dev.viewstamped.internal.protocol.model.GroupLocation;
 import dev.viewstamped.internal.protocol.model.Lifecycle;
@@ -358,18 +357,12 @@ public final class Node {
 		return !(this.state instanceof Stopped) && ReplicaReports.isRepairable(report());
 	}
 
-	private RepairResult finishRepair(@Nullable GroupFound group) {
+	private RepairResult finishRepair(RepairRequest request) {
 		this.repair = null;
 		this.host.disconnect();
-		if (!awaitsRepair()) {
-			return RepairResult.NOT_NEEDED;
-		}
-		if (group == null) {
-			return RepairResult.NO_GROUP;
-		}
-		long missingBytes = this.storage.setAside().missingBytes(group.stateBytes());
-		if (missingBytes > 0) {
-			return RepairResult.noRoom(missingBytes);
+		RepairResult refusal = awaitsRepair() ? request.refusal(this.storage.setAside()) : RepairResult.NOT_NEEDED;
+		if (refusal != null) {
+			return refusal;
 		}
 		leave(Transition.REPAIRED);
 		String path = this.storage.setAside(now());
@@ -398,7 +391,7 @@ public final class Node {
 	public void proceed() {
 		RepairRequest request = this.repair;
 		if (request != null && request.hasEnded()) {
-			request.result().complete(finishRepair(request.found()));
+			request.result().complete(finishRepair(request));
 		}
 		if (this.state instanceof Active it) {
 			proceed(it.replica());

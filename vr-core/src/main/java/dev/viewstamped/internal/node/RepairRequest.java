@@ -9,6 +9,7 @@ import dev.viewstamped.internal.protocol.message.GroupFound;
 import dev.viewstamped.internal.protocol.message.LocateGroup;
 import dev.viewstamped.internal.protocol.replica.port.PolicyTiming;
 import dev.viewstamped.internal.protocol.replica.port.Time;
+import dev.viewstamped.internal.storage.SetAside;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -61,8 +62,13 @@ final class RepairRequest {
 		return this.found != null || this.time.monotonicNanos() - this.startedNanos >= PolicyTiming.PATIENCE_NANOS;
 	}
 
-	@Nullable GroupFound found() {
-		return this.found;
+	/** Return why the directory must stay as it is, or {@code null} if it may go. */
+	@Nullable RepairResult refusal(SetAside directory) {
+		if (this.found == null) {
+			return RepairResult.NO_GROUP;
+		}
+		long missingBytes = directory.missingBytes(this.found.stateBytes());
+		return (missingBytes > 0) ? RepairResult.noRoom(missingBytes) : null;
 	}
 
 	CompletableFuture<RepairResult> result() {

@@ -63,8 +63,7 @@ class VolumeMutationTests {
 			"repairOfEachInstanceInTurnKeepsTheData", "S39-WRITE-KEPT");
 
 	private static final Mutation REPAIR_WITHOUT_GROUP = new Mutation("repair without a group",
-			"if (group == null) { return RepairResult.NO_GROUP; } long missingBytes = this.storage.setAside().missingBytes(group.stateBytes());",
-			"long missingBytes = 0;", "repairIsRefusedWithoutAQuorum", "S39-REPAIR-NEEDS-GROUP");
+			"return RepairResult.NO_GROUP;", "return null;", "repairIsRefusedWithoutAQuorum", "S39-REPAIR-NEEDS-GROUP");
 
 	static final List<Mutation> ADVICE_MUTATIONS = List.of(REPAIR_DELETES, REPAIR_WITHOUT_GROUP,
 			new Mutation("is fenced beside a younger group", "return formedEmpty &&", "return false &&",
