@@ -4,12 +4,14 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.ObjIntConsumer;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 
+import dev.viewstamped.internal.protocol.client.Joiner;
 import dev.viewstamped.internal.protocol.discovery.Action;
-import dev.viewstamped.internal.protocol.discovery.GroupSummary;
 import dev.viewstamped.internal.protocol.model.Configuration;
 import dev.viewstamped.internal.protocol.model.GroupLocation;
 import dev.viewstamped.internal.protocol.model.Lifecycle;
@@ -18,8 +20,8 @@ import dev.viewstamped.internal.protocol.replica.Replica;
 import dev.viewstamped.internal.protocol.replica.port.RecoveryOutcome;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaOptions;
 import dev.viewstamped.internal.protocol.replica.port.StartOptions;
-import dev.viewstamped.internal.protocol.replica.port.StoredState;
 import dev.viewstamped.internal.protocol.replica.port.Successor;
+import dev.viewstamped.internal.protocol.replica.port.Time;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,6 +34,8 @@ final class Incarnations {
 
 	private final NodeStorage storage;
 
+	private final Time time;
+
 	private final RandomGenerator random;
 
 	private ReplicaOptions options;
@@ -43,20 +47,18 @@ final class Incarnations {
 	/** The replica from before its start until its end, during which a disk can fail. */
 	private @Nullable Replica current;
 
-	Incarnations(ReplicaOptions options, int memberId, NodeStorage storage, NodeHost host, RandomGenerator random) {
+	Incarnations(ReplicaOptions options, int memberId, NodeStorage storage, NodeHost host, Time time,
+			RandomGenerator random) {
 		this.options = options;
 		this.memberId = memberId;
 		this.storage = storage;
 		this.host = host;
+		this.time = time;
 		this.random = random;
 	}
 
 	ReplicaOptions options() {
 		return this.options;
-	}
-
-	private boolean identifiesByDirectory() {
-		return this.options.policy().identifiesByDirectory();
 	}
 
 	int memberId() {
@@ -80,44 +82,28 @@ final class Incarnations {
 	}
 
 	/**
-	 * Start the first incarnation, as the configured member or the one on disk.
-	 * @return the replica, or {@code null} if the process has to ask for a member ID
+	 * Begin to ask a group for a member ID.
+	 * @param discovered addresses to ask besides the configured ones
+	 * @param newId whether the process needs a new ID even at the address of a member
 	 */
-	@Nullable Replica startFirst() {
-		StartOptions configured = this.options.start();
-		StoredState stored = this.storage.readFirst();
-		Configuration members = (stored != null) ? stored.persistentState().configuration() : null;
-		Configuration renumbered = this.storage.renumbered();
-		if (stored == null && renumbered != null) {
-			// Like any member without state, this one starts in the first epoch
-			members = new Configuration(0, renumbered.members());
-		}
-		if (this.memberId != Node.NO_MEMBER && renumbered == null && (members == null || !isReordered(members))) {
-			return start(configured, Replica::start);
-		}
-		int former = this.storage.formerMember();
-		if (members == null || !members.contains(former)) {
-			this.storage.close();
-			return null;
-		}
-		return startAmong(members, former, configured.processId(), false);
+	Joiner join(List<String> discovered, UUID processId, boolean newId) {
+		return new Joiner(this.host.connect(discovered), this.time, this.random, this.host.address(), processId, newId);
 	}
 
-	/**
-	 * Return whether the configured list has the stored members, and the others at other
-	 * positions.
-	 */
-	private boolean isReordered(Configuration stored) {
-		Configuration configured = this.options.start().configuration();
-		return !stored.members().equals(configured.members()) && stored.addresses().equals(configured.addresses())
-				&& Objects.equals(stored.member(this.memberId), configured.member(this.memberId));
+	/** Start the member at this process's position in the configured list. */
+	Replica startConfigured() {
+		return start(this.options.start(), Replica::start);
 	}
 
 	/** Start the replica of an intact directory, whether or not it has a vote. */
 	Replica startStored() {
-		StoredState stored = Objects.requireNonNull(this.storage.current().readAhead());
-		return startAmong(stored.persistentState().configuration(), this.storage.formerMember(),
-				this.options.start().processId(), false);
+		return startStored(
+				Objects.requireNonNull(this.storage.current().readAhead()).persistentState().configuration());
+	}
+
+	/** Start the replica that has last used the directory. */
+	Replica startStored(Configuration members) {
+		return startAmong(members, this.storage.formerMember(), this.options.start().processId(), false);
 	}
 
 	Replica startFounder(Action.Form form) {
@@ -127,14 +113,9 @@ final class Incarnations {
 		return startAmong(form.founders(), form.memberId(), newProcessId(), true);
 	}
 
-	Replica startIn(GroupLocation location, int id, UUID processId) {
+	Replica startIn(GroupLocation location, int id, UUID processId, ObjIntConsumer<GroupLocation> openStorage) {
 		assumeIdentity(id, processId);
-		if (identifiesByDirectory()) {
-			this.storage.openReplacing(id);
-		}
-		else {
-			this.storage.openIn(location, id);
-		}
+		openStorage.accept(location, id);
 		List<Member> replicas = location.membership().replicas();
 		setPeers(replicas.stream());
 		return start(this.options.start().inGroup(location, id, processId), (replica) -> {
@@ -178,9 +159,7 @@ final class Incarnations {
 		this.options = this.options.withStart(incarnation);
 		Replica replica = this.host.openReplica(this.options, this.storage.current());
 		this.current = replica;
-		if (identifiesByDirectory()) {
-			replica.onAddress(new Member(this.memberId, this.host.address()));
-		}
+		replica.onAddress(new Member(this.memberId, this.host.address()));
 		replica.announce(this.lifecycle);
 		start.accept(replica);
 		return replica;
@@ -189,20 +168,11 @@ final class Incarnations {
 	/**
 	 * Give up the replica, which has been closed.
 	 */
-	void end(Transition transition) {
-		GroupSummary last = (this.current != null) ? GroupSummary.of(this.current.report()) : null;
-		if (last != null && identifiesByDirectory()) {
-			this.storage.recordLog(last.id(), last.logPosition());
-		}
+	void end(Transition transition, BiConsumer<@Nullable Replica, Transition> releaseStorage) {
+		Replica ended = this.current;
 		this.current = null;
-		if (transition.discardsState()) {
-			if (identifiesByDirectory() || transition == Transition.REPAIRED || transition == Transition.REMOVED) {
-				// Whether the state is replaced or set aside depends on the next group
-				this.storage.close();
-			}
-			else {
-				this.storage.discard();
-			}
+		releaseStorage.accept(ended, transition);
+		if (transition.givesUpState()) {
 			this.host.resetConnections();
 		}
 		if (transition.dropsIdentity()) {

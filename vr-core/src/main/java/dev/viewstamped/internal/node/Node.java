@@ -63,15 +63,9 @@ public final class Node {
 
 	private final NodeStorage storage;
 
-	private final boolean mayJoin;
-
-	private final @Nullable NodeDiscovery discovery;
-
-	private final @Nullable NodeDirectory directory;
+	private final IdentitySource source;
 
 	private final Time time;
-
-	private final RandomGenerator random;
 
 	private NodeState state = new Created();
 
@@ -85,23 +79,15 @@ public final class Node {
 	 * Create a node that has not been started.
 	 * @param options the settings. Without a member ID, their configuration is a
 	 * placeholder that lists only this process
-	 * @param memberId the configured member ID, or {@link #NO_MEMBER} if the process may
-	 * join, and the disk or the group supplies it
-	 * @param mayJoin whether the process asks a group that does not list it for admission
-	 * @param discovery finds the group, or {@code null} if its addresses are configured
+	 * @param source what makes this process a particular member
 	 * @param random the source of process IDs
 	 */
-	public Node(ReplicaOptions options, int memberId, boolean mayJoin, @Nullable NodeDiscovery discovery,
-			NodeStorage storage, NodeHost host, Time time, RandomGenerator random) {
-		this.incarnations = new Incarnations(options, memberId, storage, host, random);
-		this.storage = storage;
-		this.mayJoin = mayJoin;
-		this.discovery = discovery;
-		this.directory = (discovery != null && options.policy().durable()) ? new NodeDirectory(storage, discovery)
-				: null;
+	public Node(ReplicaOptions options, IdentitySource source, NodeHost host, Time time, RandomGenerator random) {
+		this.source = source;
+		this.storage = source.storage();
+		this.incarnations = new Incarnations(options, source.configuredId(), this.storage, host, time, random);
 		this.host = host;
 		this.time = time;
-		this.random = random;
 	}
 
 	/**
@@ -109,12 +95,7 @@ public final class Node {
 	 * none, look for the group.
 	 */
 	public void start() {
-		if (this.directory != null) {
-			enter(this.directory.firstState());
-			return;
-		}
-		Replica first = this.incarnations.startFirst();
-		enter((first != null) ? new Running(first) : locating(this.incarnations.options().start().processId()));
+		enter(this.source.firstState(this.incarnations));
 	}
 
 	public NodeState state() {
@@ -163,10 +144,10 @@ public final class Node {
 	 * address.
 	 */
 	public void onRenumbered(String peerAddress) {
-		if (!this.mayJoin && this.state instanceof Running it && it.replica().status() == Status.RECOVERING
+		if (!this.source.mayJoin() && this.state instanceof Running it && it.replica().status() == Status.RECOVERING
 				&& this.incarnations.options().start().located() == null) {
 			leave(Transition.RENUMBERED);
-			enter(joining(List.of(peerAddress), this.incarnations.newProcessId()));
+			enter(joining(List.of(peerAddress)));
 		}
 	}
 
@@ -176,7 +157,7 @@ public final class Node {
 	 * @return the addresses to probe
 	 */
 	public Set<String> onLookup(String name, List<String> answer) {
-		return discovery().startRound(name, answer, this.state);
+		return this.source.discovery().startRound(name, answer, this.state);
 	}
 
 	/**
@@ -187,19 +168,18 @@ public final class Node {
 			return new Decision(Decision.Rule.STAY_STOPPED, new Action.CarryOn());
 		}
 		long nowNanos = this.time.monotonicNanos();
-		Decision decision = discovery().finishRound(round, this.state, nowNanos, this.time.wallClockNanos());
+		Decision decision = this.source.discovery()
+			.finishRound(round, this.state, nowNanos, this.time.wallClockNanos());
 		follow(decision.action());
-		LocalState.Shutdown shutdown = discovery().shutdown();
+		LocalState.Shutdown shutdown = this.source.discovery().shutdown();
 		if (this.state instanceof Suspended && shutdown != null
 				&& nowNanos - shutdown.sinceNanos() > PolicyTiming.SUSPENDED_DRAIN_NANOS) {
 			stop(Objects.requireNonNull(report().condition()));
 		}
 		if (this.state instanceof WithReplica it) {
-			Findings findings = (shutdown == null) ? findings() : Findings.NONE;
+			Findings findings = (shutdown == null) ? this.source.findings() : Findings.NONE;
 			it.replica().onDiscovered(findings.vanished(), findings.ahead());
-			if (this.directory != null && !round.results().isEmpty()) {
-				round.peersOf(it.replica().report()).forEach(it.replica()::onAddress);
-			}
+			this.source.onRound(round, it.replica());
 		}
 		return decision;
 	}
@@ -211,28 +191,15 @@ public final class Node {
 		else if (action instanceof Action.Yield it) {
 			yieldTo(it.condition());
 		}
-		else if (action instanceof Action.Resume && this.state instanceof Suspended it) {
-			it.replica().resume();
-			this.host.resetConnections();
-			enter(new Running(it.replica()));
-		}
-		else if (action instanceof Action.Resume && this.state instanceof Resuming) {
-			enter(new Running(this.incarnations.startStored()));
-		}
-		else if (action instanceof Action.Wait it && this.state instanceof Resuming) {
-			enterOrUpdate(new Resuming(it.condition()));
-		}
-		else if (action instanceof Action.Wait it && this.directory != null && this.state instanceof WithReplica own
-				&& discovery().hasState(report())) {
-			own.replica().suspend(it.condition());
+		else if (action instanceof Action.Resume) {
+			resume();
 		}
 		else if (action instanceof Action.Wait it) {
-			leave(Transition.REDIRECTED);
-			enterOrUpdate(new Discovering(it.condition()));
+			waitFor(it.condition());
 		}
 		else if (action instanceof Action.Join it) {
 			leave(Transition.REDIRECTED);
-			enter(joining(it.seeds(), this.incarnations.newProcessId()));
+			enter(joining(it.seeds()));
 		}
 		else if (action instanceof Action.Form it) {
 			leave(Transition.REDIRECTED);
@@ -244,6 +211,34 @@ public final class Node {
 		}
 	}
 
+	private void resume() {
+		if (this.state instanceof Suspended it) {
+			it.replica().resume();
+			this.host.resetConnections();
+			enter(new Running(it.replica()));
+		}
+		else if (this.state instanceof Resuming) {
+			enter(new Running(this.incarnations.startStored()));
+		}
+	}
+
+	/**
+	 * Wait for discovery. A member that is its directory keeps its ID meanwhile.
+	 */
+	private void waitFor(Condition.Discovering condition) {
+		if (this.state instanceof Resuming) {
+			enterOrUpdate(new Resuming(condition));
+		}
+		else if (!this.source.addressConfersId() && this.state instanceof WithReplica it
+				&& this.source.discovery().hasState(report())) {
+			it.replica().suspend(condition);
+		}
+		else {
+			leave(Transition.REDIRECTED);
+			enterOrUpdate(new Discovering(condition));
+		}
+	}
+
 	/**
 	 * Stop the replica in favor of another group. If the settings let groups continue,
 	 * only suspend it, and leave it to discovery whether it ever resumes.
@@ -252,8 +247,8 @@ public final class Node {
 		if (this.incarnations.options().policy().continues() && this.state instanceof WithReplica it) {
 			it.replica().suspend(condition);
 		}
-		else if (this.directory != null && this.state instanceof Resuming) {
-			enter(this.directory.fence(condition));
+		else if (this.state instanceof Resuming) {
+			this.source.yieldBeforeStart(condition).ifPresent(this::enter);
 		}
 		else {
 			stop(condition);
@@ -267,7 +262,7 @@ public final class Node {
 	 * @see Replica#forceRecovery
 	 */
 	public void forceRecovery(Set<Integer> gone, Consumer<RecoveryOutcome> requester) {
-		Findings findings = findings();
+		Findings findings = this.source.findings();
 		if (!findings.ahead().isEmpty()) {
 			requester.accept(new RecoveryOutcome.Refused(RecoveryOutcome.Reason.MORE_RECENT_LOG, findings.ahead()));
 		}
@@ -291,7 +286,7 @@ public final class Node {
 
 	private void continueFromCopy(boolean automatic, Consumer<RecoveryOutcome> requester) {
 		leave(Transition.REDIRECTED);
-		Replica.Retained copy = discovery().continueFromCopy(this.time.monotonicNanos());
+		Replica.Retained copy = this.source.discovery().continueFromCopy(this.time.monotonicNanos());
 		enter(new Running(this.incarnations.startFromCopy(copy, automatic, requester)));
 	}
 
@@ -307,10 +302,7 @@ public final class Node {
 	 * follow at once.
 	 */
 	public void onStopping() {
-		if (this.discovery != null) {
-			this.discovery.beginShutdown(this.time.monotonicNanos());
-		}
-		this.incarnations.announce((this.discovery != null) ? Lifecycle.STOPPING : Lifecycle.STOPPING_LAST);
+		this.incarnations.announce(this.source.beginShutdown(this.time.monotonicNanos()));
 	}
 
 	/**
@@ -344,11 +336,10 @@ public final class Node {
 		}
 		if (!this.storage.isDurable()) {
 			leave(Transition.REPAIRED);
-			startRepaired();
+			enter(this.source.afterRepair(this.incarnations));
 			return CompletableFuture.completedFuture(RepairResult.DISCARDED);
 		}
-		List<String> addresses = (this.discovery != null) ? this.discovery.targets()
-				: report().configuration().addresses().stream().toList();
+		List<String> addresses = this.source.repairTargets(report());
 		this.repair = new RepairRequest(this.host.connect(addresses), this.time, this.incarnations.newProcessId());
 		return this.repair.result();
 	}
@@ -366,22 +357,8 @@ public final class Node {
 		}
 		leave(Transition.REPAIRED);
 		String path = this.storage.setAside(now());
-		startRepaired();
+		enterOrUpdate(this.source.afterRepair(this.incarnations));
 		return RepairResult.setAside(path);
-	}
-
-	private void startRepaired() {
-		if (this.directory != null) {
-			this.directory.onRepaired();
-		}
-		if (this.discovery != null) {
-			// Discover the group again, because the old one may have yielded to another
-			this.incarnations.dropIdentity();
-			enterOrUpdate(locating(this.incarnations.newProcessId()));
-		}
-		else {
-			enter(new Running(this.incarnations.startRepaired()));
-		}
 	}
 
 	/**
@@ -399,10 +376,9 @@ public final class Node {
 		else if (this.state instanceof Joining it && it.joiner().joined() != null) {
 			Joiner.Joined joined = it.joiner().joined();
 			this.host.disconnect();
-			if (this.directory == null || this.directory.accepts(joined.location())) {
+			if (this.source.accepts(joined.location())) {
 				this.storage.releaseTo(joined.location(), now());
-				enter(new Running(
-						this.incarnations.startIn(joined.location(), joined.memberId(), it.joiner().processId())));
+				startIn(joined.location(), joined.memberId(), it.joiner().processId());
 			}
 			else {
 				enter(new Discovering(Condition.Discovering.STARTED));
@@ -412,15 +388,15 @@ public final class Node {
 
 	private void proceed(Replica current) {
 		this.hasServed |= current.status() == Status.NORMAL && current.isMember();
-		if (this.discovery != null && current.status() == Status.NORMAL) {
-			this.discovery.dropCopy();
+		if (current.status() == Status.NORMAL) {
+			this.source.onNormal();
 		}
 		Ending ending = current.ending();
 		if (ending instanceof Ending.Recovered it) {
 			leave(Transition.RECOVERED);
 			enter(new Running(this.incarnations.startSuccessor(it.successor())));
 		}
-		else if (ending != null && this.directory != null) {
+		else if (ending != null && !this.source.addressConfersId()) {
 			rejoin();
 		}
 		else if (ending instanceof Ending.Readmitted it) {
@@ -429,7 +405,7 @@ public final class Node {
 		else if (ending instanceof Ending.Relocated it) {
 			relocate(current, it.location());
 		}
-		else if (current.status() == Status.RETIRED && this.mayJoin && !this.hasServed) {
+		else if (current.status() == Status.RETIRED && this.source.mayJoin() && !this.hasServed) {
 			// The replica learned that it had been removed before it ever served. Such a
 			// process was started in order to be a member, so ask for admission again
 			rejoin();
@@ -449,7 +425,7 @@ public final class Node {
 		if (listed.isPresent()) {
 			restartIn(location, listed.get().memberId(), Transition.RELOCATED);
 		}
-		else if (this.mayJoin) {
+		else if (this.source.mayJoin()) {
 			rejoin();
 		}
 		else {
@@ -459,12 +435,16 @@ public final class Node {
 
 	private void restartIn(GroupLocation location, int memberId, Transition transition) {
 		leave(transition);
-		enter(new Running(this.incarnations.startIn(location, memberId, this.incarnations.newProcessId())));
+		startIn(location, memberId, this.incarnations.newProcessId());
+	}
+
+	private void startIn(GroupLocation location, int memberId, UUID processId) {
+		enter(new Running(this.incarnations.startIn(location, memberId, processId, this.source::openStorage)));
 	}
 
 	private void rejoin() {
 		leave(Transition.REMOVED);
-		enter(locating(this.incarnations.newProcessId()));
+		enter(this.source.locate(this.incarnations, this.incarnations.newProcessId()));
 	}
 
 	private void onStopped(Replica replica) {
@@ -473,9 +453,7 @@ public final class Node {
 			enter(new Suspended(replica));
 		}
 		else if (ReplicaReports.isRepairable(replica.report())) {
-			if (this.directory != null) {
-				this.directory.onStopped(replica.report().condition());
-			}
+			this.source.onAwaitingRepair(replica.report().condition());
 			this.host.closeReplica();
 			this.host.resetConnections();
 			enter(new AwaitingRepair(replica));
@@ -493,31 +471,23 @@ public final class Node {
 			this.host.disconnect();
 		}
 		else if (this.state instanceof Resuming || this.state instanceof Fenced) {
-			discovery().setStored(null);
-			this.incarnations.end(transition);
+			this.incarnations.end(transition, this.source::releaseStorage);
 		}
 		else if (this.state instanceof WithReplica it) {
 			this.host.onLeaving(transition);
-			if (this.discovery != null) {
-				this.discovery.outlive(it.replica(), transition, this.time.monotonicNanos());
-			}
+			this.source.onLeaving(it.replica(), transition, this.time.monotonicNanos());
 			if (!(it instanceof AwaitingRepair)) {
 				it.replica().stop(new Condition.Recovering(Condition.Recovering.Phase.NEW_INCARNATION));
 				this.host.closeReplica();
 			}
 			this.hasServed = false;
-			this.incarnations.end(transition);
+			this.incarnations.end(transition, this.source::releaseStorage);
 		}
 	}
 
-	private NodeState locating(UUID processId) {
-		return (this.discovery != null) ? new Discovering(Condition.Discovering.STARTED)
-				: joining(List.of(), processId);
-	}
-
-	private NodeState joining(List<String> discovered, UUID processId) {
-		return new Joining(new Joiner(this.host.connect(discovered), this.time, this.random, this.host.address(),
-				processId, this.directory != null));
+	private NodeState joining(List<String> discovered) {
+		return new Joining(
+				this.incarnations.join(discovered, this.incarnations.newProcessId(), !this.source.addressConfersId()));
 	}
 
 	private void enter(NodeState next) {
@@ -540,14 +510,6 @@ public final class Node {
 
 	private Instant now() {
 		return Instant.ofEpochSecond(0, this.time.wallClockNanos());
-	}
-
-	private Findings findings() {
-		return (this.discovery != null) ? this.discovery.memory().findings() : Findings.NONE;
-	}
-
-	private NodeDiscovery discovery() {
-		return Objects.requireNonNull(this.discovery, "The node does not use discovery");
 	}
 
 }

@@ -183,9 +183,7 @@ public final class NodeDiscovery {
 	void outlive(Replica ending, Transition transition, long nowNanos) {
 		this.memory = memory().afterIncarnation(ending.report(), transition == Transition.REPAIRED, nowNanos);
 		this.stored = null;
-		if (this.settings.durable() && GroupSummary.of(ending.report()) != null) {
-			recordUsedDirectory(ending.report().groupId());
-		}
+
 		Replica.Retained copy = (transition.retainsState() && this.settings.continues()) ? ending.retain() : null;
 		if (copy != null) {
 			this.retained = copy;

@@ -2,19 +2,16 @@ package dev.viewstamped.internal.node;
 
 import java.time.Instant;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Function;
 
 import dev.viewstamped.Viewstamp;
 import dev.viewstamped.internal.diagnostics.ConditionText;
 import dev.viewstamped.internal.diagnostics.ConflictText;
-import dev.viewstamped.internal.protocol.model.Configuration;
 import dev.viewstamped.internal.protocol.model.GroupLocation;
-import dev.viewstamped.internal.protocol.model.Member;
 import dev.viewstamped.internal.protocol.model.Membership;
 import dev.viewstamped.internal.protocol.replica.port.PersistentState;
-import dev.viewstamped.internal.protocol.replica.port.ReplicaOptions;
-import dev.viewstamped.internal.protocol.replica.port.StartOptions;
 import dev.viewstamped.internal.protocol.replica.port.Storage;
 import dev.viewstamped.internal.protocol.replica.port.StoredState;
 import dev.viewstamped.internal.storage.FenceFile;
@@ -35,65 +32,41 @@ public final class NodeStorage {
 
 	private final NodeDisk disk;
 
-	private final @Nullable Configuration renumbered;
-
 	private Storage current = Storage.NONE;
 
 	/** The group and the log that the directory holds, if it is intact. */
 	private @Nullable StoredLog log;
 
-	/**
-	 * Open the storage of the configured member, or else of the member that has last used
-	 * the directory.
-	 * @param memberId the position in the configured members, or {@link Node#NO_MEMBER}
-	 * @throws StorageException if the directory belongs to another replica
-	 */
-	public NodeStorage(String groupName, int memberId, ReplicaOptions options, NodeDisk disk) {
+	public NodeStorage(String groupName, NodeDisk disk) {
 		this.groupName = groupName;
 		this.disk = disk;
-		StorageDirectory directory = disk.directory();
-		if (directory != null) {
+		if (isDurable()) {
 			setAside().completeInterruptedMove();
 		}
-		if (directory != null && !options.policy().identifiesByDirectory() && fenceFile().read() != null) {
+	}
+
+	void refuseIfFenced() {
+		if (isDurable() && fenceFile().read() != null) {
 			throw new StorageException(
-					"The directory %s is fenced. %s".formatted(directory.location(), fenceFile().read()),
+					"The directory %s is fenced. %s".formatted(directory().location(), fenceFile().read()),
 					ConflictText.UNFENCE + ". " + ConditionText.SAVE_DIRECTORY, null);
 		}
-		this.renumbered = (directory != null && memberId != Node.NO_MEMBER) ? findRenumbered(directory, options.start())
-				: null;
-		int owner = (memberId != Node.NO_MEMBER && this.renumbered == null) ? memberId : formerMember();
+	}
+
+	/**
+	 * Open the storage with which the process starts, unless its owner is
+	 * {@link Node#NO_MEMBER}.
+	 * @throws StorageException if the directory belongs to another replica
+	 */
+	void openFirst(int owner) {
 		if (owner == Node.NO_MEMBER) {
 			return;
 		}
-		if (directory != null && !isUsed()) {
+		if (isDurable() && !isUsed()) {
 			// An earlier process may have got another ID from the group, but no state
-			new StorageIdentity(groupName, owner).clearPreviousState(directory);
+			new StorageIdentity(this.groupName, owner).clearPreviousState(directory());
 		}
 		open(owner);
-	}
-
-	private static @Nullable Configuration findRenumbered(StorageDirectory directory, StartOptions configured) {
-		StorageIdentity owner = StorageIdentity.peekFormer(directory);
-		if (owner == null || owner.memberId() == configured.memberId()) {
-			return null;
-		}
-		PersistentState state = StorageIdentity.peekState(directory);
-		Configuration stored = (state != null) ? state.configuration() : null;
-		if (stored == null || !stored.contains(owner.memberId())) {
-			return null;
-		}
-		String address = Objects.requireNonNull(configured.configuration().member(configured.memberId())).address();
-		boolean alone = stored.size() == 1 && configured.configuration().size() == 1;
-		return (alone || stored.members().contains(new Member(owner.memberId(), address))) ? stored : null;
-	}
-
-	/**
-	 * Return the stored members if they list this process under another ID than its
-	 * position in the configured ones.
-	 */
-	@Nullable Configuration renumbered() {
-		return this.renumbered;
 	}
 
 	public Storage current() {
@@ -140,7 +113,11 @@ public final class NodeStorage {
 	}
 
 	SetAside setAside() {
-		return new SetAside(Objects.requireNonNull(this.disk.directory()));
+		return new SetAside(directory());
+	}
+
+	StorageDirectory directory() {
+		return Objects.requireNonNull(this.disk.directory());
 	}
 
 	boolean isDurable() {
@@ -246,17 +223,21 @@ public final class NodeStorage {
 	}
 
 	public boolean isUsed() {
-		return StorageIdentity.isUsed(Objects.requireNonNull(this.disk.directory()));
+		return StorageIdentity.isUsed(directory());
 	}
 
-	/** Return the group of a damaged directory, if that can still be read. */
-	@Nullable UUID damagedGroup() {
-		PersistentState state = StorageIdentity.peekState(Objects.requireNonNull(this.disk.directory()));
-		return (state != null) ? state.groupId() : null;
+	/** Return who has last used the directory, which may be a member of any group. */
+	@Nullable StorageIdentity formerOwner() {
+		return isDurable() ? StorageIdentity.peekFormer(directory()) : null;
+	}
+
+	/** Scan the journal for its latest persistent state, even if it is damaged. */
+	Optional<PersistentState> peekState() {
+		return Optional.ofNullable(StorageIdentity.peekState(directory()));
 	}
 
 	FenceFile fenceFile() {
-		return new FenceFile(Objects.requireNonNull(this.disk.directory()));
+		return new FenceFile(directory());
 	}
 
 	/**
@@ -272,8 +253,8 @@ public final class NodeStorage {
 				return membership.ancestry().hasInherited(this.groupId, this.position);
 			}
 			// A group that has not reached the entry's epoch, or has ended that epoch
-			// before
-			// the entry, has resumed from old copies
+			//
+			// before the entry, has resumed from old copies
 			return this.committed.epoch() == membership.epoch() || (this.committed.epoch() < membership.epoch()
 					&& this.committed.opNumber() <= membership.epochStart().opNumber());
 		}

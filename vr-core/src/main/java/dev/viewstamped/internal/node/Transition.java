@@ -1,8 +1,9 @@
 package dev.viewstamped.internal.node;
 
 /**
- * The ways in which a {@link Node} ends an incarnation, and what each does to the disk,
- * the member ID and the connections. A replica's state is discarded nowhere else.
+ * The ways in which a {@link Node} ends an incarnation, and what each does in every mode.
+ * A replica's state is given up nowhere else. What then happens to a directory depends on
+ * the {@link IdentitySource}.
  */
 public enum Transition {
 
@@ -11,50 +12,49 @@ public enum Transition {
 	 * The group has moved to a later epoch that still lists this process. The replica
 	 * discards its state, and recovers it from the other members.
 	 */
-	RELOCATED  (Disk.DISCARD, Identity.KEEP, "the group is in an epoch in which this incarnation cannot take part"),
+	RELOCATED  (State.GIVE_UP, Identity.KEEP, "the group is in an epoch in which this incarnation cannot take part"),
 
 	/** The group has removed this process, which tries to find and join it again. */
-	REMOVED    (Disk.DISCARD, Identity.DROP, "the group has removed it"),
+	REMOVED    (State.GIVE_UP, Identity.DROP, "the group has removed it"),
 
 	/** The process rejoins as a standby after another replica's forced recovery. */
-	READMITTED (Disk.DISCARD, Identity.KEEP, "the group has been recovered from another member's state"),
+	READMITTED (State.GIVE_UP, Identity.KEEP, "the group has been recovered from another member's state"),
 
 	/** The process founds a new group. The disk is kept until the new state is on it. */
-	RECOVERED  (Disk.KEEP,    Identity.KEEP, "it continues as a new group"),
+	RECOVERED  (State.KEEP,    Identity.KEEP, "it continues as a new group"),
 
 	/** The position in {@code vr.members} may not be the member ID, so the process asks the group. */
-	RENUMBERED (Disk.DISCARD, Identity.DROP, "the running group numbers its members differently from vr.members"),
+	RENUMBERED (State.GIVE_UP, Identity.DROP, "the running group numbers its members differently from vr.members"),
 
 	/** An operator gives up the state, and the replica gets that of the others. A disk is set aside. */
-	REPAIRED   (Disk.DISCARD, Identity.KEEP, "an operator has asked for a repair"),
+	REPAIRED   (State.GIVE_UP, Identity.KEEP, "an operator has asked for a repair"),
 
 	/**
 	 * Discovery has told the process to give up its replica, and to wait, join a group or
 	 * help to form one instead.
 	 */
-	REDIRECTED (Disk.DISCARD, Identity.DROP, "discovery finds no group that lists it");
+	REDIRECTED (State.GIVE_UP, Identity.DROP, "discovery finds no group that lists it");
 	// @formatter:on
 
-	private final Disk disk;
+	private final State state;
 
 	private final Identity identity;
 
 	private final String reason;
 
-	Transition(Disk disk, Identity identity, String reason) {
-		this.disk = disk;
+	Transition(State state, Identity identity, String reason) {
+		this.state = state;
 		this.identity = identity;
 		this.reason = reason;
 	}
 
 	/**
-	 * Return whether the state is invalidated on disk, and all connections are reopened,
-	 * so that nothing that was meant for this incarnation reaches the next one. With
-	 * discovery or after a removal, the state remains on disk until the next incarnation
-	 * has stored one.
+	 * Return whether the next incarnation starts without the state. All connections are
+	 * then reopened, so that nothing that was meant for this incarnation reaches the next
+	 * one.
 	 */
-	public boolean discardsState() {
-		return this.disk == Disk.DISCARD;
+	public boolean givesUpState() {
+		return this.state == State.GIVE_UP;
 	}
 
 	/**
@@ -62,7 +62,7 @@ public enum Transition {
 	 * next incarnation has obtained state from the group.
 	 */
 	boolean retainsState() {
-		return discardsState() && this != REPAIRED;
+		return givesUpState() && this != REPAIRED;
 	}
 
 	/**
@@ -80,9 +80,9 @@ public enum Transition {
 		return this.reason;
 	}
 
-	private enum Disk {
+	private enum State {
 
-		KEEP, DISCARD
+		KEEP, GIVE_UP
 
 	}
 

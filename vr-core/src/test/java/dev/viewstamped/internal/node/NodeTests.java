@@ -162,8 +162,9 @@ class NodeTests {
 				.withStart(new StartOptions(0, ID, ALONE, true))
 				.withPolicy(policy)
 				.withAutopilot(discovers ? new AutopilotOptions(3, 1, 1, "", false, null, null) : null);
-			this.node = new Node(options, memberId, memberId == Node.NO_MEMBER,
-					discovers ? new NodeDiscovery(options, ID) : null, new NodeStorage("test", memberId, options, this),
+			this.node = new Node(options,
+					IdentitySource.of(options, memberId, memberId == Node.NO_MEMBER,
+							discovers ? new NodeDiscovery(options, ID) : null, new NodeStorage("test", this)),
 					this, new SettableTime(), new Random(1));
 		}
 

@@ -37,7 +37,9 @@ public final class TestDisk implements NodeDisk, StorageListener {
 	public static void use(Path path, BiConsumer<NodeStorage, TestDisk> process) {
 		TestDisk disk = new TestDisk(path);
 		try {
-			process.accept(new NodeStorage("test", Node.NO_MEMBER, Entries.options(0), disk), disk);
+			process
+				.accept(IdentitySource.of(Entries.options(0), Node.NO_MEMBER, true, null, new NodeStorage("test", disk))
+					.storage(), disk);
 		}
 		finally {
 			disk.close();

@@ -101,11 +101,11 @@ final class Discovery {
 	/** Whether the one-time check for a leftover first-rollout setting has run. */
 	private boolean rolloutChecked;
 
-	Discovery(DiscoverySettings settings, ReplicaOptions options, ReplicaTransport transport,
+	Discovery(DiscoverySettings settings, PolicySettings policy, NodeDiscovery state, ReplicaTransport transport,
 			Supplier<NodeReport> reports, Mailbox mailbox, Timeline timeline, Time time, GroupThreads threads) {
 		this.settings = settings;
-		this.policy = options.policy();
-		this.state = new NodeDiscovery(options, options.start().processId());
+		this.policy = policy;
+		this.state = state;
 		this.time = time;
 		this.lookup = new AddressLookup(settings.lookup());
 		this.transport = transport;

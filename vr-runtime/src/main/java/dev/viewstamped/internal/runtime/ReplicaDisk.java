@@ -7,14 +7,15 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 import dev.viewstamped.internal.diagnostics.ConditionText;
 import dev.viewstamped.internal.diagnostics.ConflictText;
+import dev.viewstamped.internal.node.IdentitySource;
 import dev.viewstamped.internal.node.NodeDisk;
 import dev.viewstamped.internal.node.NodeStorage;
 import dev.viewstamped.internal.protocol.replica.port.CapturedState;
-import dev.viewstamped.internal.protocol.replica.port.ReplicaOptions;
 import dev.viewstamped.internal.protocol.replica.port.Storage;
 import dev.viewstamped.internal.spi.log.NonBlockingLog;
 import dev.viewstamped.internal.storage.DurableOptions;
@@ -68,11 +69,12 @@ final class ReplicaDisk implements NodeDisk {
 	}
 
 	/**
-	 * Create the storage of the node, and unlock the directory if that fails.
+	 * Choose what identifies the node, which opens its storage, and unlock the directory
+	 * if that fails.
 	 */
-	NodeStorage storageOf(int memberId, ReplicaOptions options) {
+	IdentitySource identify(Function<NodeStorage, IdentitySource> choice) {
 		try {
-			return new NodeStorage((this.settings != null) ? this.settings.groupName() : "", memberId, options, this);
+			return choice.apply(new NodeStorage((this.settings != null) ? this.settings.groupName() : "", this));
 		}
 		catch (RuntimeException ex) {
 			unlock();

@@ -17,8 +17,9 @@ import java.util.random.RandomGenerator;
 import dev.viewstamped.GroupCondition;
 import dev.viewstamped.GroupMonitor;
 import dev.viewstamped.internal.node.DrainRule;
+import dev.viewstamped.internal.node.IdentitySource;
 import dev.viewstamped.internal.node.Node;
-import dev.viewstamped.internal.node.NodeStorage;
+import dev.viewstamped.internal.node.NodeDiscovery;
 import dev.viewstamped.internal.node.RepairResult;
 import dev.viewstamped.internal.node.ReplicaReports;
 import dev.viewstamped.internal.protocol.client.VrClient;
@@ -69,7 +70,7 @@ public final class ReplicaRuntime implements NodeRuntime, AutoCloseable {
 
 	private final ReplicaDisk disk;
 
-	private final NodeStorage storage;
+	private final IdentitySource identity;
 
 	private final NodePublisher publisher;
 
@@ -140,7 +141,10 @@ public final class ReplicaRuntime implements NodeRuntime, AutoCloseable {
 		Supplier<String> address = (join != null) ? join.address() : () -> ownAddress(options, addresses);
 
 		this.disk = new ReplicaDisk(settings.storage(), events, threads);
-		this.storage = this.disk.storageOf(memberId, options);
+		NodeDiscovery discoveryState = (discoverySettings != null)
+				? new NodeDiscovery(options, options.start().processId()) : null;
+		this.identity = this.disk
+			.identify((storage) -> IdentitySource.of(options, memberId, settings.mayJoin(), discoveryState, storage));
 		// The rest of this constructor must not throw: the new transport schedules a
 		// periodic task, which nothing would then cancel
 		this.transport = new ReplicaTransport(transportSettings, addresses, events, events.selector(), random,
@@ -157,14 +161,15 @@ public final class ReplicaRuntime implements NodeRuntime, AutoCloseable {
 
 		LoopContext context = new LoopContext(this.transport, events, this.disk, this.publisher, loopTime, random,
 				this::requestStop, () -> this.tickListener, () -> this.awaitsReadiness, threads);
-		this.discovery = (discoverySettings != null) ? new Discovery(discoverySettings, options, this.transport,
-				this.status::report, events, this.timeline, time, threads) : null;
+		this.discovery = (discoverySettings != null)
+				? new Discovery(discoverySettings, options.policy(), Objects.requireNonNull(discoveryState),
+						this.transport, this.status::report, events, this.timeline, time, threads)
+				: null;
 		MemberAddresses seeds = (join != null) ? join.seeds() : addresses;
 		Discovery found = this.discovery;
 		this.handler = new ReplicaLoop(context,
-				(host) -> new Node((found != null) ? found.withInventory(options) : options, memberId,
-						settings.mayJoin(), (found != null) ? found.state() : null, this.storage, host, loopTime,
-						random),
+				(host) -> new Node((found != null) ? found.withInventory(options) : options, this.identity, host,
+						loopTime, random),
 				settings.client(), stateMachine, completions, (found != null) ? found::ownAddress : address,
 				(discovered) -> joinTransport(transportSettings, seeds.plus(discovered), events, random, time, threads),
 				found);
@@ -174,7 +179,7 @@ public final class ReplicaRuntime implements NodeRuntime, AutoCloseable {
 		this.client = this.outage.guard(this.calls);
 		this.secondClient = this.outage.guard(this.calls.withSecondSession());
 		if (settings.storage() != null) {
-			this.disk.startReading(this.storage);
+			this.disk.startReading(this.identity.storage());
 		}
 	}
 
@@ -351,8 +356,8 @@ public final class ReplicaRuntime implements NodeRuntime, AutoCloseable {
 		if (this.disk.report() != null) {
 			this.publisher.publish(this.publisher.last().withCondition(new Condition.Recovering(Phase.READING_DISK)));
 			// Wait on this thread, so that a disk error fails application startup
-			this.disk.finishReading(this.storage);
-			this.disk.logWarnings(this.storage);
+			this.disk.finishReading(this.identity.storage());
+			this.disk.logWarnings(this.identity.storage());
 		}
 		this.started = true;
 		this.transport.start();

@@ -19,8 +19,8 @@ class VolumeMutationTests {
 	private static final String REJOINING = "rejoiningReplicaKeepsItsDirectoryAndHasNoVoteUntilItsNewStateIsStored";
 
 	static final List<Mutation> MUTATIONS = List.of(
-			new Mutation("takes an ID from its address", "processId, this.directory != null)", "processId, false)",
-					"emptyDirectoryAtTheAddressOfAMemberGetsANewId", "STORY"),
+			new Mutation("takes an ID from its address", "newProcessId(), !this.source.addressConfersId())",
+					"newProcessId(), false)", "emptyDirectoryAtTheAddressOfAMemberGetsANewId", "STORY"),
 			new Mutation("resumes only as a voter", "WholeLog log = (stored != null)",
 					"WholeLog log = (stored != null && stored.persistentState().configuration().contains(this.storage.formerMember()))",
 					"standbyThatHasMissedItsPromotionCompletesTheQuorum", "L13-"),
@@ -39,8 +39,8 @@ class VolumeMutationTests {
 					"(voters > 0) ? voters : this.state.configuration().size()", "voters",
 					"groupDoesNotShrinkBeforeItKnowsTheSettingOfALateInstance", "S31-SIZE"),
 			new Mutation("discards its state before it rejoins",
-					"identifiesByDirectory() || transition == Transition.REPAIRED || transition == Transition.REMOVED",
-					"transition == Transition.REPAIRED", REJOINING, "STORY"),
+					"if (transition.givesUpState()) { this.storage.close(); }",
+					"if (transition.givesUpState()) { this.storage.discard(); }", REJOINING, "STORY"),
 			new Mutation("is promoted before its state is stored",
 					"return this.durable && !this.resumed && this.storedSequence == 0;", "return false;", REJOINING,
 					"STORY", "S38-STORED-BEFORE-VOTE"),

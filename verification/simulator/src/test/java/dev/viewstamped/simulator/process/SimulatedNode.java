@@ -1,6 +1,5 @@
 package dev.viewstamped.simulator.process;
 
-import dev.viewstamped.simulator.PolicyCoverage;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
@@ -11,6 +10,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 
+import dev.viewstamped.internal.node.IdentitySource;
 import dev.viewstamped.internal.node.Node;
 import dev.viewstamped.internal.node.NodeDiscovery;
 import dev.viewstamped.internal.node.NodeDisk;
@@ -29,6 +29,7 @@ import dev.viewstamped.internal.storage.StorageDirectory;
 import dev.viewstamped.internal.storage.StorageIdentity;
 import dev.viewstamped.simulator.EventLog;
 import dev.viewstamped.simulator.EventQueue;
+import dev.viewstamped.simulator.PolicyCoverage;
 import dev.viewstamped.simulator.SimulatedTime;
 import dev.viewstamped.simulator.disk.SimulatedMachine;
 import org.jspecify.annotations.Nullable;
@@ -109,8 +110,8 @@ public final class SimulatedNode implements NodeHost, NodeDisk, SimulatedLoop.Ho
 	}
 
 	private void start(ReplicaOptions options, int memberId, @Nullable NodeDiscovery discovery) {
-		this.node = new Node(options, memberId, memberId == Node.NO_MEMBER, discovery,
-				new NodeStorage("group", memberId, options, this), this, this.clock, this.random);
+		this.node = new Node(options, IdentitySource.of(options, memberId, memberId == Node.NO_MEMBER, discovery,
+				new NodeStorage("group", this)), this, this.clock, this.random);
 		if (discovery == null) {
 			this.node.onReady();
 		}
