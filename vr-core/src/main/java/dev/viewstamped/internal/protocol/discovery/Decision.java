@@ -16,14 +16,14 @@ public record Decision(Rule rule, Action action) {
 	}
 
 	/**
-	 * The rules of discovery. Within each section, the first one that applies decides.
+	 * The rules of discovery. The class of each section gives their order.
 	 */
 	public enum Rule {
 
 		// While the application is stopping, in Discoverer
 		AWAIT_REPLACEMENT, STOP_LAST,
 
-		// With a directory, in Resumption and Copies. RulesWithState gives their order
+		// With a directory, in Resumption and Copies
 		AWAIT_LOOKUP, FENCE_DUPLICATE, FENCE_OUTDATED_COPY, AWAIT_DUPLICATE, AWAIT_OTHER_GROUP, RESUME_DIRECTORY,
 
 		// With state, in RulesWithState

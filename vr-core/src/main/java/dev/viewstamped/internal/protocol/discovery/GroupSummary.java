@@ -92,21 +92,35 @@ public record GroupSummary(GroupFacts facts, GroupAncestry ancestry, long epoch,
 	}
 
 	/**
-	 * Return why this group must yield to another. Of two running groups, exactly one
-	 * does, but durable ones may first wait for a quorum.
+	 * Return why this group in memory mode must yield to another. Of two running groups,
+	 * exactly one does.
 	 * @return the reason, or {@code null} if this group continues
 	 */
-	public Condition.Yielded.@Nullable Reason yieldsTo(GroupSummary other, boolean durable) {
+	public Condition.Yielded.@Nullable Reason yieldsTo(GroupSummary other) {
+		return byAncestryOr(GroupSummary::yieldsToUnrelated, other);
+	}
+
+	/**
+	 * Return why this durable group must yield to another. Both may first wait for a
+	 * quorum.
+	 * @return the reason, or {@code null} if this group continues
+	 */
+	Condition.Yielded.@Nullable Reason yieldsDirectoriesTo(GroupSummary other) {
+		return byAncestryOr(GroupSummary::yieldsToUnrelatedDirectories, other);
+	}
+
+	private Condition.Yielded.@Nullable Reason byAncestryOr(Precedence ifUnrelated, GroupSummary other) {
 		if (other.stopped() || other.id().equals(id()) || succeeds(other.id())) {
 			return null;
 		}
 		if (other.succeeds(id())) {
 			return Condition.Yielded.Reason.PREDECESSOR;
 		}
-		boolean younger = GroupAge.OLDEST_FIRST.compare(id(), other.id()) > 0;
-		if (durable) {
-			return yieldsDirectoriesTo(other, younger);
-		}
+		return ifUnrelated.whyYields(this, other);
+	}
+
+	private Condition.Yielded.@Nullable Reason yieldsToUnrelated(GroupSummary other) {
+		boolean younger = isYoungerThan(other);
 		// If only one group has a quorum, it wins. The exception is a younger group that
 		// formed with instances missing (provisional), which always yields to the older
 		// one
@@ -121,7 +135,8 @@ public record GroupSummary(GroupFacts facts, GroupAncestry ancestry, long epoch,
 	 * neither a stale disk nor a stray instance may win just because the other group has
 	 * yet to regain its quorum.
 	 */
-	private Condition.Yielded.@Nullable Reason yieldsDirectoriesTo(GroupSummary other, boolean younger) {
+	private Condition.Yielded.@Nullable Reason yieldsToUnrelatedDirectories(GroupSummary other) {
+		boolean younger = isYoungerThan(other);
 		boolean startTogether = this.voters == 1 && other.voters == 1 && !this.hasQuorum && !other.hasQuorum;
 		if (startTogether || (younger ? this : other).isStillProvisional()) {
 			return younger ? Condition.Yielded.Reason.YOUNGER : null;
@@ -136,6 +151,10 @@ public record GroupSummary(GroupFacts facts, GroupAncestry ancestry, long epoch,
 			return Condition.Yielded.Reason.NO_QUORUM;
 		}
 		return younger ? Condition.Yielded.Reason.YOUNGER : null;
+	}
+
+	private boolean isYoungerThan(GroupSummary other) {
+		return GroupAge.OLDEST_FIRST.compare(id(), other.id()) > 0;
 	}
 
 	/** Return whether the group is provisional, and cannot have had three voters yet. */
@@ -198,6 +217,14 @@ public record GroupSummary(GroupFacts facts, GroupAncestry ancestry, long epoch,
 
 	public List<String> addresses() {
 		return this.replicas.stream().map(Member::address).toList();
+	}
+
+	/** The rules that decide between two groups. */
+	@FunctionalInterface
+	interface Precedence {
+
+		Condition.Yielded.@Nullable Reason whyYields(GroupSummary group, GroupSummary other);
+
 	}
 
 	/** What a replica does with its state. */

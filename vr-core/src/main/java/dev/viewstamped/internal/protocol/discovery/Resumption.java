@@ -71,7 +71,7 @@ record Resumption(Memory memory, Observations seen, GroupSummary own, int member
 	 * may be about to regain its quorum. Beside one that serves, a minority may be stale.
 	 */
 	private boolean mustWaitFor(GroupSummary other) {
-		if (this.own.hasQuorum() || other.yieldsTo(this.own, true) != null) {
+		if (this.own.hasQuorum() || other.yieldsDirectoriesTo(this.own) != null) {
 			return false;
 		}
 		if (other.mayBeShadowedBy(this.own) && hasWrittenLater(other)) {

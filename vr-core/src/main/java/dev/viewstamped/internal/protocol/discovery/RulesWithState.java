@@ -2,6 +2,7 @@ package dev.viewstamped.internal.protocol.discovery;
 
 import java.util.Collection;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 import dev.viewstamped.internal.protocol.discovery.Decision.Rule;
 import dev.viewstamped.internal.protocol.replica.port.Condition.Discovering;
@@ -9,7 +10,8 @@ import dev.viewstamped.internal.protocol.replica.port.Condition.Yielded;
 import dev.viewstamped.internal.protocol.replica.port.PolicyTiming;
 
 /**
- * The rules of discovery for a process whose replica has state.
+ * The rules of discovery for a process whose replica has state. Each of the three
+ * situations lists its rules in order, and the first one that applies decides.
  *
  * @param local the replica's own view of its group
  * @param memberId the replica's ID
@@ -17,32 +19,53 @@ import dev.viewstamped.internal.protocol.replica.port.PolicyTiming;
 record RulesWithState(Memory memory, Observations seen, GroupSummary local, int memberId) {
 
 	Decision decide() {
-		Copies copies = new Copies(this.memory, this.seen, this.local, this.memberId);
 		if (this.local.resuming()) {
-			Resumption resumption = new Resumption(this.memory, this.seen, bestInformed(), this.memberId);
-			return resumption.awaitLookup()
-				.or(copies::decide)
-				.or(this::joinSuccessor)
-				.or(this::yieldToOtherGroup)
-				.or(this::awaitYoungerGroup)
-				.orElseGet(resumption::decide);
+			return beforeResuming();
 		}
-		Optional<Decision> first = this.seen.settings().durable()
-				? whileStopped().or(copies::decide).or(this::joinSuccessor) : joinSuccessor().or(this::whileStopped);
-		return first.or(this::yieldToOtherGroup)
+		return this.seen.settings().durable() ? withRunningDirectory() : inMemory();
+	}
+
+	// @formatter:off
+	private Decision inMemory() {
+		return joinSuccessor((other) -> this.seen.settings().continues() && other.hasQuorum())
+			.or(this::whileStopped)
+			.or(() -> yieldToOtherGroup(GroupSummary::yieldsTo))
+			.or(this::rejoin)
+			.orElse(Decision.carryOn(Rule.STAY_IN_GROUP));
+	}
+
+	private Decision withRunningDirectory() {
+		return whileStopped()
+			.or(this::fenceCopy)
+			.or(() -> joinSuccessor((other) -> !other.stopped()))
+			.or(() -> yieldToOtherGroup(GroupSummary::yieldsDirectoriesTo))
 			.or(this::awaitYoungerGroup)
 			.or(this::rejoin)
 			.orElse(Decision.carryOn(Rule.STAY_IN_GROUP));
+	}
+
+	private Decision beforeResuming() {
+		Resumption resumption = new Resumption(this.memory, this.seen, bestInformed(), this.memberId);
+		return resumption.awaitLookup()
+			.or(this::fenceCopy)
+			.or(() -> joinSuccessor((other) -> !other.stopped()))
+			.or(() -> yieldToOtherGroup(GroupSummary::yieldsDirectoriesTo))
+			.or(this::awaitYoungerGroup)
+			.orElseGet(resumption::decide);
+	}
+	// @formatter:on
+
+	private Optional<Decision> fenceCopy() {
+		return new Copies(this.memory, this.seen, this.local, this.memberId).decide();
 	}
 
 	/**
 	 * Join a group that has replaced this one in a forced recovery and has kept all of
 	 * this replica's log, because that loses nothing.
 	 */
-	private Optional<Decision> joinSuccessor() {
+	private Optional<Decision> joinSuccessor(Predicate<GroupSummary> joinable) {
 		return groups().stream()
-			.filter((other) -> this.seen.settings().durable() ? !other.stopped()
-					: this.seen.settings().continues() && other.hasQuorum())
+			.filter(joinable)
 			.filter((other) -> other.ancestry().hasInherited(this.local.id(), this.local.logPosition()))
 			.findFirst()
 			.map((successor) -> new Decision(Rule.JOIN_SUCCESSOR, this.seen.round().join(successor)));
@@ -77,10 +100,10 @@ record RulesWithState(Memory memory, Observations seen, GroupSummary local, int 
 	 * Yield to a group that takes precedence, at once if this group has a quorum.
 	 * Otherwise wait first: if both briefly lack a quorum, each could yield to the other.
 	 */
-	private Optional<Decision> yieldToOtherGroup() {
+	private Optional<Decision> yieldToOtherGroup(GroupSummary.Precedence precedence) {
 		GroupSummary own = bestInformed();
 		for (GroupSummary other : groups()) {
-			Yielded.Reason reason = own.yieldsTo(other, this.seen.settings().durable());
+			Yielded.Reason reason = precedence.whyYields(own, other);
 			if (reason != null && !this.memory.standoff().isWith(other)) {
 				return Optional.of(this.memory.onceLasted(other.id(),
 						(own.hasQuorum() || this.local.resuming()) ? 0 : PolicyTiming.PATIENCE_NANOS, this.seen,

@@ -27,12 +27,14 @@ final class RulesWithoutState {
 	RulesWithoutState(Memory memory, Observations seen) {
 		this.memory = memory;
 		this.seen = seen;
+		GroupSummary.Precedence precedence = seen.settings().durable() ? GroupSummary::yieldsDirectoriesTo
+				: GroupSummary::yieldsTo;
 		this.found = seen.round()
 			.runningGroups()
 			.stream()
 			.filter(memory::isOfOwnInstallation)
 			.filter((group) -> memory.history().mayJoin(group.id(), group.ancestry()))
-			.reduce((one, other) -> isPreferred(other, one, seen.settings().durable()) ? other : one)
+			.reduce((one, other) -> isPreferred(other, one, precedence) ? other : one)
 			.orElse(null);
 	}
 
@@ -77,9 +79,9 @@ final class RulesWithoutState {
 	}
 
 	/** If neither durable group yields yet, do not let the smaller one grow. */
-	private static boolean isPreferred(GroupSummary group, GroupSummary other, boolean durable) {
-		return other.yieldsTo(group, durable) != null
-				|| (group.yieldsTo(other, durable) == null && other.isSmallerThan(group));
+	private static boolean isPreferred(GroupSummary group, GroupSummary other, GroupSummary.Precedence precedence) {
+		return precedence.whyYields(other, group) != null
+				|| (precedence.whyYields(group, other) == null && other.isSmallerThan(group));
 	}
 
 	/**

@@ -212,8 +212,8 @@ class DiscovererTests {
 	}
 
 	private static void assertYields(GroupSummary loser, GroupSummary winner, Yielded.Reason reason) {
-		assertThat(loser.yieldsTo(winner, false)).isEqualTo(reason);
-		assertThat(winner.yieldsTo(loser, false)).isNull();
+		assertThat(loser.yieldsTo(winner)).isEqualTo(reason);
+		assertThat(winner.yieldsTo(loser)).isNull();
 	}
 
 	private static String describe(Action action) {
