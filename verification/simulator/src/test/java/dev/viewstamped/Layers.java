@@ -24,7 +24,7 @@ public final class Layers {
 	 */
 	public static final List<List<String>> ALL = Stream.of(
 			// vr-core
-			DATA, below("internal.protocol.", "replica", "client discovery"),
+			DATA, below("internal.protocol.", "replica", "client discovery", "handshake"),
 			below("internal.", "spi.log", "thread diagnostics", "spi.thread", "storage wire", "node"),
 			// vr-runtime
 			below("internal.", "spi.platform", "transport.websocket", "transport.tomcat transport.http", "transport",

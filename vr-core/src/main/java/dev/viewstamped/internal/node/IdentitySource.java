@@ -10,6 +10,7 @@ import dev.viewstamped.internal.protocol.discovery.Findings;
 import dev.viewstamped.internal.protocol.discovery.GroupSummary;
 import dev.viewstamped.internal.protocol.discovery.Round;
 import dev.viewstamped.internal.protocol.discovery.StoredReplica;
+import dev.viewstamped.internal.protocol.handshake.Handshake;
 import dev.viewstamped.internal.protocol.model.Configuration;
 import dev.viewstamped.internal.protocol.model.GroupLocation;
 import dev.viewstamped.internal.protocol.model.Lifecycle;
@@ -33,9 +34,9 @@ import org.jspecify.annotations.Nullable;
  * <li>{@link Discovered}: its address, with discovery in memory mode</li>
  * <li>{@link Directory}: its storage directory, with discovery in durable mode</li>
  * </ul>
- * A {@link Node} asks its source wherever the three differ. The handshake decides whether
- * other replicas accept the process as that member. Not in the paper, where a replica is
- * its IP address.
+ * A {@link Node} asks its source wherever the three differ. {@link Handshake} decides
+ * whether other replicas accept the process as that member. Not in the paper, where a
+ * replica is its IP address.
  */
 public abstract sealed class IdentitySource {
 

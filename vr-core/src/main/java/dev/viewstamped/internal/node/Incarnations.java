@@ -12,6 +12,8 @@ import java.util.stream.Stream;
 
 import dev.viewstamped.internal.protocol.client.Joiner;
 import dev.viewstamped.internal.protocol.discovery.Action;
+import dev.viewstamped.internal.protocol.handshake.Identity;
+import dev.viewstamped.internal.protocol.message.Header;
 import dev.viewstamped.internal.protocol.model.Configuration;
 import dev.viewstamped.internal.protocol.model.GroupLocation;
 import dev.viewstamped.internal.protocol.model.Lifecycle;
@@ -41,6 +43,9 @@ final class Incarnations {
 	private ReplicaOptions options;
 
 	private int memberId;
+
+	/** The group that the host names in handshakes. */
+	private Identity.Group group = Identity.Group.NONE;
 
 	private Lifecycle lifecycle = Lifecycle.STARTING;
 
@@ -162,6 +167,7 @@ final class Incarnations {
 		replica.onAddress(new Member(this.memberId, this.host.address()));
 		replica.announce(this.lifecycle);
 		start.accept(replica);
+		updateGroup();
 		return replica;
 	}
 
@@ -171,12 +177,23 @@ final class Incarnations {
 	void end(Transition transition, BiConsumer<@Nullable Replica, Transition> releaseStorage) {
 		Replica ended = this.current;
 		this.current = null;
+		updateGroup();
 		releaseStorage.accept(ended, transition);
 		if (transition.givesUpState()) {
 			this.host.resetConnections();
 		}
 		if (transition.dropsIdentity()) {
 			dropIdentity();
+		}
+	}
+
+	/** Tell the host if the group has changed. This is cheap enough for every input. */
+	void updateGroup() {
+		UUID id = (this.current != null) ? this.current.groupId() : Header.NO_GROUP;
+		boolean reconfigured = this.current != null && this.current.epoch() > 0;
+		if (!id.equals(this.group.id()) || reconfigured != this.group.reconfigured()) {
+			this.group = new Identity.Group(id, reconfigured);
+			this.host.setGroup(this.group);
 		}
 	}
 

@@ -28,6 +28,7 @@ import dev.viewstamped.internal.protocol.discovery.Decision;
 import dev.viewstamped.internal.protocol.discovery.Findings;
 import dev.viewstamped.internal.protocol.discovery.LocalState;
 import dev.viewstamped.internal.protocol.discovery.Round;
+import dev.viewstamped.internal.protocol.handshake.Identity;
 import dev.viewstamped.internal.protocol.message.ClientMessage;
 import dev.viewstamped.internal.protocol.model.Configuration;
 import dev.viewstamped.internal.protocol.model.GroupLocation;
@@ -55,7 +56,7 @@ import org.jspecify.annotations.Nullable;
 public final class Node {
 
 	/** The member ID of a process that has none. */
-	public static final int NO_MEMBER = -1;
+	public static final int NO_MEMBER = Identity.NO_MEMBER;
 
 	private final NodeHost host;
 
@@ -387,6 +388,7 @@ public final class Node {
 	}
 
 	private void proceed(Replica current) {
+		this.incarnations.updateGroup();
 		this.hasServed |= current.status() == Status.NORMAL && current.isMember();
 		if (current.status() == Status.NORMAL) {
 			this.source.onNormal();

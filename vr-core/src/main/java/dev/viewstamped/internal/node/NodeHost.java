@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.UUID;
 
 import dev.viewstamped.internal.protocol.client.ClientNetwork;
+import dev.viewstamped.internal.protocol.handshake.Identity;
 import dev.viewstamped.internal.protocol.model.Member;
 import dev.viewstamped.internal.protocol.replica.Replica;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaOptions;
@@ -27,6 +28,11 @@ public interface NodeHost {
 	 * {@link Node#NO_MEMBER}, connect to no peers.
 	 */
 	void assumeIdentity(int memberId, UUID processId);
+
+	/**
+	 * Name the replica's group in later handshakes.
+	 */
+	void setGroup(Identity.Group group);
 
 	/**
 	 * Set the replicas to exchange messages with, until the replica sets others.

@@ -19,6 +19,7 @@ import dev.viewstamped.internal.node.NodeState.Stopped;
 import dev.viewstamped.internal.node.NodeState.Suspended;
 import dev.viewstamped.internal.protocol.client.ClientNetwork;
 import dev.viewstamped.internal.protocol.discovery.Action;
+import dev.viewstamped.internal.protocol.handshake.Identity;
 import dev.viewstamped.internal.protocol.message.ClientMessage;
 import dev.viewstamped.internal.protocol.model.Configuration;
 import dev.viewstamped.internal.protocol.model.Member;
@@ -183,6 +184,10 @@ class NodeTests {
 		@Override
 		public void assumeIdentity(int memberId, UUID processId) {
 			this.calls.add("id=" + memberId);
+		}
+
+		@Override
+		public void setGroup(Identity.Group group) {
 		}
 
 		@Override

@@ -15,6 +15,7 @@ import dev.viewstamped.internal.node.ReplicaReports;
 import dev.viewstamped.internal.node.Transition;
 import dev.viewstamped.internal.protocol.client.ClientNetwork;
 import dev.viewstamped.internal.protocol.client.ClientOptions;
+import dev.viewstamped.internal.protocol.handshake.Identity;
 import dev.viewstamped.internal.protocol.model.Member;
 import dev.viewstamped.internal.protocol.replica.Replica;
 import dev.viewstamped.internal.protocol.replica.port.Condition;
@@ -281,7 +282,6 @@ final class ReplicaLoop implements EventLoop.Handler, NodeHost {
 
 	void publish() {
 		ReplicaReport report = this.node.report();
-		this.context.transport().setGroup(report.groupId(), report.configuration().epoch() > 0);
 		if (this.joining != null && this.node.state() instanceof NodeState.Joining) {
 			this.publisher.publish(report, this.joining);
 		}
@@ -298,6 +298,11 @@ final class ReplicaLoop implements EventLoop.Handler, NodeHost {
 	@Override
 	public void assumeIdentity(int memberId, UUID processId) {
 		this.context.transport().assumeIdentity(memberId, address(), processId);
+	}
+
+	@Override
+	public void setGroup(Identity.Group group) {
+		this.context.transport().setGroup(group);
 	}
 
 	@Override

@@ -1,16 +1,15 @@
 package dev.viewstamped.internal.transport;
 
 import java.net.URI;
+import java.util.Collections;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.UUID;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
+import dev.viewstamped.internal.protocol.handshake.Identity;
+import dev.viewstamped.internal.protocol.handshake.KnownPeers;
 import dev.viewstamped.internal.protocol.model.Member;
 import dev.viewstamped.internal.spi.log.NonBlockingLog;
 import org.apache.commons.logging.Log;
@@ -35,20 +34,17 @@ final class AddressBook {
 
 	private volatile Identity.Group group = Identity.Group.NONE;
 
-	/** The configured members as they were at the start. */
-	private volatile List<String> configured = List.of();
+	private volatile KnownPeers peers;
 
-	private volatile boolean peersMove;
-
-	private volatile Others others;
+	/** The IDs of the peers that have left the group. */
+	private volatile Set<Integer> former = Set.of();
 
 	AddressBook(TransportSettings settings, MemberAddresses addresses) {
 		this.settings = settings;
 		this.addresses = addresses;
 		this.self = new Self(settings.memberId(), settings.processId(), null);
-		Set<Integer> initial = new TreeSet<>();
-		IntStream.range(0, settings.memberCount()).filter((id) -> id != settings.memberId()).forEach(initial::add);
-		this.others = new Others(initial, Map.of(), Set.of());
+		this.peers = KnownPeers.atStart(settings.memberId(),
+				Collections.nCopies(settings.memberCount(), KnownPeers.UNKNOWN), false);
 	}
 
 	MemberAddresses addresses() {
@@ -59,10 +55,6 @@ final class AddressBook {
 		return this.self.memberId();
 	}
 
-	UUID processId() {
-		return this.self.processId();
-	}
-
 	void setInstallation(String name) {
 		this.installation = name;
 	}
@@ -71,81 +63,64 @@ final class AddressBook {
 		this.group = group;
 	}
 
-	void configure(List<String> members, boolean peersMove) {
-		this.configured = (this.settings.memberCount() > 0) ? members : List.of();
-		this.peersMove = peersMove;
+	synchronized void configure(List<String> members, boolean movable) {
+		this.peers = KnownPeers.atStart(memberId(), (this.settings.memberCount() > 0) ? members : List.of(), movable);
 	}
 
-	/** Return whether a peer may turn up at any address, with its directory. */
-	boolean peersMove() {
-		return this.peersMove;
+	/** Return what is known now, for one decision of the handshake. */
+	KnownPeers snapshot() {
+		List<URI> present = this.addresses.peers();
+		return this.peers.withListed(IntStream.range(0, this.settings.memberCount())
+			.mapToObj((index) -> (index < present.size()) ? MemberAddresses.hostAndPort(present.get(index))
+					: KnownPeers.UNKNOWN)
+			.toList());
 	}
 
 	/**
-	 * Return whether the configured list has a member's address at another position than
-	 * its ID.
+	 * Record who has responded at a member's address, and return whether that is news.
 	 */
-	boolean isRenumbered(Member member) {
-		int id = member.memberId();
-		return id >= 0 && this.configured.contains(member.address()) && !Identity.hasUnknownPort(member.address())
-				&& !(id < this.configured.size() && this.configured.get(id).equals(member.address()));
+	synchronized boolean recordProcess(int memberId, UUID processId) {
+		KnownPeers before = this.peers;
+		this.peers = before.withProcess(memberId, processId);
+		return !before.hasResponded(memberId, processId);
 	}
 
 	Identity identity() {
 		Self current = this.self;
-		return Identity.of(this.settings, this.addresses, current.memberId(), current.processId(), ownAddress(current),
-				this.installation, this.group);
+		int memberCount = this.settings.memberCount();
+		return new Identity(this.settings.group(), current.memberId(), current.processId(), memberCount,
+				(memberCount > 0) ? this.addresses.describe() : "", ownAddress(current), this.installation, this.group);
 	}
 
-	void assumeIdentity(int memberId, String address, UUID processId) {
+	synchronized void assumeIdentity(int memberId, String address, UUID processId) {
 		this.self = new Self(memberId, processId, address);
-		Others current = this.others;
-		Set<Integer> ids = new TreeSet<>(current.ids());
-		if (ids.remove(memberId)) {
-			this.others = new Others(ids, current.announced(), current.former());
-		}
+		this.peers = this.peers.without(memberId);
 	}
 
 	Set<Integer> others() {
-		return this.others.ids();
+		return this.peers.ids();
 	}
 
 	/**
 	 * Set the members to connect to.
-	 * @param members the other members. The configured entry at the position of a
-	 * member's ID overrides its address, unless the list is evidently in another order
+	 * @param members the other members
 	 * @param former the IDs of members that have left the group
 	 * @return the IDs of the members whose addresses have changed
 	 */
-	Set<Integer> others(List<Member> members, Set<Integer> former) {
-		Set<Integer> ids = new TreeSet<>();
-		Map<Integer, String> announced = new TreeMap<>();
-		Map<Integer, String> before = this.others.announced();
-		Member own = new Member(memberId(), Objects.requireNonNullElse(this.self.address(), ""));
-		boolean renumbered = isRenumbered(own) || members.stream().anyMatch(this::isRenumbered);
-		for (Member member : members) {
-			int id = member.memberId();
-			if (id != memberId()) {
-				ids.add(id);
-				if ((renumbered || id >= this.settings.memberCount())
-						&& (member.address().equals(before.get(id)) || isAddress(id, member.address()))) {
-					announced.put(id, member.address());
-				}
-			}
-		}
-		this.others = new Others(ids, announced, Set.copyOf(former));
-		return announced.keySet()
-			.stream()
-			.filter((id) -> before.containsKey(id) && !before.get(id).equals(announced.get(id)))
-			.collect(Collectors.toSet());
+	synchronized List<Integer> others(List<Member> members, Set<Integer> former) {
+		KnownPeers before = this.peers;
+		this.former = Set.copyOf(former);
+		this.peers = before.withPeers(new Member(memberId(), Objects.requireNonNullElse(this.self.address(), "")),
+				members, (peer) -> isAddress(peer.memberId(), peer.address()));
+		return this.peers.movedSince(before);
 	}
 
 	boolean contains(int memberId) {
-		return this.others.ids().contains(memberId);
+		return this.peers.ids().contains(memberId);
 	}
 
 	boolean isFormer(int memberId) {
-		return this.others.former().contains(memberId);
+		return this.former.contains(memberId);
 	}
 
 	/**
@@ -160,11 +135,11 @@ final class AddressBook {
 	String describeAddress(int memberId) {
 		try {
 			URI address = find(memberId);
-			return (address != null) ? MemberAddresses.hostAndPort(address) : "unknown";
+			return (address != null) ? MemberAddresses.hostAndPort(address) : KnownPeers.UNKNOWN;
 		}
 		catch (RuntimeException ex) {
 			logger.debug("Failed to resolve the address of member " + memberId, ex);
-			return "unknown";
+			return KnownPeers.UNKNOWN;
 		}
 	}
 
@@ -182,12 +157,13 @@ final class AddressBook {
 	}
 
 	private @Nullable URI find(int memberId) {
-		String announced = this.others.announced().get(memberId);
-		int position = (announced != null) ? this.configured.indexOf(announced) : memberId;
-		if (position >= 0 && position < this.settings.memberCount()) {
-			List<URI> peers = this.addresses.peers();
-			return (position < peers.size()) ? peers.get(position) : null;
+		KnownPeers known = this.peers;
+		int position = known.position(memberId);
+		if (position >= 0) {
+			List<URI> listed = this.addresses.peers();
+			return (position < listed.size()) ? listed.get(position) : null;
 		}
+		String announced = known.announced().get(memberId);
 		return (announced != null) ? this.addresses.base(announced) : null;
 	}
 
@@ -203,10 +179,6 @@ final class AddressBook {
 	}
 
 	private record Self(int memberId, UUID processId, @Nullable String address) {
-
-	}
-
-	private record Others(Set<Integer> ids, Map<Integer, String> announced, Set<Integer> former) {
 
 	}
 

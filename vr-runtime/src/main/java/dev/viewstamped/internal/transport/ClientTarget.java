@@ -1,5 +1,7 @@
 package dev.viewstamped.internal.transport;
 
+import dev.viewstamped.internal.protocol.handshake.ConnectionRole;
+import dev.viewstamped.internal.protocol.handshake.Identity;
 import dev.viewstamped.internal.protocol.message.ClientMessage;
 import dev.viewstamped.internal.wire.MessageCodec;
 import org.jspecify.annotations.Nullable;

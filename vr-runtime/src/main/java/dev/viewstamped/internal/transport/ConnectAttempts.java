@@ -10,6 +10,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 
+import dev.viewstamped.internal.protocol.handshake.ConnectionRole;
 import org.jspecify.annotations.Nullable;
 
 /**

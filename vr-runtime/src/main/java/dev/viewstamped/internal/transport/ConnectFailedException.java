@@ -1,5 +1,6 @@
 package dev.viewstamped.internal.transport;
 
+import dev.viewstamped.internal.protocol.handshake.Refusal;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -8,6 +8,8 @@ import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 
+import dev.viewstamped.internal.protocol.handshake.ConnectionRole;
+import dev.viewstamped.internal.protocol.handshake.Refusal;
 import dev.viewstamped.internal.protocol.message.Message;
 import dev.viewstamped.internal.spi.codec.MalformedDataException;
 import dev.viewstamped.internal.transport.websocket.FrameAssembler;
@@ -92,7 +94,7 @@ abstract class Connection {
 
 	private @Nullable Refusal compareVersions(ConnectionRole connectionRole) {
 		ProtocolRange supported = this.context.protocols(connectionRole);
-		return supported.contains(this.version) ? null : Refusal.version(this.version, supported);
+		return supported.contains(this.version) ? null : Refusal.version(this.version, supported.describe());
 	}
 
 	/**

@@ -8,6 +8,9 @@ import java.util.concurrent.CompletionException;
 import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 
+import dev.viewstamped.internal.protocol.handshake.ConnectionRole;
+import dev.viewstamped.internal.protocol.handshake.Identity;
+import dev.viewstamped.internal.protocol.handshake.Refusal;
 import dev.viewstamped.internal.spi.log.NonBlockingLog;
 import dev.viewstamped.internal.thread.GroupThreads;
 import org.apache.commons.logging.Log;

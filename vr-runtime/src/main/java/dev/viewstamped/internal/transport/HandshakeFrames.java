@@ -3,6 +3,10 @@ package dev.viewstamped.internal.transport;
 import java.nio.ByteBuffer;
 
 import dev.viewstamped.internal.protocol.codec.EnumFormat;
+import dev.viewstamped.internal.protocol.handshake.ConnectionRole;
+import dev.viewstamped.internal.protocol.handshake.Handshake.Introduction;
+import dev.viewstamped.internal.protocol.handshake.Identity;
+import dev.viewstamped.internal.protocol.handshake.Refusal;
 import dev.viewstamped.internal.protocol.model.Member;
 import dev.viewstamped.internal.protocol.model.Versions;
 import dev.viewstamped.internal.spi.codec.ByteReader;
@@ -184,18 +188,6 @@ final class HandshakeFrames {
 	 * @param version the protocol version that the connection uses from now on
 	 */
 	record Challenge(int version, boolean secured, byte[] nonce) {
-
-	}
-
-	/**
-	 * The initiator's identity and the member that it intends to reach.
-	 *
-	 * @param identity the identity of the initiator
-	 * @param expectedMemberId the ID of the member that it expects; meaningless if the
-	 * initiator is a client
-	 * @param targetAddress the address that it connected to
-	 */
-	record Introduction(Identity identity, int expectedMemberId, String targetAddress) {
 
 	}
 

@@ -3,10 +3,12 @@ package dev.viewstamped.internal.transport;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 
+import dev.viewstamped.internal.protocol.handshake.ConnectionRole;
+import dev.viewstamped.internal.protocol.handshake.Handshake.Introduction;
+import dev.viewstamped.internal.protocol.handshake.Refusal;
 import dev.viewstamped.internal.spi.codec.MalformedDataException;
 import dev.viewstamped.internal.transport.HandshakeFrames.Challenge;
 import dev.viewstamped.internal.transport.HandshakeFrames.Hello;
-import dev.viewstamped.internal.transport.HandshakeFrames.Introduction;
 import dev.viewstamped.internal.transport.HandshakeFrames.Signed;
 import dev.viewstamped.internal.transport.websocket.FrameSocket;
 import org.jspecify.annotations.Nullable;

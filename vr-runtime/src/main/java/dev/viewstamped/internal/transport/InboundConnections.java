@@ -6,12 +6,19 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
+import java.util.function.IntFunction;
 
+import dev.viewstamped.internal.protocol.handshake.ConnectionRole;
+import dev.viewstamped.internal.protocol.handshake.Handshake;
+import dev.viewstamped.internal.protocol.handshake.Handshake.Introduction;
+import dev.viewstamped.internal.protocol.handshake.Identity;
+import dev.viewstamped.internal.protocol.handshake.KnownPeers;
+import dev.viewstamped.internal.protocol.handshake.Refusal;
 import dev.viewstamped.internal.protocol.message.ClientMessage;
-import dev.viewstamped.internal.protocol.message.Header;
 import dev.viewstamped.internal.protocol.message.Join;
 import dev.viewstamped.internal.protocol.message.LocateGroup;
 import dev.viewstamped.internal.protocol.message.LocatePrimary;
@@ -21,7 +28,6 @@ import dev.viewstamped.internal.protocol.message.Request;
 import dev.viewstamped.internal.protocol.model.Member;
 import dev.viewstamped.internal.spi.codec.MalformedDataException;
 import dev.viewstamped.internal.spi.log.NonBlockingLog;
-import dev.viewstamped.internal.transport.HandshakeFrames.Introduction;
 import dev.viewstamped.internal.wire.ClientMessageCodec;
 import dev.viewstamped.internal.wire.MessageCodec;
 import dev.viewstamped.internal.wire.MessageCodec.WireFormat;
@@ -48,7 +54,8 @@ final class InboundConnections {
 
 	private final TransportContext context;
 
-	private final MemberFence fence;
+	/** Finds the process that responds at a member's address. */
+	private final IntFunction<CompletableFuture<UUID>> prober;
 
 	private final TransportListener listener;
 
@@ -74,10 +81,10 @@ final class InboundConnections {
 
 	private volatile boolean open;
 
-	InboundConnections(TransportContext context, MemberFence fence, TransportListener listener,
-			Consumer<Member> onPeer) {
+	InboundConnections(TransportContext context, IntFunction<CompletableFuture<UUID>> prober,
+			TransportListener listener, Consumer<Member> onPeer) {
 		this.context = context;
-		this.fence = fence;
+		this.prober = prober;
 		this.listener = listener;
 		this.onPeer = onPeer;
 	}
@@ -155,88 +162,45 @@ final class InboundConnections {
 	}
 
 	/**
-	 * Called when the remote end has proven that it knows the secret.
+	 * Carry out the verdict of the {@link Handshake} on a remote end that has proven that
+	 * it knows the secret.
 	 */
 	void onAuthenticated(InboundConnection connection, ConnectionRole role, Introduction introduction)
 			throws IOException {
 		onHandshakeEnded(connection);
-		Identity own = this.context.addressBook().identity();
 		Identity other = introduction.identity();
-		Refusal refusal = Identity.compare(own, other);
-		if (refusal == null && role == ConnectionRole.PEER && other.memberId() >= 0) {
-			refusal = locate(own, introduction);
-		}
-		// A client accepts any member, and learns from the handshake which one it reached
-		if (refusal == null && role.isMember()) {
-			refusal = Identity.compare(introduction.targetAddress(), introduction.expectedMemberId(), own.memberId(),
-					own.memberCount());
-		}
-		if (refusal == null && role == ConnectionRole.PEER && !hasCapacityFor(other.memberId())) {
-			refusal = new Refusal(Refusal.Reason.BUSY, "The limit of " + MAX_UNKNOWN_PEERS
-					+ " connections from replicas of other epochs has been reached");
-		}
-		if (refusal != null) {
-			this.context.refusals().inbound(other.memberId(), refusal);
-			connection.refuse(refusal);
-			if (role == ConnectionRole.PEER && refusal.reason() == Refusal.Reason.MEMBER_MISMATCH
-					&& own.memberCount() > 0 && introduction.expectedMemberId() >= own.memberCount()) {
-				// The peer expected a member that joined later at this address, so its
-				// group is in a later epoch. Tell the replica about the peer despite the
-				// refusal
-				this.onPeer.accept(new Member(other.memberId(), other.address()));
-			}
-			return;
-		}
 		if (role.isMember() == (other.memberId() == TransportSettings.NO_MEMBER)) {
 			throw new MalformedDataException(
 					"member ID " + other.memberId() + " is invalid for a " + role + " connection");
 		}
-		switch (role) {
-			case PROBE -> connection.accept();
-			case CLIENT -> acceptClient(connection, this.fromClients);
-			case JOINING -> acceptClient(connection, this.fromJoiningReplicas);
-			case PEER -> admitPeer(connection, other);
-		}
-	}
-
-	/**
-	 * Tell the listener what a peer's connection shows about IDs and addresses.
-	 * @return the refusal, if either end has moved
-	 */
-	private @Nullable Refusal locate(Identity own, Introduction introduction) {
 		AddressBook book = this.context.addressBook();
-		Identity other = introduction.identity();
-		Member peer = other.member();
-		boolean expected = introduction.expectedMemberId() == own.memberId();
-		if (!book.peersMove()) {
-			if (other.hasGroup() && !own.hasGroup() && (!expected || book.isRenumbered(peer))
-					&& !peer.address().isEmpty()) {
-				this.listener.onRenumbered(peer.address());
+		KnownPeers known = book.snapshot();
+		Handshake.Verdict verdict = Handshake.decide(known, book.identity(), role, introduction);
+		verdict.hints().forEach((hint) -> passOn(hint, other));
+		Refusal refusal = verdict.refusal();
+		if (refusal != null) {
+			this.context.refusals().inbound(other.memberId(), refusal);
+			connection.refuse(refusal);
+		}
+		else if (verdict.rule() == Handshake.Rule.PROBE) {
+			probe(connection, known, other);
+		}
+		else {
+			switch (role) {
+				case PROBE -> connection.accept();
+				case CLIENT -> acceptClient(connection, this.fromClients);
+				case JOINING -> acceptClient(connection, this.fromJoiningReplicas);
+				case PEER -> acceptPeer(connection, other);
 			}
-			return (expected && !own.hasGroup() && book.isRenumbered(peer)) ? refuseIfKnownElsewhere(other) : null;
 		}
-		if (!expected || Header.differ(own.joined().id(), other.joined().id())) {
-			return new Refusal(Refusal.Reason.NOT_THERE, "Expected member " + introduction.expectedMemberId() + " at "
-					+ introduction.targetAddress() + ", but the process there does not run that member");
-		}
-		if (other.hasGroup() && peer.memberId() != own.memberId()) {
-			this.listener.onPeerAddress(peer);
-		}
-		return refuseIfKnownElsewhere(other);
 	}
 
-	/**
-	 * Accept a member only from the address at which this replica expects it, so that
-	 * neither of two processes with one ID displaces or supersedes the other.
-	 */
-	private @Nullable Refusal refuseIfKnownElsewhere(Identity other) {
-		AddressBook book = this.context.addressBook();
-		Member peer = other.member();
-		String known = book.describeAddress(peer.memberId());
-		boolean same = known.equals(peer.address()) || this.fence.isKnown(peer.memberId(), other.processId());
-		return (book.contains(peer.memberId()) && !same)
-				? new Refusal(Refusal.Reason.NOT_THERE, "Member " + peer.memberId() + " is still known at " + known)
-				: null;
+	private void passOn(Handshake.Hint hint, Identity other) {
+		switch (hint) {
+			case ADDRESS -> this.listener.onPeerAddress(other.member());
+			case RENUMBERED -> this.listener.onRenumbered(other.member().address());
+			case LATER_EPOCH -> this.onPeer.accept(new Member(other.memberId(), other.address()));
+		}
 	}
 
 	private boolean hasCapacityFor(int memberId) {
@@ -244,11 +208,12 @@ final class InboundConnections {
 				|| unknownPeers().size() < MAX_UNKNOWN_PEERS;
 	}
 
-	private void admitPeer(InboundConnection connection, Identity other) {
-		this.fence.admit(other.memberId(), other.processId()).whenComplete((refusal, ex) -> {
+	private void probe(InboundConnection connection, KnownPeers known, Identity other) {
+		this.prober.apply(other.memberId()).whenComplete((responder, failure) -> {
+			Refusal refusal = Handshake.afterProbe(known, other, responder).refusal();
 			try {
-				if (refusal.isPresent()) {
-					connection.refuse(refusal.get());
+				if (refusal != null) {
+					connection.refuse(refusal);
 				}
 				else {
 					acceptPeer(connection, other);
@@ -262,6 +227,11 @@ final class InboundConnections {
 
 	private void acceptPeer(InboundConnection connection, Identity other) throws IOException {
 		int memberId = other.memberId();
+		if (!hasCapacityFor(memberId)) {
+			connection.refuse(new Refusal(Refusal.Reason.BUSY, "The limit of " + MAX_UNKNOWN_PEERS
+					+ " connections from replicas of other epochs has been reached"));
+			return;
+		}
 		ConnectionSender<PeerMessage> sender = new ConnectionSender<>(connection,
 				this.peerCodec.of(connection.version()), this.context.settings().maxFrameBytes(),
 				Integer.toString(memberId));

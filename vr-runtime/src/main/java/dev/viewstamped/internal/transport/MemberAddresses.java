@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+import dev.viewstamped.internal.protocol.handshake.Identity;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -101,10 +102,7 @@ public interface MemberAddresses {
 	 * @return for example {@code localhost:9001}
 	 */
 	static String hostAndPort(URI address) {
-		if (address.getHost() == null) {
-			return String.valueOf(address.getAuthority());
-		}
-		return (address.getPort() < 0) ? address.getHost() : address.getHost() + ":" + address.getPort();
+		return Identity.hostAndPort(address.toString());
 	}
 
 }

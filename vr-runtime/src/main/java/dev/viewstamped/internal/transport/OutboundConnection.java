@@ -7,9 +7,13 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
 
+import dev.viewstamped.internal.protocol.handshake.ConnectionRole;
+import dev.viewstamped.internal.protocol.handshake.Handshake;
+import dev.viewstamped.internal.protocol.handshake.Handshake.Introduction;
+import dev.viewstamped.internal.protocol.handshake.Identity;
+import dev.viewstamped.internal.protocol.handshake.Refusal;
 import dev.viewstamped.internal.transport.HandshakeFrames.Challenge;
 import dev.viewstamped.internal.transport.HandshakeFrames.Hello;
-import dev.viewstamped.internal.transport.HandshakeFrames.Introduction;
 import dev.viewstamped.internal.transport.HandshakeFrames.Signed;
 import dev.viewstamped.internal.transport.websocket.FrameSocket;
 import org.jspecify.annotations.Nullable;
@@ -189,10 +193,13 @@ final class OutboundConnection extends Connection {
 			return;
 		}
 		this.challengeFrame = HandshakeFrames.copy(frame);
-		this.payload = HandshakeFrames
-			.payload(new Introduction(context().addressBook().identity(), this.memberId, this.targetAddress));
+		this.payload = HandshakeFrames.payload(introduction());
 		frameSocket().send(HandshakeFrames.signed(HandshakeFrames.PROOF, this.payload,
 				this.secret.sign(HandshakeFrames.CONNECT, this.helloFrame, this.challengeFrame, this.payload)));
+	}
+
+	private Introduction introduction() {
+		return new Introduction(context().addressBook().identity(), this.memberId, this.targetAddress);
 	}
 
 	private void onAccepted(Signed<Identity> accepted) throws IOException {
@@ -201,11 +208,7 @@ final class OutboundConnection extends Connection {
 			return;
 		}
 		Identity other = accepted.content();
-		Refusal refusal = Identity.compare(context().addressBook().identity(), other);
-		if (refusal == null && this.role.isMember()) {
-			refusal = Identity.compare(this.targetAddress, this.memberId, other.memberId(),
-					context().settings().memberCount());
-		}
+		Refusal refusal = Handshake.checkAcceptor(this.role, introduction(), other);
 		if (refusal != null) {
 			fail(ConnectFailedException.refused(refusal));
 			return;

@@ -7,6 +7,7 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.stream.Stream;
 
 import dev.viewstamped.GroupCondition.Code;
+import dev.viewstamped.internal.protocol.handshake.Refusal;
 import dev.viewstamped.internal.protocol.replica.port.Condition;
 import org.jspecify.annotations.Nullable;
 

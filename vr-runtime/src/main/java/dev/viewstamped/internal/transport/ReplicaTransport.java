@@ -12,6 +12,9 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
+import dev.viewstamped.internal.protocol.handshake.ConnectionRole;
+import dev.viewstamped.internal.protocol.handshake.Identity;
+import dev.viewstamped.internal.protocol.handshake.Refusal;
 import dev.viewstamped.internal.protocol.message.ClientMessage;
 import dev.viewstamped.internal.protocol.message.Message;
 import dev.viewstamped.internal.protocol.message.PeerMessage;
@@ -46,8 +49,6 @@ public final class ReplicaTransport implements AutoCloseable {
 
 	private final TransportListener listener;
 
-	private final MemberFence fence;
-
 	private final InboundConnections inbound;
 
 	/** Whether a peer has accepted this process under its current member ID. */
@@ -73,9 +74,8 @@ public final class ReplicaTransport implements AutoCloseable {
 			GroupThreads threads) {
 		this.context = new TransportContext(settings, protocols, addresses, random, nanoTime, selector, threads);
 		this.listener = listener;
-		MemberFence fence = new MemberFence(this.context.addressBook(), this::probe, this::onProcess);
-		this.fence = fence;
-		this.inbound = new InboundConnections(this.context, fence, listener, this::onPeer);
+
+		this.inbound = new InboundConnections(this.context, this::probe, listener, this::onPeer);
 		ConnectListener connectListener = new ConnectListener();
 		this.connectors = new PeerConnectors(this.context,
 				(memberId) -> connector(memberId, () -> this.context.addressBook().address(memberId), connectListener),
@@ -132,10 +132,9 @@ public final class ReplicaTransport implements AutoCloseable {
 
 	/**
 	 * Name the replica's group in later handshakes.
-	 * @param reconfigured whether the group has left its first epoch
 	 */
-	public void setGroup(UUID groupId, boolean reconfigured) {
-		this.context.addressBook().setGroup(new Identity.Group(groupId, reconfigured));
+	public void setGroup(Identity.Group group) {
+		this.context.addressBook().setGroup(group);
 	}
 
 	public void start() {
@@ -171,8 +170,8 @@ public final class ReplicaTransport implements AutoCloseable {
 	 * their connections are lost, they are retried only rarely
 	 */
 	public void setPeers(List<Member> others, Set<Integer> former) {
-		Set<Integer> moved = this.context.addressBook().others(others, former);
-		this.fence.forgetOthers();
+		List<Integer> moved = this.context.addressBook().others(others, former);
+
 		this.connectors.reconcile();
 		moved.forEach((id) -> this.connectors.of(id).ifPresent((it) -> it.reconnect("the member has moved")));
 	}
@@ -305,7 +304,7 @@ public final class ReplicaTransport implements AutoCloseable {
 	/**
 	 * Find out which process currently responds at a member's address.
 	 */
-	private CompletableFuture<Identity> probe(int memberId) {
+	private CompletableFuture<UUID> probe(int memberId) {
 		URI base = this.context.addressBook().address(memberId);
 		if (base == null) {
 			return CompletableFuture.failedFuture(ConnectFailedException.of("address not known yet"));
@@ -321,12 +320,17 @@ public final class ReplicaTransport implements AutoCloseable {
 				connection.fail(ConnectFailedException.of("out of memory"));
 			}
 		}).start();
-		return connection.outcome();
+		return connection.outcome().thenApply((responder) -> {
+			onProcess(memberId, responder.processId());
+			return responder.processId();
+		});
 	}
 
 	private void onProcess(int memberId, UUID processId) {
-		this.inbound.closeUnlessFrom(memberId, processId);
-		this.connectors.of(memberId).ifPresent((connector) -> connector.ensureConnectedTo(processId));
+		if (this.context.addressBook().recordProcess(memberId, processId)) {
+			this.inbound.closeUnlessFrom(memberId, processId);
+			this.connectors.of(memberId).ifPresent((connector) -> connector.ensureConnectedTo(processId));
+		}
 	}
 
 	private void onPeer(Member member) {
@@ -347,7 +351,7 @@ public final class ReplicaTransport implements AutoCloseable {
 		@Override
 		public void onConnected(int memberId, UUID processId) {
 			ReplicaTransport.this.member.set(true);
-			ReplicaTransport.this.fence.recordProcess(memberId, processId);
+			onProcess(memberId, processId);
 		}
 
 		@Override

@@ -6,6 +6,7 @@ import java.util.function.BiFunction;
 
 import javax.net.ssl.SSLEngine;
 
+import dev.viewstamped.internal.protocol.handshake.Identity;
 import dev.viewstamped.internal.protocol.message.QueryReply;
 import dev.viewstamped.internal.protocol.model.Member;
 import org.jspecify.annotations.Nullable;
@@ -36,7 +37,7 @@ public record TransportSettings(String group, int memberId, UUID processId, int 
 	/**
 	 * The member ID of a process that is not a member.
 	 */
-	public static final int NO_MEMBER = -1;
+	public static final int NO_MEMBER = Identity.NO_MEMBER;
 
 	/**
 	 * The longest time for which a process can be frozen and still keep its connections.

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.UUID;
 
+import dev.viewstamped.internal.protocol.handshake.Identity;
 import dev.viewstamped.internal.protocol.model.Member;
 import dev.viewstamped.internal.protocol.replica.Entries;
 import dev.viewstamped.internal.protocol.replica.port.PolicySettings;
@@ -205,7 +206,7 @@ class ChangingPeersTests {
 		node.transport.identifyPeersAs(Entries.options(0)
 			.withPolicy(PolicySettings.resolve(PolicySettings.Peers.DISCOVERED, true, PolicySettings.Bootstrap.AUTO,
 					null, null, false, false)));
-		node.transport.setGroup(groupId, false);
+		node.transport.setGroup(new Identity.Group(groupId, false));
 		node.become(memberId);
 		return node;
 	}

@@ -14,6 +14,7 @@ import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 
+import dev.viewstamped.internal.protocol.handshake.ConnectionRole;
 import dev.viewstamped.internal.protocol.model.Versions;
 import dev.viewstamped.internal.thread.GroupThreads;
 import dev.viewstamped.internal.transport.websocket.ByteSocket;
@@ -228,11 +229,10 @@ class ConnectionFairnessTests {
 			}
 			channel().configureBlocking(false);
 			TransportContext shared = ConnectionFairnessTests.this.context;
-			MemberFence fence = new MemberFence(shared.addressBook(), (memberId) -> new CompletableFuture<>(),
-					(memberId, processId) -> {
-					});
-			this.connection = new InboundConnection(shared, new InboundConnections(shared, fence, mock(), (peer) -> {
-			}), true);
+
+			this.connection = new InboundConnection(shared,
+					new InboundConnections(shared, (memberId) -> new CompletableFuture<>(), mock(), (peer) -> {
+					}), true);
 			ConnectionFairnessTests.this.remotes.add(this);
 			new DirectFrameSocket(shared, this.connection, this, null, "a test").start();
 		}

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.concurrent.CompletionException;
 
 import dev.viewstamped.GroupCondition.Code;
+import dev.viewstamped.internal.protocol.handshake.ConnectionRole;
 import dev.viewstamped.internal.protocol.message.Header;
 import dev.viewstamped.internal.protocol.message.Ping;
 import dev.viewstamped.internal.protocol.model.Build;

@@ -6,10 +6,13 @@ import java.util.List;
 import java.util.SplittableRandom;
 import java.util.UUID;
 
+import dev.viewstamped.internal.protocol.handshake.ConnectionRole;
+import dev.viewstamped.internal.protocol.handshake.Handshake.Introduction;
+import dev.viewstamped.internal.protocol.handshake.Identity;
+import dev.viewstamped.internal.protocol.handshake.Refusal;
 import dev.viewstamped.internal.spi.codec.MalformedDataException;
 import dev.viewstamped.internal.transport.HandshakeFrames.Challenge;
 import dev.viewstamped.internal.transport.HandshakeFrames.Hello;
-import dev.viewstamped.internal.transport.HandshakeFrames.Introduction;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;

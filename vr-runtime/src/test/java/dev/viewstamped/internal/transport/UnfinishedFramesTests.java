@@ -12,6 +12,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 
 import dev.viewstamped.ReadOptions.Consistency;
+import dev.viewstamped.internal.protocol.handshake.ConnectionRole;
 import dev.viewstamped.internal.protocol.message.ClientMessage;
 import dev.viewstamped.internal.protocol.message.QueryRequest;
 import dev.viewstamped.internal.spi.codec.ByteWriter;

@@ -8,6 +8,7 @@ import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.UnaryOperator;
 
+import dev.viewstamped.internal.protocol.handshake.ConnectionRole;
 import dev.viewstamped.internal.protocol.message.ClientMessage;
 import dev.viewstamped.internal.protocol.message.PeerMessage;
 import dev.viewstamped.internal.protocol.model.Versions;
@@ -75,9 +76,8 @@ class VersionDowngradeTests {
 	 */
 	private OutboundConnection connect(UnaryOperator<ByteBuffer> onHello, UnaryOperator<ByteBuffer> onChallenge) {
 		TransportContext member = context(0);
-		InboundConnections connections = new InboundConnections(member,
-				new MemberFence(member.addressBook(), (id) -> new CompletableFuture<>(), (id, processId) -> {
-				}), new NoOpListener(), (peer) -> {
+		InboundConnections connections = new InboundConnections(member, (id) -> new CompletableFuture<>(),
+				new NoOpListener(), (peer) -> {
 				});
 		connections.open();
 		Connection accepted = Objects.requireNonNull(connections.register(true));

@@ -19,6 +19,7 @@ import dev.viewstamped.internal.node.NodeState;
 import dev.viewstamped.internal.node.NodeStorage;
 import dev.viewstamped.internal.node.Transition;
 import dev.viewstamped.internal.protocol.client.ClientNetwork;
+import dev.viewstamped.internal.protocol.handshake.Identity;
 import dev.viewstamped.internal.protocol.model.Member;
 import dev.viewstamped.internal.protocol.replica.Replica;
 import dev.viewstamped.internal.protocol.replica.port.BackgroundExecutor;
@@ -205,6 +206,10 @@ public final class SimulatedNode implements NodeHost, NodeDisk, SimulatedLoop.Ho
 
 	public void listenTo(Member peer) {
 		this.peers.putIfAbsent(peer.memberId(), peer.address());
+	}
+
+	@Override
+	public void setGroup(Identity.Group group) {
 	}
 
 	@Override

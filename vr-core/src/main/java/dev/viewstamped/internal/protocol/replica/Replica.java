@@ -2,6 +2,7 @@ package dev.viewstamped.internal.protocol.replica;
 
 import java.util.List;
 import java.util.Set;
+import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 
@@ -455,6 +456,14 @@ public final class Replica {
 	 */
 	public Status status() {
 		return isSuspended() ? Status.STOPPED : this.state.status();
+	}
+
+	public UUID groupId() {
+		return this.state.groupId();
+	}
+
+	public long epoch() {
+		return this.state.epoch();
 	}
 
 	private boolean isRunning() {

@@ -1,9 +1,7 @@
-package dev.viewstamped.internal.transport;
+package dev.viewstamped.internal.protocol.handshake;
 
 import dev.viewstamped.GroupCondition.Code;
 import org.jspecify.annotations.Nullable;
-
-import org.springframework.util.StringUtils;
 
 /**
  * The reason why a connection was rejected in the handshake, with a message for the
@@ -11,26 +9,30 @@ import org.springframework.util.StringUtils;
  *
  * @param message a description of the problem and its remedy
  */
-record Refusal(Reason reason, String message) {
+public record Refusal(Reason reason, String message) {
 
-	static Refusal version(int version, ProtocolRange supported) {
+	public static Refusal version(int version, String supported) {
 		return new Refusal(Reason.VERSION,
-				"Protocol version " + version + " is not compatible with this group, which uses " + supported.describe()
+				"Protocol version " + version + " is not compatible with this group, which uses " + supported
 						+ ". Run the same release as the other members, or a later one");
 	}
 
-	static Refusal unauthorized(ConnectionRole role, String who) {
+	public static Refusal unauthorized(ConnectionRole role, String who) {
 		String remedy = (role == ConnectionRole.CLIENT)
 				? "vr.client.secret. Set the same vr.client.secret on all "
 						+ "members and clients, or remove it everywhere to use vr.transport.secret instead"
 				: "vr.transport.secret. Set the same vr.transport.secret on all members";
-		return new Refusal(Reason.UNAUTHORIZED, StringUtils.capitalize(who) + " does not have the same " + remedy);
+		return new Refusal(Reason.UNAUTHORIZED, capitalize(who) + " does not have the same " + remedy);
+	}
+
+	static String capitalize(String text) {
+		return Character.toUpperCase(text.charAt(0)) + text.substring(1);
 	}
 
 	/**
 	 * The reason why one end of a connection refuses the other.
 	 */
-	enum Reason {
+	public enum Reason {
 
 		/** The other end no longer supports the protocol version. */
 		VERSION(Code.OUTDATED),
@@ -63,7 +65,7 @@ record Refusal(Reason reason, String message) {
 		 * Return the condition that a member reports when it is refused for this reason.
 		 * @return the condition code, or {@code null} if the reason is transient
 		 */
-		@Nullable Code conditionCode() {
+		public @Nullable Code conditionCode() {
 			return this.conditionCode;
 		}
 
@@ -71,7 +73,7 @@ record Refusal(Reason reason, String message) {
 		 * Return whether a refusal for this reason is sent only after authentication, and
 		 * must therefore be signed.
 		 */
-		boolean needsProof() {
+		public boolean needsProof() {
 			return this == GROUP_MISMATCH || this == MEMBER_MISMATCH || this == DUPLICATE_MEMBER || this == NOT_THERE;
 		}
 

@@ -1,10 +1,10 @@
-package dev.viewstamped.internal.transport;
+package dev.viewstamped.internal.protocol.handshake;
 
 /**
  * The role that the initiator of a connection declares in the handshake: peer replica,
  * client, identity probe or joining replica.
  */
-enum ConnectionRole {
+public enum ConnectionRole {
 
 	/** Another replica, which connects in order to receive the acceptor's messages. */
 	PEER,
@@ -23,7 +23,7 @@ enum ConnectionRole {
 	/**
 	 * Return whether the initiator has a member ID and expects a specific member.
 	 */
-	boolean isMember() {
+	public boolean isMember() {
 		return this == PEER || this == PROBE;
 	}
 
