@@ -100,7 +100,7 @@ final class FleetOperator {
 
 	void recoverAsPrinted(Instance survivor, Condition.NoQuorum condition) {
 		this.fleet.note("RECOVERY_AS_PRINTED");
-		survivor.recover(Set.copyOf(condition.gone()));
+		survivor.recover(new TreeSet<>(condition.gone()));
 		this.fleet.later(2.5);
 	}
 
