@@ -67,7 +67,7 @@ class AutopilotSimulatorTests {
 				first + seeds - 1, failures.size(), ServiceRule.Wait.summary(counts), counts);
 		assertThat(String.join("\n", failures.values())).as("failing seeds").isEmpty();
 		if (seeds >= COVERING_SEEDS) {
-			assertThat(counts.get("OPERATOR_NEEDED")).isLessThan(seeds / 4);
+			assertThat(counts.getOrDefault("OPERATOR_NEEDED", 0L)).isLessThan(seeds / 4);
 			for (String situation : situations) {
 				assertThat(counts.getOrDefault(situation, 0L)).as("%s", situation)
 					.isGreaterThanOrEqualTo(seeds / RUNS_PER_SITUATION);

@@ -13,6 +13,7 @@ import java.util.TreeSet;
 import java.util.UUID;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -29,6 +30,7 @@ import dev.viewstamped.internal.protocol.replica.port.Condition;
 import dev.viewstamped.internal.protocol.replica.port.PolicySettings;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaOptions;
 import dev.viewstamped.internal.protocol.replica.port.Status;
+import dev.viewstamped.internal.storage.StorageException;
 import dev.viewstamped.simulator.EventLog;
 import dev.viewstamped.simulator.EventQueue;
 import dev.viewstamped.simulator.SimulatedTime;
@@ -99,8 +101,6 @@ final class Fleet {
 
 	private final KeptWrites keptWrites = new KeptWrites(this);
 
-	private final Handshakes handshakes = new Handshakes(this);
-
 	private final Map<String, ApiServer> apiServers = new HashMap<>();
 
 	/** The hosts that run the application's release from before it had the library. */
@@ -138,8 +138,17 @@ final class Fleet {
 	 * events to the failure.
 	 */
 	void run(int count, Consumer<Fleet> steps) {
+		run((this.template.arbiter != null) ? "Arbiter" : this.options.durable() ? "Volume" : "Autopilot", count,
+				steps);
+	}
+
+	/**
+	 * Run a script.
+	 * @param kind the start of the name of the test class that repeats the run
+	 */
+	void run(String kind, int count, Consumer<Fleet> steps) {
 		try {
-			this.handshakes.reportUnknownPeers();
+
 			call();
 			checkConditions();
 			IntStream.range(0, count).forEach((index) -> start());
@@ -152,9 +161,7 @@ final class Fleet {
 			}
 		}
 		catch (AssertionError | RuntimeException ex) {
-			throw new SimulationFailure(this.options.seed(),
-					"-Psimulate -Dtest=" + ((this.template.arbiter != null) ? "Arbiter"
-							: this.options.durable() ? "Volume" : "Autopilot") + "SimulatorTests",
+			throw new SimulationFailure(this.options.seed(), "-Psimulate -Dtest=" + kind + "SimulatorTests",
 					this.options, this.log, this.time, ex);
 		}
 	}
@@ -215,16 +222,53 @@ final class Fleet {
 	 * Start an instance with the volume that an earlier one has left at the address.
 	 */
 	Instance resumeAt(int host) {
+		return resumeWith(host, null);
+	}
+
+	/**
+	 * Start a second process of a member, outside DNS and without discovery.
+	 * @param volume a copy of the member's volume, or {@code null} for an empty one
+	 * @param settings gives the settings for the process's real address
+	 */
+	Instance startStray(@Nullable Volume volume, Function<String, ListedSettings> settings) {
+		int host = nextHost();
+		this.volumes.detach(host);
+		if (volume != null) {
+			this.volumes.attach(volume, host);
+		}
+		this.template.installation = Template.LAPTOP;
+		try {
+			return resumeWith(host, settings.apply(address(host)));
+		}
+		finally {
+			this.template.installation = Template.INSTALLATION;
+		}
+	}
+
+	/**
+	 * Start an instance with the volume at its address.
+	 * @param listed its settings, or {@code null} if it uses discovery
+	 * @throws StorageException if the instance refuses to start
+	 */
+	Instance resumeWith(int host, @Nullable ListedSettings listed) {
 		this.log.note("a process of " + this.template.installation + ", release " + this.template.release
 				+ ", starts at host " + host);
-		ReplicaOptions settings = this.options.replicaOptions(this.template, this.zones.location(host));
-		Instance instance = new Instance(this, host,
-				this.time.clock(this.random.nextLong(1L << 40), this.random.nextLong(STEP_NANOS), 0),
-				new NodeDiscovery(settings, randomId()));
+		SimulatedTime.Clock clock = this.time.clock(this.random.nextLong(1L << 40), this.random.nextLong(STEP_NANOS),
+				0);
+		ReplicaOptions discovering = this.options.replicaOptions(this.template, this.zones.location(host), randomId());
+		ReplicaOptions settings = (listed != null) ? listed.applyTo(discovering) : discovering;
+		Instance instance = new Instance(this, host, clock, settings,
+				new NodeDiscovery(discovering, settings.start().processId()), listed);
 		this.refusing.remove(host);
 		this.everyone = Stream.concat(this.everyone.stream(), Stream.of(instance)).toList();
 		updateRecords();
-		instance.start(settings);
+		try {
+			instance.start(settings);
+		}
+		catch (StorageException ex) {
+			instance.kill();
+			throw ex;
+		}
 		return instance;
 	}
 
@@ -289,8 +333,15 @@ final class Fleet {
 		return this.keptWrites;
 	}
 
-	Handshakes handshakes() {
-		return this.handshakes;
+	/** Return the instance at an address, if packets pass in both directions. */
+	@Nullable Instance reach(Instance from, String address) {
+		for (Instance other : this.everyone) {
+			if (other.address().equals(address) && !this.packets.isBlocked(from.host(), other.host())
+					&& !this.packets.isBlocked(other.host(), from.host())) {
+				return other;
+			}
+		}
+		return null;
 	}
 
 	/**
@@ -358,7 +409,8 @@ final class Fleet {
 
 	private void tellPeers(int host, int memberId, long nanos, Consumer<Replica> hint) {
 		for (Instance other : this.everyone) {
-			if (address(host).equals(other.process().peer(memberId)) && !this.packets.isBlocked(host, other.host())) {
+			if (address(host).equals(other.transport().addressOf(memberId))
+					&& !this.packets.isBlocked(host, other.host())) {
 				this.events.after(nanos / 2 + this.random.nextLong(nanos / 2), () -> other.process().input(hint));
 			}
 		}
@@ -516,8 +568,12 @@ final class Fleet {
 					.allMatch((it) -> !it.isStopping() && it.group() == checker()
 							&& membership.incarnation(it.memberId()) >= 0
 							&& it.replica().inside().epoch() == membership.epoch() && it.isReady()
-							&& this.handshakes.isFoundByAll(it) && !it.replica().inside().hasOpenClaim()
+							&& isConnectedToAll(it) && !it.replica().inside().hasOpenClaim()
 							&& !it.replica().inside().isAtEndOfEpoch());
+	}
+
+	private boolean isConnectedToAll(Instance instance) {
+		return this.instances.stream().allMatch((other) -> other == instance || other.transport().sendsTo(instance));
 	}
 
 	/**

@@ -2,8 +2,8 @@ package dev.viewstamped.simulator.autopilot;
 
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.UUID;
 
-import dev.viewstamped.internal.protocol.message.Join;
 import dev.viewstamped.internal.protocol.model.Build;
 import dev.viewstamped.internal.protocol.model.Configuration;
 import dev.viewstamped.internal.protocol.model.Member;
@@ -64,9 +64,9 @@ record FleetOptions(long seed, int members, long replaceAfterNanos, boolean dura
 	 * Return the settings of a process that has no group yet.
 	 *
 	 */
-	ReplicaOptions replicaOptions(Template template, String location) {
+	ReplicaOptions replicaOptions(Template template, String location, UUID processId) {
 		int release = template.release;
-		return new ReplicaOptions(0, Join.NO_PROCESS, new Configuration(0, List.of(new Member(0, ""))), false,
+		return new ReplicaOptions(0, processId, new Configuration(0, List.of(new Member(0, ""))), false,
 				new ReplicaTiming(SECOND / 10, SECOND, this.leases),
 				new ReplicaLimits(MAX_REQUESTS, 16, 1 << 14, 8, MAX_SESSIONS, 1 << 20, 0, MAX_COMMAND_BYTES, SECOND,
 						template.quotaBytes),

@@ -25,6 +25,7 @@ import dev.viewstamped.internal.protocol.model.MembershipDecision;
 import dev.viewstamped.internal.protocol.model.Operation;
 import dev.viewstamped.internal.protocol.model.Standby;
 import dev.viewstamped.internal.protocol.replica.ReplicaInternals;
+import dev.viewstamped.internal.protocol.replica.port.AutopilotReport;
 import dev.viewstamped.internal.protocol.replica.port.Condition;
 import dev.viewstamped.internal.protocol.replica.port.RecoveryOutcome;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
@@ -133,7 +134,7 @@ final class GroupChecker {
 		check(instance.installation().equals(this.installation), "S34-APART", "%s of %s is in a group of %s", instance,
 				instance.installation(), this.installation);
 		check(instance.policy().mayBootstrap() || !replica.isFounder(), "S37-NEVER", "%s forms a group", instance);
-		check(!this.fleet.options().durable() || (replica.inside().incarnation() == 0
+		check(!instance.policy().identifiesByDirectory() || (replica.inside().incarnation() == 0
 				&& this.volumes.computeIfAbsent(replica.memberId(), (it) -> instance.volume()) == instance.volume()),
 				"S38-ID-FROM-DIRECTORY", "%s takes over an ID without its directory", instance);
 		this.safety.started(replica.memberId(), replica.number(), replica.inside());
@@ -255,7 +256,11 @@ final class GroupChecker {
 		this.appliedNumber = report.appliedNumber();
 		this.membership = next;
 		this.firstNanos = Math.min(this.firstNanos, this.fleet.nowNanos());
-		Objects.requireNonNull(report.membership().autopilot()).decisions().forEach((opNumber, decision) -> {
+		AutopilotReport autopilot = report.membership().autopilot();
+		if (autopilot == null) {
+			return;
+		}
+		autopilot.decisions().forEach((opNumber, decision) -> {
 			if (this.decisions.put(opNumber, decision) == null) {
 				this.fleet.log().note(DecisionText.of(decision));
 				this.fleet.note(decision.reason().name());

@@ -1,7 +1,6 @@
 package dev.viewstamped.simulator.autopilot;
 
 import java.util.List;
-import java.util.Objects;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.UUID;
@@ -18,6 +17,7 @@ import dev.viewstamped.internal.protocol.model.Member;
 import dev.viewstamped.internal.protocol.replica.Replica;
 import dev.viewstamped.internal.protocol.replica.ReplicaChangeDetector;
 import dev.viewstamped.internal.protocol.replica.ReplicaInternals;
+import dev.viewstamped.internal.protocol.replica.port.AutopilotOptions;
 import dev.viewstamped.internal.protocol.replica.port.BackgroundExecutor;
 import dev.viewstamped.internal.protocol.replica.port.Condition;
 import dev.viewstamped.internal.protocol.replica.port.Ending;
@@ -101,7 +101,8 @@ final class HostedReplica implements Network, ClientNetwork {
 		if (options.policy().acceptsProof()) {
 			background = instance.prober().delayingInventories(background);
 		}
-		SimulatedArbiter arbiter = (SimulatedArbiter) Objects.requireNonNull(options.autopilot()).arbiter();
+		AutopilotOptions autopilot = options.autopilot();
+		SimulatedArbiter arbiter = (autopilot != null) ? (SimulatedArbiter) autopilot.arbiter() : null;
 		this.replica = new Replica(options, this, this.process.clock(), random.split(), stateMachine,
 				(arbiter != null) ? arbiter.around(background, instance) : background, storage);
 		this.inside = ReplicaInternals.of(this.replica);
@@ -182,14 +183,15 @@ final class HostedReplica implements Network, ClientNetwork {
 			later(this.instance::kill);
 			return;
 		}
-		check(report.status() != Status.STOPPED || report.condition() instanceof Condition.Yielded
-				|| report.condition() instanceof Condition.Succeeded || this.replica.isSuspended()
+		check(report.status() != Status.STOPPED || this.instance.runsCopy()
+				|| report.condition() instanceof Condition.Yielded || report.condition() instanceof Condition.Succeeded
+				|| this.replica.isSuspended()
 				|| (this.instance.isStopping() && report.condition() instanceof Condition.Discovering), "NOT-STOPPED",
 				"%s stopped: %s", this.instance, report.condition());
 		this.fleet.log().noteChange(this.last, report);
 		this.last = report;
 		GroupChecker current = group();
-		if (current != null && this.fleet.options().durable()) {
+		if (current != null && this.instance.policy().identifiesByDirectory()) {
 			checkDirectory(report);
 		}
 		if (current != null) {
@@ -260,7 +262,7 @@ final class HostedReplica implements Network, ClientNetwork {
 	}
 
 	Set<Integer> peers() {
-		return this.process.peers();
+		return this.instance.transport().peers();
 	}
 
 	ClientSession client() {
@@ -277,15 +279,23 @@ final class HostedReplica implements Network, ClientNetwork {
 		if (own != null) {
 			own.safety().sent(message);
 		}
-		Instance other = this.fleet.handshakes().receiver(this.instance, to);
-		if (other != null) {
-			HostedReplica receiver = other.replica();
-			this.fleet.send(this.instance, other, message,
-					() -> receiver.input((it) -> receiver.deliver(this.instance, message)));
+		SimulatedTransport.Connection connection = this.instance.transport().connectionTo(to);
+		if (connection != null && connection.receiver().memberId() == to) {
+			check(connection.expectedMemberId() == this.memberId, "S41-EXPECTED-MEMBER", "%s takes %s for member %d",
+					connection.receiver(), this.instance, connection.expectedMemberId());
+			HostedReplica receiver = connection.receiver().replica();
+			this.fleet.send(this.instance, connection.receiver(), message, () -> {
+				connection.onReceived(this.fleet.nowNanos());
+				receiver.input((it) -> receiver.deliver(this.instance, message));
+			});
 		}
 	}
 
 	private void deliver(Instance from, PeerMessage message) {
+		check(!from.isStray() || this.instance.runsCopy()
+				|| !from.address().equals(this.instance.transport().addressOf(message.header().from()))
+				|| this.group == null, "S41-STRAY-SPEAKS",
+				"%s takes %s, which has other settings, for a replica of its group", this.instance, from);
 		this.instance.hearsay().onMessage(from, message);
 		if (this.group != null && this.group.id().equals(message.header().groupId())) {
 			this.group.heard(message.header().from());
@@ -302,7 +312,7 @@ final class HostedReplica implements Network, ClientNetwork {
 			later(() -> this.client.onMessage(0, message));
 			return;
 		}
-		Instance other = this.fleet.handshakes().reach(this.instance, this.fleet.address((int) origin - 1));
+		Instance other = this.fleet.reach(this.instance, this.fleet.address((int) origin - 1));
 		if (other != null) {
 			this.fleet.send(this.instance, other, message, () -> other.receive(this.instance.host(), message));
 		}
@@ -315,12 +325,12 @@ final class HostedReplica implements Network, ClientNetwork {
 
 	@Override
 	public void exchangeWith(List<Member> others, Set<Integer> former) {
-		this.process.setPeers(others);
+		this.instance.transport().setPeers(others, former);
 	}
 
 	@Override
 	public void listenTo(Member peer) {
-		this.process.listenTo(peer);
+		this.instance.transport().listenTo(peer);
 	}
 
 	@Override

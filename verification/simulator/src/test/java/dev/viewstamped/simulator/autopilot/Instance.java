@@ -6,6 +6,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Stream;
 
 import dev.viewstamped.internal.diagnostics.ConditionText;
 import dev.viewstamped.internal.feature.kubernetes.SimulatedPods;
@@ -16,6 +17,7 @@ import dev.viewstamped.internal.node.NodeState;
 import dev.viewstamped.internal.node.RepairResult;
 import dev.viewstamped.internal.node.Transition;
 import dev.viewstamped.internal.protocol.client.ClientNetwork;
+import dev.viewstamped.internal.protocol.handshake.Identity;
 import dev.viewstamped.internal.protocol.message.ClientMessage;
 import dev.viewstamped.internal.protocol.message.Header;
 import dev.viewstamped.internal.protocol.model.Member;
@@ -60,6 +62,11 @@ final class Instance implements SimulatedNode.Environment {
 
 	private final Prober prober;
 
+	private final SimulatedTransport transport;
+
+	/** The settings in place of discovery, if any. */
+	private final @Nullable ListedSettings listed;
+
 	private final DrainRule drainRule = new DrainRule(SECOND, () -> false);
 
 	private final String installation;
@@ -91,17 +98,21 @@ final class Instance implements SimulatedNode.Environment {
 	/** Whether a fault has been active since the drain began. */
 	private boolean drainDisturbed;
 
-	Instance(Fleet fleet, int host, SimulatedTime.Clock clock, NodeDiscovery discovery) {
+	Instance(Fleet fleet, int host, SimulatedTime.Clock clock, ReplicaOptions settings, NodeDiscovery discovery,
+			@Nullable ListedSettings listed) {
 		this.fleet = fleet;
+		this.listed = listed;
 		this.host = host;
 		this.installation = fleet.template().installation;
-		this.policy = fleet.template().policy();
+		this.policy = settings.policy();
 		this.pods = (this.policy.peers() == Peers.PLATFORM) ? fleet.apiServer(this.installation).connect() : null;
 		this.behindProxy = fleet.template().behindProxy;
 		this.readyAfterNanos = fleet.template().readyAfterNanos;
 		this.process = new SimulatedNode(this, fleet.events(), fleet.log(), SECOND, clock, fleet.random().split(),
 				fleet.random().split());
 		this.prober = new Prober(fleet, this, discovery);
+		this.transport = new SimulatedTransport(fleet, this, settings,
+				(listed != null) ? listed.position() : Node.NO_MEMBER);
 	}
 
 	void start(ReplicaOptions settings) {
@@ -109,11 +120,16 @@ final class Instance implements SimulatedNode.Environment {
 			this.features = new Features(this.fleet, this);
 		}
 		this.process.loop().tickEvery(TICK_NANOS);
-		this.process
-			.startWithoutId(this.policy.acceptsProof()
+		this.transport.start();
+		if (this.listed != null && !this.listed.joins()) {
+			this.process.startAsMember(settings);
+		}
+		else {
+			this.process.startWithoutId(this.policy.acceptsProof()
 					? settings.withAutopilot(
 							Objects.requireNonNull(settings.autopilot()).withInventory(this.prober::inventory))
-					: settings, this.prober.discovery());
+					: settings, discovers() ? this.prober.discovery() : null);
+		}
 		reconcileMarker();
 		if (!hangs()) {
 			this.fleet.events().after(this.readyAfterNanos, () -> {
@@ -151,7 +167,9 @@ final class Instance implements SimulatedNode.Environment {
 		if (this.replica != null) {
 			this.replica.client().tick();
 		}
-		this.prober.tick();
+		if (discovers()) {
+			this.prober.tick();
+		}
 		if (isStopping()) {
 			drain();
 		}
@@ -172,13 +190,13 @@ final class Instance implements SimulatedNode.Environment {
 
 	@Override
 	public void onLeaving(Transition transition) {
+		this.fleet.note("TRANSITION_" + transition);
 		if (hasState() && transition != Transition.REPAIRED) {
 			this.hearsay.onLeaving(replica());
 			this.lastWithState = this.replica;
 		}
 		// An operator may repair a directory that waits beside another group. That sets
-		// its
-		// state aside, which S39-WRITE-KEPT and S39-REPAIR-NEEDS-GROUP check
+		// its state aside, which S39-WRITE-KEPT and S39-REPAIR-NEEDS-GROUP check
 		boolean setsAside = transition == Transition.REPAIRED && state() instanceof NodeState.Suspended;
 		replica().leave(setsAside);
 		this.replica = null;
@@ -198,8 +216,29 @@ final class Instance implements SimulatedNode.Environment {
 	}
 
 	@Override
+	public void onIdentity(int memberId, UUID processId) {
+		this.transport.assumeIdentity(memberId, processId);
+	}
+
+	@Override
+	public void onGroup(Identity.Group group) {
+		this.transport.setGroup(group);
+	}
+
+	@Override
+	public void onPeers(List<Member> peers) {
+		this.transport.setPeers(peers, Set.of());
+	}
+
+	@Override
+	public void resetConnections() {
+		this.transport.reset();
+	}
+
+	@Override
 	public ClientNetwork connect(List<String> discovered) {
-		this.joining = new Joining(discovered);
+		List<String> configured = (this.listed != null) ? this.listed.addresses() : List.of();
+		this.joining = new Joining(Stream.concat(configured.stream(), discovered.stream()).distinct().toList());
 		return this.joining;
 	}
 
@@ -231,7 +270,7 @@ final class Instance implements SimulatedNode.Environment {
 		boolean finishesCalls = hasCalls
 				&& (drain == Drain.RETIRED || (drain == Drain.ON_DISK && report.quorum().hasQuorum()));
 		if (step == DrainRule.Kind.DONE && !finishesCalls) {
-			end((drain == Drain.RETIRED) ? Exit.RETIRED : Exit.WITH_ALL);
+			end((drain == Drain.RETIRED && discovers()) ? Exit.RETIRED : Exit.WITH_ALL);
 		}
 		else if (this.fleet.nowNanos() - this.stoppingNanos > FleetOptions.DRAIN_TIMEOUT_NANOS) {
 			end(this.drainDisturbed ? Exit.FAULT : Exit.TIMED_OUT);
@@ -251,6 +290,7 @@ final class Instance implements SimulatedNode.Environment {
 	void crash() {
 		int memberId = memberId();
 		kill();
+		this.transport.reset();
 		this.fleet.refuseAt(this.host, memberId);
 	}
 
@@ -261,6 +301,7 @@ final class Instance implements SimulatedNode.Environment {
 	void vanish() {
 		int memberId = memberId();
 		kill();
+		this.transport.reset();
 		this.fleet.closeAt(this.host, memberId);
 	}
 
@@ -382,6 +423,7 @@ final class Instance implements SimulatedNode.Environment {
 		}
 		this.fleet.ended(this, exit);
 		if (exit != Exit.FAULT) {
+			this.transport.reset();
 			this.fleet.refuseAt(this.host, memberId());
 		}
 		if (this.replica != null) {
@@ -454,11 +496,30 @@ final class Instance implements SimulatedNode.Environment {
 	}
 
 	/**
-	 * Return whether the process has a copied directory, of which the checkers know
-	 * nothing.
+	 * Return whether the process has a copied directory, or is a stray. The checkers of a
+	 * group know nothing of such a process.
 	 */
 	boolean runsCopy() {
-		return this.fleet.options().durable() && volume().machine().isCopy();
+		return isStray() || (this.fleet.options().durable() && volume().machine().isCopy());
+	}
+
+	/** Return whether this is a second process of a member, without discovery. */
+	boolean isStray() {
+		return this.installation.equals(Template.LAPTOP);
+	}
+
+	boolean discovers() {
+		return this.listed == null;
+	}
+
+	@Override
+	public String advertisedAddress() {
+		return (this.listed == null || this.listed.joins()) ? address()
+				: this.listed.addresses().get(this.listed.position());
+	}
+
+	SimulatedTransport transport() {
+		return this.transport;
 	}
 
 	boolean isFenced() {
@@ -589,7 +650,7 @@ final class Instance implements SimulatedNode.Environment {
 		}
 
 		private @Nullable Instance at(int target) {
-			return this.fleet.handshakes().connect(Instance.this, this.addresses.get(target));
+			return transport().connectToJoin(this.addresses.get(target));
 		}
 
 	}

@@ -200,7 +200,7 @@ final class Prober {
 		Probe probe = this.discovery.probe(this.instance.address(), report());
 		Map<String, ProbeResult> results = new HashMap<>();
 		for (String pod : Objects.requireNonNull(this.instance.pods()).instances(this.instance.address())) {
-			Instance other = this.fleet.handshakes().reach(this.instance, pod);
+			Instance other = this.fleet.reach(this.instance, pod);
 			results.put(pod, (other != null) ? answerOf(other, probe) : new ProbeResult.Unknown("no connection"));
 		}
 		return PlatformRules.inventory(results);
@@ -235,6 +235,9 @@ final class Prober {
 	}
 
 	private ProbeResult answerOf(Instance other, Probe probe) {
+		if (!other.discovers()) {
+			return new ProbeResult.Unknown("does not use discovery");
+		}
 		return (other.isBehindProxy() != this.instance.isBehindProxy()) ? new ProbeResult.Unmarked(403)
 				: other.prober().discovery.answer(probe, other.address(), other.prober().report());
 	}
@@ -244,7 +247,7 @@ final class Prober {
 	 * @return how long it takes
 	 */
 	private long ask(String target, Probe probe, Map<String, ProbeResult> results) {
-		Instance reached = this.fleet.handshakes().reach(this.instance, target);
+		Instance reached = this.fleet.reach(this.instance, target);
 		if (reached == null) {
 			boolean refused = this.fleet.refuses(this.instance, target);
 			results.put(target, (refused && this.fleet.runsWithoutLibrary(target)) ? new ProbeResult.Unmarked(404)
@@ -256,7 +259,7 @@ final class Prober {
 		results.put(target, new ProbeResult.Unknown("no answer", (nanos >= timeoutNanos) ? Cause.SLOW : Cause.OTHER));
 		if (nanos < timeoutNanos) {
 			this.fleet.events().after(this.fleet.random().nextLong(nanos + 1), () -> {
-				Instance other = this.fleet.handshakes().reach(this.instance, target);
+				Instance other = this.fleet.reach(this.instance, target);
 				if (other != null) {
 					this.instance.hearsay().onAnswer(target, other.isStopping() && other.hasState());
 					results.put(target, answerOf(other, probe));

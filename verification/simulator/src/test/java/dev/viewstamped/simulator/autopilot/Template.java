@@ -19,6 +19,9 @@ final class Template {
 
 	static final String INSTALLATION = "shop.production";
 
+	/** The place of a second process of a member, which no DNS name lists. */
+	static final String LAPTOP = "laptop";
+
 	/** The release, which is also the application level that it supports. */
 	int release = 1;
 
@@ -27,6 +30,9 @@ final class Template {
 	long quotaBytes = Long.MAX_VALUE;
 
 	long readyAfterNanos;
+
+	/** The value of {@code vr.group}. */
+	String name = "shop";
 
 	String installation = INSTALLATION;
 

@@ -217,8 +217,7 @@ class VolumeStoryTests extends FleetStories {
 			fleet.later(3);
 			Instance stale = fleet.resumeAt(1, foreign);
 			fleet.later(20);
-			expect(stale.memberId() == 1 && fleet.handshakes().receiver(fleet.member(0), 1) == null,
-					"it gets no messages");
+			expect(stale.memberId() == 1 && !fleet.member(0).transport().sendsTo(stale), "it gets no messages");
 			fleet.until("the younger group serves again", fleet.resume(real)::isReady);
 			fleet.until("the stale directory waits", () -> stale.state() instanceof NodeState.Suspended);
 		});

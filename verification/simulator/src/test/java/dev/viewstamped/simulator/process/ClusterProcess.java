@@ -133,7 +133,7 @@ public final class ClusterProcess
 	}
 
 	@Override
-	public void onIdentity(int memberId) {
+	public void onIdentity(int memberId, UUID processId) {
 		if (this.member != null && memberId == Node.NO_MEMBER) {
 			this.member.setGone();
 		}

@@ -210,27 +210,30 @@ public final class SimulatedNode implements NodeHost, NodeDisk, SimulatedLoop.Ho
 
 	@Override
 	public void setGroup(Identity.Group group) {
+		this.environment.onGroup(group);
 	}
 
 	@Override
 	public void setPeers(List<Member> others) {
 		this.peers.clear();
 		others.forEach(this::listenTo);
+		this.environment.onPeers(others);
 	}
 
 	@Override
 	public String address() {
-		return this.environment.address();
+		return this.environment.advertisedAddress();
 	}
 
 	@Override
 	public void assumeIdentity(int memberId, UUID processId) {
-		this.environment.onIdentity(memberId);
+		this.environment.onIdentity(memberId, processId);
 	}
 
 	@Override
 	public void resetConnections() {
 		this.loop.dropMessages();
+		this.environment.resetConnections();
 		closeConnections();
 	}
 
@@ -259,6 +262,7 @@ public final class SimulatedNode implements NodeHost, NodeDisk, SimulatedLoop.Ho
 
 	@Override
 	public void onLeaving(Transition transition) {
+		PolicyCoverage.reach(transition);
 		this.log.note(name() + " ends its incarnation because " + transition.reason());
 		this.environment.onLeaving(transition);
 	}
@@ -383,7 +387,21 @@ public final class SimulatedNode implements NodeHost, NodeDisk, SimulatedLoop.Ho
 
 		void onLeaving(Transition transition);
 
-		default void onIdentity(int memberId) {
+		/** Return the address that the process's settings give it. */
+		default String advertisedAddress() {
+			return address();
+		}
+
+		default void onIdentity(int memberId, UUID processId) {
+		}
+
+		default void onGroup(Identity.Group group) {
+		}
+
+		default void onPeers(List<Member> peers) {
+		}
+
+		default void resetConnections() {
 		}
 
 		default void onEntered(NodeState state) {
