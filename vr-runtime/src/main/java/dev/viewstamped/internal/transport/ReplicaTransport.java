@@ -13,6 +13,7 @@ import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
 import dev.viewstamped.internal.protocol.handshake.ConnectionRole;
+import dev.viewstamped.internal.protocol.handshake.Handshake;
 import dev.viewstamped.internal.protocol.handshake.Identity;
 import dev.viewstamped.internal.protocol.handshake.Refusal;
 import dev.viewstamped.internal.protocol.message.ClientMessage;
@@ -358,7 +359,7 @@ public final class ReplicaTransport implements AutoCloseable {
 		public void onFailure(int memberId, @Nullable Refusal refusal) {
 			// Another process holds this member ID. Report this process as superseded
 			// only if a peer accepted it earlier; otherwise the ID is just misconfigured
-			if (refusal != null && refusal.reason() == Refusal.Reason.DUPLICATE_MEMBER
+			if (refusal != null && Handshake.supersedes(refusal, ReplicaTransport.this.context.addressBook().identity())
 					&& ReplicaTransport.this.member.getAndSet(false)) {
 				ReplicaTransport.this.listener
 					.onSuperseded("A newer process has replaced this member. " + refusal.message());

@@ -464,7 +464,7 @@ final class SimulatedTransport {
 		}
 
 		private void stopIfSuperseded(Refusal refusal) {
-			if (this.address == null && this.own.accepted && refusal.reason() == Refusal.Reason.DUPLICATE_MEMBER) {
+			if (this.address == null && this.own.accepted && Handshake.supersedes(refusal, identity())) {
 				this.own.accepted = false;
 				owner().process()
 					.command((node) -> node

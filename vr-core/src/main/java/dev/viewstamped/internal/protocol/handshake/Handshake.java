@@ -87,6 +87,15 @@ public final class Handshake {
 			.orElse(null);
 	}
 
+	/**
+	 * Return whether a refusal shows that a newer process has replaced one that a peer
+	 * has accepted before. A process without a group may only have guessed the ID of
+	 * another.
+	 */
+	public static boolean supersedes(Refusal refusal, Identity own) {
+		return refusal.reason() == Reason.DUPLICATE_MEMBER && own.hasGroup();
+	}
+
 	private static Optional<Verdict> compareSettings(Identity own, Identity other) {
 		String self = Refusal.capitalize(own.describe());
 		if (!own.group().equals(other.group())) {
