@@ -89,7 +89,8 @@ final class AddressBook {
 		Self current = this.self;
 		int memberCount = this.settings.memberCount();
 		return new Identity(this.settings.group(), current.memberId(), current.processId(), memberCount,
-				(memberCount > 0) ? this.addresses.describe() : "", ownAddress(current), this.installation, this.group);
+				(memberCount > 0) ? this.addresses.describe() : "", ownAddress(current), this.installation,
+				this.peers.movable(), this.group);
 	}
 
 	synchronized void assumeIdentity(int memberId, String address, UUID processId) {

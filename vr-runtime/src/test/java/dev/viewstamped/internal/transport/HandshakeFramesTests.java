@@ -22,7 +22,7 @@ class HandshakeFramesTests {
 	private static final byte[] NONCE = new byte[HandshakeFrames.NONCE_BYTES];
 
 	private static final Identity IDENTITY = new Identity("group", 2, new UUID(1, 2), 3, "a:1,b:2,c:3", "c:3",
-			"shop.example", new Identity.Group(new UUID(3, 4), true));
+			"shop.example", true, new Identity.Group(new UUID(3, 4), true));
 
 	@Test
 	void framesSurviveRoundTrip() throws Exception {

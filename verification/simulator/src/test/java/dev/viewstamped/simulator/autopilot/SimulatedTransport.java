@@ -170,7 +170,7 @@ final class SimulatedTransport {
 	private Identity identity(int memberId) {
 		return new Identity(this.name, memberId, this.processId, this.known.listed().size(),
 				String.join(",", this.known.listed()), this.instance.advertisedAddress(),
-				this.instance.prober().discovery().installation(), this.group);
+				this.instance.prober().discovery().installation(), this.known.movable(), this.group);
 	}
 
 	private Handshake.Verdict decide(ConnectionRole role, Handshake.Introduction other) {

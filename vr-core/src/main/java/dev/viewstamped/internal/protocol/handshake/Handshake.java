@@ -135,7 +135,10 @@ public final class Handshake {
 		return Set.copyOf(List.of(replica.members().split(",", -1)));
 	}
 
-	/** Decide on a peer where a member is its directory, and may have moved. */
+	/**
+	 * Decide on a peer where a member is its directory, and may have moved. Only a peer
+	 * with discovery can move, because only discovery would find and fence a copy.
+	 */
 	private Verdict amongDirectories() {
 		if (!isExpected()) {
 			return notThere(Rule.OTHER_DIRECTORY);
@@ -143,7 +146,8 @@ public final class Handshake {
 		if (Header.differ(this.own.joined().id(), this.other.joined().id())) {
 			return notThere(Rule.OTHER_GROUP);
 		}
-		boolean showsAddress = this.other.hasGroup() && this.other.memberId() != this.own.memberId();
+		boolean showsAddress = this.other.movable() && this.other.hasGroup()
+				&& this.other.memberId() != this.own.memberId();
 		return refuseIfKnownElsewhere().orElseGet(this::fenceDuplicate).withHint(Hint.ADDRESS, showsAddress);
 	}
 

@@ -24,10 +24,11 @@ import dev.viewstamped.internal.spi.codec.MalformedDataException;
  * accepts no connections or its address is not known yet
  * @param installation the fully qualified name under which a replica discovers the
  * others, or an empty string
+ * @param movable whether the process is its directory, and so may run at any address
  * @param joined the group that the replica is in
  */
 public record Identity(String group, int memberId, UUID processId, int memberCount, String members, String address,
-		String installation, Group joined) {
+		String installation, boolean movable, Group joined) {
 
 	/** The member ID of a process that has none. */
 	public static final int NO_MEMBER = -1;
@@ -46,7 +47,7 @@ public record Identity(String group, int memberId, UUID processId, int memberCou
 	public static Identity read(ByteReader in) throws MalformedDataException {
 		return new Identity(in.readString(MAX_GROUP_BYTES), in.readNumber(Member.MAX_ID) - 1, in.readUuid(),
 				in.readNumber(Member.MAX_ID), in.readString(MAX_MEMBERS_BYTES), ModelCodec.readAddress(in),
-				in.readString(MAX_GROUP_BYTES), new Group(in.readUuid(), in.readBoolean()));
+				in.readString(MAX_GROUP_BYTES), in.readBoolean(), new Group(in.readUuid(), in.readBoolean()));
 	}
 
 	public void write(ByteWriter out) {
@@ -57,6 +58,7 @@ public record Identity(String group, int memberId, UUID processId, int memberCou
 		out.writeString(this.members);
 		out.writeString(this.address);
 		out.writeString(this.installation);
+		out.writeBoolean(this.movable);
 		out.writeUuid(this.joined.id());
 		out.writeBoolean(this.joined.reconfigured());
 	}

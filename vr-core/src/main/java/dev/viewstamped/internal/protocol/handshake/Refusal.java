@@ -21,7 +21,7 @@ public record Refusal(Reason reason, String message) {
 		String remedy = (role == ConnectionRole.CLIENT)
 				? "vr.client.secret. Set the same vr.client.secret on all "
 						+ "members and clients, or remove it everywhere to use vr.transport.secret instead"
-				: "vr.transport.secret. Set the same vr.transport.secret on all members";
+				: "vr.transport.secret. Set the same vr.transport.secret on all members, but never on an instance that runs a copy of a storage directory";
 		return new Refusal(Reason.UNAUTHORIZED, capitalize(who) + " does not have the same " + remedy);
 	}
 

@@ -48,6 +48,7 @@ class HandshakeTests {
 		row(VOLUMES, VOLUME, discovered("shop", "prod", 1, "b", FOREIGN), 0, Rule.OTHER_GROUP),
 		row(VOLUMES, VOLUME, discovered("shop", "prod", 1, "x", FIRST),   0, Rule.KNOWN_ELSEWHERE, Hint.ADDRESS),
 		row(VOLUMES, VOLUME, discovered("shop", "prod", 1, "x", NONE),    0, Rule.KNOWN_ELSEWHERE),
+		row(VOLUMES, VOLUME, listed(1, "x", "x", FIRST),                  0, Rule.KNOWN_ELSEWHERE),
 		row(VOLUMES, VOLUME, discovered("shop", "prod", 0, "x", FIRST),   0, Rule.OWN_ID),
 		row(VOLUMES, VOLUME, discovered("shop", "prod", 1, "b", FIRST),   0, Rule.PROBE, Hint.ADDRESS),
 		row(VOLUMES, VOLUME, discovered("shop", "prod", 5, "x", FIRST),   0, Rule.NO_ADDRESS, Hint.ADDRESS),
@@ -101,11 +102,12 @@ class HandshakeTests {
 	}
 
 	private static Identity listed(int memberId, String address, String members, Group group) {
-		return new Identity("shop", memberId, PROCESS, members.split(",", -1).length, members, address, "", group);
+		return new Identity("shop", memberId, PROCESS, members.split(",", -1).length, members, address, "", false,
+				group);
 	}
 
 	private static Identity discovered(String name, String installation, int memberId, String address, Group group) {
-		return new Identity(name, memberId, PROCESS, 0, "", address, installation, group);
+		return new Identity(name, memberId, PROCESS, 0, "", address, installation, true, group);
 	}
 
 	private static Row row(KnownPeers known, Identity own, Identity other, int expectedId, Rule rule, Hint... hints) {
