@@ -4,9 +4,12 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Locale;
 import java.util.UUID;
+import java.util.stream.Collectors;
 
 import dev.viewstamped.internal.protocol.message.Header;
+import dev.viewstamped.internal.protocol.model.Configuration;
 import dev.viewstamped.internal.protocol.model.GroupAge;
+import dev.viewstamped.internal.protocol.model.Member;
 import dev.viewstamped.internal.protocol.replica.port.Condition;
 import dev.viewstamped.internal.protocol.replica.port.GroupFacts;
 import dev.viewstamped.internal.protocol.replica.port.OperatorCommands;
@@ -43,6 +46,22 @@ public final class ConflictText {
 			case OUTDATED_COPY -> "its directory is an outdated copy: the instance at " + addresses
 					+ " knows of later members of its group";
 		} + ". At that time, the two compared as follows. " + compare(condition.conflict());
+	}
+
+	/** Describe a directory that was started without the settings of its group. */
+	public static String notSingle(String directory, int memberId, Configuration voters) {
+		return "The directory %s belongs to member %s of a group with %s (%s), but this instance has the settings of a single instance"
+			.formatted(directory, memberId, (voters.size() == 1) ? "another voter" : voters.size() + " voters",
+					addresses(voters));
+	}
+
+	public static String copyOrOriginal(Configuration voters) {
+		return "Its data is unchanged. %s. A copy must never join the group. Only if this is the original, start it with the settings of the other members: vr.discovery.dns, or vr.members=%s"
+			.formatted(ConditionText.SAVE_DIRECTORY, addresses(voters));
+	}
+
+	private static String addresses(Configuration voters) {
+		return voters.members().stream().map(Member::address).collect(Collectors.joining(","));
 	}
 
 	static String fenced(String reason, OperatorCommands commands) {

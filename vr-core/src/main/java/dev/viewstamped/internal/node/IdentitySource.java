@@ -65,6 +65,13 @@ public abstract sealed class IdentitySource {
 		return this.storage;
 	}
 
+	/**
+	 * Check the stored state, before the process connects to any other.
+	 * @throws StorageException if the directory must not run under these settings
+	 */
+	public void checkStoredState() {
+	}
+
 	/** Return the member ID that the settings suggest, or {@link Node#NO_MEMBER}. */
 	abstract int configuredId();
 
@@ -167,11 +174,38 @@ public abstract sealed class IdentitySource {
 				return null;
 			}
 			Configuration stored = this.storage.peekState().map(PersistentState::configuration).orElse(null);
+			if (stored != null && isSingleInstance()) {
+				requireOnlyVoter(owner.memberId(), stored);
+			}
 			if (stored == null || !stored.contains(owner.memberId())) {
 				return null;
 			}
-			boolean alone = stored.size() == 1 && this.configured.configuration().size() == 1;
+			boolean alone = stored.size() == 1 && isSingleInstance();
 			return (alone || stored.members().contains(new Member(owner.memberId(), ownAddress()))) ? stored : null;
+		}
+
+		private boolean isSingleInstance() {
+			return this.position != Node.NO_MEMBER && this.configured.configuration().size() == 1;
+		}
+
+		@Override
+		public void checkStoredState() {
+			StoredState stored = isSingleInstance() ? this.storage.current().readAhead() : null;
+			if (stored != null) {
+				requireOnlyVoter(this.storage.formerMember(), stored.persistentState().configuration());
+			}
+		}
+
+		/**
+		 * Refuse to run a part of a larger group alone, because it would call the stored
+		 * addresses. Only a StatefulSet's pod at its own address may keep its first list.
+		 */
+		private void requireOnlyVoter(int owner, Configuration stored) {
+			boolean keepsFirstList = this.mayJoin && stored.members().contains(new Member(owner, ownAddress()));
+			if (!keepsFirstList && (stored.size() > 1 || !stored.contains(owner))) {
+				throw new StorageException(ConflictText.notSingle(this.storage.directory().location(), owner, stored),
+						ConflictText.copyOrOriginal(stored), null);
+			}
 		}
 
 		private String ownAddress() {

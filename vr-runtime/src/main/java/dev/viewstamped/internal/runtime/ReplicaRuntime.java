@@ -357,6 +357,7 @@ public final class ReplicaRuntime implements NodeRuntime, AutoCloseable {
 			this.publisher.publish(this.publisher.last().withCondition(new Condition.Recovering(Phase.READING_DISK)));
 			// Wait on this thread, so that a disk error fails application startup
 			this.disk.finishReading(this.identity.storage());
+			this.identity.checkStoredState();
 			this.disk.logWarnings(this.identity.storage());
 		}
 		this.started = true;

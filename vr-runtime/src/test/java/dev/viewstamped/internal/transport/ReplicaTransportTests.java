@@ -11,6 +11,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 
 import dev.viewstamped.ConditionMessages;
 import dev.viewstamped.GroupCondition.Code;
+import dev.viewstamped.internal.protocol.handshake.Identity;
 import dev.viewstamped.internal.protocol.message.Header;
 import dev.viewstamped.internal.protocol.message.LocatePrimary;
 import dev.viewstamped.internal.protocol.message.PrepareOk;
@@ -223,6 +224,7 @@ class ReplicaTransportTests {
 		oldPorts.set(0, first.port);
 		oldPorts.set(1, old.port);
 		ports.set(1, old.port);
+		old.transport.setGroup(new Identity.Group(TransportNode.GROUP_ID, false));
 		old.transport.start();
 		awaitUp(first, 1);
 		awaitUp(old, 0);

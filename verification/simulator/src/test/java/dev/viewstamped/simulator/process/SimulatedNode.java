@@ -111,8 +111,10 @@ public final class SimulatedNode implements NodeHost, NodeDisk, SimulatedLoop.Ho
 	}
 
 	private void start(ReplicaOptions options, int memberId, @Nullable NodeDiscovery discovery) {
-		this.node = new Node(options, IdentitySource.of(options, memberId, memberId == Node.NO_MEMBER, discovery,
-				new NodeStorage("group", this)), this, this.clock, this.random);
+		IdentitySource source = IdentitySource.of(options, memberId, memberId == Node.NO_MEMBER, discovery,
+				new NodeStorage("group", this));
+		source.checkStoredState();
+		this.node = new Node(options, source, this, this.clock, this.random);
 		if (discovery == null) {
 			this.node.onReady();
 		}
