@@ -125,6 +125,23 @@ class VolumeStoryTests extends FleetStories {
 		});
 	}
 
+	@Test
+	void groupDoesNotShrinkWhileTheLastLargerSettingIsBrieflySilent() {
+		this.fleet.run(3, (fleet) -> {
+			Instance last = fleet.member(2);
+			fleet.template().members = 1;
+			for (Instance instance : List.of(fleet.member(0), fleet.member(1))) {
+				stop(instance);
+				fleet.until("it is back", fleet.resume(instance.volume())::isReady);
+			}
+			fleet.later(2);
+			fleet.isolate(last);
+			fleet.later(8);
+			expectVoters(0, 1, 2);
+			fleet.until("the group shrinks without it", () -> fleet.checker().voters().size() < 3);
+		});
+	}
+
 	/**
 	 * Restart the instances in turn with another number of voters, but the same release.
 	 */

@@ -180,12 +180,11 @@ class MutationTests {
 						NaiveRule.replace("failureDetector.silentNanos(standby.memberId()) <= resignNanos", "false"),
 						"ALL-CAN")
 				.from(22),
-			Mutation
-				.of("exposes a level to commands that a view change may revert",
-						NaiveRule.replace("isRunning() || awaitsUpgrade() ||", "isRunning() ||")
-							.and("this.applier.appliedMembership().versions(), this.failureDetector.stateQuotaBytes()",
-									"this.applier.lastMembership().versions(), this.failureDetector.stateQuotaBytes()"),
-						"LEVEL-AGREED")
+			Mutation.of("exposes a level to commands that a view change may revert",
+					NaiveRule.replace("isRunning() || awaitsUpgrade() ||", "isRunning() ||")
+						.and("this.applier.appliedMembership().versions(), this.state.settings().stateQuotaBytes()",
+								"this.applier.lastMembership().versions(), this.state.settings().stateQuotaBytes()"),
+					"LEVEL-AGREED")
 				.from(18),
 			Mutation.of("reuses a request-number",
 					NaiveRule.replace("this.inFlight.remove(request); this.repliedNanos = now;", """

@@ -151,7 +151,7 @@ final class SubProtocols implements Transitions.Listener {
 		this.backpressure = new Backpressure(state, this.applier, this.normalCase, this.checkpoints,
 				this.failureDetector, this::isSequencerBlocked);
 		this.sequencer = new CommandSequencer(state, stateMachine, this.applier, this.normalCase, this.releases,
-				this.failureDetector, this.backpressure, background.forCommands());
+				this.backpressure, background.forCommands());
 		this.grant = new LeaseGrant(state);
 		ReadLease lease = new ReadLease(state);
 		this.reads = new Reads(state, this.applier, this.normalCase, lease, this.grant);

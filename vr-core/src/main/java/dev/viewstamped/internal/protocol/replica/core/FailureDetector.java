@@ -5,16 +5,11 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-import dev.viewstamped.internal.protocol.message.ArbiterCheck;
 import dev.viewstamped.internal.protocol.message.Ping;
 import dev.viewstamped.internal.protocol.message.Pong;
-import dev.viewstamped.internal.protocol.model.Build;
 import dev.viewstamped.internal.protocol.model.Lifecycle;
 import dev.viewstamped.internal.protocol.model.Member;
 import dev.viewstamped.internal.protocol.model.Obstacle;
-import dev.viewstamped.internal.protocol.model.Standby;
-import dev.viewstamped.internal.protocol.model.Versions;
-import dev.viewstamped.internal.protocol.replica.port.AutopilotOptions;
 import dev.viewstamped.internal.protocol.replica.port.MemberHealth;
 import dev.viewstamped.internal.protocol.replica.port.PeerReport;
 import dev.viewstamped.internal.protocol.replica.port.PolicyTiming;
@@ -55,10 +50,6 @@ public final class FailureDetector {
 	private long lastStandbyPingNanos = NEVER;
 
 	private Obstacle ownObstacle = Obstacle.NONE;
-
-	private @Nullable ArbiterCheck ownArbiterCheck;
-
-	private boolean mixedReleases;
 
 	private long lastPingNanos = NEVER;
 
@@ -149,37 +140,6 @@ public final class FailureDetector {
 	}
 
 	/**
-	 * Return the failure domains, such as the zone, that a replica last reported.
-	 */
-	public String location(int memberId) {
-		if (memberId != this.state.self()) {
-			return peer(memberId).location;
-		}
-		AutopilotOptions autopilot = this.state.options().autopilot();
-		return (autopilot != null) ? autopilot.location() : "";
-	}
-
-	/**
-	 * Return the largest number of voters that any running replica is configured for. The
-	 * replicas disagree while a rollout changes that setting. A replica that has not
-	 * reported its setting counts as asking for the current size.
-	 */
-	public int maxVoters() {
-		return this.state.participants()
-			.others()
-			.stream()
-			.filter((other) -> !isSilent(other.memberId()))
-			.mapToInt((other) -> peer(other.memberId()).voters)
-			.map((voters) -> (voters > 0) ? voters : this.state.configuration().size())
-			.reduce(ownVoters(), Math::max);
-	}
-
-	private int ownVoters() {
-		AutopilotOptions autopilot = this.state.options().autopilot();
-		return (autopilot != null) ? autopilot.voters() : 0;
-	}
-
-	/**
 	 * Record that the connection to another replica has closed, and that its address
 	 * refuses new ones.
 	 */
@@ -265,27 +225,8 @@ public final class FailureDetector {
 		return (peer.obstacle == Obstacle.NONE && outsideView) ? Obstacle.NO_PRIMARY : peer.obstacle;
 	}
 
-	/**
-	 * Record which arbiter this replica has checked, for its next pings.
-	 */
-	public void announceArbiterCheck(ArbiterCheck check) {
-		this.ownArbiterCheck = check;
-	}
-
-	public void forgetArbiterCheck(int memberId) {
-		peer(memberId).arbiterCheck = null;
-	}
-
-	public @Nullable ArbiterCheck arbiterCheck(int memberId) {
-		return peer(memberId).arbiterCheck;
-	}
-
 	public boolean isStalling(int memberId) {
 		return peer(memberId).stalling;
-	}
-
-	public Build build(int memberId) {
-		return peer(memberId).build;
 	}
 
 	/**
@@ -294,13 +235,6 @@ public final class FailureDetector {
 	 */
 	public boolean isBuildKnown(int memberId) {
 		return isInContact(memberId) && isRecent(peer(memberId).pingNanos, 1);
-	}
-
-	/**
-	 * Return whether any other member is known to run a different application release.
-	 */
-	boolean othersRunAnotherRelease() {
-		return this.mixedReleases;
 	}
 
 	/**
@@ -329,47 +263,11 @@ public final class FailureDetector {
 
 		peer.pingNanos = this.state.nowNanos();
 		peer.lifecycle = ping.lifecycle();
-		peer.location = ping.location();
-		peer.voters = ping.voters();
-		peer.arbiterCheck = ping.arbiterCheck();
 		peer.obstacle = ping.obstacle();
 		peer.stalling = ping.stalling();
 		peer.normalView = ping.normal() ? ping.header().view() : -1;
-		peer.stateQuotaBytes = ping.stateQuotaBytes();
 		this.state.witnesses().record(ping.header().from(), ping.holdings());
-		if (!peer.build.equals(ping.build())) {
-			peer.build = ping.build();
-			String own = this.state.options().upgrades().build().release();
-			this.mixedReleases = this.state.peers()
-				.stream()
-				.anyMatch((other) -> other.isMonitored() && !other.build.release().equals(own)
-						&& other.build.newest().level() != Versions.EVERY_LEVEL);
-		}
-	}
-
-	/**
-	 * Return the state quota of the group, which is the smallest among its members and
-	 * the serving standbys that are eligible. A member that is down still counts, with
-	 * the quota from its latest heartbeat, because it will have to recover the state.
-	 */
-	public long stateQuotaBytes() {
-		long smallest = ownQuotaBytes();
-		for (Member member : this.state.configuration().members()) {
-			if (member.memberId() != this.state.self()) {
-				Peer peer = this.state.peer(member.memberId());
-				smallest = Math.min(smallest, peer.stateQuotaBytes);
-			}
-		}
-		for (Standby standby : this.state.participants().servingStandbys()) {
-			if (isEligible(standby.memberId())) {
-				smallest = Math.min(smallest, this.state.peer(standby.memberId()).stateQuotaBytes);
-			}
-		}
-		return smallest;
-	}
-
-	private long ownQuotaBytes() {
-		return this.state.durability().limitQuota(this.state.limits().stateQuotaBytes());
+		this.state.settings().record(ping);
 	}
 
 	public void on(Ping ping) {
@@ -403,11 +301,12 @@ public final class FailureDetector {
 	}
 
 	private Ping ping() {
-		long quotaBytes = this.state.kind().keepsState() ? ownQuotaBytes() : Long.MAX_VALUE;
-		return new Ping(this.state.header(), this.state.isNormal(), this.ownLifecycle, location(this.state.self()),
-				ownVoters(), this.ownObstacle, this.state.stalls().isStalling(this.state.nowNanos()),
-				this.state.options().upgrades().build(), quotaBytes, this.state.nowNanos(),
-				this.state.witnesses().own(), this.ownArbiterCheck);
+		ReportedSettings settings = this.state.settings();
+		long quotaBytes = this.state.kind().keepsState() ? settings.ownQuotaBytes() : Long.MAX_VALUE;
+		return new Ping(this.state.header(), this.state.isNormal(), this.ownLifecycle,
+				settings.location(this.state.self()), settings.ownVoters(), this.ownObstacle,
+				this.state.stalls().isStalling(this.state.nowNanos()), this.state.options().upgrades().build(),
+				quotaBytes, this.state.nowNanos(), this.state.witnesses().own(), settings.ownArbiterCheck());
 	}
 
 	private long nanosUntilPing() {

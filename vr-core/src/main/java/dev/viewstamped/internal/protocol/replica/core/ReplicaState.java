@@ -55,6 +55,8 @@ public final class ReplicaState {
 
 	private final Witnesses witnesses = new Witnesses(this);
 
+	private final ReportedSettings settings = new ReportedSettings(this);
+
 	private final Addresses addresses = new Addresses();
 
 	private final int self;
@@ -204,6 +206,10 @@ public final class ReplicaState {
 
 	public int self() {
 		return this.self;
+	}
+
+	public ReportedSettings settings() {
+		return this.settings;
 	}
 
 	public Participants participants() {

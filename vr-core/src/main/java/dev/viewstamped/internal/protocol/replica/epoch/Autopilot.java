@@ -145,7 +145,7 @@ public final class Autopilot {
 			.map((standby) -> observe(new Member(standby.memberId(), standby.address())))
 			.toList();
 		return new MembershipPolicy(options, this.state.timing(), this.leaving.keepsSize(),
-				this.failureDetector.maxVoters(),
+				this.state.settings().maxVoters(),
 				membership.configuration().members().stream().map(this::observe).toList(), standbys);
 	}
 
@@ -165,7 +165,7 @@ public final class Autopilot {
 	}
 
 	private Placement placement(Member replica) {
-		return new Placement(this.failureDetector.location(replica.memberId()),
+		return new Placement(this.state.settings().location(replica.memberId()),
 				this.state.addresses().current(replica).address());
 	}
 

@@ -53,7 +53,8 @@ final class VersionSupport {
 	private void add(Member process, boolean isStandby) {
 		int id = process.memberId();
 		boolean self = id == this.state.self();
-		Versions supported = (self ? this.state.options().upgrades().build() : this.failureDetector.build(id)).newest();
+		Versions supported = (self ? this.state.options().upgrades().build() : this.state.settings().build(id))
+			.newest();
 		this.participants.add(new Participant(process, isStandby, self || this.failureDetector.isBuildKnown(id),
 				!self && this.failureDetector.isStopping(id), supported));
 		this.common = this.common.common(supported);

@@ -9,7 +9,6 @@ import dev.viewstamped.internal.protocol.message.Request;
 import dev.viewstamped.internal.protocol.model.Entry;
 import dev.viewstamped.internal.protocol.model.Operation;
 import dev.viewstamped.internal.protocol.model.Standby;
-import dev.viewstamped.internal.protocol.replica.core.FailureDetector;
 import dev.viewstamped.internal.protocol.replica.core.LogApplier;
 import dev.viewstamped.internal.protocol.replica.core.Releases;
 import dev.viewstamped.internal.protocol.replica.core.ReplicaState;
@@ -62,8 +61,6 @@ public final class CommandSequencer {
 
 	private final Releases releases;
 
-	private final FailureDetector failureDetector;
-
 	private final Backpressure backpressure;
 
 	private final BackgroundExecutor background;
@@ -82,14 +79,12 @@ public final class CommandSequencer {
 	private long awaitedNumber;
 
 	public CommandSequencer(ReplicaState state, StateMachine stateMachine, LogApplier applier, NormalCase normalCase,
-			Releases releases, FailureDetector failureDetector, Backpressure backpressure,
-			BackgroundExecutor background) {
+			Releases releases, Backpressure backpressure, BackgroundExecutor background) {
 		this.state = state;
 		this.stateMachine = stateMachine;
 		this.applier = applier;
 		this.normalCase = normalCase;
 		this.releases = releases;
-		this.failureDetector = failureDetector;
 		this.background = background;
 		this.backpressure = backpressure;
 	}
@@ -165,7 +160,7 @@ public final class CommandSequencer {
 		Invocation invocation = new Invocation(this.state.log().opNumber() + 1, timestampNanos,
 				new Invocation.Request(request.client(), request.session(), request.requestNumber(),
 						request.attempt() > 1 && hasJustTakenOver(), this.backpressure.isLate(arrival)),
-				this.applier.appliedMembership().versions(), this.failureDetector.stateQuotaBytes(),
+				this.applier.appliedMembership().versions(), this.state.settings().stateQuotaBytes(),
 				this.releases.isNewerElsewhere());
 		long startNanos = this.backpressure.onExecuting();
 		HandlerResult handlerResult;

@@ -9,7 +9,6 @@ import java.util.stream.Stream;
 
 import dev.viewstamped.internal.protocol.message.ArbiterCheck;
 import dev.viewstamped.internal.protocol.model.Member;
-import dev.viewstamped.internal.protocol.replica.core.FailureDetector;
 import dev.viewstamped.internal.protocol.replica.core.ReplicaState;
 import dev.viewstamped.internal.protocol.replica.port.ArbiterReport;
 import dev.viewstamped.internal.protocol.replica.port.BackgroundExecutor;
@@ -37,8 +36,6 @@ final class Arbitration {
 
 	private final ReplicaState state;
 
-	private final FailureDetector failureDetector;
-
 	private final Arbiter arbiter;
 
 	private final BackgroundExecutor executor;
@@ -65,9 +62,8 @@ final class Arbitration {
 	/** When the current exchange has started, or else when the next one is due. */
 	private long dueNanos;
 
-	Arbitration(ReplicaState state, FailureDetector failureDetector, Arbiter arbiter, BackgroundExecutor executor) {
+	Arbitration(ReplicaState state, Arbiter arbiter, BackgroundExecutor executor) {
 		this.state = state;
-		this.failureDetector = failureDetector;
 		this.arbiter = arbiter;
 		this.executor = executor;
 		this.claimant = state.randomId();
@@ -78,7 +74,7 @@ final class Arbitration {
 	 * Return whether another replica and this one have both read the same line.
 	 */
 	boolean isSharedWith(int memberId) {
-		ArbiterCheck check = this.failureDetector.arbiterCheck(memberId);
+		ArbiterCheck check = this.state.settings().arbiterCheck(memberId);
 		return check != null && hasChecked(check.token());
 	}
 
@@ -91,7 +87,7 @@ final class Arbitration {
 	 * this one's first check may still find.
 	 */
 	boolean mayBeSharedWith(int memberId) {
-		return isSharedWith(memberId) || (!hasAnnouncedToken() && this.failureDetector.arbiterCheck(memberId) != null);
+		return isSharedWith(memberId) || (!hasAnnouncedToken() && this.state.settings().arbiterCheck(memberId) != null);
 	}
 
 	/**
@@ -151,7 +147,7 @@ final class Arbitration {
 		return Stream
 			.concat(Stream.ofNullable(this.latest),
 					otherVoters().stream()
-						.flatMap((voter) -> Stream.ofNullable(this.failureDetector.arbiterCheck(voter.memberId()))))
+						.flatMap((voter) -> Stream.ofNullable(this.state.settings().arbiterCheck(voter.memberId()))))
 			.toList();
 	}
 
@@ -212,7 +208,7 @@ final class Arbitration {
 		this.latest = check;
 		this.firstToken = Objects.requireNonNullElse(this.firstToken, check.token());
 		this.failure = null;
-		this.failureDetector.announceArbiterCheck(check);
+		this.state.settings().announceArbiterCheck(check);
 		end(isClaiming() ? 0 : CHECK_INTERVAL_TIMEOUTS * this.state.timing().viewChangeTimeoutNanos());
 	}
 

@@ -96,9 +96,8 @@ public final class ForcedRecovery {
 		this.grant = grant;
 		this.nextTakeoverNanos = state.nowNanos();
 		AutopilotOptions autopilot = state.options().autopilot();
-		this.takeover = (autopilot == null || autopilot.arbiter() == null) ? null
-				: new Takeover(state, failureDetector, epochs, this.contact,
-						new Arbitration(state, failureDetector, autopilot.arbiter(), background.forArbiter()));
+		this.takeover = (autopilot == null || autopilot.arbiter() == null) ? null : new Takeover(state, failureDetector,
+				epochs, this.contact, new Arbitration(state, autopilot.arbiter(), background.forArbiter()));
 		this.survivor = new Survivor(state, failureDetector, checkpoints, epochs, voter, this.contact, this.takeover);
 		postponeAutomatic();
 	}
