@@ -111,6 +111,33 @@ class VolumesVerification extends ShopProcesses {
 	}
 
 	@Test
+	void copyOnALaptopDoesNotStartAndTheOriginalKeepsItsVote() throws Exception {
+		run(Map.of(10, "a"));
+		this.customer.logIn(10);
+		stop(10);
+		this.dnsName = NAME;
+		run(Map.of(10, "a", 11, "b", 12, "c"));
+		await(() -> assertThat(members(10)).containsExactlyInAnyOrder(10, 11, 12));
+		this.load.start();
+		this.load.endPhase("Three");
+		stop(10);
+		FileSystemUtils.copyRecursively(this.directory.resolve("a"), this.directory.resolve("laptop"));
+		this.volumes.put(13, "laptop");
+		start(13, "", "shop");
+		await(() -> assertThat(process(13).isAlive()).isFalse());
+		this.processes.remove(13);
+		assertThat(log(13))
+			.contains("APPLICATION FAILED TO START", "a group with 3 voters", "vr.restore.from",
+					"Only if this is the original")
+			.doesNotContain("Connection to member");
+		run(Map.of(10, "a"));
+		assertThat(status(10).get("memberId").asInt()).isZero();
+		assertThat(members(11)).containsExactlyInAnyOrder(10, 11, 12);
+		this.load.endPhase("After the copy");
+		this.load.verify();
+	}
+
+	@Test
 	void volumesThatWereNotMountedResumeWhenTheyAreMountedInTurn() throws Exception {
 		JsonNode groupId = writeAndStartWithoutVolumes();
 		mount(10, "a");

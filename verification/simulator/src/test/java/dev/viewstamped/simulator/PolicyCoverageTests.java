@@ -1,11 +1,14 @@
 package dev.viewstamped.simulator;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
 
 import dev.viewstamped.internal.node.NodeState;
+import dev.viewstamped.internal.node.Transition;
 import dev.viewstamped.internal.protocol.discovery.Decision;
+import dev.viewstamped.internal.protocol.handshake.Handshake;
 import dev.viewstamped.internal.protocol.replica.successor.RecoveryPhase;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -20,8 +23,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * Tests that whole simulated groups reach every transition of a node, every rule of
- * discovery and every phase of a recovery. It uses stories, so that no change of the
- * random runs can make it fail.
+ * discovery and of the handshake, and every phase of a recovery. It uses stories, so that
+ * no change of the random runs can make it fail.
  */
 @DisabledIfSystemProperty(named = "seed", matches = ".+")
 @Tag("thorough")
@@ -29,6 +32,7 @@ class PolicyCoverageTests {
 
 	private static final List<String> STORIES = List.of("autopilot.AutopilotLifeTests",
 			"autopilot.AutopilotSettingsTests", "autopilot.AutopilotStateTests", "autopilot.VolumeStoryTests",
+			"autopilot.HandshakeStoryTests",
 			"autopilot.UnmountedVolumeStoryTests#repairOfEachInstanceInTurnKeepsTheData",
 			"autopilot.AutopilotWaitTests#groupResumesWithoutInstancesThatHaveStoppedMeanwhile",
 			"autopilot.AutopilotWaitTests#dismissedStandbyJoinsTheSuccessorByItself",
@@ -38,7 +42,10 @@ class PolicyCoverageTests {
 	@Test
 	void storiesReachEveryTransitionRuleAndPhase() {
 		List<Object> unreached = new ArrayList<>(NodeState.EDGES);
-		unreached.addAll(List.of(Decision.Rule.values()));
+		Stream
+			.<Object[]>of(Transition.values(), Decision.Rule.values(), Handshake.Rule.values(), Handshake.Hint.values())
+			.map(Arrays::asList)
+			.forEach(unreached::addAll);
 		// A replica drops an attempt in the step in which it ends
 		Stream.of(RecoveryPhase.class.getDeclaredClasses())
 			.filter((phase) -> phase.isRecord() && phase != RecoveryPhase.Ended.class)

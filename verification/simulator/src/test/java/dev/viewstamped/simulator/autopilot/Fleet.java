@@ -101,6 +101,8 @@ final class Fleet {
 
 	private final KeptWrites keptWrites = new KeptWrites(this);
 
+	private final CopyChecker copies = new CopyChecker(this);
+
 	private final Map<String, ApiServer> apiServers = new HashMap<>();
 
 	/** The hosts that run the application's release from before it had the library. */
@@ -155,7 +157,12 @@ final class Fleet {
 			if (count > 0) {
 				until("the group is formed", this::isSettled);
 			}
-			steps.accept(this);
+			try {
+				steps.accept(this);
+			}
+			catch (CopyChecker.Takeover ex) {
+				note("COPY_TOOK_OVER");
+			}
 			if (this.options.durable()) {
 				this.keptWrites.checkAll();
 			}
@@ -239,6 +246,10 @@ final class Fleet {
 		this.template.installation = Template.LAPTOP;
 		try {
 			return resumeWith(host, settings.apply(address(host)));
+		}
+		catch (StorageException ex) {
+			this.volumes.detach(host);
+			throw ex;
 		}
 		finally {
 			this.template.installation = Template.INSTALLATION;
@@ -327,6 +338,10 @@ final class Fleet {
 
 	Volumes volumes() {
 		return this.volumes;
+	}
+
+	CopyChecker copies() {
+		return this.copies;
 	}
 
 	KeptWrites keptWrites() {
@@ -527,10 +542,10 @@ final class Fleet {
 	}
 
 	/**
-	 * Return whether the network is partitioned, DNS is down, or a member is missing.
+	 * Return whether the network is partitioned, or a member is missing.
 	 */
 	boolean hasFaults() {
-		return this.partitioned || this.dns.isDown() || this.instances.stream().anyMatch(Instance::isPaused)
+		return this.partitioned || this.instances.stream().anyMatch(Instance::isPaused)
 				|| this.groups.values()
 					.stream()
 					.anyMatch((group) -> this.instances.stream().anyMatch((it) -> it.group() == group)

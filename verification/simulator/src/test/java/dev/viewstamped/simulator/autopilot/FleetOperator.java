@@ -33,7 +33,7 @@ final class FleetOperator {
 	 * instances report.
 	 */
 	void recoverAt(Instance survivor) {
-		if (hasMovedOn(survivor)) {
+		if (hasMovedOn(survivor) || survivor.runsCopy()) {
 			return;
 		}
 		Set<Integer> gone = new TreeSet<>(this.fleet.usedIds());

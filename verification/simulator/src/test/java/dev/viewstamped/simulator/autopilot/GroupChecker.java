@@ -219,9 +219,10 @@ final class GroupChecker {
 		UUID other = yielded.otherGroupId();
 		check(Objects.equals(this.installation, this.fleet.group(other).installation), "S34-APART",
 				"a group of %s yields to another installation", this.installation);
-		// A durable group is provisional only until its members have changed
-		boolean established = this.fleet.options().durable() && this.fleet.group(other).membership != null
-				&& Objects.requireNonNull(this.fleet.group(other).membership).epoch() > 0;
+		// A durable group is provisional until it has three voters, or has changed twice
+		Membership members = this.fleet.group(other).membership;
+		boolean established = this.fleet.options().durable() && members != null
+				&& (members.configuration().size() >= 3 || members.epoch() >= 2);
 		check(!GroupAge.isProvisional(other) || established
 				|| GroupAge.formedMillis(other) <= GroupAge.formedMillis(this.id), "S34-OLDER-STAYS",
 				"a group yields to a younger, provisional one");
@@ -241,9 +242,8 @@ final class GroupChecker {
 
 			check(next.checkedEpoch() >= old.epoch(), "S31-ONE-CHANGE", "%s follows an incomplete change", next);
 			int size = this.fleet.template().members;
-			check(next.configuration().size() <= Math
-				.max(Math.max(size, this.fleet.options().durable() ? this.fleet.options().members() : 0), old.size()),
-					"S31-SIZE", "%s is too large", next);
+			int largest = this.fleet.instances().stream().mapToInt(Instance::voters).reduce(size, Math::max);
+			check(next.configuration().size() <= Math.max(largest, old.size()), "S31-SIZE", "%s is too large", next);
 			check(next.configuration().size() >= Math.min(size, old.size())
 					|| old.members().stream().anyMatch((it) -> this.stopped.contains(it.memberId())), "S31-SIZE",
 					"%s shrinks although no member stops", old);

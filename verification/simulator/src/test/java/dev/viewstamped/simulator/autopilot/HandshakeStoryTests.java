@@ -67,8 +67,7 @@ class HandshakeStoryTests extends FleetStories {
 		this.fleet.run(0, (fleet) -> {
 			fleet.resumeWith(0, listing(0, 0, 1, 2));
 			fleet.resumeWith(1, listing(1, 0, 1, 2));
-			fleet.resumeWith(2, listing(2, 0, 1, 2, 3, 4));
-			fleet.later(10);
+			expectNoMessagesFor(fleet.resumeWith(2, listing(2, 0, 1, 2, 3, 4)), fleet);
 			expect(fleet.groups().isEmpty(), "no group forms");
 		});
 	}

@@ -1,6 +1,8 @@
 package dev.viewstamped.simulator.autopilot;
 
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.UUID;
@@ -13,6 +15,7 @@ import dev.viewstamped.internal.protocol.client.ClientSession;
 import dev.viewstamped.internal.protocol.message.ClientMessage;
 import dev.viewstamped.internal.protocol.message.Header;
 import dev.viewstamped.internal.protocol.message.PeerMessage;
+import dev.viewstamped.internal.protocol.message.Ping;
 import dev.viewstamped.internal.protocol.model.Member;
 import dev.viewstamped.internal.protocol.replica.Replica;
 import dev.viewstamped.internal.protocol.replica.ReplicaChangeDetector;
@@ -79,6 +82,9 @@ final class HostedReplica implements Network, ClientNetwork {
 	private long sinceNanos;
 
 	private @Nullable ReplicaReport last;
+
+	/** When a ping of its own epoch has last arrived from each process. */
+	private final Map<Instance, Long> pingedNanos = new HashMap<>();
 
 	private boolean up = true;
 
@@ -190,6 +196,7 @@ final class HostedReplica implements Network, ClientNetwork {
 				"%s stopped: %s", this.instance, report.condition());
 		this.fleet.log().noteChange(this.last, report);
 		this.last = report;
+		this.fleet.copies().observe(this.instance);
 		GroupChecker current = group();
 		if (current != null && this.instance.policy().identifiesByDirectory()) {
 			checkDirectory(report);
@@ -245,6 +252,10 @@ final class HostedReplica implements Network, ClientNetwork {
 		return new Viewstamp(this.inside.epoch(), this.inside.lastNormalView(), this.inside.opNumber());
 	}
 
+	boolean hasJustHeard(Instance peer) {
+		return this.pingedNanos.getOrDefault(peer, Long.MIN_VALUE) > this.fleet.nowNanos() - SECOND / 2;
+	}
+
 	int memberId() {
 		return this.memberId;
 	}
@@ -280,7 +291,8 @@ final class HostedReplica implements Network, ClientNetwork {
 			own.safety().sent(message);
 		}
 		SimulatedTransport.Connection connection = this.instance.transport().connectionTo(to);
-		if (connection != null && connection.receiver().memberId() == to) {
+		if (connection != null && connection.receiver().memberId() == to
+				&& this.fleet.copies().onSend(this.instance, connection.receiver())) {
 			check(connection.expectedMemberId() == this.memberId, "S41-EXPECTED-MEMBER", "%s takes %s for member %d",
 					connection.receiver(), this.instance, connection.expectedMemberId());
 			HostedReplica receiver = connection.receiver().replica();
@@ -297,6 +309,9 @@ final class HostedReplica implements Network, ClientNetwork {
 				|| this.group == null, "S41-STRAY-SPEAKS",
 				"%s takes %s, which has other settings, for a replica of its group", this.instance, from);
 		this.instance.hearsay().onMessage(from, message);
+		if (message instanceof Ping && message.header().epoch() == this.inside.epoch()) {
+			this.pingedNanos.put(from, this.fleet.nowNanos());
+		}
 		if (this.group != null && this.group.id().equals(message.header().groupId())) {
 			this.group.heard(message.header().from());
 			this.group.safety().deliver(this.memberId, message, () -> this.replica.onMessage(message));

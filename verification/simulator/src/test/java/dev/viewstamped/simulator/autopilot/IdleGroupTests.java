@@ -27,6 +27,11 @@ class IdleGroupTests extends DefaultSettingsStories {
 	@Test
 	void membersAndStandbysExchangeMessagesFourTimesPerSecond() {
 		runIdle(5, (fleet) -> {
+			// The usual ticks are too coarse for the slack by which a replica falls into
+			// step
+			fleet.instances().forEach((it) -> it.process().loop().tickEvery(5 * MILLI));
+			fleet.later(2);
+			this.sent.clear();
 			fleet.later(10);
 			long exchanges = IntStream.range(1, this.sent.size())
 				.filter((i) -> this.sent.get(i).nanos() - this.sent.get(i - 1).nanos() > 50 * MILLI)

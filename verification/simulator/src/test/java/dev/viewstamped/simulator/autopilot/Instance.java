@@ -98,10 +98,20 @@ final class Instance implements SimulatedNode.Environment {
 	/** Whether a fault has been active since the drain began. */
 	private boolean drainDisturbed;
 
+	/** Whether DNS has been down since the drain began. */
+	private boolean drainLackedDns;
+
+	/** Whether a lookup has succeeded in the first half of the drain. */
+	private boolean drainHadLookup;
+
+	/** The value of {@code vr.discovery.voters}. */
+	private final int voters;
+
 	Instance(Fleet fleet, int host, SimulatedTime.Clock clock, ReplicaOptions settings, NodeDiscovery discovery,
 			@Nullable ListedSettings listed) {
 		this.fleet = fleet;
 		this.listed = listed;
+		this.voters = fleet.template().members;
 		this.host = host;
 		this.installation = fleet.template().installation;
 		this.policy = settings.policy();
@@ -263,6 +273,9 @@ final class Instance implements SimulatedNode.Environment {
 		AutopilotReport autopilot = report.membership().autopilot();
 		Drain drain = (autopilot != null) ? autopilot.drain() : Drain.RETIRED;
 		this.drainDisturbed |= this.fleet.hasFaults();
+		this.drainLackedDns |= this.fleet.dns().isDown();
+		this.drainHadLookup |= this.prober.hasLookedUpSince(this.stoppingNanos)
+				&& this.fleet.nowNanos() - this.stoppingNanos < FleetOptions.DRAIN_TIMEOUT_NANOS / 2;
 		DrainRule.Kind step = this.drainRule.next(report, (memberId) -> true).kind();
 		if (step == DrainRule.Kind.TRANSFER_LEADERSHIP) {
 			this.process.input(Replica::transferLeadership);
@@ -273,7 +286,8 @@ final class Instance implements SimulatedNode.Environment {
 			end((drain == Drain.RETIRED && discovers()) ? Exit.RETIRED : Exit.WITH_ALL);
 		}
 		else if (this.fleet.nowNanos() - this.stoppingNanos > FleetOptions.DRAIN_TIMEOUT_NANOS) {
-			end(this.drainDisturbed ? Exit.FAULT : Exit.TIMED_OUT);
+			// Without a lookup, an instance must assume that a replacement is starting
+			end((this.drainDisturbed || (this.drainLackedDns && !this.drainHadLookup)) ? Exit.FAULT : Exit.TIMED_OUT);
 		}
 	}
 
@@ -506,6 +520,10 @@ final class Instance implements SimulatedNode.Environment {
 	/** Return whether this is a second process of a member, without discovery. */
 	boolean isStray() {
 		return this.installation.equals(Template.LAPTOP);
+	}
+
+	int voters() {
+		return this.voters;
 	}
 
 	boolean discovers() {

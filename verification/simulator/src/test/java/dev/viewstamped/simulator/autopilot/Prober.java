@@ -89,6 +89,11 @@ final class Prober {
 		return this.answerNanos > sinceNanos && this.answer.contains(address);
 	}
 
+	/** Return whether the latest lookup has begun after a time, and has succeeded. */
+	boolean hasLookedUpSince(long nanos) {
+		return this.answerNanos >= nanos && !this.answer.isEmpty();
+	}
+
 	/**
 	 * Return whether the node's latest round cannot be told apart from one after a real
 	 * loss. Every listed instance has answered that it has no group, and one of them has
@@ -157,6 +162,9 @@ final class Prober {
 			Decision decision = node.onRound(round);
 			if (decision.action() instanceof Action.Yield it && node.state() instanceof NodeState.Fenced) {
 				this.fleet.group(it.condition().ownGroupId()).checkYield(it.condition());
+			}
+			if (decision.action() instanceof Action.Resume) {
+				this.fleet.copies().onResumed(this.instance, round);
 			}
 			if (!(decision.action() instanceof Action.Defer)) {
 				PolicyCoverage.reach(decision.rule());

@@ -8,7 +8,9 @@ import java.util.SplittableRandom;
 import java.util.UUID;
 
 import dev.viewstamped.internal.node.NodeState;
+import dev.viewstamped.internal.protocol.model.Member;
 import dev.viewstamped.internal.storage.FenceFile;
+import dev.viewstamped.internal.storage.StorageException;
 import org.jspecify.annotations.Nullable;
 
 import static dev.viewstamped.simulator.check.InvariantViolation.check;
@@ -20,13 +22,14 @@ import static dev.viewstamped.simulator.check.InvariantViolation.check;
 record VolumeEvents(Fleet fleet, SplittableRandom random) {
 
 	void happen() {
-		switch (this.random.nextInt(8)) {
+		switch (this.random.nextInt(10)) {
 			case 0, 1 -> stopAndMove(this.fleet.instances());
 			case 2 -> stopAndMove(List.of(this.fleet.any()));
-			case 3 -> startCopy();
+			case 3 -> startCopyInCalm();
 			case 4 -> startWithoutVolumes();
 			case 5 -> followAdvice();
-			default -> shuffled(usableVolumes()).stream().findFirst().ifPresent(this::resume);
+			case 6, 7 -> startCopyAtOnce();
+			default -> bringBackOldDirectory();
 		}
 	}
 
@@ -65,9 +68,10 @@ record VolumeEvents(Fleet fleet, SplittableRandom random) {
 	 * Start a copy where it can reach its original. Then repair it, or leave it for a
 	 * later start.
 	 */
-	private void startCopy() {
+	private void startCopyInCalm() {
 		Instance original = this.fleet.any();
 		if (!original.isReady() || original.isStopping()) {
+			this.fleet.note("SKIPPED_DIRECTORY_COPIED");
 			return;
 		}
 		int memberId = original.memberId();
@@ -79,6 +83,7 @@ record VolumeEvents(Fleet fleet, SplittableRandom random) {
 		this.fleet.later(12);
 		if (original.memberId() != memberId || !original.isReady() || !this.fleet.isSettled()
 				|| this.fleet.groups().size() > 1 || volume.machine().storedMember() != memberId) {
+			this.fleet.note("SKIPPED_DIRECTORY_COPIED");
 			return;
 		}
 		this.fleet.note("DIRECTORY_COPIED");
@@ -91,6 +96,56 @@ record VolumeEvents(Fleet fleet, SplittableRandom random) {
 		}
 		else {
 			copy.kill();
+		}
+	}
+
+	/**
+	 * Start a copy during whatever faults there are, with or without discovery. Its
+	 * original may restart meanwhile.
+	 */
+	private void startCopyAtOnce() {
+		Instance original = this.fleet.any();
+		if (!original.hasState() || original.runsCopy()
+				|| original.volume().machine().storedMember() != original.memberId()) {
+			this.fleet.note("SKIPPED_COPY_AT_ONCE");
+			return;
+		}
+		this.fleet.note("COPY_AT_ONCE");
+		boolean discovers = this.random.nextBoolean();
+		Volume volume = discovers ? this.fleet.copies().copy(original) : this.fleet.volumes().copyOf(original);
+		List<String> voters = original.report().configuration().members().stream().map(Member::address).toList();
+		this.fleet.later(this.random.nextDouble(2));
+		boolean restarts = original.isUp() && this.random.nextInt(3) == 0;
+		Instance copy = discovers ? this.fleet.resume(volume) : startStray(volume, voters, original.address());
+		if (restarts) {
+			original.crash();
+			this.fleet.later(this.random.nextDouble(4));
+			this.fleet.resumeAt(original.host());
+		}
+		this.fleet.later(this.random.nextDouble(8));
+		if (copy != null && copy.isUp() && copy.runsCopy()) {
+			copy.kill();
+			this.fleet.volumes().detach(copy.host());
+		}
+	}
+
+	/**
+	 * Start a copy as a single instance, or with a list that has its address in place of
+	 * the original's.
+	 * @return the instance, or {@code null} if it has refused to start
+	 */
+	private @Nullable Instance startStray(Volume copy, List<String> voters, String original) {
+		try {
+			Instance stray = this.fleet.startStray(copy,
+					(own) -> (this.random.nextBoolean() || !voters.contains(original)) ? ListedSettings.single(own)
+							: ListedSettings
+								.member(voters.stream().map((it) -> it.equals(original) ? own : it).toList(), own));
+			this.fleet.note("STRAY_RUNS");
+			return stray;
+		}
+		catch (StorageException ex) {
+			this.fleet.note("STRAY_REFUSED");
+			return null;
 		}
 	}
 
@@ -147,11 +202,14 @@ record VolumeEvents(Fleet fleet, SplittableRandom random) {
 		}
 	}
 
-	private void resume(Volume volume) {
-		if (this.fleet.instances().size() < this.fleet.template().members + 3) {
-			this.fleet.note("OLD_DIRECTORY_RETURNS");
-			this.fleet.resume(volume);
+	private void bringBackOldDirectory() {
+		List<Volume> volumes = shuffled(usableVolumes());
+		if (volumes.isEmpty() || this.fleet.instances().size() >= this.fleet.template().members + 3) {
+			this.fleet.note("SKIPPED_OLD_DIRECTORY_RETURNS");
+			return;
 		}
+		this.fleet.note("OLD_DIRECTORY_RETURNS");
+		this.fleet.resume(volumes.get(0));
 	}
 
 	private List<Volume> usableVolumes() {

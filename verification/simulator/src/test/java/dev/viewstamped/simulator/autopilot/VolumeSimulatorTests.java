@@ -22,7 +22,8 @@ public class VolumeSimulatorTests {
 	@DisabledIfSystemProperty(named = "seed", matches = ".+")
 	void majorityOfDirectoriesResumes() {
 		AutopilotSimulatorTests.runSeeds("Volumes", (seed) -> run(seed, false),
-				List.of("FULL_STOP", "DIRECTORY_MOVED", "DIRECTORY_COPIED", "DIRECTORY_LOST", "OLD_DIRECTORY_RETURNS",
+				List.of("FULL_STOP", "DIRECTORY_MOVED", "SINGLE_MOVE", "DIRECTORY_COPIED", "COPY_AT_ONCE",
+						"COPY_TOOK_OVER", "STRAY_RUNS", "STRAY_REFUSED", "DIRECTORY_LOST", "OLD_DIRECTORY_RETURNS",
 						"DAMAGED_DISK", "FENCED", "STARTED_WITHOUT_VOLUMES", "WAITS_BESIDE_YOUNGER_GROUP", "REPAIRED",
 						"REPAIR_REFUSED", "FENCE_LIFTED", "RECOVERY_AS_PRINTED", "WRITES_ONLY_IN_DIRECTORIES",
 						"REJOINED", "RECOVERED_BY_OPERATOR", "ONE_VOTER", "TWO_VOTERS"));

@@ -155,6 +155,11 @@ public final class FaultInjector {
 	}
 
 	private boolean mustJoin(SimulatedReplica replica) {
+		if (this.cluster.options().replicas() == 1 && this.cluster.epochs().latest() > 0
+				&& this.cluster.options().isDurable(replica.memberId())) {
+			// The directory of a grown group refuses the settings of a single instance
+			return true;
+		}
 		if (!replica.isInitialMember() || replica.memberState().isOnDisk()) {
 			return !replica.isInitialMember();
 		}
