@@ -126,6 +126,14 @@ nav:
   - Internals:
       - internals/architecture.md
       - internals/protocol.md
+      - internals/protocol-deviations.md
+      - internals/protocol-normal-operation.md
+      - internals/protocol-state-transfer.md
+      - internals/protocol-reads-and-time.md
+      - internals/protocol-quorums.md
+      - internals/protocol-membership.md
+      - internals/protocol-new-groups.md
+      - internals/protocol-transactions.md
       - internals/simulator.md
       - internals/fault-injection.md
       - internals/benchmark.md

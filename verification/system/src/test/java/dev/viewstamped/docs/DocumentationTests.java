@@ -95,6 +95,10 @@ class DocumentationTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "CONTRIBUTING.md", "docs/internals/architecture.md", "docs/internals/protocol.md",
+			"docs/internals/protocol-deviations.md", "docs/internals/protocol-normal-operation.md",
+			"docs/internals/protocol-state-transfer.md", "docs/internals/protocol-reads-and-time.md",
+			"docs/internals/protocol-quorums.md", "docs/internals/protocol-membership.md",
+			"docs/internals/protocol-new-groups.md", "docs/internals/protocol-transactions.md",
 			"docs/internals/simulator.md" })
 	void classesExist(String document) {
 		List<String> sources = Stream

@@ -17,7 +17,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * Verifies that each of the scenarios CE1 to CE7 and D1 to D43 in
- * docs/internals/protocol.md has a test class in this package.
+ * docs/internals/protocol-deviations.md has a test class in this package.
  */
 class ScenarioListTests {
 

@@ -15,8 +15,8 @@ import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * General scenarios for a group. The numbered scenarios from docs/internals/protocol.md
- * are in the {@code scenario} package.
+ * General scenarios for a group. The numbered scenarios from
+ * docs/internals/protocol-deviations.md are in the {@code scenario} package.
  */
 class StoryTests {
 
