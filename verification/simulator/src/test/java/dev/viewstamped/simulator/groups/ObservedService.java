@@ -66,6 +66,7 @@ record ObservedService(ServiceStateMachine service, SimulatedMember member,
 	@Override
 	public void reached(long timestampNanos, Versions versions) {
 		this.service.reached(timestampNanos, versions);
+		this.member.checked().onApplied();
 	}
 
 	@Override

@@ -2,7 +2,9 @@ package dev.viewstamped.simulator.groups;
 
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 
 import dev.viewstamped.internal.protocol.model.Configuration;
@@ -14,6 +16,7 @@ import dev.viewstamped.internal.protocol.replica.port.Status;
 import dev.viewstamped.internal.protocol.state.BackupFile;
 import dev.viewstamped.internal.protocol.state.BackupHeader;
 import dev.viewstamped.simulator.check.InvariantViolation;
+import dev.viewstamped.simulator.check.StateChecker;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,6 +29,8 @@ final class SimulatedGroup {
 	private final int number;
 
 	private final List<SimulatedMember> members = new ArrayList<>();
+
+	private final Map<UUID, StateChecker> stateCheckers = new HashMap<>();
 
 	private @Nullable BackupFile backup;
 
@@ -53,6 +58,10 @@ final class SimulatedGroup {
 
 	List<SimulatedMember> members() {
 		return this.members;
+	}
+
+	Map<UUID, StateChecker> stateCheckers() {
+		return this.stateCheckers;
 	}
 
 	List<Integer> nodes() {

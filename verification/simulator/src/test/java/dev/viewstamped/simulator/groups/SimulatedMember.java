@@ -13,20 +13,18 @@ import dev.viewstamped.internal.protocol.message.Header;
 import dev.viewstamped.internal.protocol.message.PeerMessage;
 import dev.viewstamped.internal.protocol.replica.Replica;
 import dev.viewstamped.internal.protocol.replica.port.Network;
+import dev.viewstamped.internal.protocol.replica.port.ReplicaOptions;
 import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
 import dev.viewstamped.internal.protocol.replica.port.Role;
 import dev.viewstamped.internal.protocol.replica.port.Status;
 import dev.viewstamped.internal.protocol.replica.port.Storage;
 import dev.viewstamped.internal.storage.DurableOptions;
-import dev.viewstamped.internal.storage.DurableStorage;
 import dev.viewstamped.internal.storage.StorageIdentity;
-import dev.viewstamped.internal.storage.StorageListener;
 import dev.viewstamped.simulator.SimulatedTime;
+import dev.viewstamped.simulator.check.CheckedMember;
 import dev.viewstamped.simulator.check.InvariantViolation;
-import dev.viewstamped.simulator.disk.SimulatedDirectory;
-import dev.viewstamped.simulator.disk.SimulatedLanes;
-import dev.viewstamped.simulator.disk.SimulatedStorage;
-import dev.viewstamped.simulator.disk.StorageOptions;
+import dev.viewstamped.simulator.disk.DiskOptions;
+import dev.viewstamped.simulator.disk.SimulatedMachine;
 import dev.viewstamped.simulator.network.Packet;
 import dev.viewstamped.simulator.network.PacketCounts;
 import dev.viewstamped.simulator.process.SimulatedBackground;
@@ -56,7 +54,9 @@ final class SimulatedMember implements SimulatedLoop.Host {
 
 	private final SimulatedLoop loop;
 
-	private final SimulatedStorage disk;
+	private final SimulatedMachine disk;
+
+	private final CheckedMember checked;
 
 	/** The open connections from clients, by origin. */
 	private final Map<Long, Consumer<ClientMessage>> connections = new LinkedHashMap<>();
@@ -73,7 +73,10 @@ final class SimulatedMember implements SimulatedLoop.Host {
 		this.memberId = memberId;
 		this.random = deployment.splitRandom();
 		this.clock = deployment.newClock(groupSkewNanos);
-		this.disk = new SimulatedStorage(StorageOptions.reliable(), this.random.split());
+		this.checked = new CheckedMember(memberId, group.stateCheckers());
+		this.disk = new SimulatedMachine(name(),
+				new DiskOptions(deployment.options().diskNanos(), DISK, 0, 0, 0, 0, 0, true), deployment.events(),
+				deployment.log(), this.random.split(), this.checked);
 		this.loop = new SimulatedLoop(this, deployment.events(), deployment.log(),
 				deployment.options().viewChangeTimeoutNanos(), this.random.split(), this.clock, this::afterStep);
 	}
@@ -94,6 +97,10 @@ final class SimulatedMember implements SimulatedLoop.Host {
 		return "node" + node() + ":8080";
 	}
 
+	CheckedMember checked() {
+		return this.checked;
+	}
+
 	SimulatedGroup group() {
 		return this.group;
 	}
@@ -105,44 +112,25 @@ final class SimulatedMember implements SimulatedLoop.Host {
 		SimulatedProcess process = new SimulatedProcess(node(), this.clock, this.deployment.events(),
 				this.random.split(), this.loop::later);
 		Application application = new Application(this.deployment, process, this);
-		Replica replica = new Replica(
-				this.group.replicaOptions(this.memberId, new UUID(this.random.nextLong(), this.random.nextLong())),
-				new MemberNetwork(process, application), this.clock, this.random.split(),
+		ReplicaOptions options = this.group.replicaOptions(this.memberId,
+				new UUID(this.random.nextLong(), this.random.nextLong()));
+		Replica replica = new Replica(options, new MemberNetwork(process, application), this.clock, this.random.split(),
 				new ObservedService(application.service(), this, this.deployment),
 				new SimulatedBackground(this.deployment.events(), this.random.split(),
 						this.deployment.options().backgroundNanos(), (result) -> onLoop(process, result)),
 				this.deployment.options().durable() ? openDisk(process) : Storage.NONE);
 		this.running = new Running(process, application, replica);
+		this.checked.onOpened(replica, options.limits(), this.deployment.options().durable() ? this.disk : null);
 		this.loop.run(replica::start);
 		application.start();
 	}
 
 	private Storage openDisk(SimulatedProcess process) {
-		SimulatedDirectory directory = new SimulatedDirectory(this.disk, "disk" + node());
-		SimulatedLanes lanes = new SimulatedLanes(this.deployment.events(), this.random.split(),
-				this.deployment.options().diskNanos(), process::run);
-		process.onEnd(() -> lanes.die(directory));
-		return DurableStorage.open(directory, new StorageIdentity("group", this.memberId), DISK, lanes,
-				new StorageListener() {
-
-					@Override
-					public void stored(long sequence) {
-						process.handOver(() -> onLoop(process, () -> replica().onStored(sequence)));
-					}
-
-					@Override
-					public void onFailure(String message) {
-						process.handOver(() -> {
-							throw new InvariantViolation("NOT-STOPPED", name() + ": " + message);
-						});
-					}
-
-					@Override
-					public void onNotice(String message) {
-						SimulatedMember.this.deployment.log().note(name() + " " + message);
-					}
-
-				});
+		return this.disk.open(new StorageIdentity("group", this.memberId), false, process::run,
+				(sequence) -> process.handOver(() -> onLoop(process, () -> replica().onStored(sequence))),
+				(message) -> process.handOver(() -> {
+					throw new InvariantViolation("NOT-STOPPED", name() + ": " + message);
+				}));
 	}
 
 	/**
@@ -158,6 +146,7 @@ final class SimulatedMember implements SimulatedLoop.Host {
 		Running current = running();
 		ReplicaReport before = current.report;
 		this.deployment.log().step();
+		this.checked.observe();
 		if (before == null || current.replica.differsFrom(before)) {
 			ReplicaReport now = current.replica.report();
 			current.report = now;
@@ -176,6 +165,7 @@ final class SimulatedMember implements SimulatedLoop.Host {
 		this.deployment.log().note(name() + " crashes");
 		SimulatedProcess process = running().process;
 		this.running = null;
+		this.checked.onEnded();
 		this.loop.stop();
 		this.connections.clear();
 		process.end();
@@ -183,7 +173,7 @@ final class SimulatedMember implements SimulatedLoop.Host {
 	}
 
 	void replaceDisk() {
-		this.disk.replace();
+		this.disk.loseDisk();
 	}
 
 	void pause() {
@@ -231,7 +221,7 @@ final class SimulatedMember implements SimulatedLoop.Host {
 	}
 
 	private void onMessage(PeerMessage message) {
-		this.loop.input(() -> replica().onMessage(message));
+		this.loop.input(() -> this.checked.deliver(message));
 	}
 
 	@Override
@@ -355,6 +345,7 @@ final class SimulatedMember implements SimulatedLoop.Host {
 
 		@Override
 		public void send(int memberId, PeerMessage message) {
+			checked().onSent(message);
 			SimulatedMember peer = group().members().get(memberId);
 			SimulatedMember.this.deployment.send(new Packet(node(), peer.node(), message,
 					PacketCounts.isRepeatable(message), (arrived) -> peer.onMessage(message)));

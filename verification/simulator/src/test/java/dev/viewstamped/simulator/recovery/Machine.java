@@ -31,6 +31,7 @@ import dev.viewstamped.internal.protocol.replica.port.UpgradeOptions;
 import dev.viewstamped.internal.protocol.state.WriteSet;
 import dev.viewstamped.internal.storage.DurableOptions;
 import dev.viewstamped.simulator.SimulatedTime;
+import dev.viewstamped.simulator.check.CheckedMember;
 import dev.viewstamped.simulator.check.InvariantViolation;
 import dev.viewstamped.simulator.disk.DiskOptions;
 import dev.viewstamped.simulator.disk.SimulatedMachine;
@@ -60,6 +61,8 @@ final class Machine implements SimulatedNode.Environment {
 
 	private final SimulatedMachine disk;
 
+	private final CheckedMember checked;
+
 	private boolean mayBootstrap = true;
 
 	private boolean stopsWhenRemoved = true;
@@ -80,8 +83,8 @@ final class Machine implements SimulatedNode.Environment {
 		this.memberId = memberId;
 		this.random = random;
 		this.clock = clock;
-		this.disk = new SimulatedMachine(name(), DISK, world.events(), world.log(), random.split(),
-				(lost) -> world.log().note(name() + " has no state on its disk"));
+		this.checked = new CheckedMember(memberId, world.stateCheckers());
+		this.disk = new SimulatedMachine(name(), DISK, world.events(), world.log(), random.split(), this.checked);
 	}
 
 	/**
@@ -141,19 +144,22 @@ final class Machine implements SimulatedNode.Environment {
 		this.world.log().note(name() + " starts an incarnation");
 		this.sponsor = null;
 		Links links = new Links();
-		Tokens tokens = new Tokens();
+		Tokens tokens = new Tokens(this.checked::onApplied);
 		long timeoutNanos = RecoveryOptions.TIMEOUT_NANOS;
 		this.running = new Running(links, tokens,
 				new ClientSession(new ClientOptions(8, 20, 100, timeoutNanos / 4, timeoutNanos, timeoutNanos), links,
 						this.clock, this.random.split(), this.random.split()));
-		return new Replica(options, links, this.clock, this.random.split(), tokens,
+		Replica replica = new Replica(options, links, this.clock, this.random.split(), tokens,
 				process().background(this.world.options().backgroundNanos()), storage);
+		this.checked.onOpened(replica, options.limits(), machine());
+		return replica;
 	}
 
 	@Override
 	public void observe() {
 		this.world.log().step();
 		this.world.checker().observe(this);
+		this.checked.observe();
 		SimulatedNode current = process();
 		if (this.stopsWhenRemoved && current.node().state() instanceof NodeState.Removed) {
 			// An operator stops it
@@ -169,7 +175,9 @@ final class Machine implements SimulatedNode.Environment {
 	public void onLeaving(Transition transition) {
 		if (replica().ending() instanceof Ending.Recovered recovered) {
 			this.world.checker().founds(this, recovered.successor());
+			this.checked.onFounding(recovered.successor());
 		}
+		this.checked.onEnded();
 		this.running = null;
 	}
 
@@ -206,6 +214,7 @@ final class Machine implements SimulatedNode.Environment {
 	private void kill() {
 		this.world.log().note(name() + " crashes");
 		this.running = null;
+		this.checked.onEnded();
 		process().end();
 		this.disk.killProcess();
 	}
@@ -240,6 +249,10 @@ final class Machine implements SimulatedNode.Environment {
 
 	void input(Consumer<Replica> action) {
 		process().input(action);
+	}
+
+	void receive(PeerMessage message) {
+		input((replica) -> this.checked.deliver(message));
 	}
 
 	boolean listensTo(int other) {
@@ -312,6 +325,7 @@ final class Machine implements SimulatedNode.Environment {
 
 		@Override
 		public void send(int to, PeerMessage message) {
+			Machine.this.checked.onSent(message);
 			Machine.this.world.send(Machine.this, to, message);
 		}
 

@@ -5,6 +5,7 @@ import java.util.Set;
 import java.util.TreeSet;
 
 import dev.viewstamped.Viewstamp;
+import dev.viewstamped.internal.protocol.model.Versions;
 import dev.viewstamped.internal.protocol.state.Cursor;
 import dev.viewstamped.internal.protocol.state.HandlerResult;
 import dev.viewstamped.internal.protocol.state.Invocation;
@@ -23,6 +24,17 @@ final class Tokens implements StateMachine {
 	private static final String MAP = "tokens";
 
 	private final StateMaps maps = new StateMaps();
+
+	private final Runnable afterEachEntry;
+
+	Tokens(Runnable afterEachEntry) {
+		this.afterEachEntry = afterEachEntry;
+	}
+
+	@Override
+	public void reached(long timestampNanos, Versions versions) {
+		this.afterEachEntry.run();
+	}
 
 	@Override
 	public HandlerResult execute(Invocation invocation, byte[] command) {

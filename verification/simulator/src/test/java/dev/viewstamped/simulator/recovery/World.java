@@ -3,7 +3,9 @@ package dev.viewstamped.simulator.recovery;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.UUID;
@@ -31,6 +33,7 @@ import dev.viewstamped.simulator.EventQueue;
 import dev.viewstamped.simulator.SimulatedTime;
 import dev.viewstamped.simulator.SimulationFailure;
 import dev.viewstamped.simulator.check.InvariantViolation;
+import dev.viewstamped.simulator.check.StateChecker;
 import dev.viewstamped.simulator.network.Packet;
 import dev.viewstamped.simulator.network.PacketCounts;
 import dev.viewstamped.simulator.network.PacketOptions;
@@ -64,6 +67,8 @@ final class World {
 	private final PacketScript script;
 
 	private final RecoveryChecker checker = new RecoveryChecker(this);
+
+	private final Map<UUID, StateChecker> stateCheckers = new HashMap<>();
 
 	private final List<Machine> machines = new ArrayList<>();
 
@@ -141,7 +146,7 @@ final class World {
 	void send(Machine sender, int to, PeerMessage message) {
 		this.packets.send(new Packet(sender.memberId(), to, message, PacketCounts.isRepeatable(message), (arrived) -> {
 			if (to < this.machines.size() && machine(to).listensTo(sender.memberId())) {
-				machine(to).input((replica) -> replica.onMessage(message));
+				machine(to).receive(message);
 			}
 		}));
 	}
@@ -356,6 +361,10 @@ final class World {
 
 	RecoveryOptions options() {
 		return this.options;
+	}
+
+	Map<UUID, StateChecker> stateCheckers() {
+		return this.stateCheckers;
 	}
 
 	RecoveryChecker checker() {
