@@ -1,8 +1,8 @@
 package dev.viewstamped;
 
 import dev.viewstamped.internal.diagnostics.ConditionText;
-import dev.viewstamped.internal.protocol.replica.port.Condition;
-import dev.viewstamped.internal.protocol.replica.port.OperatorCommands;
+import dev.viewstamped.internal.protocol.replica.options.OperatorCommands;
+import dev.viewstamped.internal.protocol.replica.report.Condition;
 
 /**
  * Renders conditions as operators see them, for a replica in memory mode.

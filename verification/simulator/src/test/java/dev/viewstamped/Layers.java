@@ -15,8 +15,9 @@ public final class Layers {
 			"protocol.message", "protocol.codec", "protocol.state");
 
 	/** The parts of a replica. */
-	public static final List<List<String>> REPLICA = below("internal.protocol.replica.", "port", "log session clock",
-			"core", "checkpoint", "transfer", "normal", "read", "view", "epoch", "startup", "successor");
+	public static final List<List<String>> REPLICA = below("internal.protocol.replica.", "port", "options", "report",
+			"log session clock", "core", "checkpoint", "transfer", "normal", "read", "view", "epoch", "autopilot",
+			"startup", "successor");
 
 	/**
 	 * The engine and the test support. A package that is not listed belongs to the one

@@ -43,7 +43,7 @@ import static com.tngtech.archunit.core.domain.JavaClass.Predicates.assignableTo
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.belongToAnyOf;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
-import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideOutsideOfPackage;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideOutsideOfPackages;
 import static com.tngtech.archunit.core.domain.properties.HasOwner.Predicates.With.owner;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.methods;
@@ -157,8 +157,8 @@ class ArchitectureTests {
 		noClasses().that()
 			.resideOutsideOfPackage(PROTOCOL + ".replica..")
 			.should()
-			.dependOnClassesThat(
-					resideInAPackage(PROTOCOL + ".replica.*..").and(resideOutsideOfPackage(PROTOCOL + ".replica.port")))
+			.dependOnClassesThat(resideInAPackage(PROTOCOL + ".replica.*..").and(resideOutsideOfPackages(
+					PROTOCOL + ".replica.port", PROTOCOL + ".replica.options", PROTOCOL + ".replica.report")))
 			.check(CLASSES);
 	}
 

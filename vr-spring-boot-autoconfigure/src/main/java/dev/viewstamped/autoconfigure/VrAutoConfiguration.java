@@ -36,7 +36,7 @@ import dev.viewstamped.internal.group.GroupSettings;
 import dev.viewstamped.internal.group.ReplicaGroup;
 import dev.viewstamped.internal.group.ReplicaGroupBuilder;
 import dev.viewstamped.internal.group.TimeShift;
-import dev.viewstamped.internal.protocol.replica.port.OperatorCommands;
+import dev.viewstamped.internal.protocol.replica.options.OperatorCommands;
 import dev.viewstamped.internal.proxy.HandlerAdvisor;
 import dev.viewstamped.internal.proxy.ProxyTypePostProcessor;
 import dev.viewstamped.internal.runtime.HeapBudget;

@@ -20,7 +20,7 @@ import dev.viewstamped.autoconfigure.ThreeApplicationsTests.Append;
 import dev.viewstamped.autoconfigure.ThreeApplicationsTests.Application;
 import dev.viewstamped.autoconfigure.ThreeApplicationsTests.Read;
 import dev.viewstamped.internal.group.ReplicaGroup;
-import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
+import dev.viewstamped.internal.protocol.replica.report.ReplicaReport;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;

@@ -20,7 +20,7 @@ import dev.viewstamped.internal.embedded.EmbeddedGroup;
 import dev.viewstamped.internal.embedded.GroupView;
 import dev.viewstamped.internal.feature.backup.BackupExtension;
 import dev.viewstamped.internal.group.ReplicaGroup;
-import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
+import dev.viewstamped.internal.protocol.replica.report.ReplicaReport;
 
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.util.Assert;

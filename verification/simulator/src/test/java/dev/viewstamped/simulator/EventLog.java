@@ -6,8 +6,8 @@ import java.util.Locale;
 import java.util.function.Supplier;
 
 import dev.viewstamped.internal.protocol.message.PeerMessage;
-import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
-import dev.viewstamped.internal.protocol.replica.port.Role;
+import dev.viewstamped.internal.protocol.replica.report.ReplicaReport;
+import dev.viewstamped.internal.protocol.replica.report.Role;
 import dev.viewstamped.simulator.network.MessageText;
 import dev.viewstamped.simulator.network.Packet;
 import org.jspecify.annotations.Nullable;

@@ -10,7 +10,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 import dev.viewstamped.internal.protocol.model.MemberKind;
-import dev.viewstamped.internal.protocol.replica.port.Status;
+import dev.viewstamped.internal.protocol.replica.report.Status;
 import dev.viewstamped.simulator.check.CanonicalLog;
 import dev.viewstamped.simulator.check.Convergence;
 import dev.viewstamped.simulator.check.Convergence.Excuse;

@@ -29,7 +29,7 @@ import dev.viewstamped.ReplicatedState;
 import dev.viewstamped.VrOperations;
 import dev.viewstamped.autoconfigure.VrDiscovery;
 import dev.viewstamped.internal.group.ReplicaGroup;
-import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
+import dev.viewstamped.internal.protocol.replica.report.ReplicaReport;
 import jakarta.servlet.http.HttpSession;
 import org.awaitility.Awaitility;
 

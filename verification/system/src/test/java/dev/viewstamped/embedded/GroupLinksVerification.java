@@ -24,7 +24,7 @@ import dev.viewstamped.embedded.LedgerApplication.Transfer;
 import dev.viewstamped.internal.embedded.EmbeddedReplicas;
 import dev.viewstamped.internal.protocol.message.OperatorCommand;
 import dev.viewstamped.internal.protocol.message.OperatorReply;
-import dev.viewstamped.internal.protocol.replica.port.Condition;
+import dev.viewstamped.internal.protocol.replica.report.Condition;
 import dev.viewstamped.internal.runtime.VrNode;
 import dev.viewstamped.internal.transport.KeyStores;
 import org.awaitility.Awaitility;

@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 import dev.viewstamped.GroupCondition;
 import dev.viewstamped.GroupMonitor;
 import dev.viewstamped.internal.boot.console.Http;
-import dev.viewstamped.internal.protocol.replica.port.OperatorCommands;
+import dev.viewstamped.internal.protocol.replica.options.OperatorCommands;
 import dev.viewstamped.internal.protocol.state.BackupFile;
 import dev.viewstamped.internal.transport.KeyStores;
 import org.awaitility.Awaitility;

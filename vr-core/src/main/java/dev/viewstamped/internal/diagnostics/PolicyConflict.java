@@ -4,8 +4,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 
-import dev.viewstamped.internal.protocol.replica.port.PolicySettings;
-import dev.viewstamped.internal.protocol.replica.port.PolicySettings.Peers;
+import dev.viewstamped.internal.protocol.replica.options.PolicySettings;
+import dev.viewstamped.internal.protocol.replica.options.PolicySettings.Peers;
 
 /**
  * A forbidden combination of {@link PolicySettings}, with the property to blame and the

@@ -9,7 +9,7 @@ import java.util.stream.Stream;
 import dev.viewstamped.internal.protocol.message.Header;
 import dev.viewstamped.internal.protocol.model.Member;
 import dev.viewstamped.internal.protocol.model.Succession;
-import dev.viewstamped.internal.protocol.replica.port.RecoveryOutcome;
+import dev.viewstamped.internal.protocol.replica.report.RecoveryOutcome;
 
 /**
  * Turns a {@link RecoveryOutcome} into a message for operators.

@@ -9,12 +9,12 @@ import java.util.stream.Collectors;
 import dev.viewstamped.internal.protocol.model.Configuration;
 import dev.viewstamped.internal.protocol.model.Member;
 import dev.viewstamped.internal.protocol.model.Obstacle;
-import dev.viewstamped.internal.protocol.replica.port.AutopilotReport;
-import dev.viewstamped.internal.protocol.replica.port.PeerReport;
-import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
-import dev.viewstamped.internal.protocol.replica.port.Role;
-import dev.viewstamped.internal.protocol.replica.port.Status;
-import dev.viewstamped.internal.protocol.replica.port.WitnessReport;
+import dev.viewstamped.internal.protocol.replica.report.AutopilotReport;
+import dev.viewstamped.internal.protocol.replica.report.PeerReport;
+import dev.viewstamped.internal.protocol.replica.report.ReplicaReport;
+import dev.viewstamped.internal.protocol.replica.report.Role;
+import dev.viewstamped.internal.protocol.replica.report.Status;
+import dev.viewstamped.internal.protocol.replica.report.WitnessReport;
 
 /**
  * Graceful shutdown policy. Decides whether a stopping replica must transfer leadership,

@@ -7,7 +7,7 @@ import dev.viewstamped.internal.protocol.client.ClientNetwork;
 import dev.viewstamped.internal.protocol.message.ClientMessage;
 import dev.viewstamped.internal.protocol.message.GroupFound;
 import dev.viewstamped.internal.protocol.message.LocateGroup;
-import dev.viewstamped.internal.protocol.replica.port.PolicyTiming;
+import dev.viewstamped.internal.protocol.replica.options.PolicyTiming;
 import dev.viewstamped.internal.protocol.replica.port.Time;
 import dev.viewstamped.internal.storage.SetAside;
 import org.jspecify.annotations.Nullable;

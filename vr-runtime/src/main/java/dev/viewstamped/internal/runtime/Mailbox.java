@@ -12,7 +12,7 @@ import dev.viewstamped.GroupCondition.Code;
 import dev.viewstamped.internal.protocol.message.ClientMessage;
 import dev.viewstamped.internal.protocol.message.PeerMessage;
 import dev.viewstamped.internal.protocol.model.Member;
-import dev.viewstamped.internal.protocol.replica.port.Condition;
+import dev.viewstamped.internal.protocol.replica.report.Condition;
 import dev.viewstamped.internal.transport.Backlog;
 import dev.viewstamped.internal.transport.ClientTransportListener;
 import dev.viewstamped.internal.transport.SocketSelector;

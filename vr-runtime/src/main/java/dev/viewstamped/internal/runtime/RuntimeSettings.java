@@ -1,7 +1,7 @@
 package dev.viewstamped.internal.runtime;
 
 import dev.viewstamped.internal.protocol.client.ClientOptions;
-import dev.viewstamped.internal.protocol.replica.port.ReplicaOptions;
+import dev.viewstamped.internal.protocol.replica.options.ReplicaOptions;
 import dev.viewstamped.internal.transport.MemberAddresses;
 import dev.viewstamped.internal.transport.TransportSettings;
 import org.jspecify.annotations.Nullable;

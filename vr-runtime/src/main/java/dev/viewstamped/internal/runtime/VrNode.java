@@ -10,7 +10,7 @@ import dev.viewstamped.internal.node.RepairResult;
 import dev.viewstamped.internal.protocol.message.OperatorCommand;
 import dev.viewstamped.internal.protocol.message.OperatorReply;
 import dev.viewstamped.internal.protocol.message.OperatorRequest;
-import dev.viewstamped.internal.protocol.replica.port.RecoveryOutcome;
+import dev.viewstamped.internal.protocol.replica.report.RecoveryOutcome;
 import dev.viewstamped.internal.status.NodeReport;
 import dev.viewstamped.internal.status.TimelineEvent;
 
@@ -65,7 +65,7 @@ public interface VrNode {
 	 * @param gone the members that an operator has confirmed to be gone
 	 * @return a future for the outcome. It may complete before the new group is durable,
 	 * which is the case once the replica's report has the same outcome in
-	 * {@link dev.viewstamped.internal.protocol.replica.port.ReplicaReport#recovered()}
+	 * {@link dev.viewstamped.internal.protocol.replica.report.ReplicaReport#recovered()}
 	 */
 	default CompletableFuture<RecoveryOutcome> forceRecovery(Set<Integer> gone) {
 		return CompletableFuture.completedFuture(new RecoveryOutcome.Refused(RecoveryOutcome.Reason.NOT_RUNNING));

@@ -7,8 +7,8 @@ import java.util.Map;
 import java.util.Set;
 
 import dev.viewstamped.internal.protocol.replica.clock.RateMeter;
-import dev.viewstamped.internal.protocol.replica.port.ClockReport;
-import dev.viewstamped.internal.protocol.replica.port.ClockReport.MemberClock;
+import dev.viewstamped.internal.protocol.replica.report.ClockReport;
+import dev.viewstamped.internal.protocol.replica.report.ClockReport.MemberClock;
 import org.apache.commons.logging.Log;
 import org.jspecify.annotations.Nullable;
 

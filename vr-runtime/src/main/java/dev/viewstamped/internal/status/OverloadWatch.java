@@ -2,7 +2,7 @@ package dev.viewstamped.internal.status;
 
 import java.util.concurrent.TimeUnit;
 
-import dev.viewstamped.internal.protocol.replica.port.QueueReport;
+import dev.viewstamped.internal.protocol.replica.report.QueueReport;
 import org.apache.commons.logging.Log;
 import org.jspecify.annotations.Nullable;
 

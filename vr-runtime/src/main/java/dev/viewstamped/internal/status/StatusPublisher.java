@@ -15,7 +15,7 @@ import dev.viewstamped.GroupCondition;
 import dev.viewstamped.GroupEvent;
 import dev.viewstamped.GroupMonitor;
 import dev.viewstamped.GroupStatus;
-import dev.viewstamped.internal.protocol.replica.port.RecoveryOutcome;
+import dev.viewstamped.internal.protocol.replica.report.RecoveryOutcome;
 import dev.viewstamped.internal.spi.log.NonBlockingLog;
 import org.apache.commons.logging.Log;
 import org.jspecify.annotations.Nullable;

@@ -2,7 +2,7 @@ package dev.viewstamped.internal.status;
 
 import java.time.Duration;
 
-import dev.viewstamped.internal.protocol.replica.port.ClockReport;
+import dev.viewstamped.internal.protocol.replica.report.ClockReport;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -2,7 +2,7 @@ package dev.viewstamped.internal.status;
 
 import java.time.Instant;
 
-import dev.viewstamped.internal.protocol.replica.port.ViewChangeReport;
+import dev.viewstamped.internal.protocol.replica.report.ViewChangeReport;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -8,7 +8,7 @@ import java.util.stream.Stream;
 
 import dev.viewstamped.GroupCondition.Code;
 import dev.viewstamped.internal.protocol.handshake.Refusal;
-import dev.viewstamped.internal.protocol.replica.port.Condition;
+import dev.viewstamped.internal.protocol.replica.report.Condition;
 import org.jspecify.annotations.Nullable;
 
 /**

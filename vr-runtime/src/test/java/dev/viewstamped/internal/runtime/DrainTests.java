@@ -8,8 +8,8 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 
 import dev.viewstamped.internal.node.DrainRule;
-import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
-import dev.viewstamped.internal.protocol.replica.port.Status;
+import dev.viewstamped.internal.protocol.replica.report.ReplicaReport;
+import dev.viewstamped.internal.protocol.replica.report.Status;
 import dev.viewstamped.internal.spi.platform.Departure;
 import dev.viewstamped.internal.status.DiagnosisTests;
 import dev.viewstamped.internal.status.NodeReport;

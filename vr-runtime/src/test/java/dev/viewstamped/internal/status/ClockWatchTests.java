@@ -3,8 +3,8 @@ package dev.viewstamped.internal.status;
 import java.util.List;
 import java.util.stream.IntStream;
 
-import dev.viewstamped.internal.protocol.replica.port.ClockReport;
-import dev.viewstamped.internal.protocol.replica.port.ClockReport.MemberClock;
+import dev.viewstamped.internal.protocol.replica.report.ClockReport;
+import dev.viewstamped.internal.protocol.replica.report.ClockReport.MemberClock;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;

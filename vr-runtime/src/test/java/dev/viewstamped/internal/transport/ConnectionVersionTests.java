@@ -16,7 +16,7 @@ import dev.viewstamped.internal.protocol.model.Holdings;
 import dev.viewstamped.internal.protocol.model.Lifecycle;
 import dev.viewstamped.internal.protocol.model.Obstacle;
 import dev.viewstamped.internal.protocol.model.Versions;
-import dev.viewstamped.internal.protocol.replica.port.Condition;
+import dev.viewstamped.internal.protocol.replica.report.Condition;
 import dev.viewstamped.internal.thread.GroupThreads;
 import dev.viewstamped.internal.transport.tomcat.TomcatSocketTakeover;
 import org.awaitility.Awaitility;

@@ -20,7 +20,7 @@ import dev.viewstamped.internal.protocol.model.GroupAncestry;
 import dev.viewstamped.internal.protocol.model.Lifecycle;
 import dev.viewstamped.internal.protocol.model.Member;
 import dev.viewstamped.internal.protocol.model.Succession;
-import dev.viewstamped.internal.protocol.replica.port.GroupFacts;
+import dev.viewstamped.internal.protocol.replica.report.GroupFacts;
 import dev.viewstamped.internal.thread.GroupThreads;
 import dev.viewstamped.internal.transport.http.Exchange;
 import org.junit.jupiter.api.AfterEach;

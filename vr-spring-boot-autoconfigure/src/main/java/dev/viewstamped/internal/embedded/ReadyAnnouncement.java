@@ -8,7 +8,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 
 import dev.viewstamped.internal.boot.actuate.ConsoleUrls;
-import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
+import dev.viewstamped.internal.protocol.replica.report.ReplicaReport;
 import dev.viewstamped.internal.status.NodeReport;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;

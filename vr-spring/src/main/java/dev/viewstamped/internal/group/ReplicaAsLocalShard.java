@@ -6,7 +6,7 @@ import java.util.Objects;
 import java.util.UUID;
 
 import dev.viewstamped.GroupStatus;
-import dev.viewstamped.internal.protocol.replica.port.Condition;
+import dev.viewstamped.internal.protocol.replica.report.Condition;
 import dev.viewstamped.internal.runtime.ReplicaRuntime;
 import dev.viewstamped.internal.shard.member.LocalShard;
 import org.jspecify.annotations.Nullable;

@@ -6,9 +6,9 @@ import java.util.List;
 import java.util.function.Consumer;
 
 import dev.viewstamped.internal.handler.PayloadMapper;
-import dev.viewstamped.internal.protocol.replica.port.OperatorCommands;
-import dev.viewstamped.internal.protocol.replica.port.ReplicaOptions;
-import dev.viewstamped.internal.protocol.replica.port.StartOptions;
+import dev.viewstamped.internal.protocol.replica.options.OperatorCommands;
+import dev.viewstamped.internal.protocol.replica.options.ReplicaOptions;
+import dev.viewstamped.internal.protocol.replica.options.StartOptions;
 import dev.viewstamped.internal.spi.platform.BootstrapGuard;
 import dev.viewstamped.internal.spi.platform.Departure;
 import dev.viewstamped.internal.template.CallValidator;

@@ -8,8 +8,8 @@ import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 
-import dev.viewstamped.internal.protocol.replica.port.PolicySettings;
-import dev.viewstamped.internal.protocol.replica.port.PolicySettings.Bootstrap;
+import dev.viewstamped.internal.protocol.replica.options.PolicySettings;
+import dev.viewstamped.internal.protocol.replica.options.PolicySettings.Bootstrap;
 import dev.viewstamped.simulator.SimulationFailure;
 import dev.viewstamped.simulator.autopilot.SimulatedArbiter.Mode;
 import dev.viewstamped.simulator.network.PacketOptions;

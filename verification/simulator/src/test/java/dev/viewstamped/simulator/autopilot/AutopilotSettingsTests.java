@@ -3,9 +3,9 @@ package dev.viewstamped.simulator.autopilot;
 import java.util.List;
 
 import dev.viewstamped.internal.node.NodeState;
-import dev.viewstamped.internal.protocol.replica.port.PolicySettings.Bootstrap;
-import dev.viewstamped.internal.protocol.replica.port.PolicySettings.OnStateLoss;
-import dev.viewstamped.internal.protocol.replica.port.PolicySettings.Peers;
+import dev.viewstamped.internal.protocol.replica.options.PolicySettings.Bootstrap;
+import dev.viewstamped.internal.protocol.replica.options.PolicySettings.OnStateLoss;
+import dev.viewstamped.internal.protocol.replica.options.PolicySettings.Peers;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledIfSystemProperty;

@@ -5,7 +5,7 @@ import java.util.Set;
 
 import dev.viewstamped.internal.node.Node;
 import dev.viewstamped.internal.node.NodeState;
-import dev.viewstamped.internal.protocol.replica.port.Condition;
+import dev.viewstamped.internal.protocol.replica.report.Condition;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledIfSystemProperty;

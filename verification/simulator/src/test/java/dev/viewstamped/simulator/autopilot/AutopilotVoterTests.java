@@ -5,8 +5,8 @@ import java.util.Objects;
 import java.util.UUID;
 import java.util.stream.Stream;
 
-import dev.viewstamped.internal.protocol.replica.port.PolicySettings.OnStateLoss;
-import dev.viewstamped.internal.protocol.replica.port.Role;
+import dev.viewstamped.internal.protocol.replica.options.PolicySettings.OnStateLoss;
+import dev.viewstamped.internal.protocol.replica.report.Role;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

@@ -11,7 +11,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 import dev.viewstamped.internal.diagnostics.RecoveryText;
-import dev.viewstamped.internal.protocol.replica.port.RecoveryOutcome;
+import dev.viewstamped.internal.protocol.replica.report.RecoveryOutcome;
 import dev.viewstamped.simulator.check.Applied;
 import org.jspecify.annotations.Nullable;
 

@@ -16,10 +16,10 @@ import java.util.stream.Stream;
 
 import dev.viewstamped.SourceTree;
 import dev.viewstamped.internal.diagnostics.PolicyConflict;
-import dev.viewstamped.internal.protocol.replica.port.PolicySettings;
-import dev.viewstamped.internal.protocol.replica.port.PolicySettings.Bootstrap;
-import dev.viewstamped.internal.protocol.replica.port.PolicySettings.OnStateLoss;
-import dev.viewstamped.internal.protocol.replica.port.PolicySettings.Peers;
+import dev.viewstamped.internal.protocol.replica.options.PolicySettings;
+import dev.viewstamped.internal.protocol.replica.options.PolicySettings.Bootstrap;
+import dev.viewstamped.internal.protocol.replica.options.PolicySettings.OnStateLoss;
+import dev.viewstamped.internal.protocol.replica.options.PolicySettings.Peers;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -10,8 +10,8 @@ import java.util.TreeSet;
 
 import dev.viewstamped.internal.node.NodeState;
 import dev.viewstamped.internal.protocol.model.Configuration;
-import dev.viewstamped.internal.protocol.replica.port.Condition;
-import dev.viewstamped.internal.protocol.replica.port.PolicySettings.Bootstrap;
+import dev.viewstamped.internal.protocol.replica.options.PolicySettings.Bootstrap;
+import dev.viewstamped.internal.protocol.replica.report.Condition;
 import dev.viewstamped.internal.storage.FenceFile;
 
 import static dev.viewstamped.simulator.check.InvariantViolation.check;

@@ -8,12 +8,12 @@ import dev.viewstamped.internal.protocol.model.Build;
 import dev.viewstamped.internal.protocol.model.Configuration;
 import dev.viewstamped.internal.protocol.model.Member;
 import dev.viewstamped.internal.protocol.model.Versions;
-import dev.viewstamped.internal.protocol.replica.port.AutopilotOptions;
-import dev.viewstamped.internal.protocol.replica.port.CheckpointOptions;
-import dev.viewstamped.internal.protocol.replica.port.ReplicaLimits;
-import dev.viewstamped.internal.protocol.replica.port.ReplicaOptions;
-import dev.viewstamped.internal.protocol.replica.port.ReplicaTiming;
-import dev.viewstamped.internal.protocol.replica.port.UpgradeOptions;
+import dev.viewstamped.internal.protocol.replica.options.AutopilotOptions;
+import dev.viewstamped.internal.protocol.replica.options.CheckpointOptions;
+import dev.viewstamped.internal.protocol.replica.options.ReplicaLimits;
+import dev.viewstamped.internal.protocol.replica.options.ReplicaOptions;
+import dev.viewstamped.internal.protocol.replica.options.ReplicaTiming;
+import dev.viewstamped.internal.protocol.replica.options.UpgradeOptions;
 
 /**
  * The settings that all instances of a run share. Times are those of production.

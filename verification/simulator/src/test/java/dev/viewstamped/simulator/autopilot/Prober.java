@@ -20,7 +20,7 @@ import dev.viewstamped.internal.protocol.discovery.ProbeResult.Unknown.Cause;
 import dev.viewstamped.internal.protocol.discovery.Round;
 import dev.viewstamped.internal.protocol.replica.port.BackgroundExecutor;
 import dev.viewstamped.internal.protocol.replica.port.InstanceInventory;
-import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
+import dev.viewstamped.internal.protocol.replica.report.ReplicaReport;
 import dev.viewstamped.internal.spi.platform.Platform;
 import dev.viewstamped.simulator.PolicyCoverage;
 import dev.viewstamped.simulator.process.SimulatedBackground;

@@ -20,8 +20,8 @@ import dev.viewstamped.internal.protocol.handshake.Identity;
 import dev.viewstamped.internal.protocol.handshake.KnownPeers;
 import dev.viewstamped.internal.protocol.handshake.Refusal;
 import dev.viewstamped.internal.protocol.model.Member;
-import dev.viewstamped.internal.protocol.replica.port.Condition;
-import dev.viewstamped.internal.protocol.replica.port.ReplicaOptions;
+import dev.viewstamped.internal.protocol.replica.options.ReplicaOptions;
+import dev.viewstamped.internal.protocol.replica.report.Condition;
 import dev.viewstamped.simulator.PolicyCoverage;
 import org.jspecify.annotations.Nullable;
 

@@ -4,7 +4,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.SplittableRandom;
 
-import dev.viewstamped.internal.protocol.replica.port.ArbiterReport;
+import dev.viewstamped.internal.protocol.replica.report.ArbiterReport;
 import dev.viewstamped.simulator.autopilot.SimulatedArbiter.Mode;
 import dev.viewstamped.simulator.network.PacketOptions;
 import dev.viewstamped.simulator.network.PacketSimulator.Direction;

@@ -3,10 +3,10 @@ package dev.viewstamped.simulator.autopilot;
 import java.util.Objects;
 
 import dev.viewstamped.internal.diagnostics.PolicyConflict;
-import dev.viewstamped.internal.protocol.replica.port.PolicySettings;
-import dev.viewstamped.internal.protocol.replica.port.PolicySettings.Bootstrap;
-import dev.viewstamped.internal.protocol.replica.port.PolicySettings.OnStateLoss;
-import dev.viewstamped.internal.protocol.replica.port.PolicySettings.Peers;
+import dev.viewstamped.internal.protocol.replica.options.PolicySettings;
+import dev.viewstamped.internal.protocol.replica.options.PolicySettings.Bootstrap;
+import dev.viewstamped.internal.protocol.replica.options.PolicySettings.OnStateLoss;
+import dev.viewstamped.internal.protocol.replica.options.PolicySettings.Peers;
 import org.jspecify.annotations.Nullable;
 
 /**

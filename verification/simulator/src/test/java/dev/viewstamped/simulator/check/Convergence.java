@@ -3,9 +3,9 @@ package dev.viewstamped.simulator.check;
 import java.util.List;
 
 import dev.viewstamped.internal.protocol.replica.ReplicaInternals;
-import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
-import dev.viewstamped.internal.protocol.replica.port.Status;
-import dev.viewstamped.internal.protocol.replica.port.WitnessReport;
+import dev.viewstamped.internal.protocol.replica.report.ReplicaReport;
+import dev.viewstamped.internal.protocol.replica.report.Status;
+import dev.viewstamped.internal.protocol.replica.report.WitnessReport;
 import dev.viewstamped.simulator.check.ViewLog.View;
 import dev.viewstamped.simulator.history.HistoryChecker;
 import dev.viewstamped.simulator.process.Cluster;

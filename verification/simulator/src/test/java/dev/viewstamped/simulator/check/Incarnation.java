@@ -3,8 +3,8 @@ package dev.viewstamped.simulator.check;
 import java.util.UUID;
 
 import dev.viewstamped.internal.protocol.replica.ReplicaInternals;
-import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
-import dev.viewstamped.internal.protocol.replica.port.Status;
+import dev.viewstamped.internal.protocol.replica.report.ReplicaReport;
+import dev.viewstamped.internal.protocol.replica.report.Status;
 import dev.viewstamped.simulator.check.ViewLog.View;
 import org.jspecify.annotations.Nullable;
 

@@ -1,8 +1,8 @@
 package dev.viewstamped.simulator.check;
 
 import dev.viewstamped.internal.protocol.replica.ReplicaChangeDetector;
-import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
-import dev.viewstamped.internal.protocol.replica.port.Status;
+import dev.viewstamped.internal.protocol.replica.report.ReplicaReport;
+import dev.viewstamped.internal.protocol.replica.report.Status;
 import dev.viewstamped.simulator.process.Cluster;
 import dev.viewstamped.simulator.process.SimulatedReplica;
 import org.jspecify.annotations.Nullable;

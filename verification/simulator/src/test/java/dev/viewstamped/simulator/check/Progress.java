@@ -4,10 +4,10 @@ import java.util.Locale;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
-import dev.viewstamped.internal.protocol.replica.port.Role;
-import dev.viewstamped.internal.protocol.replica.port.Status;
-import dev.viewstamped.internal.protocol.replica.port.TransferReport;
+import dev.viewstamped.internal.protocol.replica.report.ReplicaReport;
+import dev.viewstamped.internal.protocol.replica.report.Role;
+import dev.viewstamped.internal.protocol.replica.report.Status;
+import dev.viewstamped.internal.protocol.replica.report.TransferReport;
 import org.jspecify.annotations.Nullable;
 
 /**

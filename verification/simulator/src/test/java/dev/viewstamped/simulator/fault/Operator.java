@@ -13,7 +13,7 @@ import dev.viewstamped.internal.protocol.message.OperatorReply;
 import dev.viewstamped.internal.protocol.message.OperatorReply.Outcome;
 import dev.viewstamped.internal.protocol.message.OperatorRequest;
 import dev.viewstamped.internal.protocol.model.Configuration;
-import dev.viewstamped.internal.protocol.replica.port.Status;
+import dev.viewstamped.internal.protocol.replica.report.Status;
 import dev.viewstamped.simulator.check.GroupEpochs;
 import dev.viewstamped.simulator.check.Progress;
 import dev.viewstamped.simulator.network.ClientConnections.ClientEndpoint;

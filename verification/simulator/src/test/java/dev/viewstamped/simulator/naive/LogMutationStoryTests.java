@@ -9,8 +9,8 @@ import dev.viewstamped.internal.protocol.message.NewState;
 import dev.viewstamped.internal.protocol.message.Prepare;
 import dev.viewstamped.internal.protocol.message.StartView;
 import dev.viewstamped.internal.protocol.message.StartViewChange;
-import dev.viewstamped.internal.protocol.replica.port.Condition;
-import dev.viewstamped.internal.protocol.replica.port.Status;
+import dev.viewstamped.internal.protocol.replica.report.Condition;
+import dev.viewstamped.internal.protocol.replica.report.Status;
 import dev.viewstamped.simulator.history.Invocation.Outcome;
 import dev.viewstamped.simulator.process.Cluster;
 import dev.viewstamped.simulator.story.Story;
@@ -62,7 +62,7 @@ class LogMutationStoryTests {
 	@Tag("mutation")
 	void acknowledgingTheOldLogInTheNextViewIsCaught() {
 		NaiveRule.replace("this.acknowledgementDue && this.state.isBackup()",
-				"this.acknowledgementDue && this.state.status() != dev.viewstamped.internal.protocol.replica.port.Status.RECOVERING")
+				"this.acknowledgementDue && this.state.status() != dev.viewstamped.internal.protocol.replica.report.Status.RECOVERING")
 			.isCaughtBy(getClass(), "pendingAcknowledgementIsNotSentInNextView", "S6-ACKNOWLEDGED-IS-HELD");
 	}
 

@@ -11,7 +11,7 @@ import dev.viewstamped.internal.protocol.client.Completion;
 import dev.viewstamped.internal.protocol.client.VrClient;
 import dev.viewstamped.internal.protocol.message.QueryReply;
 import dev.viewstamped.internal.protocol.message.Reply;
-import dev.viewstamped.internal.protocol.replica.port.Role;
+import dev.viewstamped.internal.protocol.replica.report.Role;
 import dev.viewstamped.simulator.EventQueue;
 import dev.viewstamped.simulator.workload.SimulatedClient;
 

@@ -9,10 +9,10 @@ import java.util.Set;
 import java.util.SplittableRandom;
 
 import dev.viewstamped.internal.protocol.model.MemberKind;
-import dev.viewstamped.internal.protocol.replica.port.CheckpointOptions;
-import dev.viewstamped.internal.protocol.replica.port.Condition;
-import dev.viewstamped.internal.protocol.replica.port.PolicySettings;
-import dev.viewstamped.internal.protocol.replica.port.ReplicaOptions;
+import dev.viewstamped.internal.protocol.replica.options.CheckpointOptions;
+import dev.viewstamped.internal.protocol.replica.options.PolicySettings;
+import dev.viewstamped.internal.protocol.replica.options.ReplicaOptions;
+import dev.viewstamped.internal.protocol.replica.report.Condition;
 import dev.viewstamped.simulator.check.Progress;
 import dev.viewstamped.simulator.fault.FaultInjector;
 

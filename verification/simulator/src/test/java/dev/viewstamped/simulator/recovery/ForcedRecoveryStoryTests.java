@@ -20,11 +20,11 @@ import dev.viewstamped.internal.protocol.message.StartEpoch;
 import dev.viewstamped.internal.protocol.message.SuccessorVote;
 import dev.viewstamped.internal.protocol.model.Member;
 import dev.viewstamped.internal.protocol.model.MemberKind;
-import dev.viewstamped.internal.protocol.replica.port.RecoveryOutcome;
-import dev.viewstamped.internal.protocol.replica.port.RecoveryOutcome.Reason;
-import dev.viewstamped.internal.protocol.replica.port.RecoveryOutcome.Recovered;
-import dev.viewstamped.internal.protocol.replica.port.RecoveryOutcome.Refused;
-import dev.viewstamped.internal.protocol.replica.port.Status;
+import dev.viewstamped.internal.protocol.replica.report.RecoveryOutcome;
+import dev.viewstamped.internal.protocol.replica.report.RecoveryOutcome.Reason;
+import dev.viewstamped.internal.protocol.replica.report.RecoveryOutcome.Recovered;
+import dev.viewstamped.internal.protocol.replica.report.RecoveryOutcome.Refused;
+import dev.viewstamped.internal.protocol.replica.report.Status;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;

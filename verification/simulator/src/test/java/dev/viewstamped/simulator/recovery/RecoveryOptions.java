@@ -8,13 +8,13 @@ import java.util.stream.IntStream;
 import dev.viewstamped.internal.protocol.model.Configuration;
 import dev.viewstamped.internal.protocol.model.Member;
 import dev.viewstamped.internal.protocol.model.MemberKind;
-import dev.viewstamped.internal.protocol.replica.port.CheckpointOptions;
-import dev.viewstamped.internal.protocol.replica.port.PolicySettings;
-import dev.viewstamped.internal.protocol.replica.port.PolicySettings.Bootstrap;
-import dev.viewstamped.internal.protocol.replica.port.PolicySettings.OnStateLoss;
-import dev.viewstamped.internal.protocol.replica.port.PolicySettings.Peers;
-import dev.viewstamped.internal.protocol.replica.port.ReplicaOptions;
-import dev.viewstamped.internal.protocol.replica.port.ReplicaTiming;
+import dev.viewstamped.internal.protocol.replica.options.CheckpointOptions;
+import dev.viewstamped.internal.protocol.replica.options.PolicySettings;
+import dev.viewstamped.internal.protocol.replica.options.PolicySettings.Bootstrap;
+import dev.viewstamped.internal.protocol.replica.options.PolicySettings.OnStateLoss;
+import dev.viewstamped.internal.protocol.replica.options.PolicySettings.Peers;
+import dev.viewstamped.internal.protocol.replica.options.ReplicaOptions;
+import dev.viewstamped.internal.protocol.replica.options.ReplicaTiming;
 import dev.viewstamped.simulator.SimulatorOptions;
 
 /**

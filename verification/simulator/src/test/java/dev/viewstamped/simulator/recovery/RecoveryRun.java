@@ -13,11 +13,11 @@ import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 
 import dev.viewstamped.internal.protocol.replica.ReplicaInternals;
-import dev.viewstamped.internal.protocol.replica.port.RecoveryOutcome;
-import dev.viewstamped.internal.protocol.replica.port.RecoveryOutcome.Reason;
-import dev.viewstamped.internal.protocol.replica.port.RecoveryOutcome.Recovered;
-import dev.viewstamped.internal.protocol.replica.port.RecoveryOutcome.Refused;
-import dev.viewstamped.internal.protocol.replica.port.Status;
+import dev.viewstamped.internal.protocol.replica.report.RecoveryOutcome;
+import dev.viewstamped.internal.protocol.replica.report.RecoveryOutcome.Reason;
+import dev.viewstamped.internal.protocol.replica.report.RecoveryOutcome.Recovered;
+import dev.viewstamped.internal.protocol.replica.report.RecoveryOutcome.Refused;
+import dev.viewstamped.internal.protocol.replica.report.Status;
 import dev.viewstamped.simulator.SimulationFailure;
 import dev.viewstamped.simulator.network.PacketOptions;
 import org.jspecify.annotations.Nullable;

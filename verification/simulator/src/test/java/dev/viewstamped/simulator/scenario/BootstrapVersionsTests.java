@@ -8,7 +8,7 @@ import dev.viewstamped.ReadOptions.Consistency;
 import dev.viewstamped.internal.protocol.message.NewState;
 import dev.viewstamped.internal.protocol.message.Prepare;
 import dev.viewstamped.internal.protocol.model.Versions;
-import dev.viewstamped.internal.protocol.replica.port.Role;
+import dev.viewstamped.internal.protocol.replica.report.Role;
 import dev.viewstamped.simulator.naive.NaiveRule;
 import dev.viewstamped.simulator.process.Cluster;
 import dev.viewstamped.simulator.process.SimulatedReplica;

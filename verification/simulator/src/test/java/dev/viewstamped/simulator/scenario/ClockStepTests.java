@@ -4,7 +4,7 @@ import java.util.function.Predicate;
 
 import dev.viewstamped.internal.protocol.message.Pong;
 import dev.viewstamped.internal.protocol.replica.core.ClusterClock;
-import dev.viewstamped.internal.protocol.replica.port.ClockReport;
+import dev.viewstamped.internal.protocol.replica.report.ClockReport;
 import dev.viewstamped.simulator.naive.NaiveRule;
 import dev.viewstamped.simulator.process.Cluster;
 import dev.viewstamped.simulator.story.Story;

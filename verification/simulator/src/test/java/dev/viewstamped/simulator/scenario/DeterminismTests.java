@@ -3,7 +3,7 @@ package dev.viewstamped.simulator.scenario;
 import dev.viewstamped.GroupCondition.Code;
 import dev.viewstamped.internal.protocol.message.Commit;
 import dev.viewstamped.internal.protocol.message.PrepareOk;
-import dev.viewstamped.internal.protocol.replica.port.Status;
+import dev.viewstamped.internal.protocol.replica.report.Status;
 import dev.viewstamped.simulator.naive.NaiveRule;
 import dev.viewstamped.simulator.process.Cluster;
 import dev.viewstamped.simulator.story.Story;

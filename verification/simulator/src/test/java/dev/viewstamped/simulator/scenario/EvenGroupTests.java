@@ -4,7 +4,7 @@ import java.util.stream.Stream;
 
 import dev.viewstamped.GroupCondition.Code;
 import dev.viewstamped.internal.protocol.message.RecoveryResponse;
-import dev.viewstamped.internal.protocol.replica.port.Condition;
+import dev.viewstamped.internal.protocol.replica.report.Condition;
 import dev.viewstamped.simulator.naive.NaiveRule;
 import dev.viewstamped.simulator.process.Cluster;
 import dev.viewstamped.simulator.story.Story;

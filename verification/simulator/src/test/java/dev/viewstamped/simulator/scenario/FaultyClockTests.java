@@ -6,7 +6,7 @@ import java.util.function.Predicate;
 
 import dev.viewstamped.ReadOptions.Consistency;
 import dev.viewstamped.internal.protocol.message.ConfirmView;
-import dev.viewstamped.internal.protocol.replica.port.ClockReport.MemberClock;
+import dev.viewstamped.internal.protocol.replica.report.ClockReport.MemberClock;
 import dev.viewstamped.simulator.check.StampChecker;
 import dev.viewstamped.simulator.naive.NaiveRule;
 import dev.viewstamped.simulator.process.Cluster;

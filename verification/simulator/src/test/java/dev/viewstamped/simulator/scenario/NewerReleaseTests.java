@@ -1,7 +1,7 @@
 package dev.viewstamped.simulator.scenario;
 
 import dev.viewstamped.internal.protocol.model.Versions;
-import dev.viewstamped.internal.protocol.replica.port.Role;
+import dev.viewstamped.internal.protocol.replica.report.Role;
 import dev.viewstamped.simulator.story.Story;
 import org.junit.jupiter.api.Test;
 

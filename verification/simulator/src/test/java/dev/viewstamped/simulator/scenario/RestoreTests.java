@@ -18,7 +18,7 @@ import dev.viewstamped.internal.protocol.message.NewCheckpoint;
 import dev.viewstamped.internal.protocol.message.NewPages;
 import dev.viewstamped.internal.protocol.model.Founding;
 import dev.viewstamped.internal.protocol.model.Versions;
-import dev.viewstamped.internal.protocol.replica.port.Condition;
+import dev.viewstamped.internal.protocol.replica.report.Condition;
 import dev.viewstamped.simulator.fault.SimulatedBackup.Copy;
 import dev.viewstamped.simulator.naive.NaiveRule;
 import dev.viewstamped.simulator.process.Cluster;

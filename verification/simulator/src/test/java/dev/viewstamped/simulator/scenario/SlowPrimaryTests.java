@@ -3,8 +3,8 @@ package dev.viewstamped.simulator.scenario;
 import java.util.List;
 
 import dev.viewstamped.internal.protocol.model.Lifecycle;
-import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
-import dev.viewstamped.internal.protocol.replica.port.Role;
+import dev.viewstamped.internal.protocol.replica.report.ReplicaReport;
+import dev.viewstamped.internal.protocol.replica.report.Role;
 import dev.viewstamped.simulator.naive.NaiveRule;
 import dev.viewstamped.simulator.process.Releases;
 import dev.viewstamped.simulator.story.Story;

@@ -4,9 +4,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 
-import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
-import dev.viewstamped.internal.protocol.replica.port.ViewChangeReport;
-import dev.viewstamped.internal.protocol.replica.port.ViewChangeReport.Reason;
+import dev.viewstamped.internal.protocol.replica.report.ReplicaReport;
+import dev.viewstamped.internal.protocol.replica.report.ViewChangeReport;
+import dev.viewstamped.internal.protocol.replica.report.ViewChangeReport.Reason;
 import dev.viewstamped.simulator.story.Story;
 import org.junit.jupiter.api.Test;
 

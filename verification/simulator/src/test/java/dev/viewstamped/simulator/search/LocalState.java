@@ -2,7 +2,7 @@ package dev.viewstamped.simulator.search;
 
 import java.util.List;
 
-import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
+import dev.viewstamped.internal.protocol.replica.report.ReplicaReport;
 import org.jspecify.annotations.Nullable;
 
 /**

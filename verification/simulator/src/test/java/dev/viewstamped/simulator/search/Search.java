@@ -10,9 +10,9 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Queue;
 
-import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
-import dev.viewstamped.internal.protocol.replica.port.Role;
-import dev.viewstamped.internal.protocol.replica.port.Status;
+import dev.viewstamped.internal.protocol.replica.report.ReplicaReport;
+import dev.viewstamped.internal.protocol.replica.report.Role;
+import dev.viewstamped.internal.protocol.replica.report.Status;
 import dev.viewstamped.simulator.search.Step.Kind;
 import org.jspecify.annotations.Nullable;
 

@@ -8,9 +8,9 @@ import java.util.TreeMap;
 import java.util.UUID;
 
 import dev.viewstamped.internal.protocol.message.Reply;
-import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
-import dev.viewstamped.internal.protocol.replica.port.Role;
-import dev.viewstamped.internal.protocol.replica.port.Status;
+import dev.viewstamped.internal.protocol.replica.report.ReplicaReport;
+import dev.viewstamped.internal.protocol.replica.report.Role;
+import dev.viewstamped.internal.protocol.replica.report.Status;
 
 /**
  * The facts established on the path to a world, which must never be contradicted.

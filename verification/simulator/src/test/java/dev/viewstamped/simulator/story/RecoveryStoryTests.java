@@ -1,7 +1,7 @@
 package dev.viewstamped.simulator.story;
 
 import dev.viewstamped.internal.protocol.message.NewState;
-import dev.viewstamped.internal.protocol.replica.port.Status;
+import dev.viewstamped.internal.protocol.replica.report.Status;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;

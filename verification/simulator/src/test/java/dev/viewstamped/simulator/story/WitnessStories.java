@@ -7,7 +7,7 @@ import java.util.function.UnaryOperator;
 
 import dev.viewstamped.internal.protocol.model.MemberKind;
 import dev.viewstamped.internal.protocol.replica.Checkpointing;
-import dev.viewstamped.internal.protocol.replica.port.CheckpointOptions;
+import dev.viewstamped.internal.protocol.replica.options.CheckpointOptions;
 import dev.viewstamped.simulator.SimulatorOptions;
 import dev.viewstamped.simulator.disk.DiskOptions;
 import dev.viewstamped.simulator.process.Cluster;

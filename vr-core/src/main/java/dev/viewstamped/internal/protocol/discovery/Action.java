@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.UUID;
 
 import dev.viewstamped.internal.protocol.model.Configuration;
-import dev.viewstamped.internal.protocol.replica.port.Condition;
+import dev.viewstamped.internal.protocol.replica.report.Condition;
 
 /**
  * The action that an instance takes after a {@link Round} of discovery. {@link Wait},

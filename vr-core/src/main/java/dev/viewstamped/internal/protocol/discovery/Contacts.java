@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Set;
 
 import dev.viewstamped.internal.protocol.model.Member;
-import dev.viewstamped.internal.protocol.replica.port.PolicyTiming;
+import dev.viewstamped.internal.protocol.replica.options.PolicyTiming;
 
 /**
  * What earlier rounds have shown about whom to probe, and how long to wait for answers.

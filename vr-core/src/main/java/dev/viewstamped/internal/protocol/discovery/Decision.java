@@ -1,6 +1,6 @@
 package dev.viewstamped.internal.protocol.discovery;
 
-import dev.viewstamped.internal.protocol.replica.port.Condition;
+import dev.viewstamped.internal.protocol.replica.report.Condition;
 
 /**
  * The result of a {@link Round} of discovery: the rule that applies, and what it demands.

@@ -5,7 +5,7 @@ import java.util.Set;
 import java.util.TreeSet;
 
 import dev.viewstamped.internal.protocol.discovery.Decision.Rule;
-import dev.viewstamped.internal.protocol.replica.port.PolicySettings;
+import dev.viewstamped.internal.protocol.replica.options.PolicySettings;
 
 /**
  * Decides from rounds of probes whether an instance waits, forms a group, joins a group

@@ -18,10 +18,10 @@ import dev.viewstamped.internal.protocol.model.Configuration;
 import dev.viewstamped.internal.protocol.model.Member;
 import dev.viewstamped.internal.protocol.model.Placement;
 import dev.viewstamped.internal.protocol.model.Spread;
-import dev.viewstamped.internal.protocol.replica.port.Condition.Discovering;
-import dev.viewstamped.internal.protocol.replica.port.Condition.Discovering.Reason;
-import dev.viewstamped.internal.protocol.replica.port.PolicySettings;
-import dev.viewstamped.internal.protocol.replica.port.PolicyTiming;
+import dev.viewstamped.internal.protocol.replica.options.PolicySettings;
+import dev.viewstamped.internal.protocol.replica.options.PolicyTiming;
+import dev.viewstamped.internal.protocol.replica.report.Condition.Discovering;
+import dev.viewstamped.internal.protocol.replica.report.Condition.Discovering.Reason;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -3,7 +3,7 @@ package dev.viewstamped.internal.protocol.discovery;
 import java.util.List;
 import java.util.UUID;
 
-import dev.viewstamped.internal.protocol.replica.port.PolicyTiming;
+import dev.viewstamped.internal.protocol.replica.options.PolicyTiming;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -8,7 +8,7 @@ import java.util.stream.Stream;
 
 import dev.viewstamped.internal.protocol.model.Lifecycle;
 import dev.viewstamped.internal.protocol.model.Member;
-import dev.viewstamped.internal.protocol.replica.port.PolicyTiming;
+import dev.viewstamped.internal.protocol.replica.options.PolicyTiming;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -4,9 +4,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-import dev.viewstamped.internal.protocol.replica.port.AutopilotOptions;
-import dev.viewstamped.internal.protocol.replica.port.Condition;
-import dev.viewstamped.internal.protocol.replica.port.PolicySettings;
+import dev.viewstamped.internal.protocol.replica.options.AutopilotOptions;
+import dev.viewstamped.internal.protocol.replica.options.PolicySettings;
+import dev.viewstamped.internal.protocol.replica.report.Condition;
 
 /**
  * Everything that the rules of discovery see at the end of a round, besides the

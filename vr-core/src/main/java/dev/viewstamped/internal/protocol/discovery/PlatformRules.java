@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
+import dev.viewstamped.internal.protocol.replica.options.PolicySettings;
 import dev.viewstamped.internal.protocol.replica.port.InstanceInventory;
-import dev.viewstamped.internal.protocol.replica.port.PolicySettings;
 
 /**
  * The rules for a platform, such as Kubernetes, that lists all instances and records in a

@@ -9,9 +9,9 @@ import java.util.stream.Stream;
 import dev.viewstamped.internal.protocol.discovery.Decision.Rule;
 import dev.viewstamped.internal.protocol.model.Configuration;
 import dev.viewstamped.internal.protocol.model.GroupAge;
-import dev.viewstamped.internal.protocol.replica.port.Condition.Discovering;
-import dev.viewstamped.internal.protocol.replica.port.Condition.Discovering.Reason;
-import dev.viewstamped.internal.protocol.replica.port.PolicyTiming;
+import dev.viewstamped.internal.protocol.replica.options.PolicyTiming;
+import dev.viewstamped.internal.protocol.replica.report.Condition.Discovering;
+import dev.viewstamped.internal.protocol.replica.report.Condition.Discovering.Reason;
 
 /**
  * The rules for when a directory resumes, unless it is fenced.

@@ -5,9 +5,9 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 import dev.viewstamped.internal.protocol.discovery.Decision.Rule;
-import dev.viewstamped.internal.protocol.replica.port.Condition.Discovering;
-import dev.viewstamped.internal.protocol.replica.port.Condition.Yielded;
-import dev.viewstamped.internal.protocol.replica.port.PolicyTiming;
+import dev.viewstamped.internal.protocol.replica.options.PolicyTiming;
+import dev.viewstamped.internal.protocol.replica.report.Condition.Discovering;
+import dev.viewstamped.internal.protocol.replica.report.Condition.Yielded;
 
 /**
  * The rules of discovery for a process whose replica has state. Each of the three

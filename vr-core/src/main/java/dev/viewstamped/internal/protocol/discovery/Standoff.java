@@ -1,7 +1,7 @@
 package dev.viewstamped.internal.protocol.discovery;
 
 import dev.viewstamped.internal.protocol.discovery.ProbeResult.Unknown.Cause;
-import dev.viewstamped.internal.protocol.replica.port.PolicyTiming;
+import dev.viewstamped.internal.protocol.replica.options.PolicyTiming;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -30,7 +30,7 @@ import dev.viewstamped.internal.protocol.replica.RoutingTable.Shows;
 import dev.viewstamped.internal.protocol.replica.core.Participants;
 import dev.viewstamped.internal.protocol.replica.core.ReplicaState;
 import dev.viewstamped.internal.protocol.replica.core.ReplyRoutes;
-import dev.viewstamped.internal.protocol.replica.port.Status;
+import dev.viewstamped.internal.protocol.replica.report.Status;
 
 /**
  * Delivers incoming messages to the sub-protocols. A message from another replica must

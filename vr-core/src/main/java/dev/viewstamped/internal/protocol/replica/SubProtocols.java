@@ -4,6 +4,8 @@ import dev.viewstamped.internal.protocol.model.CrashVector;
 import dev.viewstamped.internal.protocol.model.Entry;
 import dev.viewstamped.internal.protocol.model.Obstacle;
 import dev.viewstamped.internal.protocol.model.Operation;
+import dev.viewstamped.internal.protocol.replica.autopilot.Autopilot;
+import dev.viewstamped.internal.protocol.replica.autopilot.Leaving;
 import dev.viewstamped.internal.protocol.replica.checkpoint.Checkpoints;
 import dev.viewstamped.internal.protocol.replica.checkpoint.FetchingMembers;
 import dev.viewstamped.internal.protocol.replica.checkpoint.StateServer;
@@ -14,10 +16,8 @@ import dev.viewstamped.internal.protocol.replica.core.Releases;
 import dev.viewstamped.internal.protocol.replica.core.ReplicaState;
 import dev.viewstamped.internal.protocol.replica.core.ReplyRoutes;
 import dev.viewstamped.internal.protocol.replica.core.Transitions;
-import dev.viewstamped.internal.protocol.replica.epoch.Autopilot;
 import dev.viewstamped.internal.protocol.replica.epoch.Epochs;
 import dev.viewstamped.internal.protocol.replica.epoch.JoinRequests;
-import dev.viewstamped.internal.protocol.replica.epoch.Leaving;
 import dev.viewstamped.internal.protocol.replica.epoch.OperatorReplies;
 import dev.viewstamped.internal.protocol.replica.epoch.OperatorRequests;
 import dev.viewstamped.internal.protocol.replica.epoch.Readmission;
@@ -29,12 +29,12 @@ import dev.viewstamped.internal.protocol.replica.normal.ClientRequests;
 import dev.viewstamped.internal.protocol.replica.normal.CommandSequencer;
 import dev.viewstamped.internal.protocol.replica.normal.NormalCase;
 import dev.viewstamped.internal.protocol.replica.port.BackgroundExecutor;
-import dev.viewstamped.internal.protocol.replica.port.Condition;
-import dev.viewstamped.internal.protocol.replica.port.Status;
 import dev.viewstamped.internal.protocol.replica.read.ClientReads;
 import dev.viewstamped.internal.protocol.replica.read.LeaseGrant;
 import dev.viewstamped.internal.protocol.replica.read.ReadLease;
 import dev.viewstamped.internal.protocol.replica.read.Reads;
+import dev.viewstamped.internal.protocol.replica.report.Condition;
+import dev.viewstamped.internal.protocol.replica.report.Status;
 import dev.viewstamped.internal.protocol.replica.startup.Bootstrap;
 import dev.viewstamped.internal.protocol.replica.startup.CrashRecovery;
 import dev.viewstamped.internal.protocol.replica.startup.GroupFence;
@@ -180,7 +180,7 @@ final class SubProtocols implements Transitions.Listener {
 		this.autopilot = new Autopilot(state, this.failureDetector, this.releases, this.normalCase,
 				this.reconfiguration, this.leaving);
 		this.operators = new OperatorRequests(state, this.requests, this.normalCase, this.reconfiguration,
-				this.readmission, this.autopilot, this.upgrade, leadershipTransfer, replies);
+				this.readmission, this.autopilot::proceed, this.upgrade, leadershipTransfer, replies);
 		this.joinRequests = new JoinRequests(state, this.failureDetector, this.requests, this.applier, this.normalCase,
 				this.backpressure, this.reconfiguration);
 		this.standbyLifecycle = new StandbyLifecycle(state, this.transitions, this.failureDetector);

@@ -30,11 +30,11 @@ import dev.viewstamped.internal.protocol.model.Member;
 import dev.viewstamped.internal.protocol.model.Operation;
 import dev.viewstamped.internal.protocol.model.Standby;
 import dev.viewstamped.internal.protocol.model.Versions;
-import dev.viewstamped.internal.protocol.replica.port.CheckpointOptions;
-import dev.viewstamped.internal.protocol.replica.port.ReplicaLimits;
-import dev.viewstamped.internal.protocol.replica.port.ReplicaOptions;
-import dev.viewstamped.internal.protocol.replica.port.ReplicaTiming;
-import dev.viewstamped.internal.protocol.replica.port.UpgradeOptions;
+import dev.viewstamped.internal.protocol.replica.options.CheckpointOptions;
+import dev.viewstamped.internal.protocol.replica.options.ReplicaLimits;
+import dev.viewstamped.internal.protocol.replica.options.ReplicaOptions;
+import dev.viewstamped.internal.protocol.replica.options.ReplicaTiming;
+import dev.viewstamped.internal.protocol.replica.options.UpgradeOptions;
 import org.jspecify.annotations.Nullable;
 
 import static org.assertj.core.api.Assertions.assertThat;

@@ -3,8 +3,8 @@ package dev.viewstamped.internal.protocol.replica;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
+import dev.viewstamped.internal.protocol.replica.options.CheckpointOptions;
 import dev.viewstamped.internal.protocol.replica.port.BackgroundExecutor;
-import dev.viewstamped.internal.protocol.replica.port.CheckpointOptions;
 
 /**
  * Checkpoint options and a background executor for tests that take no checkpoints.

@@ -4,7 +4,7 @@ import java.util.UUID;
 
 import dev.viewstamped.internal.protocol.message.LocatePrimary;
 import dev.viewstamped.internal.protocol.message.PrimaryLocation;
-import dev.viewstamped.internal.protocol.replica.port.Role;
+import dev.viewstamped.internal.protocol.replica.report.Role;
 import org.junit.jupiter.api.Test;
 
 import static dev.viewstamped.internal.protocol.replica.DirectGroup.TIMEOUT_NANOS;

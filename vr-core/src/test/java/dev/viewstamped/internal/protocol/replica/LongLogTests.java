@@ -5,7 +5,7 @@ import java.util.UUID;
 import dev.viewstamped.internal.protocol.message.Reply;
 import dev.viewstamped.internal.protocol.message.Request;
 import dev.viewstamped.internal.protocol.model.Operation;
-import dev.viewstamped.internal.protocol.replica.port.Role;
+import dev.viewstamped.internal.protocol.replica.report.Role;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 

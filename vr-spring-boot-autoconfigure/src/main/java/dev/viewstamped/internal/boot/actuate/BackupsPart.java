@@ -8,7 +8,7 @@ import dev.viewstamped.internal.feature.backup.BackupExtension;
 import dev.viewstamped.internal.feature.backup.BackupSchedule;
 import dev.viewstamped.internal.feature.backup.CompletedBackup;
 import dev.viewstamped.internal.protocol.message.Header;
-import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
+import dev.viewstamped.internal.protocol.replica.report.ReplicaReport;
 import dev.viewstamped.internal.protocol.state.BackupFile;
 import dev.viewstamped.internal.protocol.state.BackupHeader;
 import dev.viewstamped.internal.runtime.VrNode;

@@ -4,9 +4,9 @@ import java.time.Duration;
 import java.util.function.BooleanSupplier;
 
 import dev.viewstamped.internal.group.ReplicaGroup;
-import dev.viewstamped.internal.protocol.replica.port.Condition;
-import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
-import dev.viewstamped.internal.protocol.replica.port.Status;
+import dev.viewstamped.internal.protocol.replica.report.Condition;
+import dev.viewstamped.internal.protocol.replica.report.ReplicaReport;
+import dev.viewstamped.internal.protocol.replica.report.Status;
 import dev.viewstamped.internal.status.NodeReport;
 import dev.viewstamped.internal.status.VoterWarnings;
 import dev.viewstamped.internal.transport.ConnectionReport;

@@ -1,8 +1,8 @@
 package dev.viewstamped.internal.boot.actuate;
 
-import dev.viewstamped.internal.protocol.replica.port.ClockReport;
-import dev.viewstamped.internal.protocol.replica.port.ClockReport.MemberClock;
-import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
+import dev.viewstamped.internal.protocol.replica.report.ClockReport;
+import dev.viewstamped.internal.protocol.replica.report.ClockReport.MemberClock;
+import dev.viewstamped.internal.protocol.replica.report.ReplicaReport;
 import dev.viewstamped.internal.spi.actuate.JsonObject;
 import dev.viewstamped.internal.status.TimeWarnings;
 import org.jspecify.annotations.Nullable;

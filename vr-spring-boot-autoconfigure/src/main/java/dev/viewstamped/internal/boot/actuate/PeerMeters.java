@@ -6,9 +6,9 @@ import java.util.function.ToDoubleFunction;
 
 import dev.viewstamped.internal.protocol.model.Member;
 import dev.viewstamped.internal.protocol.model.Standby;
-import dev.viewstamped.internal.protocol.replica.port.ClockReport.MemberClock;
-import dev.viewstamped.internal.protocol.replica.port.PeerReport;
-import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
+import dev.viewstamped.internal.protocol.replica.report.ClockReport.MemberClock;
+import dev.viewstamped.internal.protocol.replica.report.PeerReport;
+import dev.viewstamped.internal.protocol.replica.report.ReplicaReport;
 import dev.viewstamped.internal.runtime.VrNode;
 import dev.viewstamped.internal.spi.actuate.Meters;
 import dev.viewstamped.internal.status.NodeReport;

@@ -1,6 +1,6 @@
 package dev.viewstamped.internal.boot.actuate;
 
-import dev.viewstamped.internal.protocol.replica.port.ViewChangeReport;
+import dev.viewstamped.internal.protocol.replica.report.ViewChangeReport;
 import dev.viewstamped.internal.runtime.VrNode;
 import dev.viewstamped.internal.spi.actuate.EndpointPart;
 import dev.viewstamped.internal.spi.actuate.JsonObject;

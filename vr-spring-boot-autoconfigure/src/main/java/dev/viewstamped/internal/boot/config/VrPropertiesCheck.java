@@ -17,7 +17,7 @@ import dev.viewstamped.autoconfigure.VrProperties.Upgrade;
 import dev.viewstamped.internal.boot.address.MemberEntry;
 import dev.viewstamped.internal.protocol.model.Membership;
 import dev.viewstamped.internal.protocol.model.Placement;
-import dev.viewstamped.internal.protocol.replica.port.UpgradeOptions;
+import dev.viewstamped.internal.protocol.replica.options.UpgradeOptions;
 import dev.viewstamped.internal.shard.model.Directory;
 import dev.viewstamped.internal.spi.StartupException;
 import org.jspecify.annotations.Nullable;

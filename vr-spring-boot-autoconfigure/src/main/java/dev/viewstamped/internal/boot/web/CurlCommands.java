@@ -6,7 +6,7 @@ import java.net.InetAddress;
 import dev.viewstamped.internal.boot.config.PortTls;
 import dev.viewstamped.internal.boot.config.TransportPath;
 import dev.viewstamped.internal.boot.config.TransportPort;
-import dev.viewstamped.internal.protocol.replica.port.OperatorCommands;
+import dev.viewstamped.internal.protocol.replica.options.OperatorCommands;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.boot.context.properties.bind.Binder;

@@ -4,9 +4,9 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 
-import dev.viewstamped.internal.protocol.replica.port.ClockReport;
-import dev.viewstamped.internal.protocol.replica.port.Condition;
-import dev.viewstamped.internal.protocol.replica.port.Role;
+import dev.viewstamped.internal.protocol.replica.report.ClockReport;
+import dev.viewstamped.internal.protocol.replica.report.Condition;
+import dev.viewstamped.internal.protocol.replica.report.Role;
 import dev.viewstamped.internal.spi.platform.BootstrapGuard;
 import dev.viewstamped.internal.status.NodeReport;
 import dev.viewstamped.internal.transport.ConnectionReport;
@@ -40,7 +40,7 @@ class VrHealthIndicatorTests {
 	@Test
 	void healthWhenNormalWithoutQuorumIsOutOfServiceWithReason() {
 		Health health = health(Reports.replica(Role.PRIMARY,
-				dev.viewstamped.internal.protocol.replica.port.Status.NORMAL, 1, new Condition.NoQuorum(1, 3)));
+				dev.viewstamped.internal.protocol.replica.report.Status.NORMAL, 1, new Condition.NoQuorum(1, 3)));
 		assertThat(health.getStatus()).isEqualTo(Status.OUT_OF_SERVICE);
 		assertThat(health.getDetails()).containsEntry("condition", "no-quorum")
 			.containsEntry("message",
@@ -48,9 +48,9 @@ class VrHealthIndicatorTests {
 	}
 
 	@ParameterizedTest
-	@EnumSource(value = dev.viewstamped.internal.protocol.replica.port.Status.class,
+	@EnumSource(value = dev.viewstamped.internal.protocol.replica.report.Status.class,
 			names = { "VIEW_CHANGE", "RECOVERING", "TRANSITIONING", "RETIRED" })
-	void healthWhenNotNormalIsOutOfService(dev.viewstamped.internal.protocol.replica.port.Status status) {
+	void healthWhenNotNormalIsOutOfService(dev.viewstamped.internal.protocol.replica.report.Status status) {
 		assertThat(health(Reports.replica(Role.NONE, status, 3, null)).getStatus()).isEqualTo(Status.OUT_OF_SERVICE);
 	}
 
@@ -97,7 +97,7 @@ class VrHealthIndicatorTests {
 
 	private static @Nullable Object clockWarning(long stepNanos, long aheadNanos) {
 		Health health = health(
-				Reports.replica(Role.PRIMARY, dev.viewstamped.internal.protocol.replica.port.Status.NORMAL, 3, null,
+				Reports.replica(Role.PRIMARY, dev.viewstamped.internal.protocol.replica.report.Status.NORMAL, 3, null,
 						new ClockReport(0, 0, stepNanos, aheadNanos, 1, List.of())));
 		assertThat(health.getStatus()).isEqualTo(Status.UP);
 		return health.getDetails().get("clockWarning");
@@ -106,7 +106,7 @@ class VrHealthIndicatorTests {
 	@Test
 	void healthWhenStoppedIsDown() {
 		assertThat(health(
-				Reports.replica(Role.NONE, dev.viewstamped.internal.protocol.replica.port.Status.STOPPED, 3, null))
+				Reports.replica(Role.NONE, dev.viewstamped.internal.protocol.replica.report.Status.STOPPED, 3, null))
 			.getStatus()).isEqualTo(Status.DOWN);
 	}
 

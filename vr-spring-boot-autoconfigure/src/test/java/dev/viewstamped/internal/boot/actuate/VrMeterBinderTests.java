@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 import dev.viewstamped.internal.feature.layout.StandardLayout;
-import dev.viewstamped.internal.protocol.replica.port.QuorumReport;
+import dev.viewstamped.internal.protocol.replica.report.QuorumReport;
 import dev.viewstamped.internal.runtime.VrNode;
 import dev.viewstamped.internal.spi.platform.ControllerReport;
 import dev.viewstamped.internal.spi.platform.ControllerReport.Blocked;

@@ -8,7 +8,7 @@ import dev.viewstamped.autoconfigure.VrProperties;
 import dev.viewstamped.internal.boot.address.MemberEntry;
 import dev.viewstamped.internal.protocol.model.Build;
 import dev.viewstamped.internal.protocol.model.Versions;
-import dev.viewstamped.internal.protocol.replica.port.UpgradeOptions;
+import dev.viewstamped.internal.protocol.replica.options.UpgradeOptions;
 import dev.viewstamped.internal.runtime.HeapBudget;
 import dev.viewstamped.internal.transport.SharedSecret;
 import org.jspecify.annotations.Nullable;

@@ -11,10 +11,10 @@ import java.util.stream.Collectors;
 
 import dev.viewstamped.GroupCondition.Code;
 import dev.viewstamped.internal.handler.HandlerRegistry;
-import dev.viewstamped.internal.protocol.replica.port.Condition;
-import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
-import dev.viewstamped.internal.protocol.replica.port.Role;
 import dev.viewstamped.internal.protocol.replica.port.Time;
+import dev.viewstamped.internal.protocol.replica.report.Condition;
+import dev.viewstamped.internal.protocol.replica.report.ReplicaReport;
+import dev.viewstamped.internal.protocol.replica.report.Role;
 import dev.viewstamped.internal.runtime.VrNode;
 import dev.viewstamped.internal.spi.GroupExtension;
 import dev.viewstamped.internal.support.LibraryNames;

@@ -3,7 +3,7 @@ package dev.viewstamped.internal.feature.activity;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-import dev.viewstamped.internal.protocol.replica.port.QueueReport;
+import dev.viewstamped.internal.protocol.replica.report.QueueReport;
 
 /**
  * Derives the load on the primary from the increase of counters between two samples.

@@ -7,14 +7,14 @@ import java.util.UUID;
 
 import dev.viewstamped.internal.protocol.model.Configuration;
 import dev.viewstamped.internal.protocol.model.Member;
-import dev.viewstamped.internal.protocol.replica.port.CheckpointReport;
-import dev.viewstamped.internal.protocol.replica.port.ClockReport;
-import dev.viewstamped.internal.protocol.replica.port.QueueReport;
-import dev.viewstamped.internal.protocol.replica.port.QuorumReport;
-import dev.viewstamped.internal.protocol.replica.port.ReplicaReport;
-import dev.viewstamped.internal.protocol.replica.port.ReplicaStatistics;
-import dev.viewstamped.internal.protocol.replica.port.Role;
-import dev.viewstamped.internal.protocol.replica.port.Status;
+import dev.viewstamped.internal.protocol.replica.report.CheckpointReport;
+import dev.viewstamped.internal.protocol.replica.report.ClockReport;
+import dev.viewstamped.internal.protocol.replica.report.QueueReport;
+import dev.viewstamped.internal.protocol.replica.report.QuorumReport;
+import dev.viewstamped.internal.protocol.replica.report.ReplicaReport;
+import dev.viewstamped.internal.protocol.replica.report.ReplicaStatistics;
+import dev.viewstamped.internal.protocol.replica.report.Role;
+import dev.viewstamped.internal.protocol.replica.report.Status;
 import dev.viewstamped.internal.protocol.state.StateQuota;
 import org.junit.jupiter.api.Test;
 

@@ -8,8 +8,8 @@ import dev.viewstamped.internal.feature.kubernetes.Marker.State;
 import dev.viewstamped.internal.protocol.message.Header;
 import dev.viewstamped.internal.protocol.model.GroupAncestry;
 import dev.viewstamped.internal.protocol.model.Succession;
-import dev.viewstamped.internal.protocol.replica.port.Condition;
-import dev.viewstamped.internal.protocol.replica.port.RecoveryReport;
+import dev.viewstamped.internal.protocol.replica.report.Condition;
+import dev.viewstamped.internal.protocol.replica.report.RecoveryReport;
 import org.junit.jupiter.api.Test;
 
 import static dev.viewstamped.internal.feature.kubernetes.MembershipReconcilerTests.assertWaits;

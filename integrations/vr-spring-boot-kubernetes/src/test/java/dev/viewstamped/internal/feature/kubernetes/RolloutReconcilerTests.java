@@ -3,7 +3,7 @@ package dev.viewstamped.internal.feature.kubernetes;
 import dev.viewstamped.internal.protocol.model.Build;
 import dev.viewstamped.internal.protocol.model.GroupChange.Phase;
 import dev.viewstamped.internal.protocol.model.Versions;
-import dev.viewstamped.internal.protocol.replica.port.UpgradeReport;
+import dev.viewstamped.internal.protocol.replica.report.UpgradeReport;
 import dev.viewstamped.internal.spi.platform.PodName;
 import org.junit.jupiter.api.Test;
 

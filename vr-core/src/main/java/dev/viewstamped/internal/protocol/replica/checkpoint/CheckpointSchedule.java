@@ -1,7 +1,7 @@
 package dev.viewstamped.internal.protocol.replica.checkpoint;
 
 import dev.viewstamped.internal.protocol.model.Entry;
-import dev.viewstamped.internal.protocol.replica.port.CheckpointOptions;
+import dev.viewstamped.internal.protocol.replica.options.CheckpointOptions;
 
 /**
  * Divides the log into checkpoint intervals. The division depends only on the applied

@@ -3,7 +3,7 @@ package dev.viewstamped.internal.protocol.replica.clock;
 import java.util.ArrayList;
 import java.util.List;
 
-import dev.viewstamped.internal.protocol.replica.port.ReplicaTiming;
+import dev.viewstamped.internal.protocol.replica.options.ReplicaTiming;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -1,6 +1,6 @@
 package dev.viewstamped.internal.protocol.replica.clock;
 
-import dev.viewstamped.internal.protocol.replica.port.ClockReport;
+import dev.viewstamped.internal.protocol.replica.report.ClockReport;
 
 /**
  * Keeps the group's time from following a large jump (step) of the wall clocks until the

@@ -1,6 +1,6 @@
 package dev.viewstamped.internal.protocol.replica.clock;
 
-import dev.viewstamped.internal.protocol.replica.port.ReplicaTiming;
+import dev.viewstamped.internal.protocol.replica.options.ReplicaTiming;
 import org.jspecify.annotations.Nullable;
 
 /**

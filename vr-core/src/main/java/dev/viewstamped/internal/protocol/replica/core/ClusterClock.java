@@ -12,8 +12,8 @@ import dev.viewstamped.internal.protocol.replica.clock.LogTime;
 import dev.viewstamped.internal.protocol.replica.clock.Rates;
 import dev.viewstamped.internal.protocol.replica.clock.StepGuard;
 import dev.viewstamped.internal.protocol.replica.clock.WallClockSamples;
-import dev.viewstamped.internal.protocol.replica.port.ClockReport;
-import dev.viewstamped.internal.protocol.replica.port.ClockReport.MemberClock;
+import dev.viewstamped.internal.protocol.replica.report.ClockReport;
+import dev.viewstamped.internal.protocol.replica.report.ClockReport.MemberClock;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -1,6 +1,6 @@
 package dev.viewstamped.internal.protocol.replica.core;
 
-import dev.viewstamped.internal.protocol.replica.port.Condition;
+import dev.viewstamped.internal.protocol.replica.report.Condition;
 import org.jspecify.annotations.Nullable;
 
 /**

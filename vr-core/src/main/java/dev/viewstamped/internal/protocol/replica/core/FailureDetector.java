@@ -10,12 +10,12 @@ import dev.viewstamped.internal.protocol.message.Pong;
 import dev.viewstamped.internal.protocol.model.Lifecycle;
 import dev.viewstamped.internal.protocol.model.Member;
 import dev.viewstamped.internal.protocol.model.Obstacle;
-import dev.viewstamped.internal.protocol.replica.port.MemberHealth;
-import dev.viewstamped.internal.protocol.replica.port.PeerReport;
-import dev.viewstamped.internal.protocol.replica.port.PolicyTiming;
-import dev.viewstamped.internal.protocol.replica.port.QuorumReport;
-import dev.viewstamped.internal.protocol.replica.port.Role;
-import dev.viewstamped.internal.protocol.replica.port.Status;
+import dev.viewstamped.internal.protocol.replica.options.PolicyTiming;
+import dev.viewstamped.internal.protocol.replica.report.MemberHealth;
+import dev.viewstamped.internal.protocol.replica.report.PeerReport;
+import dev.viewstamped.internal.protocol.replica.report.QuorumReport;
+import dev.viewstamped.internal.protocol.replica.report.Role;
+import dev.viewstamped.internal.protocol.replica.report.Status;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -1,7 +1,7 @@
 package dev.viewstamped.internal.protocol.replica.core;
 
 import dev.viewstamped.internal.protocol.message.Pong;
-import dev.viewstamped.internal.protocol.replica.port.Status;
+import dev.viewstamped.internal.protocol.replica.report.Status;
 
 /**
  * Detects that this replica cannot exchange messages with its primary. If the other

@@ -8,7 +8,7 @@ import dev.viewstamped.internal.protocol.message.OperatorRequest;
 import dev.viewstamped.internal.protocol.replica.core.ReplicaState;
 import dev.viewstamped.internal.protocol.replica.normal.ClientRequests;
 import dev.viewstamped.internal.protocol.replica.normal.NormalCase;
-import dev.viewstamped.internal.protocol.replica.port.ViewChangeReport.Reason;
+import dev.viewstamped.internal.protocol.replica.report.ViewChangeReport.Reason;
 import dev.viewstamped.internal.protocol.replica.view.LeadershipTransfer;
 
 /**
@@ -27,7 +27,8 @@ public final class OperatorRequests {
 
 	private final Readmission readmission;
 
-	private final Autopilot autopilot;
+	/** Lets a group that manages its own members make its next change. */
+	private final Runnable autopilot;
 
 	private final Upgrade upgrade;
 
@@ -39,7 +40,7 @@ public final class OperatorRequests {
 	private final List<OperatorReplies.PendingRequest> waiting = new ArrayList<>();
 
 	public OperatorRequests(ReplicaState state, ClientRequests requests, NormalCase normalCase,
-			Reconfiguration reconfiguration, Readmission readmission, Autopilot autopilot, Upgrade upgrade,
+			Reconfiguration reconfiguration, Readmission readmission, Runnable autopilot, Upgrade upgrade,
 			LeadershipTransfer leadershipTransfer, OperatorReplies replies) {
 		this.state = state;
 		this.requests = requests;
@@ -127,7 +128,7 @@ public final class OperatorRequests {
 		}
 		this.reconfiguration.proceed();
 		this.readmission.proceed();
-		this.autopilot.proceed();
+		this.autopilot.run();
 		this.upgrade.proceed();
 	}
 

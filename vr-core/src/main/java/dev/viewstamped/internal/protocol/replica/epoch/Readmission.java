@@ -13,7 +13,7 @@ import dev.viewstamped.internal.protocol.replica.core.MembershipPayload;
 import dev.viewstamped.internal.protocol.replica.core.ReplicaState;
 import dev.viewstamped.internal.protocol.replica.normal.Backpressure;
 import dev.viewstamped.internal.protocol.replica.normal.NormalCase;
-import dev.viewstamped.internal.protocol.replica.port.MemberHealth;
+import dev.viewstamped.internal.protocol.replica.report.MemberHealth;
 
 /**
  * Brings back the members that are

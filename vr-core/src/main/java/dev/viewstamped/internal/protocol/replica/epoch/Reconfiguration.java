@@ -226,7 +226,7 @@ public final class Reconfiguration {
 		}
 	}
 
-	void append(MembershipPayload.Change change) {
+	public void append(MembershipPayload.Change change) {
 		this.normalCase.propose(Operation.RECONFIGURE,
 				change.encode(this.state.participants().membership().versions().protocol()));
 		this.reads.leftView();
@@ -236,7 +236,7 @@ public final class Reconfiguration {
 	 * Return whether this primary can change the members or standbys now, because no
 	 * other change is in progress.
 	 */
-	boolean isIdle() {
+	public boolean isIdle() {
 		return this.warmUp == null && !this.state.participants().endsEpoch()
 				&& this.state.participants().appliedMembership().checkedEpoch() == this.state.epoch() && mayAppend();
 	}

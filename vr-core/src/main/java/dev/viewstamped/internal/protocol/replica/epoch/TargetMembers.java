@@ -204,7 +204,7 @@ public final class TargetMembers {
 				this.replicationQuorumMax);
 	}
 
-	static MembershipPayload.Change change(ReplicaState state, List<Member> members, int replicationQuorumMax) {
+	public static MembershipPayload.Change change(ReplicaState state, List<Member> members, int replicationQuorumMax) {
 		Configuration before = state.addresses().current(state.participants().membership().configuration());
 		List<Member> sorted = members.stream().sorted(Comparator.comparingInt(Member::memberId)).toList();
 		return new MembershipPayload.Change(new Configuration(before.epoch() + 1, sorted, replicationQuorumMax),

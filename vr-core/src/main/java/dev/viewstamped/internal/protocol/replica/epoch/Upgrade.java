@@ -14,8 +14,8 @@ import dev.viewstamped.internal.protocol.replica.core.ReplicaState;
 import dev.viewstamped.internal.protocol.replica.normal.ClientRequests;
 import dev.viewstamped.internal.protocol.replica.normal.CommandSequencer;
 import dev.viewstamped.internal.protocol.replica.normal.NormalCase;
-import dev.viewstamped.internal.protocol.replica.port.UpgradeOptions;
-import dev.viewstamped.internal.protocol.replica.port.UpgradeReport;
+import dev.viewstamped.internal.protocol.replica.options.UpgradeOptions;
+import dev.viewstamped.internal.protocol.replica.report.UpgradeReport;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -7,7 +7,7 @@ import dev.viewstamped.internal.protocol.model.Standby;
 import dev.viewstamped.internal.protocol.replica.core.FailureDetector;
 import dev.viewstamped.internal.protocol.replica.core.ReplicaState;
 import dev.viewstamped.internal.protocol.replica.normal.NormalCase;
-import dev.viewstamped.internal.protocol.replica.port.MemberHealth;
+import dev.viewstamped.internal.protocol.replica.report.MemberHealth;
 import org.jspecify.annotations.Nullable;
 
 /**

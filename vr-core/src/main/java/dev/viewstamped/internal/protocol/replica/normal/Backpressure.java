@@ -13,7 +13,7 @@ import dev.viewstamped.internal.protocol.replica.checkpoint.Checkpoints;
 import dev.viewstamped.internal.protocol.replica.core.FailureDetector;
 import dev.viewstamped.internal.protocol.replica.core.LogApplier;
 import dev.viewstamped.internal.protocol.replica.core.ReplicaState;
-import dev.viewstamped.internal.protocol.replica.port.QueueReport;
+import dev.viewstamped.internal.protocol.replica.report.QueueReport;
 import dev.viewstamped.internal.protocol.state.ChangeSignal;
 import org.jspecify.annotations.Nullable;
 

@@ -1,5 +1,6 @@
 /**
- * The ports of a replica, its settings and its reports.
+ * The ports through which a replica reaches the network, the disk, the time and other
+ * threads.
  */
 @NullMarked
 package dev.viewstamped.internal.protocol.replica.port;

@@ -14,7 +14,7 @@ import dev.viewstamped.internal.protocol.message.Refused.Reason;
 import dev.viewstamped.internal.protocol.replica.core.ReplicaState;
 import dev.viewstamped.internal.protocol.replica.core.ReplyRoutes;
 import dev.viewstamped.internal.protocol.replica.port.BackgroundExecutor;
-import dev.viewstamped.internal.protocol.replica.port.QueueReport;
+import dev.viewstamped.internal.protocol.replica.report.QueueReport;
 
 /**
  * Queue of queries that are too slow for the event loop. Other threads run them a few at

@@ -9,7 +9,7 @@ import java.util.function.LongConsumer;
 
 import dev.viewstamped.internal.protocol.message.Reply.Outcome;
 import dev.viewstamped.internal.protocol.model.Entry;
-import dev.viewstamped.internal.protocol.replica.port.ReplicaOptions;
+import dev.viewstamped.internal.protocol.replica.options.ReplicaOptions;
 import org.jspecify.annotations.Nullable;
 
 /**

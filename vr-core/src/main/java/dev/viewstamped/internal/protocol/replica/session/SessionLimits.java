@@ -3,7 +3,7 @@ package dev.viewstamped.internal.protocol.replica.session;
 import java.nio.ByteBuffer;
 
 import dev.viewstamped.internal.protocol.message.QueryReply;
-import dev.viewstamped.internal.protocol.replica.port.ReplicaOptions;
+import dev.viewstamped.internal.protocol.replica.options.ReplicaOptions;
 
 /**
  * Payload of the log entry that opens a client session. The primary writes its own limits

@@ -23,9 +23,9 @@ import dev.viewstamped.internal.protocol.model.Versions;
 import dev.viewstamped.internal.protocol.replica.checkpoint.Checkpoints;
 import dev.viewstamped.internal.protocol.replica.core.ReplicaState;
 import dev.viewstamped.internal.protocol.replica.core.Transitions;
-import dev.viewstamped.internal.protocol.replica.port.AutopilotOptions;
-import dev.viewstamped.internal.protocol.replica.port.RestoreReport;
-import dev.viewstamped.internal.protocol.replica.port.Status;
+import dev.viewstamped.internal.protocol.replica.options.AutopilotOptions;
+import dev.viewstamped.internal.protocol.replica.report.RestoreReport;
+import dev.viewstamped.internal.protocol.replica.report.Status;
 import org.jspecify.annotations.Nullable;
 
 /**

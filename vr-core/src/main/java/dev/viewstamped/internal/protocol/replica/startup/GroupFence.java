@@ -4,7 +4,7 @@ import java.util.UUID;
 
 import dev.viewstamped.internal.protocol.replica.core.FailureDetector;
 import dev.viewstamped.internal.protocol.replica.core.ReplicaState;
-import dev.viewstamped.internal.protocol.replica.port.Condition;
+import dev.viewstamped.internal.protocol.replica.report.Condition;
 
 /**
  * Fences off a stale replica. The replica stops if it has no quorum and learns that other

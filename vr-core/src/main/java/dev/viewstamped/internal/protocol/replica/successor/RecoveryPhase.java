@@ -1,6 +1,6 @@
 package dev.viewstamped.internal.protocol.replica.successor;
 
-import dev.viewstamped.internal.protocol.replica.port.Successor;
+import dev.viewstamped.internal.protocol.replica.report.Successor;
 
 /**
  * The phases of a {@link RecoveryAttempt}, in their order. An attempt that needs no

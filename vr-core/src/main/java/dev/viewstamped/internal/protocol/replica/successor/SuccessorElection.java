@@ -25,8 +25,8 @@ import dev.viewstamped.internal.protocol.model.Membership;
 import dev.viewstamped.internal.protocol.model.Standby;
 import dev.viewstamped.internal.protocol.replica.core.Quorums;
 import dev.viewstamped.internal.protocol.replica.port.InstanceInventory;
-import dev.viewstamped.internal.protocol.replica.port.RecoveryOutcome.Reason;
-import dev.viewstamped.internal.protocol.replica.port.RecoveryOutcome.Refused;
+import dev.viewstamped.internal.protocol.replica.report.RecoveryOutcome.Reason;
+import dev.viewstamped.internal.protocol.replica.report.RecoveryOutcome.Refused;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -23,8 +23,8 @@ import dev.viewstamped.internal.protocol.replica.core.FailureDetector;
 import dev.viewstamped.internal.protocol.replica.core.ReplicaState;
 import dev.viewstamped.internal.protocol.replica.epoch.Epochs;
 import dev.viewstamped.internal.protocol.replica.port.InstanceInventory;
-import dev.viewstamped.internal.protocol.replica.port.RecoveryOutcome.Reason;
-import dev.viewstamped.internal.protocol.replica.port.RecoveryOutcome.Refused;
+import dev.viewstamped.internal.protocol.replica.report.RecoveryOutcome.Reason;
+import dev.viewstamped.internal.protocol.replica.report.RecoveryOutcome.Refused;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -3,7 +3,7 @@ package dev.viewstamped.internal.protocol.replica.view;
 import dev.viewstamped.internal.protocol.model.Lifecycle;
 import dev.viewstamped.internal.protocol.replica.core.FailureDetector;
 import dev.viewstamped.internal.protocol.replica.core.ReplicaState;
-import dev.viewstamped.internal.protocol.replica.port.ViewChangeReport.Reason;
+import dev.viewstamped.internal.protocol.replica.report.ViewChangeReport.Reason;
 
 /**
  * Makes a primary whose application has never been ready transfer leadership to an

@@ -8,8 +8,8 @@ import dev.viewstamped.internal.protocol.replica.core.Releases;
 import dev.viewstamped.internal.protocol.replica.core.ReplicaState;
 import dev.viewstamped.internal.protocol.replica.normal.CommandSequencer;
 import dev.viewstamped.internal.protocol.replica.normal.NormalCase;
-import dev.viewstamped.internal.protocol.replica.port.QuorumReport;
-import dev.viewstamped.internal.protocol.replica.port.ViewChangeReport.Reason;
+import dev.viewstamped.internal.protocol.replica.report.QuorumReport;
+import dev.viewstamped.internal.protocol.replica.report.ViewChangeReport.Reason;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -1,7 +1,7 @@
 package dev.viewstamped.internal.protocol.replica.view;
 
 import dev.viewstamped.internal.protocol.replica.core.ReplicaState;
-import dev.viewstamped.internal.protocol.replica.port.ViewChangeReport.Reason;
+import dev.viewstamped.internal.protocol.replica.report.ViewChangeReport.Reason;
 
 /**
  * Makes a primary whose process is slow transfer leadership to a member that is not. The

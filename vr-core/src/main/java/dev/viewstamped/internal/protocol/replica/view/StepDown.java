@@ -3,8 +3,8 @@ package dev.viewstamped.internal.protocol.replica.view;
 import dev.viewstamped.internal.protocol.replica.core.FailureDetector;
 import dev.viewstamped.internal.protocol.replica.core.ReplicaState;
 import dev.viewstamped.internal.protocol.replica.normal.NormalCase;
-import dev.viewstamped.internal.protocol.replica.port.ViewChangeReport.Reason;
 import dev.viewstamped.internal.protocol.replica.read.Reads;
+import dev.viewstamped.internal.protocol.replica.report.ViewChangeReport.Reason;
 
 /**
  * Decides when a primary steps down on its own, which means that it stops sending

@@ -2,7 +2,7 @@ package dev.viewstamped.internal.protocol.replica.view;
 
 import dev.viewstamped.internal.protocol.replica.core.Releases;
 import dev.viewstamped.internal.protocol.replica.core.ReplicaState;
-import dev.viewstamped.internal.protocol.replica.port.ViewChangeReport.Reason;
+import dev.viewstamped.internal.protocol.replica.report.ViewChangeReport.Reason;
 
 /**
  * Triggers a leadership transfer during a rolling upgrade. The primary transfers

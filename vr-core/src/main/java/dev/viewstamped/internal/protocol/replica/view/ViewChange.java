@@ -10,11 +10,11 @@ import dev.viewstamped.internal.protocol.replica.core.FailureDetector;
 import dev.viewstamped.internal.protocol.replica.core.ReplicaState;
 import dev.viewstamped.internal.protocol.replica.core.Transitions;
 import dev.viewstamped.internal.protocol.replica.normal.NormalCase;
-import dev.viewstamped.internal.protocol.replica.port.Status;
-import dev.viewstamped.internal.protocol.replica.port.ViewChangeReport;
-import dev.viewstamped.internal.protocol.replica.port.ViewChangeReport.Reason;
 import dev.viewstamped.internal.protocol.replica.read.LeaseGrant;
 import dev.viewstamped.internal.protocol.replica.read.Reads;
+import dev.viewstamped.internal.protocol.replica.report.Status;
+import dev.viewstamped.internal.protocol.replica.report.ViewChangeReport;
+import dev.viewstamped.internal.protocol.replica.report.ViewChangeReport.Reason;
 import dev.viewstamped.internal.protocol.replica.transfer.LogTarget;
 import dev.viewstamped.internal.protocol.replica.transfer.StateTransfer;
 

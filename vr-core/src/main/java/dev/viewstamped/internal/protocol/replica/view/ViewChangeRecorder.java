@@ -7,8 +7,8 @@ import java.util.Set;
 
 import dev.viewstamped.internal.protocol.replica.core.FailureDetector;
 import dev.viewstamped.internal.protocol.replica.core.ReplicaState;
-import dev.viewstamped.internal.protocol.replica.port.ViewChangeReport;
-import dev.viewstamped.internal.protocol.replica.port.ViewChangeReport.Reason;
+import dev.viewstamped.internal.protocol.replica.report.ViewChangeReport;
+import dev.viewstamped.internal.protocol.replica.report.ViewChangeReport.Reason;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -2,7 +2,7 @@ package dev.viewstamped.internal.protocol.replica.clock;
 
 import java.util.SplittableRandom;
 
-import dev.viewstamped.internal.protocol.replica.port.ReplicaTiming;
+import dev.viewstamped.internal.protocol.replica.options.ReplicaTiming;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;

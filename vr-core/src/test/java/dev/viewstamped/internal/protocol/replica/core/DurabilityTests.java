@@ -31,8 +31,8 @@ import dev.viewstamped.internal.protocol.model.Operation;
 import dev.viewstamped.internal.protocol.model.Versions;
 import dev.viewstamped.internal.protocol.replica.DurableReplica;
 import dev.viewstamped.internal.protocol.replica.ScriptedStorage;
-import dev.viewstamped.internal.protocol.replica.port.Condition;
-import dev.viewstamped.internal.protocol.replica.port.Role;
+import dev.viewstamped.internal.protocol.replica.report.Condition;
+import dev.viewstamped.internal.protocol.replica.report.Role;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 

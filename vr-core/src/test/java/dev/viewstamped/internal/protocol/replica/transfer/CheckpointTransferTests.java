@@ -11,7 +11,7 @@ import dev.viewstamped.internal.protocol.message.NewPages;
 import dev.viewstamped.internal.protocol.message.NewState;
 import dev.viewstamped.internal.protocol.message.Prepare;
 import dev.viewstamped.internal.protocol.replica.CheckpointedGroup;
-import dev.viewstamped.internal.protocol.replica.port.Role;
+import dev.viewstamped.internal.protocol.replica.report.Role;
 import org.junit.jupiter.api.Test;
 
 import static dev.viewstamped.internal.protocol.replica.CheckpointedGroup.TIMEOUT_NANOS;

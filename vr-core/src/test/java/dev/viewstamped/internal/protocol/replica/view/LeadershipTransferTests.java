@@ -10,7 +10,7 @@ import dev.viewstamped.internal.protocol.message.PrepareOk;
 import dev.viewstamped.internal.protocol.message.Refused;
 import dev.viewstamped.internal.protocol.replica.ChangingGroup;
 import dev.viewstamped.internal.protocol.replica.Checkpointing;
-import dev.viewstamped.internal.protocol.replica.port.Role;
+import dev.viewstamped.internal.protocol.replica.report.Role;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;

@@ -1,0 +1,42 @@
+package dev.viewstamped.internal.protocol.replica.options;
+
+import dev.viewstamped.internal.protocol.model.Placement;
+import dev.viewstamped.internal.protocol.replica.port.InstanceInventory;
+import dev.viewstamped.internal.spi.arbiter.Arbiter;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The settings of a group that manages its own members.
+ *
+ * @param voters how many of the instances vote
+ * @param replaceAfterNanos how long a member or standby may be silent before it loses its
+ * place
+ * @param drainTimeoutNanos how long a stopping member waits to be relieved of its vote
+ * @param location the {@linkplain Placement failure domains} of this instance, or an
+ * empty string
+ * @param provisional whether to mark a group that this replica forms as possibly
+ * premature, for example because it has too few founders. Such a group yields to an older
+ * one
+ * @param inventory proves which instances are gone, or {@code null} if the platform
+ * cannot
+ * @param arbiter lets one of two voters continue alone, or {@code null} if there is none
+ */
+public record AutopilotOptions(int voters, long replaceAfterNanos, long drainTimeoutNanos, String location,
+		boolean provisional, @Nullable InstanceInventory inventory, @Nullable Arbiter arbiter) {
+
+	public AutopilotOptions withInventory(InstanceInventory newInventory) {
+		return new AutopilotOptions(this.voters, this.replaceAfterNanos, this.drainTimeoutNanos, this.location,
+				this.provisional, newInventory, this.arbiter);
+	}
+
+	public AutopilotOptions withArbiter(Arbiter newArbiter) {
+		return new AutopilotOptions(this.voters, this.replaceAfterNanos, this.drainTimeoutNanos, this.location,
+				this.provisional, this.inventory, newArbiter);
+	}
+
+	public AutopilotOptions withProvisional(boolean isProvisional) {
+		return new AutopilotOptions(this.voters, this.replaceAfterNanos, this.drainTimeoutNanos, this.location,
+				isProvisional, this.inventory, this.arbiter);
+	}
+
+}
