@@ -221,7 +221,7 @@ class HandshakeStoryTests extends FleetStories {
 			expect(false, "the directory does not start");
 		}
 		catch (StorageException ex) {
-			expect(ex.getMessage().contains("3 voters") && ex.getRemedy().contains("vr.restore.from"),
+			expect(ex.toString().contains("3 voters") && ex.getRemedy().contains("vr.restore.from"),
 					"the refusal explains: " + ex);
 		}
 	}
