@@ -1,8 +1,10 @@
 package dev.viewstamped.simulator.autopilot;
 
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Stream;
 
 import dev.viewstamped.internal.node.NodeState;
 import dev.viewstamped.internal.node.RepairResult;
@@ -10,6 +12,7 @@ import dev.viewstamped.internal.protocol.message.Join;
 import dev.viewstamped.internal.protocol.message.PrepareOk;
 import dev.viewstamped.internal.protocol.replica.report.Condition;
 import dev.viewstamped.simulator.network.PacketSimulator.Verdict;
+import dev.viewstamped.simulator.process.ProcessClient;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
@@ -243,6 +246,35 @@ class UnmountedVolumeStoryTests extends FleetStories {
 
 	private Instance mount(int index) {
 		return this.fleet.remount(this.unmounted.get(index), this.real.get(index));
+	}
+
+	@Test
+	void newestSnapshotKeepsItsWritesAlthoughTheGroupHasReplacedIt() {
+		this.fleet.run(4, (fleet) -> {
+			fleet.settle();
+			List<Volume> older = Stream.of(0, 1, 3).map(fleet::member).map(fleet.volumes()::copyOf).toList();
+			fleet.settle();
+			fleet.settle();
+			fleet.later(2);
+			Volume newest = fleet.volumes().copyOf(fleet.member(2));
+			fleet.instances().forEach(this::takeVolume);
+			List<Instance> rolledBack = older.stream().map(fleet::resume).toList();
+			fleet.until("the older snapshots serve", rolledBack.get(0)::isReady);
+			for (int i = 0; i < 30; i++) {
+				// These reuse the op-numbers of the lost writes, so no checker may see
+				// them
+				rolledBack.get(0)
+					.replica()
+					.client()
+					.submit(("put key again" + i).getBytes(StandardCharsets.UTF_8), FleetOptions.SECOND,
+							new ProcessClient.Outcome<>());
+			}
+			fleet.until("the standby votes", rolledBack.get(2).replica().replica()::isMember);
+			Instance late = fleet.resume(newest);
+			fleet.until("it stops or asks for a new ID", () -> late.state() instanceof NodeState.AwaitingRepair
+					|| late.state() instanceof NodeState.Joining);
+			expect(late.condition() instanceof Condition.LogMismatch, "it keeps its data");
+		});
 	}
 
 }

@@ -82,6 +82,8 @@ class VolumeMutationTests {
 			new Mutation("lets any successor replace its directory",
 					"this.storage.releaseTo(joined.location(), now());", "",
 					"removedMemberSetsItsDirectoryAsideForASuccessorThatLacksItsWrites", "S39-WRITE-KEPT"),
+			new Mutation("trusts the group that has replaced it", "if (lacksCommittedEntry(message))", "if (false)",
+					"newestSnapshotKeepsItsWritesAlthoughTheGroupHasReplacedIt", "STORY"),
 			new Mutation("names only the applied standbys", "&& !members.isEmpty();", "&& false;",
 					"printedRecoveryNamesAStandbyWhoseAdmissionIsOnlyLogged", "STORY"));
 

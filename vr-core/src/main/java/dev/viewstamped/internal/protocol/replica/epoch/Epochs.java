@@ -181,7 +181,25 @@ public final class Epochs {
 				&& history.begin().opNumber() < target.history().begin().opNumber();
 	}
 
+	/**
+	 * Return whether a later epoch's log lacks an entry that is committed here. The
+	 * others must then have resumed from old copies, and this replica may have the only
+	 * one.
+	 */
+	private boolean lacksCommittedEntry(StartEpoch message) {
+		long commitNumber = this.state.commitNumber();
+		if (commitNumber == 0 || commitNumber < message.history().begin().opNumber()) {
+			return false;
+		}
+		Viewstamp committed = this.state.log().viewstamp(commitNumber);
+		return committed.epoch() < message.membership().epoch() && !message.history().contains(committed);
+	}
+
 	private void learn(StartEpoch message) {
+		if (lacksCommittedEntry(message)) {
+			this.state.stop(new Condition.LogMismatch(message.header().view(), this.state.commitNumber()));
+			return;
+		}
 		Membership membership = message.membership();
 		Viewstamp start = membership.epochStart();
 		long listed = membership.incarnation(this.state.self());
