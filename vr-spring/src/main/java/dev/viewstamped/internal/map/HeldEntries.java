@@ -17,7 +17,9 @@ public final class HeldEntries {
 	/** The average object or field behind a property or element in JSON. */
 	private static final int ELEMENT_BYTES = 32;
 
-	private static final int VALUES_PER_SAMPLE = 64;
+	private static final int FIRST_SAMPLE = 8;
+
+	private static final int MAX_VALUES_PER_SAMPLE = 64;
 
 	private long maxBytes = Long.MAX_VALUE;
 
@@ -27,7 +29,13 @@ public final class HeldEntries {
 
 	private long values;
 
+	/** The number of values at the last sample. */
+	private long sampledValues;
+
 	private int sampleBytes;
+
+	/** The size of the JSON that the command has read last. */
+	private int lastReadBytes;
 
 	public void limitTo(long newMaxBytes) {
 		this.maxBytes = newMaxBytes;
@@ -44,16 +52,20 @@ public final class HeldEntries {
 	}
 
 	/**
-	 * Count a value that the command has put into such an entry. Values are encoded only
-	 * when the command ends, so their size is estimated from samples.
+	 * Count a value that the command has put into an entry. Values are encoded only when
+	 * the command ends, so their size is estimated from samples, which are frequent at
+	 * first.
+	 * @param replaces whether the old value has been counted, so that only growth counts
 	 * @throws OversizedChangesException if the command holds too much
 	 */
-	<V> void addValue(V value, ValueCodec<V> codec) {
-		if (++this.values % VALUES_PER_SAMPLE == 0) {
+	<V> void addValue(V value, ValueCodec<V> codec, boolean replaces) {
+		long unsampled = ++this.values - this.sampledValues;
+		if (unsampled >= Math.min(Math.max(FIRST_SAMPLE, this.sampledValues), MAX_VALUES_PER_SAMPLE)) {
 			int before = this.sampleBytes;
-			this.sampleBytes = encodedBytes(value, codec);
+			this.sampledValues = this.values;
+			this.sampleBytes = Math.max(0, encodedBytes(value, codec) - (replaces ? this.lastReadBytes : 0));
 			// Use the smaller of two samples, so that one large value is no trend
-			this.bytes += 2L * VALUES_PER_SAMPLE * Math.min(before, this.sampleBytes);
+			this.bytes += 2 * unsampled * Math.min(before, this.sampleBytes);
 			check();
 		}
 	}
@@ -73,6 +85,7 @@ public final class HeldEntries {
 	 * @throws OversizedChangesException if the command holds too much
 	 */
 	void addDecoded(byte[] key, byte[] json) {
+		this.lastReadBytes = json.length;
 		long elements = 1;
 		for (byte character : json) {
 			elements += (character == ',' || character == '{' || character == '[') ? 1 : 0;
@@ -100,6 +113,9 @@ public final class HeldEntries {
 	void clear() {
 		this.bytes = 0;
 		this.entries = 0;
+		this.values = 0;
+		this.sampledValues = 0;
+		this.sampleBytes = 0;
 	}
 
 }

@@ -113,8 +113,8 @@ final class ManagedMap<V> {
 		// Load the old value only if an index update needs it, because loading may mean a
 		// request to another group
 		ManagedValue<V> entry = detach(key, !this.map.indexes().isEmpty());
-		if (!entry.wasRead() && !entry.isSet()) {
-			this.view.held().addValue(value, this.map.valueCodec());
+		if (!entry.isSet()) {
+			this.view.held().addValue(value, this.map.valueCodec(), entry.wasRead());
 		}
 		entry.set(value, origin);
 		this.size++;

@@ -54,6 +54,16 @@ class HeldEntriesTests {
 			.withMessageContaining("entries in memory");
 	}
 
+	@ParameterizedTest
+	@ValueSource(ints = { 40, 1000 })
+	void largeValuesCountIfTheyAreFewOrReplaceSmallOnes(int orders) {
+		this.replica.run(2, new Resize(orders, 0));
+		int items = (int) (ServiceReplica.MAX_HELD_BYTES / orders);
+		assertThatExceptionOfType(CommandFailedException.class)
+			.isThrownBy(() -> this.replica.run(3, new Resize(orders, items)))
+			.withMessageContaining("entries in memory");
+	}
+
 	@Test
 	void timerThatHoldsTooMuchFailsAsForAnyOtherReason() {
 		this.replica.run(2, new ScanLater());
@@ -71,6 +81,9 @@ class HeldEntriesTests {
 	record Scan(boolean catches) implements Command<Long> {
 	}
 
+	record Resize(int orders, int items) implements Command<Void> {
+	}
+
 	record ScanLater() implements Command<Void> {
 	}
 
@@ -84,6 +97,16 @@ class HeldEntriesTests {
 			Order order = new Order(new ArrayList<>(Collections.nCopies(ITEMS, 1)));
 			for (int i = 0; i < command.orders(); i++) {
 				this.orders.put(i, order);
+			}
+		}
+
+		@ReplicatedCommand
+		void resize(Resize command) {
+			Order order = new Order(new ArrayList<>(Collections.nCopies(command.items(), 1)));
+			for (int key = -1; key >= -command.orders(); key--) {
+				if (!order.equals(this.orders.get(key))) {
+					this.orders.put(key, order);
+				}
 			}
 		}
 
