@@ -73,28 +73,28 @@ final class Outbox {
 	 */
 	void store(String listener, CallContext command, Publication publication, int index) {
 		Publication.Event event = publication.events().get(index);
-		command.outboxShare().beforeStoring(listener, (maxBytes) -> exceeds(listener, maxBytes));
+		command.outboxShare().beforeStoring(listener, (maxBytes) -> backlog(listener, maxBytes));
 		this.events.put(new Key(listener, publication.opNumber(), index), new StoredEvent(
 				EventPublisher.idOf(publication, index), event, command.time().toEpochMilli(), command.cause(), null));
 	}
 
 	/**
-	 * Return whether the events of a listener take more than the given size, or are too
-	 * many to add up.
+	 * Return the events of a listener as a fraction of the given size, or of the number
+	 * that is too large to add up. Counting stops above 1.
 	 */
-	private boolean exceeds(String listener, long maxBytes) {
+	private double backlog(String listener, long maxBytes) {
+		double fraction = 0;
 		long bytes = 0;
 		int count = 0;
 		for (ReplicatedMap<Key, StoredEvent> map : List.of(this.events, this.parked)) {
 			Iterator<StoredEvent> stored = map.startingWith(listener).values().iterator();
-			while (stored.hasNext()) {
+			while (fraction <= 1 && stored.hasNext()) {
 				bytes += (long) STORED_EVENT_BYTES + stored.next().event().json().length();
-				if (bytes > maxBytes || ++count > MAX_EVENTS_WITHOUT_BACKLOG) {
-					return true;
-				}
+				count++;
+				fraction = Math.max((double) bytes / maxBytes, (double) count / MAX_EVENTS_WITHOUT_BACKLOG);
 			}
 		}
-		return false;
+		return fraction;
 	}
 
 	/**

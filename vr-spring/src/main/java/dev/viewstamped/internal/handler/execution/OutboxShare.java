@@ -3,7 +3,7 @@ package dev.viewstamped.internal.handler.execution;
 import java.util.HashSet;
 import java.util.Objects;
 import java.util.Set;
-import java.util.function.LongPredicate;
+import java.util.function.LongFunction;
 
 import dev.viewstamped.internal.protocol.state.StateArea;
 import dev.viewstamped.internal.protocol.state.StateGrowth;
@@ -28,7 +28,8 @@ public final class OutboxShare {
 	/** The listeners whose backlog has been examined. */
 	private final Set<String> examined = new HashSet<>(0);
 
-	private boolean addsToBacklog;
+	/** The most that any of those listeners has, as a fraction of a backlog. */
+	private double backlog;
 
 	OutboxShare(StateQuota quota) {
 		this.quota = quota;
@@ -36,11 +37,13 @@ public final class OutboxShare {
 
 	/**
 	 * Record that the command is about to store an event for a listener.
-	 * @param exceeds tells whether the listener's events take more than a number of bytes
+	 * @param fraction returns the listener's events as a fraction of a backlog of the
+	 * given bytes
 	 */
-	public void beforeStoring(String listener, LongPredicate exceeds) {
-		if (!this.addsToBacklog && isHalfFull(this.quota) && this.examined.add(listener)) {
-			this.addsToBacklog = exceeds.test(this.quota.limitBytes(area(this.quota)) / SHARE_PER_BACKLOG);
+	public void beforeStoring(String listener, LongFunction<Double> fraction) {
+		if (this.backlog <= 1 && isHalfFull(this.quota) && this.examined.add(listener)) {
+			this.backlog = Math.max(this.backlog,
+					fraction.apply(this.quota.limitBytes(area(this.quota)) / SHARE_PER_BACKLOG));
 		}
 	}
 
@@ -50,7 +53,7 @@ public final class OutboxShare {
 	 * @return the limit that they exceed, or {@code null} if they fit
 	 */
 	StateQuota.@Nullable Excess check(StateQuota limits, StateGrowth growth, boolean mayUseReserve, boolean canWait) {
-		if (!this.examined.isEmpty() && !this.addsToBacklog) {
+		if (!this.examined.isEmpty() && this.backlog <= (canWait ? 0.5 : 1)) {
 			return limits.check(growth, mayUseReserve, area(limits));
 		}
 		if (canWait && isLeftToCallers(limits, growth)) {

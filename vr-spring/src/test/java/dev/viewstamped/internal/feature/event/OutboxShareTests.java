@@ -66,6 +66,17 @@ class OutboxShareTests {
 		assertThat(this.group.timers().failedAttempts()).isZero();
 	}
 
+	@Test
+	void timersLeaveRoomBesideTheBacklogOfAnotherListener() {
+		publishUntilRefused("mails");
+		for (int i = 0; i < 50; i++) {
+			this.group.run(++this.opNumber, new PublishLater("audit"));
+		}
+		runTimers();
+		assertThat(pending("audit")).isBetween(10L, 13L);
+		this.group.run(++this.opNumber, new Publish("audit"));
+	}
+
 	private void runTimers() {
 		for (int i = 0; i < 150; i++) {
 			this.group.runTimer(++this.opNumber);
