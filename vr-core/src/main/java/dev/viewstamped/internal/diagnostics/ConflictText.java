@@ -49,15 +49,16 @@ public final class ConflictText {
 	}
 
 	/** Describe a directory that was started without the settings of its group. */
-	public static String notSingle(String directory, int memberId, Configuration voters) {
-		return "The directory %s belongs to member %s of a group with %s (%s), but this instance has the settings of a single instance"
-			.formatted(directory, memberId, (voters.size() == 1) ? "another voter" : voters.size() + " voters",
+	public static String notSingle(String directory, Configuration voters) {
+		return "The directory %s belongs to a group with %s (%s), but this instance has the settings of a single instance"
+			.formatted(directory, (voters.size() == 1) ? "another voter" : voters.size() + " voters",
 					addresses(voters));
 	}
 
-	public static String copyOrOriginal(Configuration voters) {
-		return "Its data is unchanged. %s. A copy must never join the group. Only if this is the original, start it with the settings of the other members: vr.discovery.dns, or vr.members=%s"
-			.formatted(ConditionText.SAVE_DIRECTORY, addresses(voters));
+	public static String copyOrOriginal(int memberId, Configuration voters) {
+		return "Its data is unchanged. %s. A copy must never join the group. Only if this is the original, start it with the settings of the other members: vr.discovery.dns, or %s=%s"
+			.formatted(ConditionText.SAVE_DIRECTORY, voters.contains(memberId) ? "vr.members" : "vr.join",
+					addresses(voters));
 	}
 
 	private static String addresses(Configuration voters) {

@@ -190,10 +190,15 @@ public abstract sealed class IdentitySource {
 
 		@Override
 		public void checkStoredState() {
-			StoredState stored = isSingleInstance() ? this.storage.current().readAhead() : null;
-			if (stored != null) {
-				requireOnlyVoter(this.storage.formerMember(), stored.persistentState().configuration());
+			if (!isSingleInstance() || !this.storage.isDurable() || !this.storage.isUsed()) {
+				return;
 			}
+			StoredState stored = this.storage.current().readAhead();
+			// A copy of a running replica's directory is often damaged, and may not name
+			// its owner
+			Optional<PersistentState> state = (stored != null) ? Optional.of(stored.persistentState())
+					: this.storage.peekState().filter((it) -> it.configuration().size() > 1);
+			state.ifPresent((it) -> requireOnlyVoter(this.storage.formerMember(), it.configuration()));
 		}
 
 		/**
@@ -203,8 +208,8 @@ public abstract sealed class IdentitySource {
 		private void requireOnlyVoter(int owner, Configuration stored) {
 			boolean keepsFirstList = this.mayJoin && stored.members().contains(new Member(owner, ownAddress()));
 			if (!keepsFirstList && (stored.size() > 1 || !stored.contains(owner))) {
-				throw new StorageException(ConflictText.notSingle(this.storage.directory().location(), owner, stored),
-						ConflictText.copyOrOriginal(stored), null);
+				throw new StorageException(ConflictText.notSingle(this.storage.directory().location(), stored),
+						ConflictText.copyOrOriginal(owner, stored), null);
 			}
 		}
 

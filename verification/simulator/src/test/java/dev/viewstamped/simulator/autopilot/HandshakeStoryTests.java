@@ -154,6 +154,9 @@ class HandshakeStoryTests extends FleetStories {
 			for (Instance original : fleet.instances()) {
 				expectRefusal(() -> fleet.startStray(fleet.volumes().copyOf(original), ListedSettings::single));
 			}
+			Volume torn = fleet.volumes().copyOf(fleet.member(0));
+			torn.machine().corrupt("superblock");
+			expectRefusal(() -> fleet.startStray(torn, ListedSettings::single));
 		});
 	}
 
