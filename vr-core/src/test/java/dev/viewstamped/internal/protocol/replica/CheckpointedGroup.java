@@ -1,22 +1,14 @@
 package dev.viewstamped.internal.protocol.replica;
 
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.Queue;
-import java.util.Random;
 import java.util.UUID;
-import java.util.function.BooleanSupplier;
-import java.util.function.Consumer;
-import java.util.function.Supplier;
+import java.util.stream.IntStream;
 
 import dev.viewstamped.Viewstamp;
-import dev.viewstamped.internal.protocol.message.ClientMessage;
 import dev.viewstamped.internal.protocol.message.GetPages;
 import dev.viewstamped.internal.protocol.message.NewPages;
-import dev.viewstamped.internal.protocol.message.PeerMessage;
 import dev.viewstamped.internal.protocol.message.Refused;
 import dev.viewstamped.internal.protocol.message.Reply;
 import dev.viewstamped.internal.protocol.message.Request;
@@ -28,14 +20,7 @@ import dev.viewstamped.internal.protocol.replica.options.CheckpointOptions;
 import dev.viewstamped.internal.protocol.replica.options.ReplicaLimits;
 import dev.viewstamped.internal.protocol.replica.options.ReplicaOptions;
 import dev.viewstamped.internal.protocol.replica.options.ReplicaTiming;
-import dev.viewstamped.internal.protocol.replica.port.BackgroundExecutor;
-import dev.viewstamped.internal.protocol.replica.port.Network;
-import dev.viewstamped.internal.protocol.replica.port.Storage;
-import dev.viewstamped.internal.protocol.replica.port.Time;
 import dev.viewstamped.internal.protocol.replica.report.CheckpointReport;
-import dev.viewstamped.internal.protocol.replica.report.ReplicaReport;
-import dev.viewstamped.internal.protocol.replica.report.Role;
-import dev.viewstamped.internal.protocol.replica.report.Status;
 import org.jspecify.annotations.Nullable;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -44,75 +29,32 @@ import static org.assertj.core.api.Assertions.assertThat;
  * A test group that takes frequent checkpoints and runs without the simulator. Messages
  * and background work take one tick, and messages that the test filters out are lost.
  */
-public final class CheckpointedGroup {
-
-	public static final long TIMEOUT_NANOS = 100_000_000;
+public final class CheckpointedGroup extends TickedProcesses {
 
 	public static final int INTERVAL_OPS = 20;
 
 	private static final int RETAINED_ENTRIES = 10;
 
-	private static final long TICK_NANOS = 5_000_000;
-
 	private static final UUID CLIENT = new UUID(7, 7);
-
-	/**
-	 * A message in flight.
-	 *
-	 * @param from the sender
-	 * @param to the receiver
-	 * @param message the message
-	 */
-	public record Sent(int from, int to, PeerMessage message) {
-
-	}
-
-	/**
-	 * Selects messages, for example those to deliver.
-	 */
-	public interface Filter {
-
-		boolean passes(int from, int to, PeerMessage message);
-
-	}
-
-	public final List<Sent> delivered = new ArrayList<>();
 
 	private final int size;
 
 	private final CheckpointOptions checkpoints;
 
-	private final @Nullable Process[] processes;
-
-	private final Queue<Runnable> next = new ArrayDeque<>();
-
-	private final List<Runnable> delayed = new ArrayList<>();
-
-	private Filter filter = (from, to, message) -> true;
-
-	private Filter delay = (from, to, message) -> false;
-
-	private long nowNanos;
-
-	private int processCount;
-
 	private long session;
 
 	private long requestNumber;
-
-	private @Nullable Reply lastReply;
-
-	private @Nullable Refused lastRefusal;
 
 	public CheckpointedGroup(int size, int maxPageBytes) {
 		this(size, maxPageBytes, 1 << 20, Long.MAX_VALUE);
 	}
 
 	public CheckpointedGroup(int size, int maxPageBytes, long retainedBytes, long maxLogBytes) {
+		super(5 * TICK_NANOS, true);
 		this.size = size;
 		this.checkpoints = new CheckpointOptions(INTERVAL_OPS, Long.MAX_VALUE, 0, RETAINED_ENTRIES, retainedBytes,
 				maxLogBytes, maxPageBytes, Long.MAX_VALUE, Long.MAX_VALUE);
-		this.processes = new @Nullable Process[size];
+
 	}
 
 	/**
@@ -124,44 +66,16 @@ public final class CheckpointedGroup {
 		}
 		runUntil(() -> isNormal(0) && isNormal(1) && isNormal(this.size - 1));
 		sendAndAwait(new Request(new UUID(0, 0), CLIENT, 0, 0, 0, 1, Operation.REGISTER, new byte[0]));
-		Reply registered = this.lastReply;
+		Reply registered = latest(Reply.class);
 		this.session = (registered != null) ? registered.viewstamp().opNumber() : 0;
 		return this;
 	}
 
 	public void start(int member) {
-		Process process = new Process(member, ++this.processCount);
-		this.processes[member] = process;
-		process.replica.start();
-	}
-
-	public void crash(int member) {
-		this.processes[member] = null;
-	}
-
-	public void deliverOnly(Filter newFilter) {
-		this.filter = newFilter;
-	}
-
-	/**
-	 * Hold back matching messages until {@link #deliverDelayed()} is called.
-	 */
-	public void delay(Filter which) {
-		this.delay = which;
-	}
-
-	public void deliverDelayed() {
-		this.delay = (from, to, message) -> false;
-		this.next.addAll(this.delayed);
-		this.delayed.clear();
-	}
-
-	public void isolate(int member) {
-		deliverOnly((from, to, message) -> from != member && to != member);
-	}
-
-	public void heal() {
-		deliverOnly((from, to, message) -> true);
+		List<Member> members = IntStream.range(0, this.size).mapToObj((id) -> new Member(id, "address-" + id)).toList();
+		start(member, new ReplicaOptions(member, new UUID(0, nextProcessNumber()), new Configuration(0, members), true,
+				new ReplicaTiming(TIMEOUT_NANOS / 10, TIMEOUT_NANOS, false),
+				new ReplicaLimits(64, 10, 1 << 16, 16, 8, 1 << 16, 0, 1 << 16, 2_000_000_000), this.checkpoints));
 	}
 
 	/**
@@ -172,7 +86,7 @@ public final class CheckpointedGroup {
 	public void write(int count, int keys) {
 		for (int i = 0; i < count; i++) {
 			submitWrite(i, keys);
-			runUntil(() -> this.lastReply != null && this.lastReply.requestNumber() == this.requestNumber);
+			runUntil(this::hasReply);
 		}
 	}
 
@@ -192,16 +106,14 @@ public final class CheckpointedGroup {
 	 */
 	boolean tryWrite(int bytes) {
 		submit(bytes);
-		runUntil(() -> this.lastRefusal != null
-				|| (this.lastReply != null && this.lastReply.requestNumber() == this.requestNumber));
-		return this.lastRefusal == null;
+		runUntil(() -> lastRefusal() != null || hasReply());
+		return lastRefusal() == null;
 	}
 
 	/**
 	 * Send a command of the given size to the primary, without waiting.
 	 */
 	void submit(int bytes) {
-		this.lastRefusal = null;
 		this.requestNumber++;
 		send(new Request(report(primary()).groupId(), CLIENT, this.session, this.requestNumber, this.requestNumber - 1,
 				1, Operation.COMMAND, ("k=" + "x".repeat(bytes - 2)).getBytes(StandardCharsets.UTF_8)));
@@ -211,50 +123,31 @@ public final class CheckpointedGroup {
 	 * Return the refusal of the last submitted command, if any.
 	 */
 	@Nullable Refused lastRefusal() {
-		return this.lastRefusal;
+		return latest(Refused.class);
 	}
 
 	private void sendAndAwait(Request request) {
-		this.lastReply = null;
 		send(request);
-		runUntil(() -> this.lastReply != null);
+		runUntil(this::hasReply);
 	}
 
 	private void send(Request request) {
-		process(primary()).replica.onClientMessage(1, request);
+		clearReplies();
+		send(primary(), request);
 	}
 
-	int primary() {
-		for (int member = 0; member < this.size; member++) {
-			if (this.processes[member] != null && report(member).role() == Role.PRIMARY) {
-				return member;
-			}
-		}
-		throw new AssertionError("no primary");
-	}
-
-	public boolean isNormal(int member) {
-		return this.processes[member] != null && report(member).status() == Status.NORMAL;
+	private boolean hasReply() {
+		Reply reply = latest(Reply.class);
+		return reply != null && reply.requestNumber() == this.requestNumber;
 	}
 
 	/**
 	 * Return whether a member has normal status and has applied every entry that the
 	 * primary has committed.
 	 */
+	@Override
 	public boolean hasCaughtUp(int member) {
 		return isNormal(member) && report(member).appliedNumber() == report(primary()).commitNumber();
-	}
-
-	public ReplicaReport report(int member) {
-		return process(member).replica.report();
-	}
-
-	public Replica replica(int member) {
-		return process(member).replica;
-	}
-
-	public TextService service(int member) {
-		return process(member).service;
 	}
 
 	public void assertSameState(int member, int other) {
@@ -289,144 +182,6 @@ public final class CheckpointedGroup {
 			.map(Sent::to)
 			.distinct()
 			.toList();
-	}
-
-	public long nowNanos() {
-		return this.nowNanos;
-	}
-
-	public void run(long durationNanos) {
-		long end = this.nowNanos + durationNanos;
-		while (this.nowNanos < end) {
-			runTick();
-		}
-	}
-
-	public void runUntil(BooleanSupplier condition) {
-		long end = this.nowNanos + 600 * TIMEOUT_NANOS;
-		while (!condition.getAsBoolean()) {
-			assertThat(this.nowNanos).as("time, with %s", this).isLessThan(end);
-			runTick();
-		}
-	}
-
-	public void runTick() {
-		this.nowNanos += TICK_NANOS;
-		for (int i = this.next.size(); i > 0; i--) {
-			this.next.remove().run();
-		}
-		for (Process process : this.processes) {
-			if (process != null) {
-				process.replica.tick();
-				while (process.replica.flush()) {
-					assertThat(process.replica).isNotNull();
-				}
-			}
-		}
-	}
-
-	private Process process(int member) {
-		Process process = this.processes[member];
-		if (process == null) {
-			throw new AssertionError("Member " + member + " is not up");
-		}
-		return process;
-	}
-
-	@Override
-	public String toString() {
-		StringBuilder text = new StringBuilder();
-		for (int member = 0; member < this.size; member++) {
-			text.append((this.processes[member] != null) ? report(member).toString() : "down").append('\n');
-		}
-		return text.toString();
-	}
-
-	/**
-	 * A process of a member.
-	 */
-	private final class Process implements Network, Time, BackgroundExecutor {
-
-		private final int member;
-
-		private final TextService service = new TextService();
-
-		private final Replica replica;
-
-		private Process(int member, int processNumber) {
-			this.member = member;
-			List<Member> members = new ArrayList<>();
-			for (int i = 0; i < CheckpointedGroup.this.size; i++) {
-				members.add(new Member(i, "address-" + i));
-			}
-			this.replica = new Replica(
-					new ReplicaOptions(member, new UUID(0, processNumber), new Configuration(0, members), true,
-							new ReplicaTiming(TIMEOUT_NANOS / 10, TIMEOUT_NANOS, false),
-							new ReplicaLimits(64, 10, 1 << 16, 16, 8, 1 << 16, 0, 1 << 16, 2_000_000_000),
-							CheckpointedGroup.this.checkpoints),
-					this, this, new Random(processNumber), this.service, this, Storage.NONE);
-		}
-
-		private boolean isUp() {
-			return CheckpointedGroup.this.processes[this.member] == this;
-		}
-
-		@Override
-		public void send(int memberId, PeerMessage message) {
-			if (!CheckpointedGroup.this.filter.passes(this.member, memberId, message)) {
-				return;
-			}
-			boolean isDelayed = CheckpointedGroup.this.delay.passes(this.member, memberId, message);
-			(isDelayed ? CheckpointedGroup.this.delayed : CheckpointedGroup.this.next).add(() -> {
-				Process receiver = CheckpointedGroup.this.processes[memberId];
-				if (receiver != null) {
-					CheckpointedGroup.this.delivered.add(new Sent(this.member, memberId, message));
-					receiver.replica.onMessage(message);
-				}
-			});
-		}
-
-		@Override
-		public void reply(long origin, ClientMessage message) {
-			if (message instanceof Reply reply) {
-				CheckpointedGroup.this.lastReply = reply;
-			}
-			else if (message instanceof Refused refused) {
-				CheckpointedGroup.this.lastRefusal = refused;
-			}
-		}
-
-		@Override
-		public <T> void run(Supplier<T> work, Consumer<T> done, Consumer<Throwable> failed) {
-			CheckpointedGroup.this.next.add(() -> {
-				if (isUp()) {
-					runNow(work, done, failed);
-				}
-			});
-		}
-
-		private <T> void runNow(Supplier<T> work, Consumer<T> done, Consumer<Throwable> failed) {
-			T result;
-			try {
-				result = work.get();
-			}
-			catch (RuntimeException ex) {
-				failed.accept(ex);
-				return;
-			}
-			done.accept(result);
-		}
-
-		@Override
-		public long monotonicNanos() {
-			return CheckpointedGroup.this.nowNanos;
-		}
-
-		@Override
-		public long wallClockNanos() {
-			return CheckpointedGroup.this.nowNanos;
-		}
-
 	}
 
 }

@@ -32,7 +32,7 @@ class LargeCommandsTests {
 		assertThat(this.group.tryWrite(LARGE - 1)).isTrue();
 		this.group.heal();
 		this.group.runUntil(() -> this.group.hasCaughtUp(2));
-		this.group.run(CheckpointedGroup.TIMEOUT_NANOS);
+		this.group.run(TickedProcesses.TIMEOUT_NANOS);
 		assertThat(writeUntilRefused()).isGreaterThan(ALLOWED);
 	}
 
@@ -40,14 +40,14 @@ class LargeCommandsTests {
 	void largeCommandsContinueAtLowerRateWhenMemberNeverCatchesUp() {
 		restartWithoutPages();
 		writeUntilRefused();
-		this.group.run(10 * CheckpointedGroup.TIMEOUT_NANOS);
+		this.group.run(10 * TickedProcesses.TIMEOUT_NANOS);
 		assertThat(writeUntilRefused()).isEqualTo(ALLOWED);
 	}
 
 	@Test
 	void largeCommandsAreNotThrottledWhenMemberIsDown() {
 		this.group.crash(2);
-		this.group.run(2 * CheckpointedGroup.TIMEOUT_NANOS);
+		this.group.run(2 * TickedProcesses.TIMEOUT_NANOS);
 		this.group.write(5 * CheckpointedGroup.INTERVAL_OPS, 50);
 		assertThat(writeUntilRefused()).isGreaterThan(ALLOWED);
 	}
@@ -70,7 +70,7 @@ class LargeCommandsTests {
 		this.group.write(5 * CheckpointedGroup.INTERVAL_OPS, 50);
 		this.group.deliverOnly((from, to, message) -> !(message instanceof NewPages));
 		this.group.start(2);
-		this.group.run(CheckpointedGroup.TIMEOUT_NANOS);
+		this.group.run(TickedProcesses.TIMEOUT_NANOS);
 	}
 
 	private int writeUntilRefused() {

@@ -8,10 +8,13 @@ import java.util.Queue;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 import dev.viewstamped.internal.protocol.message.ClientMessage;
 import dev.viewstamped.internal.protocol.message.PeerMessage;
 import dev.viewstamped.internal.protocol.replica.options.ReplicaOptions;
+import dev.viewstamped.internal.protocol.replica.port.BackgroundExecutor;
 import dev.viewstamped.internal.protocol.replica.port.Network;
 import dev.viewstamped.internal.protocol.replica.port.Storage;
 import dev.viewstamped.internal.protocol.replica.port.Time;
@@ -41,6 +44,27 @@ public class TickedProcesses {
 
 	}
 
+	/**
+	 * A message in flight.
+	 *
+	 * @param from the sender
+	 * @param to the receiver
+	 * @param message the message
+	 */
+	public record Sent(int from, int to, PeerMessage message) {
+
+	}
+
+	public final List<Sent> delivered = new ArrayList<>();
+
+	private final long tickNanos;
+
+	private final boolean backgroundTakesATick;
+
+	private final List<Runnable> delayed = new ArrayList<>();
+
+	private Filter delay = (from, to, message) -> false;
+
 	private final Map<Integer, Process> processes = new TreeMap<>();
 
 	private final Queue<Runnable> next = new ArrayDeque<>();
@@ -52,6 +76,15 @@ public class TickedProcesses {
 	private long nowNanos;
 
 	private int processCount;
+
+	TickedProcesses() {
+		this(TICK_NANOS, false);
+	}
+
+	TickedProcesses(long tickNanos, boolean backgroundTakesATick) {
+		this.tickNanos = tickNanos;
+		this.backgroundTakesATick = backgroundTakesATick;
+	}
 
 	/**
 	 * Return the number of the next process.
@@ -83,6 +116,19 @@ public class TickedProcesses {
 
 	public final void deliverOnly(Filter newFilter) {
 		this.filter = newFilter;
+	}
+
+	/**
+	 * Hold back matching messages until {@link #deliverDelayed()} is called.
+	 */
+	public void delay(Filter which) {
+		this.delay = which;
+	}
+
+	public void deliverDelayed() {
+		this.delay = (from, to, message) -> false;
+		this.next.addAll(this.delayed);
+		this.delayed.clear();
 	}
 
 	public final void isolate(int id) {
@@ -128,13 +174,13 @@ public class TickedProcesses {
 	}
 
 	public final boolean isNormal(int id) {
-		return report(id).status() == Status.NORMAL;
+		return this.processes.containsKey(id) && report(id).status() == Status.NORMAL;
 	}
 
 	/**
 	 * Return whether the replica has applied every entry that the primary committed.
 	 */
-	public final boolean hasCaughtUp(int id) {
+	public boolean hasCaughtUp(int id) {
 		return report(id).appliedNumber() == report(primary()).commitNumber()
 				&& report(id).opNumber() == report(primary()).opNumber();
 	}
@@ -148,11 +194,19 @@ public class TickedProcesses {
 	}
 
 	public final Replica replica(int id) {
+		return process(id).replica;
+	}
+
+	public final TextService service(int id) {
+		return process(id).service;
+	}
+
+	private Process process(int id) {
 		Process process = this.processes.get(id);
 		if (process == null) {
 			throw new AssertionError("No process has id " + id);
 		}
-		return process.replica;
+		return process;
 	}
 
 	public final Map<String, String> contents(int id) {
@@ -172,7 +226,7 @@ public class TickedProcesses {
 	}
 
 	public final void runUntil(BooleanSupplier condition) {
-		long end = this.nowNanos + 50 * TIMEOUT_NANOS;
+		long end = this.nowNanos + 5000 * this.tickNanos;
 		while (!condition.getAsBoolean()) {
 			assertThat(this.nowNanos).as("time, with %s", this).isLessThan(end);
 			runTick();
@@ -180,7 +234,7 @@ public class TickedProcesses {
 	}
 
 	public final void runTick() {
-		this.nowNanos += TICK_NANOS;
+		this.nowNanos += this.tickNanos;
 		for (int i = this.next.size(); i > 0; i--) {
 			this.next.remove().run();
 		}
@@ -207,7 +261,7 @@ public class TickedProcesses {
 		return text.toString();
 	}
 
-	private final class Process implements Network, Time {
+	private final class Process implements Network, Time, BackgroundExecutor {
 
 		private final int id;
 
@@ -219,7 +273,7 @@ public class TickedProcesses {
 			this.id = id;
 			this.service = new TextService(options.upgrades().build().release());
 			this.replica = new Replica(options, this, this, new Random(TickedProcesses.this.processCount), this.service,
-					Checkpointing.directExecutor(), Storage.NONE);
+					TickedProcesses.this.backgroundTakesATick ? this : Checkpointing.directExecutor(), Storage.NONE);
 		}
 
 		@Override
@@ -227,10 +281,25 @@ public class TickedProcesses {
 			if (!TickedProcesses.this.filter.passes(this.id, memberId, message)) {
 				return;
 			}
-			TickedProcesses.this.next.add(() -> {
+			boolean isDelayed = TickedProcesses.this.delay.passes(this.id, memberId, message);
+			(isDelayed ? TickedProcesses.this.delayed : TickedProcesses.this.next).add(() -> {
 				Process receiver = TickedProcesses.this.processes.get(memberId);
-				if (receiver != null && TickedProcesses.this.processes.get(this.id) == this) {
+				if (receiver != null && (isDelayed || isUp())) {
+					TickedProcesses.this.delivered.add(new Sent(this.id, memberId, message));
 					receiver.replica.onMessage(message);
+				}
+			});
+		}
+
+		private boolean isUp() {
+			return TickedProcesses.this.processes.get(this.id) == this;
+		}
+
+		@Override
+		public <T> void run(Supplier<T> work, Consumer<T> done, Consumer<Throwable> failed) {
+			TickedProcesses.this.next.add(() -> {
+				if (isUp()) {
+					Checkpointing.directExecutor().run(work, done, failed);
 				}
 			});
 		}

@@ -17,7 +17,7 @@ import dev.viewstamped.internal.protocol.replica.report.Status;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-import static dev.viewstamped.internal.protocol.replica.CheckpointedGroup.TIMEOUT_NANOS;
+import static dev.viewstamped.internal.protocol.replica.TickedProcesses.TIMEOUT_NANOS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**

@@ -11,10 +11,11 @@ import dev.viewstamped.internal.protocol.message.NewPages;
 import dev.viewstamped.internal.protocol.message.NewState;
 import dev.viewstamped.internal.protocol.message.Prepare;
 import dev.viewstamped.internal.protocol.replica.CheckpointedGroup;
+import dev.viewstamped.internal.protocol.replica.TickedProcesses;
 import dev.viewstamped.internal.protocol.replica.report.Role;
 import org.junit.jupiter.api.Test;
 
-import static dev.viewstamped.internal.protocol.replica.CheckpointedGroup.TIMEOUT_NANOS;
+import static dev.viewstamped.internal.protocol.replica.TickedProcesses.TIMEOUT_NANOS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
@@ -138,7 +139,7 @@ class CheckpointTransferTests {
 		this.group.deliverDelayed();
 		this.group.runUntil(() -> this.group.hasCaughtUp(2));
 		assertThat(this.group.delivered.stream()
-			.map(CheckpointedGroup.Sent::message)
+			.map(TickedProcesses.Sent::message)
 			.filter(GetPages.class::isInstance)
 			.map(GetPages.class::cast)
 			.map((request) -> List.of(request.pages(), request.offset()))).isNotEmpty().doesNotHaveDuplicates();
@@ -242,7 +243,7 @@ class CheckpointTransferTests {
 		assertThat(this.group.delivered)
 			.filteredOn(
 					(sent) -> sent.to() == 4 && sent.message() instanceof NewState state && state.entries().isEmpty())
-			.extracting(CheckpointedGroup.Sent::from)
+			.extracting(TickedProcesses.Sent::from)
 			.as("senders of responses without entries")
 			.containsExactly(1);
 	}
