@@ -64,10 +64,7 @@ final class FleetOperator {
 		if (message.contains("operation repair")) {
 			steps.add(instance::repair);
 		}
-		// Lifting the fence of a copy or of a replaced group can lose writes, and the
-		// comparison in the message is all that warns of that
-		if (message.contains("delete the file 'fenced'") && message.contains("The other group is")
-				&& !message.contains("forced recovery") && !instance.runsCopy()) {
+		if (mayLiftFence(instance)) {
 			steps.add(() -> liftFence(instance));
 		}
 		if (instance.condition() instanceof Condition.NoQuorum it && it.lasting() && isTrue(it, instance)) {
@@ -76,6 +73,16 @@ final class FleetOperator {
 		if (!steps.isEmpty()) {
 			steps.get(choice.nextInt(steps.size())).run();
 		}
+	}
+
+	/**
+	 * Lifting the fence of a copy or of a replaced group can lose writes, and the
+	 * comparison in the message is all that warns of that.
+	 */
+	static boolean mayLiftFence(Instance instance) {
+		String message = instance.message();
+		return message.contains("delete the file 'fenced'") && message.contains("The other group is")
+				&& !message.contains("forced recovery") && !instance.runsCopy();
 	}
 
 	/** Stop the instances that serve, and restart a fenced one without its fence. */

@@ -22,11 +22,11 @@ import static dev.viewstamped.simulator.check.InvariantViolation.check;
 record VolumeEvents(Fleet fleet, SplittableRandom random) {
 
 	void happen() {
-		switch (this.random.nextInt(10)) {
+		switch (this.random.nextInt(11)) {
 			case 0, 1 -> stopAndMove(this.fleet.instances());
 			case 2 -> stopAndMove(List.of(this.fleet.any()));
 			case 3 -> startCopyInCalm();
-			case 4 -> startWithoutVolumes();
+			case 4, 8 -> startWithoutVolumes();
 			case 5 -> followAdvice();
 			case 6, 7 -> startCopyAtOnce();
 			default -> bringBackOldDirectory();
@@ -151,7 +151,8 @@ record VolumeEvents(Fleet fleet, SplittableRandom random) {
 
 	/**
 	 * Restart all instances without their volumes, and mount some or all of those again,
-	 * one at a time. The operator may follow the advice of each before going on.
+	 * one at a time. The operator may follow the advice of each before going on, and in
+	 * the end chooses a group that has been fenced, if there is one.
 	 */
 	private void startWithoutVolumes() {
 		this.fleet.note("STARTED_WITHOUT_VOLUMES");
@@ -160,7 +161,8 @@ record VolumeEvents(Fleet fleet, SplittableRandom random) {
 		List<Volume> volumes = before.stream().map(Instance::volume).toList();
 		List<Instance> unmounted = before.stream().map((it) -> this.fleet.remount(it, null)).toList();
 		this.fleet.later(this.random.nextDouble(4, 20));
-		int mounted = (this.random.nextInt(4) == 0) ? this.random.nextInt(volumes.size()) + 1 : volumes.size();
+		int mounted = (this.random.nextInt(4) == 0) ? this.random.nextInt(volumes.size()) + 1
+				: Math.max(1, volumes.size() - this.random.nextInt(2));
 		boolean follows = this.random.nextBoolean();
 		for (int i = 0; i < mounted; i++) {
 			Instance old = unmounted.get(i);
@@ -176,6 +178,12 @@ record VolumeEvents(Fleet fleet, SplittableRandom random) {
 				new FleetOperator(this.fleet).followAdvice(instance, this.random);
 			}
 		}
+		this.fleet.later(15);
+		this.fleet.instances()
+			.stream()
+			.filter(FleetOperator::mayLiftFence)
+			.findFirst()
+			.ifPresent(new FleetOperator(this.fleet)::liftFence);
 	}
 
 	/** Run a step that each condition offers, on one instance after another. */
