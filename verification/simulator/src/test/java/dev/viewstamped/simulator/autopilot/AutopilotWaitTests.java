@@ -2,7 +2,9 @@ package dev.viewstamped.simulator.autopilot;
 
 import java.io.IOException;
 import java.nio.file.Files;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.Consumer;
@@ -320,6 +322,7 @@ class AutopilotWaitTests extends DefaultSettingsStories {
 		this.fleet.template().usesFeatures = true;
 		this.fleet.run(3, (fleet) -> {
 			GroupChecker first = logIn();
+			dropPeriodicPingsTo(3);
 			stopAllUntil(Instance::hasState);
 			fleet.settle();
 			expect(!fleet.continuity().hasLostWrites(), "no write is lost");
@@ -578,7 +581,8 @@ class AutopilotWaitTests extends DefaultSettingsStories {
 	@Test
 	void copyWaitsForASilentSurvivorUntilAnOperatorContinuesIt() {
 		this.fleet.run(5, (fleet) -> {
-			Instance standby = fleet.member(3);
+			// Of two equal copies, the one at the lower address continues
+			Instance standby = fleet.instances().get(3);
 			continueAndDiscard().kill();
 			fleet.packets().setFilter(null);
 			fleet.later(60);
@@ -697,6 +701,18 @@ class AutopilotWaitTests extends DefaultSettingsStories {
 	void memberDoesNotContinueWithoutAStandbyThatItOnlyDiscovers() {
 		continueBesideAnUnknownStandby((standby) -> drop((packet) -> packet.from() == standby.host() && packet.to() == 0
 				&& packet.message() instanceof PeerMessage));
+	}
+
+	/** Let only those pings reach a host that answer its own first one. */
+	private void dropPeriodicPingsTo(int host) {
+		Map<Integer, Long> firstNanos = new HashMap<>();
+		drop((packet) -> {
+			if (packet.message() instanceof Ping && packet.from() == host) {
+				firstNanos.putIfAbsent(packet.to(), this.fleet.nowNanos());
+			}
+			return packet.message() instanceof Ping && packet.to() == host
+					&& this.fleet.nowNanos() - firstNanos.getOrDefault(packet.from(), 0L) > SECOND / 200;
+		});
 	}
 
 	private void continueBesideAnUnknownStandby(Consumer<Instance> conceal) {

@@ -28,7 +28,7 @@ class HandshakeMutationTests {
 			new Mutation("ignores the list", "haveOtherLists(own, other) &&", "false &&",
 					"membersWithDifferentListsFormNoGroup", "STORY"),
 			new Mutation("takes any member for the expected one", "initiator.expectedMemberId() == actual", "true",
-					"memberThatHasGuessedAnotherIdIsNotSuperseded", "S41-EXPECTED-MEMBER"),
+					"memberThatHasGuessedAnotherIdIsNotSuperseded", "S41-EXPECTED-MEMBER", "NOT-STOPPED"),
 			new Mutation("keeps the ID that it has guessed", "guessesWrong && this.other.hasGroup()", "false",
 					"reorderedListIsRolledOut", "L13-"),
 			new Mutation("accepts a member at any address", "this.known.ids().contains(id) && !same", "false", COPY,

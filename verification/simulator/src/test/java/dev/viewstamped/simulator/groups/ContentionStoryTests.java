@@ -172,6 +172,8 @@ class ContentionStoryTests {
 							50_000)));
 			}
 			story.until(() -> calls.stream().allMatch(Future::isDone));
+			// The participant applies the last commands after their callers have a reply
+			story.runFor(100);
 			assertThat(calls).filteredOn(CompletableFuture::isCompletedExceptionally).hasSize(4);
 		});
 	}

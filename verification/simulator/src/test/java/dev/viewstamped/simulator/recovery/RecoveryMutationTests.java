@@ -26,18 +26,18 @@ class RecoveryMutationTests {
 			// Each transition of a node with fixed addresses, and what it does to the
 			// disk
 			new Mutation("discards the survivor's disk",
-					NaiveRule.replace("RECOVERED (Disk.KEEP", "RECOVERED (Disk.DISCARD"),
+					NaiveRule.replace("RECOVERED (State.KEEP", "RECOVERED (State.GIVE_UP"),
 					"survivorKeepsItsDiskUntilTheSuccessorIsDurable", "STORY"),
 			new Mutation("keeps its disk in a repair",
-					NaiveRule.replace("REPAIRED (Disk.DISCARD", "REPAIRED (Disk.KEEP")
+					NaiveRule.replace("REPAIRED (State.GIVE_UP", "REPAIRED (State.KEEP")
 						.and("String path = this.storage.setAside(now());", "String path = \"\";"),
 					"repairedMemberOfThePredecessorJoinsTheSuccessor", "L12-LIVENESS"),
 			new Mutation("returns with the predecessor's disk",
-					NaiveRule.replace("READMITTED (Disk.DISCARD", "READMITTED (Disk.KEEP")
+					NaiveRule.replace("READMITTED (State.GIVE_UP", "READMITTED (State.KEEP")
 						.and("&& state.persistentState().isOfIncarnationIn(location, memberId)", ""),
 					"consentingMemberReturnsWithoutItsOldState", "L12-LIVENESS", "S30-", "NOT-STOPPED"),
 			new Mutation("enters an epoch with the disk of another incarnation",
-					NaiveRule.replace("RELOCATED (Disk.DISCARD", "RELOCATED (Disk.KEEP")
+					NaiveRule.replace("RELOCATED (State.GIVE_UP", "RELOCATED (State.KEEP")
 						.and("&& state.persistentState().isOfIncarnationIn(location, memberId)", ""),
 					"incarnationThatAnEpochDoesNotListStartsOver", "L12-LIVENESS"),
 			new Mutation("answers pings although it has to start over",
