@@ -18,7 +18,7 @@ final class CopyChecker {
 
 	private final Fleet fleet;
 
-	/** The original of each copy. */
+	/** The original volumes, by their snapshots. */
 	private final Map<Volume, Volume> originals = new HashMap<>();
 
 	CopyChecker(Fleet fleet) {

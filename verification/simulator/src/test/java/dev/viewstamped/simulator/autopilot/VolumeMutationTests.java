@@ -33,7 +33,7 @@ class VolumeMutationTests {
 			new Mutation("skips the first probe", "return resumption.awaitLookup()",
 					"return Optional.of(new Decision(Rule.RESUME_DIRECTORY, new Action.Resume()))",
 					"firstSingleInstanceToServeContinues", "STORY"),
-			new Mutation("shrinks the group as it stops", "&& size <= this.state.settings().maxVoters();", "&& false;",
+			new Mutation("shrinks the group as it stops", "&& size <= this.state.reported().maxVoters();", "&& false;",
 					"anyTwoDirectoriesResumeAfterStopsInTurn", "S38-KEEPS-SIZE"),
 			new Mutation("shrinks during a brief silence", "Math.max(patienceNanos, FailureDetector",
 					"Math.max(0, FailureDetector", "groupDoesNotShrinkWhileTheLastLargerSettingIsBrieflySilent",

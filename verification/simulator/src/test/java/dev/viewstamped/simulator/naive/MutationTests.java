@@ -182,8 +182,8 @@ class MutationTests {
 				.from(22),
 			Mutation.of("exposes a level to commands that a view change may revert",
 					NaiveRule.replace("isRunning() || awaitsUpgrade() ||", "isRunning() ||")
-						.and("this.applier.appliedMembership().versions(), this.state.settings().stateQuotaBytes()",
-								"this.applier.lastMembership().versions(), this.state.settings().stateQuotaBytes()"),
+						.and("this.applier.appliedMembership().versions(), this.state.reported().stateQuotaBytes()",
+								"this.applier.lastMembership().versions(), this.state.reported().stateQuotaBytes()"),
 					"LEVEL-AGREED")
 				.from(18),
 			Mutation.of("reuses a request-number",

@@ -98,8 +98,8 @@ class UpgradeTests {
 	@Tag("mutation")
 	void usingUncommittedLevelIsCaught() {
 		NaiveRule.replace("isRunning() || awaitsUpgrade() ||", "isRunning() ||")
-			.and("this.applier.appliedMembership().versions(), this.state.settings().stateQuotaBytes()",
-					"this.applier.lastMembership().versions(), this.state.settings().stateQuotaBytes()")
+			.and("this.applier.appliedMembership().versions(), this.state.reported().stateQuotaBytes()",
+					"this.applier.lastMembership().versions(), this.state.reported().stateQuotaBytes()")
 			.isCaughtBy(getClass(), "commandDoesNotSeeUncommittedLevel", "LEVEL-AGREED");
 	}
 

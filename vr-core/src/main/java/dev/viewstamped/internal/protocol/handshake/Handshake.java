@@ -170,6 +170,10 @@ public final class Handshake {
 		return expect(this.introduction, this.own.memberId(), this.own.memberCount());
 	}
 
+	private static String expected(Introduction initiator) {
+		return "Expected member " + initiator.expectedMemberId() + " at " + initiator.targetAddress();
+	}
+
 	/**
 	 * Check that the initiator has reached the member that it expects. A higher ID that
 	 * is no position in the list means that the expected member has been replaced. Any
@@ -219,10 +223,6 @@ public final class Handshake {
 
 	private Verdict notThere(Rule rule) {
 		return rule.refuse(expected(this.introduction) + ", but the process there does not run that member");
-	}
-
-	private static String expected(Introduction initiator) {
-		return "Expected member " + initiator.expectedMemberId() + " at " + initiator.targetAddress();
 	}
 
 	private static Verdict inUse(Rule rule, KnownPeers known, int memberId, UUID processId) {

@@ -147,7 +147,7 @@ public final class Autopilot {
 			.map((standby) -> observe(new Member(standby.memberId(), standby.address())))
 			.toList();
 		return new MembershipPolicy(options, this.state.timing(), this.leaving.keepsSize(),
-				this.state.settings().maxVoters(),
+				this.state.reported().maxVoters(),
 				membership.configuration().members().stream().map(this::observe).toList(), standbys);
 	}
 
@@ -167,7 +167,7 @@ public final class Autopilot {
 	}
 
 	private Placement placement(Member replica) {
-		return new Placement(this.state.settings().location(replica.memberId()),
+		return new Placement(this.state.reported().location(replica.memberId()),
 				this.state.addresses().current(replica).address());
 	}
 

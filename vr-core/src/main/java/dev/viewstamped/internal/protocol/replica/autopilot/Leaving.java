@@ -86,7 +86,7 @@ public final class Leaving {
 	boolean keepsSize() {
 		int size = this.state.configuration().size();
 		return this.state.identifiesByDirectory() && size >= Configuration.MIN_FAULT_TOLERANT
-				&& size <= this.state.settings().maxVoters();
+				&& size <= this.state.reported().maxVoters();
 	}
 
 	/**

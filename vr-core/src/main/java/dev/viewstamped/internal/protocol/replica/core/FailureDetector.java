@@ -267,7 +267,7 @@ public final class FailureDetector {
 		peer.stalling = ping.stalling();
 		peer.normalView = ping.normal() ? ping.header().view() : -1;
 		this.state.witnesses().record(ping.header().from(), ping.holdings());
-		this.state.settings().record(ping);
+		this.state.reported().record(ping);
 	}
 
 	public void on(Ping ping) {
@@ -301,7 +301,7 @@ public final class FailureDetector {
 	}
 
 	private Ping ping() {
-		ReportedSettings settings = this.state.settings();
+		ReportedSettings settings = this.state.reported();
 		long quotaBytes = this.state.kind().keepsState() ? settings.ownQuotaBytes() : Long.MAX_VALUE;
 		return new Ping(this.state.header(), this.state.isNormal(), this.ownLifecycle,
 				settings.location(this.state.self()), settings.ownVoters(), this.ownObstacle,

@@ -85,7 +85,7 @@ public final class Releases {
 	 * members run the same release.
 	 */
 	public boolean isNewerElsewhere() {
-		if (!this.state.settings().othersRunAnotherRelease()) {
+		if (!this.state.reported().othersRunAnotherRelease()) {
 			return false;
 		}
 		for (Member member : this.state.configuration().members()) {
@@ -128,7 +128,7 @@ public final class Releases {
 		if (!this.failureDetector.isEligible(memberId)) {
 			return false;
 		}
-		return !this.state.settings().othersRunAnotherRelease() || Stream
+		return !this.state.reported().othersRunAnotherRelease() || Stream
 			.concat(Stream.of(this.state.self()),
 					this.state.participants()
 						.others()
@@ -140,7 +140,7 @@ public final class Releases {
 
 	public String of(int memberId) {
 		Build build = (memberId == this.state.self()) ? this.state.options().upgrades().build()
-				: this.state.settings().build(memberId);
+				: this.state.reported().build(memberId);
 		return build.release();
 	}
 

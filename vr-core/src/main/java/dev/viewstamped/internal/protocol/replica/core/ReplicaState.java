@@ -55,7 +55,7 @@ public final class ReplicaState {
 
 	private final Witnesses witnesses = new Witnesses(this);
 
-	private final ReportedSettings settings = new ReportedSettings(this);
+	private final ReportedSettings reported = new ReportedSettings(this);
 
 	private final Addresses addresses = new Addresses();
 
@@ -208,8 +208,8 @@ public final class ReplicaState {
 		return this.self;
 	}
 
-	public ReportedSettings settings() {
-		return this.settings;
+	public ReportedSettings reported() {
+		return this.reported;
 	}
 
 	public Participants participants() {

@@ -53,7 +53,7 @@ final class VersionSupport {
 	private void add(Member process, boolean isStandby) {
 		int id = process.memberId();
 		boolean self = id == this.state.self();
-		Versions supported = (self ? this.state.options().upgrades().build() : this.state.settings().build(id))
+		Versions supported = (self ? this.state.options().upgrades().build() : this.state.reported().build(id))
 			.newest();
 		this.participants.add(new Participant(process, isStandby, self || this.failureDetector.isBuildKnown(id),
 				!self && this.failureDetector.isStopping(id), supported));

@@ -160,7 +160,7 @@ public final class CommandSequencer {
 		Invocation invocation = new Invocation(this.state.log().opNumber() + 1, timestampNanos,
 				new Invocation.Request(request.client(), request.session(), request.requestNumber(),
 						request.attempt() > 1 && hasJustTakenOver(), this.backpressure.isLate(arrival)),
-				this.applier.appliedMembership().versions(), this.state.settings().stateQuotaBytes(),
+				this.applier.appliedMembership().versions(), this.state.reported().stateQuotaBytes(),
 				this.releases.isNewerElsewhere());
 		long startNanos = this.backpressure.onExecuting();
 		HandlerResult handlerResult;

@@ -74,7 +74,7 @@ final class Arbitration {
 	 * Return whether another replica and this one have both read the same line.
 	 */
 	boolean isSharedWith(int memberId) {
-		ArbiterCheck check = this.state.settings().arbiterCheck(memberId);
+		ArbiterCheck check = this.state.reported().arbiterCheck(memberId);
 		return check != null && hasChecked(check.token());
 	}
 
@@ -87,7 +87,7 @@ final class Arbitration {
 	 * this one's first check may still find.
 	 */
 	boolean mayBeSharedWith(int memberId) {
-		return isSharedWith(memberId) || (!hasAnnouncedToken() && this.state.settings().arbiterCheck(memberId) != null);
+		return isSharedWith(memberId) || (!hasAnnouncedToken() && this.state.reported().arbiterCheck(memberId) != null);
 	}
 
 	/**
@@ -147,7 +147,7 @@ final class Arbitration {
 		return Stream
 			.concat(Stream.ofNullable(this.latest),
 					otherVoters().stream()
-						.flatMap((voter) -> Stream.ofNullable(this.state.settings().arbiterCheck(voter.memberId()))))
+						.flatMap((voter) -> Stream.ofNullable(this.state.reported().arbiterCheck(voter.memberId()))))
 			.toList();
 	}
 
@@ -208,7 +208,7 @@ final class Arbitration {
 		this.latest = check;
 		this.firstToken = Objects.requireNonNullElse(this.firstToken, check.token());
 		this.failure = null;
-		this.state.settings().announceArbiterCheck(check);
+		this.state.reported().announceArbiterCheck(check);
 		end(isClaiming() ? 0 : CHECK_INTERVAL_TIMEOUTS * this.state.timing().viewChangeTimeoutNanos());
 	}
 

@@ -118,7 +118,7 @@ final class Takeover {
 			}
 		}
 		// The new incarnation does not know which token the old one has announced
-		this.state.settings().forgetArbiterCheck(memberId);
+		this.state.reported().forgetArbiterCheck(memberId);
 		return true;
 	}
 
