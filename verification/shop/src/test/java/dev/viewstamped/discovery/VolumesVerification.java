@@ -1,5 +1,6 @@
 package dev.viewstamped.discovery;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -124,7 +125,7 @@ class VolumesVerification extends ShopProcesses {
 		FileSystemUtils.copyRecursively(this.directory.resolve("a"), this.directory.resolve("laptop"));
 		this.volumes.put(13, "laptop");
 		start(13, "", "shop");
-		await(() -> assertThat(process(13).isAlive()).isFalse());
+		assertThat(process(13).awaitExit(Duration.ofMinutes(2))).isOne();
 		this.processes.remove(13);
 		assertThat(log(13))
 			.contains("APPLICATION FAILED TO START", "a group with 3 voters", "vr.restore.from",
