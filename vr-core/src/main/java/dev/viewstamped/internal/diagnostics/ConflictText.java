@@ -56,7 +56,7 @@ public final class ConflictText {
 	}
 
 	public static String copyOrOriginal(int memberId, Configuration voters) {
-		return "Its data is unchanged. %s. A copy must never join the group. Only if this is the original, start it with the settings of the other members: vr.discovery.dns, or %s=%s"
+		return "%s. A copy must never join the group. Only if this is the original, start it with the settings of the other members: vr.discovery.dns, or %s=%s"
 			.formatted(ConditionText.SAVE_DIRECTORY, voters.contains(memberId) ? "vr.members" : "vr.join",
 					addresses(voters));
 	}
