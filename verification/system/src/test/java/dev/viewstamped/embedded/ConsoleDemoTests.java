@@ -104,6 +104,8 @@ class ConsoleDemoTests {
 			assertThat(last.body()).contains("the last replica that can serve the console");
 
 			assertThat(post(1, "restart/0").statusCode()).isEqualTo(202);
+			// The crash is asynchronous, so until then the old application may respond
+			eventually(() -> assertThat(get(1, "/demo").at("/replicas/0/state").asString()).isEqualTo("running"));
 			eventually(() -> assertThat(get(0, "/status").path("status").asString()).isEqualTo("normal"));
 			assertThat(get(0, "").path("groupId").asString()).isEqualTo(groupId);
 			assertThat(post(1, "restart/2").statusCode()).as("closing waits for this restart").isEqualTo(202);
