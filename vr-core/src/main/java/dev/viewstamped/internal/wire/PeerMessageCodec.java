@@ -47,6 +47,7 @@ import dev.viewstamped.internal.protocol.message.StartEpoch;
 import dev.viewstamped.internal.protocol.message.StartView;
 import dev.viewstamped.internal.protocol.message.StartViewChange;
 import dev.viewstamped.internal.protocol.message.SuccessorVote;
+import dev.viewstamped.internal.protocol.message.Synced;
 import dev.viewstamped.internal.protocol.message.Withdraw;
 import dev.viewstamped.internal.protocol.model.Founding;
 import dev.viewstamped.internal.protocol.model.Holdings;
@@ -138,6 +139,10 @@ public final class PeerMessageCodec {
 					out.writeNumber(commit.commitNumber());
 				}, (in) -> new Commit(readHeader(in), in.readBoolean(), readCrashVector(in), in.readNumber(),
 						in.readNumber())),
+				type(37, Synced.class, (out, synced) -> {
+					ModelCodec.write(out, synced.crashVector());
+					out.writeNumber(synced.opNumber());
+				}, (in) -> new Synced(readHeader(in), readCrashVector(in), in.readNumber())),
 				type(6, StartViewChange.class, (out, change) -> out.writeBoolean(change.entered()),
 						(in) -> new StartViewChange(readHeader(in), in.readBoolean())),
 				type(7, DoViewChange.class, (out, change) -> {

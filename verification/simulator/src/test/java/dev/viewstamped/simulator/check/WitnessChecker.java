@@ -29,6 +29,7 @@ import dev.viewstamped.internal.protocol.message.Refused;
 import dev.viewstamped.internal.protocol.message.Reply;
 import dev.viewstamped.internal.protocol.message.Request;
 import dev.viewstamped.internal.protocol.message.StartView;
+import dev.viewstamped.internal.protocol.message.Synced;
 import dev.viewstamped.internal.protocol.model.Configuration;
 import dev.viewstamped.internal.protocol.model.Entry;
 import dev.viewstamped.internal.protocol.model.Member;
@@ -79,9 +80,9 @@ public final class WitnessChecker {
 			return;
 		}
 		if (sender.isWitness()) {
-			check(!(message instanceof StartView || message instanceof Prepare || message instanceof Commit
-					|| message instanceof ConfirmView || message instanceof ReadIndex), "S27-NEVER-PRIMARY",
-					"a witness sent %s", message);
+			check(!(message instanceof StartView || message instanceof Prepare || message instanceof Synced
+					|| message instanceof Commit || message instanceof ConfirmView || message instanceof ReadIndex),
+					"S27-NEVER-PRIMARY", "a witness sent %s", message);
 			if (message instanceof Forward forward) {
 				replied(sender, forward.message());
 			}

@@ -152,7 +152,7 @@ class ForwardedCommandReplyTests {
 	@Test
 	@Tag("mutation")
 	void readThatIgnoresEarlyCommitsIsCaught() {
-		NaiveRule.replace("this.inheritedNumber), this.announcedNumber)", "this.inheritedNumber), 0)")
+		NaiveRule.replace("this.inheritedNumber), announced)", "this.inheritedNumber), 0)")
 			.isCaughtBy(getClass(), "backupRepliesBeforePrimaryLearnsOfCommit", "LINEARIZABLE-READ");
 	}
 
@@ -244,22 +244,83 @@ class ForwardedCommandReplyTests {
 	@Test
 	@Tag("mutation")
 	void treatingInMemoryEntryAsDurableIsCaught() {
-		NaiveRule.replace("&& !state.durability().isDurable()", "")
-			.isCaughtBy(getClass(), "backupWaitsForTheDisks", "HELD-BY-QUORUM");
+		NaiveRule
+			.replace("Math.min(this.preparedNumber, this.state.durability().durableOpNumber())", "this.preparedNumber")
+			.isCaughtBy(getClass(), "durableBackupWaitsForThePrimarysDisk", "HELD-BY-QUORUM");
 	}
 
 	@Test
-	void backupWaitsForTheDisks() {
+	void durableBackupWaitsForThePrimarysDisk() {
+		waitsForDiskOf(A);
+	}
+
+	@Test
+	void durableBackupWaitsForItsOwnDisk() {
+		waitsForDiskOf(B);
+	}
+
+	private static void waitsForDiskOf(int member) {
+		Story.durable(3)
+			.writeAt(B)
+			.succeeds()
+			.drop(A, C, Prepare.class, NewState.class)
+			.happens(Disks.hang(member))
+			.writeAt(B)
+			.later(0.05)
+			.pending()
+			.happens(Disks.resume(member))
+			.succeeds()
+			.pass()
+			.converges();
+	}
+
+	@Test
+	@Tag("mutation")
+	void replyBeforeTheBackupsOwnSyncIsCaught() {
+		NaiveRule.replace("learnCommit(true, synced.opNumber());", "learnCommit(false, synced.opNumber());")
+			.isCaughtBy(getClass(), "durableBackupWaitsForItsOwnDisk", "HELD-BY-QUORUM");
+	}
+
+	@Test
+	void durableBackupRepliesBeforePrimaryLearnsOfCommit() {
 		Story.durable(3)
 			.writeAt(B)
 			.succeeds()
 			.drop(-1, A, PrepareOk.class)
 			.writeAt(B)
 			.later(0.05)
+			.hasSucceeded()
+			.readAt(A, Consistency.LINEARIZABLE)
+			.later(0.05)
 			.pending()
 			.pass()
 			.succeeds()
 			.converges();
+	}
+
+	@Test
+	@Tag("mutation")
+	void omittingSyncedIsCaught() {
+		NaiveRule.replace("this.announcements.announceSynced();", "")
+			.isCaughtBy(getClass(), "durableBackupRepliesBeforePrimaryLearnsOfCommit", "should be answered by now");
+	}
+
+	@Test
+	@Tag("mutation")
+	void readThatIgnoresSyncedEntriesIsCaught() {
+		NaiveRule.replace("Math.max(this.announcedNumber, this.syncedNumber)", "this.announcedNumber")
+			.isCaughtBy(getClass(), "durableBackupRepliesBeforePrimaryLearnsOfCommit", "LINEARIZABLE-READ");
+	}
+
+	@Test
+	void oneHangingDiskDoesNotHoldUpACommandAtABackup() {
+		for (int member : new int[] { A, B, C }) {
+			Story story = Story.durable(3).writeAt(B).succeeds().happens(Disks.hang(member));
+			for (int i = 0; i < 3; i++) {
+				story.writeAt(B).later(0.05).hasSucceeded();
+			}
+			story.happens(Disks.resume(member)).converges();
+		}
 	}
 
 	/**

@@ -3,11 +3,11 @@ package dev.viewstamped.internal.protocol.message;
 /**
  * A message from one replica to another.
  */
-public sealed interface PeerMessage extends Message permits Ping, Pong, Prepare, PrepareOk, Commit, StartViewChange,
-		DoViewChange, StartView, GetView, GetState, NewState, IncarnationRequest, IncarnationResponse, Recovery,
-		RecoveryResponse, Hello, HelloResponse, Propose, Consent, Withdraw, ConfirmView, ConfirmViewOk, Forward,
-		GetPages, NewPages, NewCheckpoint, NewBase, CheckpointTaken, StartEpoch, EpochStarted, GetEpoch, GetReadIndex,
-		ReadIndex, ProposeSuccessor, SuccessorVote, Rejoin {
+public sealed interface PeerMessage extends Message permits Ping, Pong, Prepare, PrepareOk, Commit, Synced,
+		StartViewChange, DoViewChange, StartView, GetView, GetState, NewState, IncarnationRequest, IncarnationResponse,
+		Recovery, RecoveryResponse, Hello, HelloResponse, Propose, Consent, Withdraw, ConfirmView, ConfirmViewOk,
+		Forward, GetPages, NewPages, NewCheckpoint, NewBase, CheckpointTaken, StartEpoch, EpochStarted, GetEpoch,
+		GetReadIndex, ReadIndex, ProposeSuccessor, SuccessorVote, Rejoin {
 
 	Header header();
 

@@ -47,6 +47,7 @@ import dev.viewstamped.internal.protocol.message.StartEpoch;
 import dev.viewstamped.internal.protocol.message.StartView;
 import dev.viewstamped.internal.protocol.message.StartViewChange;
 import dev.viewstamped.internal.protocol.message.SuccessorVote;
+import dev.viewstamped.internal.protocol.message.Synced;
 import dev.viewstamped.internal.protocol.message.Withdraw;
 import dev.viewstamped.internal.protocol.model.CrashVector;
 import dev.viewstamped.internal.protocol.replica.core.ReplicaState;
@@ -133,6 +134,7 @@ final class RoutingTable {
 		row(Prepare.class,             ACTIVE,     MEMBERS,      ITS_VIEW, (m) -> m.crashVector(), FROM_PRIMARY, (p, m) -> p.normalCase.on(m)),
 		row(PrepareOk.class,           ACTIVE,     FOLLOWERS,    CONTACT,  null,                   TO_PRIMARY,   (p, m) -> p.normalCase.on(m)),
 		row(Commit.class,              ACTIVE,     MEMBERS,      ITS_VIEW, (m) -> m.crashVector(), FROM_PRIMARY, (p, m) -> p.normalCase.on(m)),
+		row(Synced.class,              ACTIVE,     MEMBERS,      ITS_VIEW, (m) -> m.crashVector(), FROM_PRIMARY, (p, m) -> p.normalCase.on(m)),
 		row(Forward.class,             WITH_STATE, KNOWN,        CONTACT,  null,                   ANY_VIEW,     Dispatch::onForward),
 
 		// Failure detection

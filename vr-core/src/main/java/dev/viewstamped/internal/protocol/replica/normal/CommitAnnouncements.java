@@ -1,5 +1,10 @@
 package dev.viewstamped.internal.protocol.replica.normal;
 
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
+
+import dev.viewstamped.internal.protocol.message.Synced;
 import dev.viewstamped.internal.protocol.model.CrashVector;
 import dev.viewstamped.internal.protocol.replica.core.LogApplier;
 import dev.viewstamped.internal.protocol.replica.core.ReplicaState;
@@ -34,6 +39,15 @@ public final class CommitAnnouncements {
 	/** The highest op-number whose commit a backup is waiting for. */
 	private long awaitedNumber;
 
+	/** The highest op-number in a Synced message of this view. */
+	private long syncedNumber;
+
+	/** The highest op-number whose Synced message a backup is waiting for. */
+	private long awaitedSyncNumber;
+
+	/** The op-number that each backup last waited for, by member ID. */
+	private final Map<Integer, Long> lastAwaited = new HashMap<>();
+
 	CommitAnnouncements(ReplicaState state, LogApplier applier) {
 		this.state = state;
 		this.applier = applier;
@@ -49,6 +63,9 @@ public final class CommitAnnouncements {
 		this.preparedNumber = this.state.log().opNumber();
 		this.announcedNumber = 0;
 		this.awaitedNumber = 0;
+		this.syncedNumber = 0;
+		this.awaitedSyncNumber = 0;
+		this.lastAwaited.clear();
 		this.rule = CommitRule.of(this.state);
 		this.standbys.clear();
 	}
@@ -67,23 +84,60 @@ public final class CommitAnnouncements {
 	/**
 	 * Return the read index: the highest op-number whose result a client may already have
 	 * received. Besides the committed entries, it covers those from earlier views, to
-	 * which an earlier primary may have replied. It also covers those announced under
-	 * {@link CommitRule#EARLY}, to which a backup may have replied.
+	 * which an earlier primary may have replied. It also covers those announced ahead of
+	 * the acknowledgements, to which a backup may have replied.
 	 */
 	public long readIndex() {
-		return Math.max(Math.max(this.state.commitNumber(), this.inheritedNumber), this.announcedNumber);
+		long announced = Math.max(this.announcedNumber, this.syncedNumber);
+		return Math.max(Math.max(this.state.commitNumber(), this.inheritedNumber), announced);
 	}
 
 	/**
 	 * Record that a backup or standby is waiting to learn that an op is committed.
 	 */
 	void recordWaiting(int memberId, long opNumber) {
-		if (this.state.isMember(memberId)) {
-			this.awaitedNumber = Math.max(this.awaitedNumber, opNumber);
-		}
-		else {
+		if (!this.state.isMember(memberId)) {
 			this.standbys.recordWaiting(memberId, opNumber);
+			return;
 		}
+		if (this.rule == CommitRule.SYNCED) {
+			this.awaitedSyncNumber = Math.max(this.awaitedSyncNumber, opNumber);
+			long previous = Objects.requireNonNullElse(this.lastAwaited.put(memberId, opNumber), 0L);
+			// If the backup's last wait ended without its acknowledgement, its disk is
+			// slow, and the other disks will again form the quorum first
+			boolean slowDisk = previous <= this.announcedNumber && this.state.peer(memberId).acknowledged() < previous;
+			if (!slowDisk) {
+				return;
+			}
+		}
+		this.awaitedNumber = Math.max(this.awaitedNumber, opNumber);
+	}
+
+	/**
+	 * If a backup is waiting, announce which entries the backups may commit once they
+	 * have stored them. All are told, because a caller at another backup may be waiting
+	 * for the effect, such as the release of a lock.
+	 */
+	void announceSynced() {
+		long known = Math.max(this.syncedNumber, this.announcedNumber);
+		if (this.awaitedSyncNumber <= known) {
+			return;
+		}
+		long stored = Math.min(this.preparedNumber, this.state.durability().durableOpNumber());
+		long number = limited(Math.max(this.state.commitNumber(), stored));
+		if (number > known) {
+			this.syncedNumber = number;
+			this.state.participants().broadcast(new Synced(this.state.header(), this.state.crashVector(), number));
+		}
+	}
+
+	/**
+	 * Return whether a backup that replies to new entries can do so promptly without any
+	 * other backup.
+	 */
+	boolean needsOnlyReplier() {
+		return isEarly() || (this.rule == CommitRule.SYNCED && this.awaitedNumber <= this.announcedNumber
+				&& this.state.durability().durableOpNumber() >= this.state.commitNumber());
 	}
 
 	boolean hasPending() {
@@ -148,15 +202,19 @@ public final class CommitAnnouncements {
 		return Math.min(this.state.commitNumber(), announceableNumber());
 	}
 
+	private long announceableNumber() {
+		return limited(isEarly() ? this.preparedNumber : this.state.commitNumber());
+	}
+
 	/**
-	 * Return the highest commit-number that may be announced. It is at most one batch
+	 * Return the part of a commit-number that may be announced. It is at most one batch
 	 * ahead of what this primary has applied. Backups reply to clients as soon as they
 	 * apply an entry, so without this limit clients could send new commands faster than
 	 * the primary applies them.
 	 */
-	private long announceableNumber() {
+	private long limited(long commitNumber) {
 		long done = Math.max(this.applier.appliedNumber(), this.inheritedNumber);
-		long committed = isEarly() ? this.preparedNumber : this.state.commitNumber();
+		long committed = commitNumber;
 		if (committed > this.state.commitNumber() && committed == this.state.log().opNumber()
 				&& this.state.participants().endsEpoch()) {
 			// Hold back the commit of a reconfiguration, so that backups do not start the
@@ -182,19 +240,26 @@ public final class CommitAnnouncements {
 		 * backup and the primary form a quorum. A backup that forwarded a command can
 		 * then reply after one round trip.
 		 */
-		EARLY;
+		EARLY,
 
 		/**
-		 * Choose the commit rule for a view. {@code EARLY}, by which a backup commits an
-		 * entry on receipt, requires that the primary and one backup form a quorum. It is
-		 * not used in durable mode, because the primary may not have the entry on disk
-		 * yet. Nor is it used with read leases, because a lease read would then have to
-		 * wait until all entries already sent are acknowledged.
+		 * The early commit of durable mode. The primary sends an entry before it has
+		 * stored it, so it follows up with {@link Synced} if a backup waits for the
+		 * entry.
+		 */
+		SYNCED;
+
+		/**
+		 * Choose the commit rule for a view. An early commit requires that the primary
+		 * and one backup form a quorum. It is not used with read leases, because a lease
+		 * read would then have to wait until all entries already sent are acknowledged.
 		 */
 		static CommitRule of(ReplicaState state) {
-			boolean early = state.quorums().replication() <= 2 && !state.durability().isDurable()
-					&& state.timing().leaseNanos() == 0;
-			return early ? EARLY : ACKNOWLEDGED;
+			boolean early = state.quorums().replication() <= 2 && state.timing().leaseNanos() == 0;
+			if (!early) {
+				return ACKNOWLEDGED;
+			}
+			return state.durability().isDurable() ? SYNCED : EARLY;
 		}
 
 	}

@@ -7,6 +7,7 @@ import dev.viewstamped.internal.protocol.message.Commit;
 import dev.viewstamped.internal.protocol.message.NewState;
 import dev.viewstamped.internal.protocol.message.Prepare;
 import dev.viewstamped.internal.protocol.message.PrepareOk;
+import dev.viewstamped.internal.protocol.message.Synced;
 import dev.viewstamped.internal.protocol.model.Entry;
 import dev.viewstamped.internal.protocol.model.Member;
 import dev.viewstamped.internal.protocol.model.Operation;
@@ -181,8 +182,11 @@ public final class NormalCase {
 	 * it.
 	 */
 	public void announceCommit() {
-		if (this.state.isPrimary() && !this.silent && this.announcements.isAwaited()) {
-			sendCommit();
+		if (this.state.isPrimary() && !this.silent) {
+			if (this.announcements.isAwaited()) {
+				sendCommit();
+			}
+			this.announcements.announceSynced();
 		}
 		feedStandbys();
 	}
@@ -226,7 +230,7 @@ public final class NormalCase {
 	void appended(int memberId) {
 		boolean alone = this.state.log().opNumber() == this.announcements.preparedNumber() + 1
 				|| memberId == this.replier;
-		this.replier = (alone && this.announcements.isEarly() && memberId != Prepare.NO_REPLIER
+		this.replier = (alone && this.announcements.needsOnlyReplier() && memberId != Prepare.NO_REPLIER
 				&& this.state.isMember(memberId)) ? memberId : Prepare.NO_REPLIER;
 		this.state.check(this.state.isPrimary(), "only the primary appends new entries");
 		if (this.state.log().opNumber() == this.state.commitNumber() + 1) {
@@ -263,13 +267,18 @@ public final class NormalCase {
 		this.acknowledgementDue = true;
 	}
 
+	public void on(Synced synced) {
+		this.state.check(this.state.isBackup() && synced.header().view() == this.state.view(),
+				"only a backup of its view handles a SYNCED");
+		learnCommit(true, synced.opNumber());
+	}
+
 	/**
 	 * Advance the commit-number to the one that the primary announced.
 	 * <p>
 	 * If {@code early} is set, the number assumes that this backup and the primary form
 	 * the quorum. A durable backup may count itself only once the entries are on disk, so
-	 * it defers the commit until then. This case arises during a rolling change of the
-	 * storage mode, when the primary is still in memory mode.
+	 * it defers the commit until then.
 	 */
 	private void learnCommit(boolean early, long commitNumber) {
 		if (early && this.state.durability().isDurable()) {
