@@ -10,6 +10,8 @@ x-instance: &instance
     # Instances whose volumes are missing then wait, instead of forming a new, empty group.
     VR_BOOTSTRAP: ${VR_BOOTSTRAP:-auto}
     VR_DISCOVERY_DNS: instances
+    # The state may fill two fifths of the heap, which by default is only a quarter of mem_limit.
+    JAVA_TOOL_OPTIONS: -XX:MaxRAMPercentage=70 -XX:+ExitOnOutOfMemoryError
     # Not published, so only this network reaches it.
     VR_TRANSPORT_PORT: 7640
     VR_TRANSPORT_SECRET: ${VR_SECRET:?Set VR_SECRET, for example to the output of openssl rand -hex 32}
@@ -19,6 +21,7 @@ x-instance: &instance
   # Each instance gets a free port of the host.
   ports:
   - 127.0.0.1::8080
+  mem_limit: 1g
   restart: unless-stopped
   # A member drains before it exits. By default, Compose would kill it after 10 s.
   stop_grace_period: 3m

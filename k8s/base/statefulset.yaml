@@ -143,6 +143,8 @@ spec:
           requests:
             cpu: "1"
             memory: 1Gi
+            # Old pages of the state can take four times the quota in /tmp.
+            ephemeral-storage: 1200Mi
           limits:
             memory: 1Gi
         securityContext:

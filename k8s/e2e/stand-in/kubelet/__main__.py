@@ -25,7 +25,7 @@ def register(name, zone):
 
 
 def send_heartbeats(name, address):
-    resources = {"cpu": "8", "memory": "16Gi", "pods": "110"}
+    resources = {"cpu": "8", "memory": "16Gi", "ephemeral-storage": "100Gi", "pods": "110"}
     while True:
         with tolerating(404):
             api.patch_node_status(name, {"status": {

@@ -7,6 +7,7 @@ import dev.viewstamped.internal.boot.actuate.VrMeterBinder;
 import dev.viewstamped.internal.feature.layout.StandardLayout;
 import dev.viewstamped.internal.group.ReplicaGroup;
 import dev.viewstamped.internal.handler.execution.ServiceStateMachine;
+import dev.viewstamped.internal.protocol.state.OldPages;
 import dev.viewstamped.internal.runtime.VrNode;
 import dev.viewstamped.internal.spi.actuate.MeterContributor;
 import dev.viewstamped.internal.spi.actuate.Meters;
@@ -68,6 +69,15 @@ public final class VrMetricsAutoConfiguration {
 		}
 		meters.counter("vr.state.refusals", "Commands that the state quota rejected while this replica was the primary",
 				service, ServiceStateMachine::quotaRefusals);
+		OldPages pages = service.oldPages();
+		meters.in("bytes")
+			.gauge("vr.state.old.heap", "Heap that old pages of the state took when they last had to be measured",
+					pages, OldPages::residentBytes);
+		meters.in("bytes")
+			.gauge("vr.state.old.file", "Size of the old pages of the state in the temporary file", pages,
+					OldPages::overflowBytes);
+		meters.counter("vr.state.old.reads.ended",
+				"Snapshots whose reads were ended for lack of room for their old pages", pages, OldPages::endedReads);
 	}
 
 }

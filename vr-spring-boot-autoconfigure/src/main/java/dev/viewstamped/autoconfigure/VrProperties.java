@@ -369,8 +369,9 @@ public record VrProperties(@DefaultValue("true") boolean enabled, @DefaultValue(
 	 * @param commandTime Maximum time that a command may run before it is aborted. A
 	 * running command blocks all other commands.
 	 * @param stateSize Quota for the replicated state. Above this size, commands that
-	 * grow the state are rejected. Defaults to a fifth of the maximum heap size, divided
-	 * among embedded replicas. The group enforces the smallest quota among its members.
+	 * grow the state are rejected. Defaults to two fifths of the maximum heap size,
+	 * divided among embedded replicas. The group enforces the smallest quota among its
+	 * members.
 	 * @param stateShares Shares of the state quota that built-in features may use.
 	 * @param parked Maximum number of parked timers, and of parked events for each
 	 * listener. Beyond it, a failed timer is logged and discarded, and a failed event is

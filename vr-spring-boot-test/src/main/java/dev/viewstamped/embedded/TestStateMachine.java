@@ -9,6 +9,7 @@ import dev.viewstamped.internal.handler.execution.Transactions;
 import dev.viewstamped.internal.map.PartitionedMaps;
 import dev.viewstamped.internal.protocol.model.Versions;
 import dev.viewstamped.internal.protocol.state.CallClassifier;
+import dev.viewstamped.internal.protocol.state.CheckpointAssembly;
 import dev.viewstamped.internal.protocol.state.Cursor;
 import dev.viewstamped.internal.protocol.state.HandlerResult;
 import dev.viewstamped.internal.protocol.state.Invocation;
@@ -17,6 +18,7 @@ import dev.viewstamped.internal.protocol.state.StateLayout;
 import dev.viewstamped.internal.protocol.state.StateMachine;
 import dev.viewstamped.internal.protocol.state.StateQuota;
 import dev.viewstamped.internal.protocol.state.WriteSetWriter;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Decorates the service of a group under test. Replaces the timestamps of log entries
@@ -181,6 +183,11 @@ final class TestStateMachine implements StateMachine, CallClassifier {
 	@Override
 	public Snapshot snapshot() {
 		return this.service.snapshot();
+	}
+
+	@Override
+	public void fetched(@Nullable CheckpointAssembly assembly) {
+		this.service.fetched(assembly);
 	}
 
 	@Override

@@ -21,6 +21,7 @@ import dev.viewstamped.internal.map.StateView;
 import dev.viewstamped.internal.map.TypedMap;
 import dev.viewstamped.internal.protocol.state.BackupFile;
 import dev.viewstamped.internal.protocol.state.Cursor;
+import dev.viewstamped.internal.protocol.state.StateMaps;
 
 /**
  * Checks that the application under test can read every entry of a backup, typically one
@@ -163,7 +164,9 @@ public final class VrBackupCheck {
 		}
 
 		void read(BackupFile backup) {
-			StateView state = new StateView(backup.checkpoint().snapshot(), backup.header().timestampNanos(),
+			StateMaps stored = new StateMaps();
+			stored.restore(backup.checkpoint().snapshot());
+			StateView state = new StateView(stored.forReads(), backup.header().timestampNanos(),
 					backup.header().versions());
 			this.member.maps().all().forEach((map) -> read(map, state));
 			Inventory.of(state, this.member.maps()).undeclaredMaps().forEach((map) -> this.undeclared.add(map.name()));

@@ -35,7 +35,7 @@ class ExhaustionVerification {
 
 	private static final long MEGABYTE = 1 << 20;
 
-	private static final long QUOTA_BYTES = 256 * MEGABYTE / 5;
+	private static final long QUOTA_BYTES = 256 * MEGABYTE * 2 / 5;
 
 	/** The size in {@code storage.md} and {@code checklist.md}. */
 	private static final long VOLUME_BYTES = 4 * QUOTA_BYTES + 64 * MEGABYTE;
@@ -124,7 +124,7 @@ class ExhaustionVerification {
 			fill(driver, Long.MAX_VALUE);
 			assertThat(GroupDriver.describe(0, "").at("/state/quotaBytes").asLong()).isEqualTo(10 * MEGABYTE);
 			assertThat(group.folder().resolve("process-0.log")).content()
-				.contains("has 99 MB, but a quota of 51 MB needs up to 244 MB");
+				.contains("has 99 MB, but a quota of 102 MB needs up to 423 MB");
 			for (int i = 0; i < 100; i++) {
 				this.writers.forEach((writer) -> QuotaVerification.retry(() -> writer.overwrite(anyReplica())));
 			}

@@ -71,7 +71,15 @@ final class FaultyDisk {
 		turnOn("hang");
 	}
 
+	/**
+	 * Let no checkpoint file finish, while the journal still works.
+	 */
+	void hangCheckpoints() throws IOException {
+		turnOn("hang-checkpoints");
+	}
+
 	void heal() throws IOException {
+		Files.deleteIfExists(this.switches.resolve("hang-checkpoints"));
 		Files.deleteIfExists(this.switches.resolve("slow"));
 		Files.deleteIfExists(this.switches.resolve("hang"));
 	}

@@ -26,7 +26,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Fills three replicas with heaps of 512 MB with logged-in sessions, and operates the
+ * Fills three replicas with heaps of 256 MB with logged-in sessions, and operates the
  * group in that state.
  */
 class SessionCapacityVerification {
@@ -44,7 +44,7 @@ class SessionCapacityVerification {
 	@CsvSource({ "0,59440", "8192,9000" })
 	void groupWorksWhenItIsFullOfLogins(int noiseBytes, int minSessions) throws Exception {
 		Program program = new Program(FullShopApplication.class,
-				List.of("-Xmx512m", "-XX:+UseG1GC", "-XX:+ExitOnOutOfMemoryError"));
+				List.of("-Xmx256m", "-XX:+UseG1GC", "-XX:+ExitOnOutOfMemoryError"));
 		try (LocalGroup group = new LocalGroup(program, "sessions-" + noiseBytes, LocalGroup.MEMBERS,
 				"--management.endpoints.web.exposure.include=vr"); GroupDriver driver = new GroupDriver(group)) {
 			driver.awaitAllNormal();

@@ -9,7 +9,9 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -43,7 +45,8 @@ final class TcpRelay implements AutoCloseable {
 
 	private @Nullable Integer cutOff;
 
-	private volatile long nanosPerByte;
+	/** The delay of the bytes that each process receives. */
+	private final Map<Integer, Long> nanosPerByte = new ConcurrentHashMap<>();
 
 	/**
 	 * Start the relay.
@@ -86,10 +89,10 @@ final class TcpRelay implements AutoCloseable {
 	}
 
 	/**
-	 * Limit the speed of each direction of every connection.
+	 * Limit the speed at which a process receives on each of its connections.
 	 */
-	void throttle(DataSize perSecond) {
-		this.nanosPerByte = TimeUnit.SECONDS.toNanos(1) / perSecond.toBytes();
+	void throttle(int process, DataSize perSecond) {
+		this.nanosPerByte.put(process, TimeUnit.SECONDS.toNanos(1) / perSecond.toBytes());
 	}
 
 	synchronized void healLinks() {
@@ -143,7 +146,7 @@ final class TcpRelay implements AutoCloseable {
 			byte[] buffer = new byte[BUFFER_SIZE];
 			for (int length = in.read(buffer); length >= 0; length = in.read(buffer)) {
 				await(route);
-				LockSupport.parkNanos(length * this.nanosPerByte);
+				LockSupport.parkNanos(length * this.nanosPerByte.getOrDefault(route.target, 0L));
 				out.write(buffer, 0, length);
 			}
 			await(route);

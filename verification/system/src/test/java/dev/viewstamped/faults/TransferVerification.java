@@ -52,7 +52,7 @@ class TransferVerification {
 				GroupDriver driver = new GroupDriver(group)) {
 			driver.awaitAllNormal();
 			List<ValueWriter> writers = fill(driver.awaitPrimary());
-			group.relay().throttle(perSecond);
+			IntStream.range(0, LocalGroup.MEMBERS).forEach((id) -> group.relay().throttle(id, perSecond));
 			int primary = driver.awaitPrimary();
 			long view = GroupDriver.describe(primary, "").path("view").asLong();
 			for (ValueWriter writer : writers) {

@@ -42,7 +42,8 @@ ssize_t pread64(int fd, void *buffer, size_t count, off64_t offset) {
 static int synchronize(const char *function, int fd) {
 	int (*real)(int) = dlsym(RTLD_NEXT, function);
 	char path[PATH_MAX];
-	if (name_of(fd, path) != NULL) {
+	const char *name = name_of(fd, path);
+	if (name != NULL) {
 		if (is_on("fail-sync", "", 1)) {
 			errno = EIO;
 			return -1;
@@ -50,7 +51,7 @@ static int synchronize(const char *function, int fd) {
 		if (is_on("slow", "", 0)) {
 			sleep(3);
 		}
-		while (is_on("hang", "", 0)) {
+		while (is_on("hang", "", 0) || (strstr(name, "checkpoint") != NULL && is_on("hang-checkpoints", "", 0))) {
 			usleep(20000);
 		}
 	}

@@ -30,22 +30,24 @@ public record DirectoryContents(StorageIdentity owner, StoredState state, @Nulla
 	/**
 	 * Read a directory.
 	 * @param salvage whether to accept the readable part of a damaged directory
+	 * @param loadLimitBytes as in {@link DurableOptions}
 	 * @param check may refuse the state by its size, before it is loaded into the heap
 	 * @param notices receives notices of damage that has cost no data
 	 * @throws IOException if the directory is in use, unreadable or damaged, or has no
 	 * state. The message names the remedy
 	 */
-	public static DirectoryContents read(Path path, boolean salvage, SizeCheck check, Consumer<String> notices)
-			throws IOException {
+	public static DirectoryContents read(Path path, boolean salvage, long loadLimitBytes, SizeCheck check,
+			Consumer<String> notices) throws IOException {
 		try {
-			return FileDirectory.readUnused(path, (directory) -> read(directory, salvage, check, notices));
+			return FileDirectory.readUnused(path,
+					(directory) -> read(directory, salvage, loadLimitBytes, check, notices));
 		}
 		catch (StorageException ex) {
 			throw new IOException(ex.getMessage() + ". " + ex.getRemedy(), ex);
 		}
 	}
 
-	static DirectoryContents read(StorageDirectory directory, boolean salvage, SizeCheck check,
+	static DirectoryContents read(StorageDirectory directory, boolean salvage, long loadLimitBytes, SizeCheck check,
 			Consumer<String> notices) throws IOException {
 		if (directory.list().stream().anyMatch(SetAside::isMoveInProgress)) {
 			throw new IOException(
@@ -58,24 +60,27 @@ public record DirectoryContents(StorageIdentity owner, StoredState state, @Nulla
 		}
 		if (found == null) {
 			return damaged(directory, Superblock.empty(new StorageIdentity("", 0)),
-					"The superblock is missing or unreadable", salvage);
+					"The superblock is missing or unreadable", salvage, loadLimitBytes);
 		}
 		check.accept(found.checkpoints().isEmpty() ? 0 : found.checkpoints().get(0).bytes());
 		if (found.state() == Superblock.State.LOST) {
-			return damaged(directory, found, "Its replica has discarded the state, or has found it damaged", salvage);
+			return damaged(directory, found, "Its replica has discarded the state, or has found it damaged", salvage,
+					loadLimitBytes);
 		}
 		try {
-			StoredState state = new StateReader(directory, new CheckpointFiles(directory), notices).read(found).state();
+			StoredState state = new StateReader(directory, new CheckpointFiles(directory), loadLimitBytes, notices)
+				.read(found)
+				.state();
 			return new DirectoryContents(found.identity(), state, null);
 		}
 		catch (MalformedDataException ex) {
-			return damaged(directory, found, String.valueOf(ex.getMessage()), salvage);
+			return damaged(directory, found, String.valueOf(ex.getMessage()), salvage, loadLimitBytes);
 		}
 	}
 
 	private static DirectoryContents damaged(StorageDirectory directory, Superblock found, String damage,
-			boolean salvage) throws IOException {
-		StoredState remains = salvage ? new Salvage(directory).read(found) : null;
+			boolean salvage, long loadLimitBytes) throws IOException {
+		StoredState remains = salvage ? new Salvage(directory).read(found, loadLimitBytes) : null;
 		if (remains == null) {
 			throw new IOException("The directory cannot be trusted: " + damage + (salvage
 					? ". Nothing in it can be salvaged. Use another replica's directory, or a backup file"

@@ -14,9 +14,11 @@ package dev.viewstamped.internal.storage;
  * are dropped, and the whole state is written instead
  * @param quotaBytes the state quota of the replica, from which the bound of its files
  * follows
+ * @param loadLimitBytes the size of a checkpoint and its journal beyond which loading
+ * applies the committed entries, instead of keeping them for the log
  */
 public record DurableOptions(long segmentBytes, int batchBytes, long checkpointBytes, long checkpointBytesPerSecond,
-		long backlogBytes, long quotaBytes) {
+		long backlogBytes, long quotaBytes, long loadLimitBytes) {
 
 	/** A quota that no volume reaches, and that cannot overflow the bound. */
 	public static final long NO_QUOTA = 1L << 56;
@@ -36,7 +38,7 @@ public record DurableOptions(long segmentBytes, int batchBytes, long checkpointB
 	}
 
 	public static DurableOptions defaults() {
-		return new DurableOptions(16L << 20, 4 << 20, 8L << 20, 64L << 20, 256L << 20, NO_QUOTA);
+		return new DurableOptions(16L << 20, 4 << 20, 8L << 20, 64L << 20, 256L << 20, NO_QUOTA, Long.MAX_VALUE);
 	}
 
 	/**
@@ -47,7 +49,7 @@ public record DurableOptions(long segmentBytes, int batchBytes, long checkpointB
 	public static DurableOptions withoutState() {
 		DurableOptions defaults = defaults();
 		return new DurableOptions(defaults.segmentBytes, defaults.batchBytes, 2L << 20,
-				defaults.checkpointBytesPerSecond, defaults.backlogBytes, NO_QUOTA);
+				defaults.checkpointBytesPerSecond, defaults.backlogBytes, NO_QUOTA, Long.MAX_VALUE);
 	}
 
 	/**
@@ -55,12 +57,18 @@ public record DurableOptions(long segmentBytes, int batchBytes, long checkpointB
 	 */
 	public DurableOptions withBacklogAtMost(long bytes) {
 		return new DurableOptions(this.segmentBytes, this.batchBytes, this.checkpointBytes,
-				this.checkpointBytesPerSecond, Math.min(this.backlogBytes, bytes), this.quotaBytes);
+				this.checkpointBytesPerSecond, Math.min(this.backlogBytes, bytes), this.quotaBytes,
+				this.loadLimitBytes);
 	}
 
 	public DurableOptions withQuota(long bytes) {
 		return new DurableOptions(this.segmentBytes, this.batchBytes, this.checkpointBytes,
-				this.checkpointBytesPerSecond, this.backlogBytes, Math.min(bytes, NO_QUOTA));
+				this.checkpointBytesPerSecond, this.backlogBytes, Math.min(bytes, NO_QUOTA), this.loadLimitBytes);
+	}
+
+	public DurableOptions withLoadLimit(long bytes) {
+		return new DurableOptions(this.segmentBytes, this.batchBytes, this.checkpointBytes,
+				this.checkpointBytesPerSecond, this.backlogBytes, this.quotaBytes, bytes);
 	}
 
 	/**

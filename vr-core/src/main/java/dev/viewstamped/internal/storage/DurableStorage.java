@@ -188,8 +188,8 @@ public final class DurableStorage implements Storage, AutoCloseable {
 	public @Nullable StoredState salvage() {
 		StorageWorker current = this.worker;
 		try {
-			return (current != null && whyStateLost() != null) ? new Salvage(this.directory).read(current.superblock())
-					: null;
+			return (current != null && whyStateLost() != null)
+					? new Salvage(this.directory).read(current.superblock(), this.options.loadLimitBytes()) : null;
 		}
 		catch (IOException ex) {
 			throw StorageException.unreadable(this.directory, ex);

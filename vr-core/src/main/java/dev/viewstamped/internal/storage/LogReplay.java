@@ -2,9 +2,11 @@ package dev.viewstamped.internal.storage;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 
 import dev.viewstamped.internal.protocol.codec.ModelCodec;
 import dev.viewstamped.internal.protocol.model.Entry;
+import dev.viewstamped.internal.protocol.replica.CheckpointReplay;
 import dev.viewstamped.internal.protocol.replica.port.PersistentState;
 import dev.viewstamped.internal.protocol.replica.port.StoredState;
 import dev.viewstamped.internal.protocol.state.Checkpoint;
@@ -21,10 +23,24 @@ import org.jspecify.annotations.Nullable;
  * known again once a record replaces everything after the checkpoint, or appends an entry
  * of the same view as the preceding entry. In the latter case, the same primary created
  * both entries, so the gap cannot have replaced the earlier one.
+ * <p>
+ * If the checkpoint and the entries together exceed a limit, the committed entries are
+ * applied to the checkpoint as they are read.
  */
 final class LogReplay {
 
-	private final long checkpointOpNumber;
+	/** The heap that an entry takes besides its payload. */
+	private static final int ENTRY_BYTES = 128;
+
+	private long checkpointOpNumber;
+
+	/** The stored checkpoint, until entries are applied to it. */
+	private @Nullable Checkpoint checkpoint;
+
+	private @Nullable CheckpointReplay advanced;
+
+	/** How much more may be loaded before entries are applied to the checkpoint. */
+	private long roomBytes = Long.MAX_VALUE;
 
 	/** The consecutive entries after the checkpoint. */
 	private final List<Entry> entries = new ArrayList<>();
@@ -59,6 +75,24 @@ final class LogReplay {
 	}
 
 	/**
+	 * Create a replay that starts at a checkpoint, of which the caller should keep no
+	 * reference.
+	 * @param limitBytes the {@linkplain DurableOptions#loadLimitBytes() limit} for
+	 * loading
+	 */
+	LogReplay(long baseOpNumber, Checkpoint checkpoint, long limitBytes) {
+		this(baseOpNumber, checkpoint.opNumber());
+		this.checkpoint = checkpoint;
+		if (CheckpointReplay.accepts(checkpoint)) {
+			this.roomBytes = limitBytes - checkpoint.snapshot().encodedBytes();
+		}
+	}
+
+	long checkpointOpNumber() {
+		return this.checkpointOpNumber;
+	}
+
+	/**
 	 * Return whether the log and state were fully rebuilt, despite any damaged records.
 	 */
 	boolean isComplete() {
@@ -74,10 +108,11 @@ final class LogReplay {
 	 * original log, unless the replay {@linkplain #isComplete() is complete}.
 	 * @return the state, or {@code null} if no record held a persistent state
 	 */
-	@Nullable StoredState state(@Nullable Checkpoint checkpoint) {
+	@Nullable StoredState state() {
+		Checkpoint base = (this.advanced != null) ? this.advanced.checkpoint() : this.checkpoint;
 		long committed = Math.min(heldOpNumber(), Math.max(this.checkpointOpNumber, this.commitNumber));
 		return (this.persistentState != null)
-				? new StoredState(this.persistentState.withCommitNumber(committed), checkpoint, this.entries) : null;
+				? new StoredState(this.persistentState.withCommitNumber(committed), base, this.entries) : null;
 	}
 
 	/**
@@ -183,7 +218,25 @@ final class LogReplay {
 	private void commit(long number) {
 		if (this.logKnown) {
 			this.commitNumber = Math.max(this.commitNumber, number);
+			if (this.roomBytes < 0) {
+				applyCommitted();
+			}
 		}
+	}
+
+	private void applyCommitted() {
+		int count = (int) Math.min(this.entries.size(), Math.max(0, this.commitNumber - this.checkpointOpNumber));
+		if (count == 0) {
+			return;
+		}
+		if (this.advanced == null) {
+			this.advanced = new CheckpointReplay(Objects.requireNonNull(this.checkpoint));
+			this.checkpoint = null;
+		}
+		List<Entry> committed = this.entries.subList(0, count);
+		this.advanced.apply(committed);
+		committed.clear();
+		this.checkpointOpNumber += count;
 	}
 
 	private void append(Entry entry) {
@@ -191,6 +244,7 @@ final class LogReplay {
 		this.lastOpNumber = entry.opNumber();
 		if (entry.opNumber() == heldOpNumber() + 1 && (this.logKnown || continuesView(entry))) {
 			this.entries.add(entry);
+			this.roomBytes -= ENTRY_BYTES + entry.payload().length;
 			this.logKnown = true;
 		}
 	}

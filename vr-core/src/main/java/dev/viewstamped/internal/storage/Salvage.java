@@ -33,15 +33,14 @@ final class Salvage {
 	/**
 	 * Read the newest intact checkpoint, and the intact prefix of the log after it.
 	 * @param superblock the superblock that marks the state as lost
+	 * @param loadLimitBytes as in {@link DurableOptions}
 	 * @return the remains, or {@code null} if none are usable
 	 * @throws IOException if an I/O error occurs
 	 */
-	@Nullable StoredState read(Superblock superblock) throws IOException {
+	@Nullable StoredState read(Superblock superblock, long loadLimitBytes) throws IOException {
 		long generation = generation(superblock.generation());
-		Checkpoint checkpoint = newestCheckpoint(generation);
-		long base = (checkpoint != null) ? checkpoint.opNumber() : 0;
-		StoredState state = scan(generation, new LogReplay(base, base)).state(checkpoint);
-		return (state != null && (checkpoint != null || !state.entries().isEmpty())) ? state : null;
+		StoredState state = scan(generation, startReplay(generation, loadLimitBytes)).state();
+		return (state != null && (state.checkpoint() != null || !state.entries().isEmpty())) ? state : null;
 	}
 
 	/**
@@ -56,7 +55,7 @@ final class Salvage {
 		else {
 			scan(generation((superblock != null) ? superblock.generation() : 0), replay);
 		}
-		StoredState state = replay.state(null);
+		StoredState state = replay.state();
 		return (state != null) ? state.persistentState() : null;
 	}
 
@@ -79,21 +78,22 @@ final class Salvage {
 		return generation;
 	}
 
-	private @Nullable Checkpoint newestCheckpoint(long generation) throws IOException {
+	private LogReplay startReplay(long generation, long loadLimitBytes) throws IOException {
 		long[] opNumbers = this.names.stream()
 			.mapToLong((name) -> CheckpointFile.opNumber(name, generation))
 			.sorted()
 			.toArray();
 		for (int i = opNumbers.length - 1; i >= 0 && opNumbers[i] >= 0; i--) {
 			try {
-				return new CheckpointFiles(this.directory).read(CheckpointFile.fileName(opNumbers[i], generation),
-						null);
+				Checkpoint newest = new CheckpointFiles(this.directory)
+					.read(CheckpointFile.fileName(opNumbers[i], generation), null);
+				return new LogReplay(newest.opNumber(), newest, loadLimitBytes);
 			}
 			catch (MalformedDataException ex) {
 				// Try an earlier checkpoint. The damage was already reported at startup
 			}
 		}
-		return null;
+		return new LogReplay(0, 0);
 	}
 
 }

@@ -107,7 +107,8 @@ final class StateLoader {
 	}
 
 	private Writes readStored(Superblock found, List<String> names) throws IOException {
-		StateReader.Contents contents = new StateReader(this.directory, this.checkpointFiles, this.messages)
+		StateReader.Contents contents = new StateReader(this.directory, this.checkpointFiles,
+				this.context.options().loadLimitBytes(), this.messages)
 			.read(found);
 		StoredState state = contents.state();
 		JournalScan scan = contents.scan();

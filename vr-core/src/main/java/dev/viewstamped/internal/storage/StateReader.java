@@ -7,16 +7,16 @@ import java.util.Objects;
 import java.util.function.Consumer;
 
 import dev.viewstamped.internal.protocol.replica.port.StoredState;
-import dev.viewstamped.internal.protocol.state.Checkpoint;
 import dev.viewstamped.internal.spi.codec.MalformedDataException;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Reads the checkpoint and the journal that a superblock describes, and writes nothing.
  *
+ * @param loadLimitBytes as in {@link DurableOptions}
  * @param messages receives notices of damage that has cost no data
  */
-record StateReader(StorageDirectory directory, CheckpointFiles checkpointFiles, Consumer<String> messages) {
+record StateReader(StorageDirectory directory, CheckpointFiles checkpointFiles, long loadLimitBytes,
+		Consumer<String> messages) {
 
 	/**
 	 * Read the whole state.
@@ -28,42 +28,32 @@ record StateReader(StorageDirectory directory, CheckpointFiles checkpointFiles, 
 		if (mark.generation() > found.generation()) {
 			throw new MalformedDataException("The superblock is older than the journal");
 		}
-		Checkpoints checkpoints = readCheckpoints(found);
-		LogReplay replay = new LogReplay(found.journalBase(), checkpoints.opNumber());
+		List<CheckpointFile> readable = new ArrayList<>(found.checkpoints());
+		LogReplay replay = startReplay(found, readable);
 		JournalScan scan = new JournalScan(this.directory, found.generation(), mark, replay);
 		scan.read(found.firstSegment());
-		StoredState state = replay.state(checkpoints.latest());
+		StoredState state = replay.state();
 		if (state == null || !replay.isComplete() || replay.lastOpNumber() < found.latestOpNumber()) {
 			throw new MalformedDataException(Objects.requireNonNullElse(scan.damage(),
-					"The journal lacks records after op " + checkpoints.opNumber()));
+					"The journal lacks records after op " + replay.checkpointOpNumber()));
 		}
 		if (scan.damage() != null) {
 			this.messages.accept(("In the directory %s, %s. Nothing is lost, because a checkpoint and later records "
 					+ "make up for it. Check the disk")
 				.formatted(this.directory.location(), scan.damage()));
 		}
-		return new Contents(state, scan, checkpoints.readable());
+		return new Contents(state, scan, readable);
 	}
 
 	/**
-	 * The readable checkpoints.
-	 *
-	 * @param latest the latest readable checkpoint
-	 * @param readable the files of the readable checkpoints
+	 * Start a replay at the latest readable checkpoint.
+	 * @param readable the checkpoint files, from which the unreadable ones are removed
 	 */
-	private record Checkpoints(@Nullable Checkpoint latest, List<CheckpointFile> readable) {
-
-		long opNumber() {
-			return (this.latest != null) ? this.latest.opNumber() : 0;
-		}
-
-	}
-
-	private Checkpoints readCheckpoints(Superblock found) throws IOException {
-		List<CheckpointFile> readable = new ArrayList<>(found.checkpoints());
+	private LogReplay startReplay(Superblock found, List<CheckpointFile> readable) throws IOException {
 		for (CheckpointFile file : found.checkpoints()) {
 			try {
-				return new Checkpoints(this.checkpointFiles.read(file.fileName(), file.id().digest()), readable);
+				return new LogReplay(found.journalBase(),
+						this.checkpointFiles.read(file.fileName(), file.id().digest()), this.loadLimitBytes);
 			}
 			catch (MalformedDataException ex) {
 				readable.remove(file);
@@ -74,7 +64,7 @@ record StateReader(StorageDirectory directory, CheckpointFiles checkpointFiles, 
 		if (found.journalBase() > 0) {
 			throw new MalformedDataException("No checkpoint can be read");
 		}
-		return new Checkpoints(null, readable);
+		return new LogReplay(0, 0);
 	}
 
 	/** A state, and the intact files that hold it. */

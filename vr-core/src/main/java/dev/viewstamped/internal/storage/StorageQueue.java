@@ -277,6 +277,12 @@ final class StorageQueue {
 		if (next == null) {
 			this.takenCommitNumber = this.commitNumber;
 		}
+		else if (batch.get(batch.size() - 1) instanceof Append last
+				&& this.tasks.stream().noneMatch((task) -> task instanceof Replace || task instanceof Rewrite)) {
+			// A restart keeps all entries after the commit-number in the heap, so the
+			// number must advance during a lasting backlog too
+			this.takenCommitNumber = Math.min(this.commitNumber, last.entry().opNumber());
+		}
 		return new Batch(batch, bytes, this.taken, this.takenCommitNumber);
 	}
 

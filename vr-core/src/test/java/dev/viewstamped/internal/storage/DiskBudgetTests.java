@@ -99,7 +99,8 @@ class DiskBudgetTests {
 	@Test
 	void firstStateIsRefusedIfTheVolumeCannotHoldIt() {
 		this.directory.capacityBytes = 30_000;
-		this.run.options = new DurableOptions(15_000, 300, 600, 1 << 20, 10_000, DurableOptions.NO_QUOTA);
+		this.run.options = new DurableOptions(15_000, 300, 600, 1 << 20, 10_000, DurableOptions.NO_QUOTA,
+				Long.MAX_VALUE);
 		assertThat(this.run.open()).isNull();
 		this.run.install(50, List.of(), 1);
 		this.run.flushAndRun();

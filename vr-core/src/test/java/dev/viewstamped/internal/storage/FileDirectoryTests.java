@@ -302,9 +302,8 @@ class FileDirectoryTests {
 	}
 
 	private static DurableStorage open(FileDirectory directory, StorageListener listener) {
-		return DurableStorage.open(directory, Samples.IDENTITY,
-				new DurableOptions(1 << 16, 1 << 14, 1 << 16, 1 << 30, 1 << 30, DurableOptions.NO_QUOTA),
-				new StorageThreads(new GroupThreads()), listener);
+		return DurableStorage.open(directory, Samples.IDENTITY, new DurableOptions(1 << 16, 1 << 14, 1 << 16, 1 << 30,
+				1 << 30, DurableOptions.NO_QUOTA, Long.MAX_VALUE), new StorageThreads(new GroupThreads()), listener);
 	}
 
 	private record FailureRecorder(List<String> failures) implements StorageListener {

@@ -27,7 +27,8 @@ final class Samples {
 	 * Options for segments of a few records each and a checkpoint file every few
 	 * segments.
 	 */
-	static final DurableOptions SMALL = new DurableOptions(700, 300, 600, 1 << 20, 10_000, DurableOptions.NO_QUOTA);
+	static final DurableOptions SMALL = new DurableOptions(700, 300, 600, 1 << 20, 10_000, DurableOptions.NO_QUOTA,
+			Long.MAX_VALUE);
 
 	private static final UUID GROUP = new UUID(7, 8);
 

@@ -79,7 +79,7 @@ class SetAsideTests {
 	}
 
 	private void assertRestorable(MemoryDirectory directory) throws IOException {
-		DirectoryContents contents = DirectoryContents.read(directory, false, (bytes) -> {
+		DirectoryContents contents = DirectoryContents.read(directory, false, Long.MAX_VALUE, (bytes) -> {
 		}, this.run::onNotice);
 		assertThat(this.run.last().matches(contents.state(), false)).isTrue();
 		assertThat(new FenceFile(directory).read()).isEqualTo("A reason");

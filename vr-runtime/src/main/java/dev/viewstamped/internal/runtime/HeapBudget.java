@@ -1,19 +1,30 @@
 package dev.viewstamped.internal.runtime;
 
+import dev.viewstamped.internal.protocol.state.OldPages;
+
 /**
  * The share of the JVM heap that one replica may use, and how that share is divided. All
  * replicas hold the same state and log, so limits that are too large for the heap would
  * make them all run out of memory together.
  * <p>
- * The individual limits add up to much less than the budget. Pages that changed since a
- * checkpoint are on the heap twice, G1 can need up to twice the size of a large array,
- * and the application needs memory too.
+ * The state and its old pages take half of the budget. The other limits add up to less
+ * than the rest, because G1 can need up to twice the size of a large array, and the
+ * application needs memory too.
  *
  * @param bytes the size of the replica's share
  */
 public record HeapBudget(long bytes) {
 
-	private static final int HEAP_PER_STATE = 5;
+	private static final double HEAP_PER_STATE = 2.5;
+
+	/** A state of this size can be in the heap twice. */
+	private static final int HEAP_PER_COPYABLE_STATE = 5;
+
+	private static final int HEAP_PER_SMALL_STATE = 10;
+
+	private static final int HEAP_PER_SWEEP_STEP = 64;
+
+	private static final long MAX_RESULT_BYTES = 64L << 20;
 
 	/** What a small Spring Boot application needs for itself. */
 	private static final long APPLICATION_BYTES = 64L << 20;
@@ -50,7 +61,7 @@ public record HeapBudget(long bytes) {
 	 * Return the budget whose default quota holds a given state.
 	 */
 	static HeapBudget forState(long stateBytes) {
-		return new HeapBudget(stateBytes * HEAP_PER_STATE);
+		return new HeapBudget((long) (stateBytes * HEAP_PER_STATE));
 	}
 
 	/**
@@ -64,7 +75,27 @@ public record HeapBudget(long bytes) {
 	 * Return the default quota for the replicated state.
 	 */
 	public long stateBytes() {
-		return this.bytes / HEAP_PER_STATE;
+		return (long) (this.bytes / HEAP_PER_STATE);
+	}
+
+	/**
+	 * Return the largest state that leaves room for a copy of itself. It is the default
+	 * quota if old pages cannot leave the heap.
+	 */
+	public long copyableStateBytes() {
+		return this.bytes / HEAP_PER_COPYABLE_STATE;
+	}
+
+	public OldPages.Limits oldPages() {
+		return new OldPages.Limits(this.bytes / 2, this.bytes / HEAP_PER_SWEEP_STEP, this.bytes / HEAP_PER_SMALL_STATE);
+	}
+
+	/**
+	 * Return the limit for the results that are kept for retries. Each checkpoint copies
+	 * them.
+	 */
+	public long resultBytes() {
+		return Math.min(MAX_RESULT_BYTES, this.bytes / HEAP_PER_BUFFER);
 	}
 
 	/**

@@ -42,8 +42,7 @@ final class QuotaWatch {
 
 	private static String advice(@Nullable StateArea share) {
 		if (share == null) {
-			return "Once the quota is reached, commands that grow the state are rejected. "
-					+ "Remove entries, or increase the heap or vr.limits.state-size on all replicas";
+			return "Once the quota is reached, commands that grow the state are rejected. " + QuotaAdvice.TEXT;
 		}
 		return "Once the limit is reached, %s. To add capacity, increase vr.limits.state-shares.%s or the quota"
 			.formatted(share.consequence(), share.label());

@@ -8,6 +8,7 @@ import dev.viewstamped.internal.protocol.state.StateLayout;
 import dev.viewstamped.internal.runtime.DiscoverySettings;
 import dev.viewstamped.internal.runtime.HeapBudget;
 import dev.viewstamped.internal.runtime.JoinSettings;
+import dev.viewstamped.internal.runtime.OverflowSpace;
 import dev.viewstamped.internal.runtime.StorageSettings;
 import dev.viewstamped.internal.transport.MemberAddresses;
 import dev.viewstamped.internal.transport.TransportSettings;
@@ -46,13 +47,16 @@ public record GroupSettings(ClientOptions client, TransportSettings transport, M
 	 *
 	 * @param options the protocol options
 	 * @param storage the storage settings, or {@code null} in memory mode
+	 * @param overflow where old pages go that have no room in the heap, or {@code null}
+	 * if there is no such place
 	 * @param join how the replica joins a running group, or {@code null} if it never does
 	 * @param drainTimeout how long to wait on shutdown until the other members no longer
 	 * need this replica
 	 * @param inlineHandlers whether fast handlers may run on the event loop
 	 */
-	public record LocalReplica(ReplicaOptions options, @Nullable StorageSettings storage, @Nullable JoinSettings join,
-			Duration drainTimeout, boolean inlineHandlers) {
+	public record LocalReplica(ReplicaOptions options, @Nullable StorageSettings storage,
+			@Nullable OverflowSpace overflow, @Nullable JoinSettings join, Duration drainTimeout,
+			boolean inlineHandlers) {
 	}
 
 }

@@ -24,8 +24,12 @@ import dev.viewstamped.internal.handler.execution.ServiceStateMachine;
 import dev.viewstamped.internal.map.ReplicatedMaps;
 import dev.viewstamped.internal.protocol.replica.options.ReplicaOptions;
 import dev.viewstamped.internal.protocol.replica.port.Time;
+import dev.viewstamped.internal.protocol.state.OldPages;
+import dev.viewstamped.internal.protocol.state.PageOverflow;
+import dev.viewstamped.internal.protocol.state.StateMaps;
 import dev.viewstamped.internal.runtime.ClientRuntime;
 import dev.viewstamped.internal.runtime.NodeRuntime;
+import dev.viewstamped.internal.runtime.OverflowSpace;
 import dev.viewstamped.internal.runtime.ReplicaRuntime;
 import dev.viewstamped.internal.runtime.RuntimeSettings;
 import dev.viewstamped.internal.runtime.SystemTime;
@@ -40,6 +44,7 @@ import dev.viewstamped.internal.spi.log.LogQueue;
 import dev.viewstamped.internal.spi.log.NonBlockingLog;
 import dev.viewstamped.internal.spi.platform.Departure;
 import dev.viewstamped.internal.spi.thread.Worker;
+import dev.viewstamped.internal.storage.OverflowFile;
 import dev.viewstamped.internal.template.CallRouter;
 import dev.viewstamped.internal.template.CallValidator;
 import dev.viewstamped.internal.template.CommandObserver;
@@ -120,8 +125,8 @@ public final class ReplicaGroup implements GroupContext, AutoCloseable {
 		this.validator = settings.isWitness() ? CallValidator.NONE
 				: validators.create(this.handlers, this.maps.handlers());
 		this.service = new ServiceStateMachine(this.handlers, mapper, this.maps, settings.links().number(),
-				settings.transport().maxCommandBytes(), settings.layout(), replica != null && replica.inlineHandlers(),
-				settings.heap().commandBytes(), System::nanoTime);
+				settings.transport().maxCommandBytes(), new StateMaps(settings.layout(), createOldPages()),
+				replica != null && replica.inlineHandlers(), settings.heap().commandBytes(), System::nanoTime);
 		this.threads.onFatalError((failure) -> onFatalError.run());
 		this.runtime = (replica != null)
 				? createReplica(replica, bootstrapPolicy.apply(replica.options()), onFatalError) : createClient();
@@ -133,6 +138,15 @@ public final class ReplicaGroup implements GroupContext, AutoCloseable {
 		this.partitioning = new Partitioning(settings, this.service, this.runtime, links, this.threads);
 		this.calls = new GroupCalls(links, this.partitioning, (replica != null) ? this.service.snapshots() : null,
 				this::createTemplate);
+	}
+
+	private OldPages createOldPages() {
+		LocalReplica replica = this.settings.replica();
+		OverflowSpace space = (replica != null) ? replica.overflow() : null;
+		PageOverflow overflow = (space != null) ? new OverflowFile(space.directory(), space.maxBytes(),
+				new SecureRandom(), (task) -> this.threads.newThread("page-cleaner", task)) : PageOverflow.NONE;
+		return new OldPages(this.settings.heap().oldPages(), overflow,
+				this.threads.singleThread("page-sweeper", Thread.NORM_PRIORITY));
 	}
 
 	private ReplicaRuntime createReplica(LocalReplica replica, ReplicaOptions options, Runnable onFatalError) {

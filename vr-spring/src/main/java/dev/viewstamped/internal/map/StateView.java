@@ -4,14 +4,16 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 import dev.viewstamped.CallerContext;
 import dev.viewstamped.internal.map.key.KeyRange;
 import dev.viewstamped.internal.map.key.Partition;
 import dev.viewstamped.internal.protocol.model.Versions;
+import dev.viewstamped.internal.protocol.state.HandlerResult;
 import dev.viewstamped.internal.protocol.state.MergedCursor;
 import dev.viewstamped.internal.protocol.state.PageTree;
-import dev.viewstamped.internal.protocol.state.Snapshot;
+import dev.viewstamped.internal.protocol.state.ReadSnapshot;
 import dev.viewstamped.internal.protocol.state.Tree;
 import org.jspecify.annotations.Nullable;
 
@@ -33,7 +35,7 @@ public class StateView {
 
 	private final Versions versions;
 
-	private final @Nullable Snapshot snapshot;
+	private final @Nullable ReadSnapshot snapshot;
 
 	private Scope scope = Scope.GLOBAL;
 
@@ -57,11 +59,12 @@ public class StateView {
 	/**
 	 * Create a view of a snapshot, which can also list its maps.
 	 */
-	public StateView(Snapshot snapshot, long timeNanos, Versions versions) {
+	public StateView(ReadSnapshot snapshot, long timeNanos, Versions versions) {
 		this(snapshot::map, snapshot, timeNanos, versions);
 	}
 
-	private StateView(Function<String, Tree> state, @Nullable Snapshot snapshot, long timeNanos, Versions versions) {
+	private StateView(Function<String, Tree> state, @Nullable ReadSnapshot snapshot, long timeNanos,
+			Versions versions) {
 		this.snapshot = snapshot;
 		this.state = state;
 		this.timeNanos = timeNanos;
@@ -127,6 +130,27 @@ public class StateView {
 	public final List<String> treeNames() {
 		Assert.state(this.snapshot != null, "Only a query or read can list the maps");
 		return this.snapshot.mapNames();
+	}
+
+	/**
+	 * Declare that this view of a snapshot is used while the state changes.
+	 * @see ReadSnapshot#open()
+	 */
+	public final Runnable open() {
+		return Objects.requireNonNull(this.snapshot).open();
+	}
+
+	/** Return the result of a query that uses this view later, on another thread. */
+	public final HandlerResult defer(Supplier<byte[]> query) {
+		Runnable close = open();
+		return HandlerResult.deferred(() -> {
+			try {
+				return query.get();
+			}
+			finally {
+				close.run();
+			}
+		});
 	}
 
 	public final ExpiryTimes expiry(TypedMap<?, ?> map) {

@@ -342,7 +342,7 @@ public final class ShardMember implements Transactions {
 	@Override
 	public HandlerResult answer(String name, byte[] payload, StateView applied) {
 		ShardState state = stateOf(applied::tree);
-		return HandlerResult.deferred(() -> ShardCodec.encodeReply(answer(name, payload, state)));
+		return applied.defer(() -> ShardCodec.encodeReply(answer(name, payload, state)));
 	}
 
 	private Object answer(String name, byte[] payload, ShardState state) {

@@ -19,7 +19,7 @@ record StoreProperties(@DefaultValue HistoryBounds history, @DefaultValue AuditB
 
 	/**
 	 * Return the configured size, or else a part of the state quota. The default quota is
-	 * a fifth of a replica's heap.
+	 * at least a fifth of a replica's heap.
 	 */
 	static long maxBytes(@Nullable DataSize configured, int partsOfQuota, VrProperties vr) {
 		if (configured != null) {

@@ -14,7 +14,7 @@ public final class RestorableDirectories {
 	/** Return the state, or nothing if a restore refuses the directory. */
 	public static Optional<StoredState> read(StorageDirectory directory) {
 		try {
-			return Optional.of(DirectoryContents.read(directory, false, (bytes) -> {
+			return Optional.of(DirectoryContents.read(directory, false, Long.MAX_VALUE, (bytes) -> {
 			}, (notice) -> {
 			}).state());
 		}

@@ -31,6 +31,9 @@ public final class DiskModel {
 
 	private final String owner;
 
+	/** Whether loading may apply committed entries to the stored checkpoint. */
+	private final boolean advancesCheckpoint;
+
 	/** Calls that may or may not have taken effect. */
 	private final Deque<Consumer<DiskContents>> pending = new ArrayDeque<>();
 
@@ -66,6 +69,11 @@ public final class DiskModel {
 	private boolean resumed;
 
 	DiskModel(String owner) {
+		this(owner, false);
+	}
+
+	DiskModel(String owner, boolean advancesCheckpoint) {
+		this.advancesCheckpoint = advancesCheckpoint;
 		this.owner = owner;
 		this.contents = new DiskContents(owner);
 	}
@@ -212,6 +220,7 @@ public final class DiskModel {
 		forgetPending();
 		Checkpoint checkpoint = state.checkpoint();
 		this.lastCheckpoint = (checkpoint != null) ? checkpoint.opNumber() : 0;
+		this.givenCheckpoint = Math.max(this.givenCheckpoint, this.lastCheckpoint);
 		this.damaged = false;
 	}
 
@@ -250,8 +259,12 @@ public final class DiskModel {
 		}
 		if (checkpoint != null) {
 			Viewstamp known = this.contents.viewstamp(base);
-			if (!checkpoint.viewstamp().equals(known)
-					|| !this.checkpoints.contains(new CheckpointId(checkpoint.viewstamp(), checkpoint.digest()))) {
+			// The contents of an advanced checkpoint are checked once its replica runs
+			boolean advanced = this.advancesCheckpoint
+					&& this.checkpoints.stream().anyMatch((id) -> id.opNumber() < base)
+					&& this.checkpoints.stream().noneMatch((id) -> id.opNumber() == base);
+			if (!checkpoint.viewstamp().equals(known) || !(advanced
+					|| this.checkpoints.contains(new CheckpointId(checkpoint.viewstamp(), checkpoint.digest())))) {
 				return "no such checkpoint was stored; op " + base + " is " + known;
 			}
 		}

@@ -28,9 +28,8 @@ public record DiskOptions(long meanNanos, DurableOptions options, long powerLoss
 	 * Return options without disk faults.
 	 */
 	public static DiskOptions quiet() {
-		return new DiskOptions(MILLI,
-				new DurableOptions(1 << 14, 1 << 12, 1 << 12, 1 << 20, 1 << 13, DurableOptions.NO_QUOTA), 0, 0, 0, 0, 0,
-				true);
+		return new DiskOptions(MILLI, new DurableOptions(1 << 14, 1 << 12, 1 << 12, 1 << 20, 1 << 13,
+				DurableOptions.NO_QUOTA, Long.MAX_VALUE), 0, 0, 0, 0, 0, true);
 	}
 
 	/**
@@ -49,9 +48,14 @@ public record DiskOptions(long meanNanos, DurableOptions options, long powerLoss
 	 */
 	public DiskOptions bounded(int segmentBytes, long quotaBytes) {
 		DurableOptions sizes = new DurableOptions(segmentBytes, segmentBytes / 4, segmentBytes / 2,
-				this.options.checkpointBytesPerSecond(), this.options.backlogBytes(), quotaBytes);
+				this.options.checkpointBytesPerSecond(), this.options.backlogBytes(), quotaBytes,
+				this.options.loadLimitBytes());
 		return new DiskOptions(this.meanNanos, sizes, this.powerLossNanos, this.lostDiskNanos, this.corruptionNanos,
 				this.failureNanos, this.passingFaultNanos, this.everywhere);
+	}
+
+	boolean advancesCheckpoint() {
+		return this.options.loadLimitBytes() != Long.MAX_VALUE;
 	}
 
 	boolean isBounded() {
@@ -66,10 +70,13 @@ public record DiskOptions(long meanNanos, DurableOptions options, long powerLoss
 	public static DiskOptions random(SplittableRandom random, long timeoutNanos) {
 		long meanNanos = random.nextLong(50_000, random.nextInt(4) == 0 ? 30 * MILLI : 3 * MILLI);
 		DurableOptions options = new DurableOptions(random.nextLong(600, 20_000), random.nextInt(300, 5000),
-				random.nextLong(500, 10_000), 1 << 20, 1L << random.nextInt(12, 22), DurableOptions.NO_QUOTA);
-		return new DiskOptions(meanNanos, options, interval(random, 2, timeoutNanos), interval(random, 3, timeoutNanos),
-				interval(random, 2, timeoutNanos), interval(random, 3, timeoutNanos), interval(random, 2, timeoutNanos),
-				true);
+				random.nextLong(500, 10_000), 1 << 20, 1L << random.nextInt(12, 22), DurableOptions.NO_QUOTA,
+				Long.MAX_VALUE);
+		// In half of the runs, a restart applies the journal while it reads it
+		long loadLimitBytes = (meanNanos % 2 == 0) ? 0 : Long.MAX_VALUE;
+		return new DiskOptions(meanNanos, options.withLoadLimit(loadLimitBytes), interval(random, 2, timeoutNanos),
+				interval(random, 3, timeoutNanos), interval(random, 2, timeoutNanos), interval(random, 3, timeoutNanos),
+				interval(random, 2, timeoutNanos), true);
 	}
 
 	private static long interval(SplittableRandom random, int one, long timeoutNanos) {

@@ -76,7 +76,7 @@ public final class SimulatedMachine {
 		this.listener = listener;
 		this.random = random;
 		this.disk = new SimulatedStorage(StorageOptions.reliable(), this.random.split());
-		this.model = new DiskModel(name);
+		this.model = new DiskModel(name, options.advancesCheckpoint());
 		this.bound = new DiskBound(name, options.options(), this.disk);
 		if (options.isBounded()) {
 			this.disk.enforce(this.bound, this.random.nextBoolean());
@@ -121,7 +121,7 @@ public final class SimulatedMachine {
 		SimulatedDirectory opened = directory();
 		this.model = modelOfStoredOwner();
 		this.replaced = replacing ? this.model : null;
-		this.model = replacing ? new DiskModel(this.name) : this.model;
+		this.model = replacing ? new DiskModel(this.name, this.options.advancesCheckpoint()) : this.model;
 		this.owner = identity.memberId();
 		this.copy &= !replacing;
 		SimulatedLanes threads = new SimulatedLanes(this.events, this.random.split(), this.options.meanNanos(),

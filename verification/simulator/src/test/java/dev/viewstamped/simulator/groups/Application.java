@@ -34,6 +34,7 @@ import dev.viewstamped.internal.map.key.Partition;
 import dev.viewstamped.internal.protocol.message.ClientMessage;
 import dev.viewstamped.internal.protocol.replica.report.Condition;
 import dev.viewstamped.internal.protocol.replica.report.Status;
+import dev.viewstamped.internal.protocol.state.StateMaps;
 import dev.viewstamped.internal.shard.ShardMember;
 import dev.viewstamped.internal.shard.member.LocalShard;
 import dev.viewstamped.internal.shard.model.ShardCodec;
@@ -44,6 +45,7 @@ import dev.viewstamped.internal.spi.CandidateBean;
 import dev.viewstamped.internal.template.CallRouter;
 import dev.viewstamped.internal.template.CallValidator;
 import dev.viewstamped.internal.template.VrTemplate;
+import dev.viewstamped.simulator.workload.SimulatedOverflow;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -98,8 +100,9 @@ final class Application {
 		Release release = (member != null) ? member.group().release() : Release.LEDGER_ONLY;
 		HandlerRegistry registry = new HandlerRegistry(MAPPER, member != null);
 		this.service = new ServiceStateMachine(registry, MAPPER, this.maps,
-				(member != null) ? member.group().number() : 0, release.maxCommandBytes(), StandardLayout.DEFAULT,
-				options.inlineHandlers(), Long.MAX_VALUE, nanoTime);
+				(member != null) ? member.group().number() : 0, release.maxCommandBytes(),
+				new StateMaps(StandardLayout.DEFAULT, SimulatedOverflow.oldPages()), options.inlineHandlers(),
+				Long.MAX_VALUE, nanoTime);
 		this.service
 			.onFatalError(() -> deployment.fail("NOT-STOPPED", "node " + process.node() + " asks for a restart"));
 		Timers timers = Timers.plugInto(this.service, MAX_PARKED_TIMERS);

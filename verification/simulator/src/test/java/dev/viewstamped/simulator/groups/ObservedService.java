@@ -5,6 +5,7 @@ import dev.viewstamped.internal.handler.execution.Deferral;
 import dev.viewstamped.internal.handler.execution.ServiceStateMachine;
 import dev.viewstamped.internal.protocol.model.Versions;
 import dev.viewstamped.internal.protocol.state.CallClassifier;
+import dev.viewstamped.internal.protocol.state.CheckpointAssembly;
 import dev.viewstamped.internal.protocol.state.HandlerResult;
 import dev.viewstamped.internal.protocol.state.Invocation;
 import dev.viewstamped.internal.protocol.state.Snapshot;
@@ -12,6 +13,7 @@ import dev.viewstamped.internal.protocol.state.StateLayout;
 import dev.viewstamped.internal.protocol.state.StateMachine;
 import dev.viewstamped.internal.protocol.state.StateQuota;
 import dev.viewstamped.internal.protocol.state.WriteSet;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Passes everything to the production service, and shows its entries to the checks and to
@@ -102,6 +104,11 @@ record ObservedService(ServiceStateMachine service, SimulatedMember member,
 	@Override
 	public Snapshot snapshot() {
 		return this.service.snapshot();
+	}
+
+	@Override
+	public void fetched(@Nullable CheckpointAssembly assembly) {
+		this.service.fetched(assembly);
 	}
 
 	@Override

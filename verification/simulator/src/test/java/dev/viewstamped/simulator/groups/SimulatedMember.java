@@ -40,7 +40,7 @@ final class SimulatedMember implements SimulatedLoop.Host {
 	private static final long LOCAL_DELAY_NANOS = 1_000;
 
 	private static final DurableOptions DISK = new DurableOptions(1 << 17, 1 << 14, 1 << 16, 1 << 22, 1 << 24,
-			DurableOptions.NO_QUOTA);
+			DurableOptions.NO_QUOTA, Long.MAX_VALUE);
 
 	private final Deployment deployment;
 

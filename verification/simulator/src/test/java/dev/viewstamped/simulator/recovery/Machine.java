@@ -45,8 +45,8 @@ import org.jspecify.annotations.Nullable;
 final class Machine implements SimulatedNode.Environment {
 
 	private static final DiskOptions DISK = new DiskOptions(500_000,
-			new DurableOptions(1 << 12, 1 << 10, 1 << 11, 1 << 22, 1 << 22, DurableOptions.NO_QUOTA), 0, 0, 0, 0, 0,
-			true);
+			new DurableOptions(1 << 12, 1 << 10, 1 << 11, 1 << 22, 1 << 22, DurableOptions.NO_QUOTA, Long.MAX_VALUE), 0,
+			0, 0, 0, 0, true);
 
 	/** Added to the ID of a machine that joins, to give the origin of its connection. */
 	private static final int JOINING_ORIGIN = 100;

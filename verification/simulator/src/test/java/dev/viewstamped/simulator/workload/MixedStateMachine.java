@@ -8,6 +8,7 @@ import dev.viewstamped.Viewstamp;
 import dev.viewstamped.internal.protocol.model.Entry;
 import dev.viewstamped.internal.protocol.model.Versions;
 import dev.viewstamped.internal.protocol.state.CallClassifier;
+import dev.viewstamped.internal.protocol.state.CheckpointAssembly;
 import dev.viewstamped.internal.protocol.state.HandlerResult;
 import dev.viewstamped.internal.protocol.state.Invocation;
 import dev.viewstamped.internal.protocol.state.Snapshot;
@@ -175,6 +176,11 @@ public final class MixedStateMachine implements StateMachine, CallClassifier {
 	public void reached(long timestampNanos, Versions versions) {
 		this.recorder.reached(timestampNanos, versions);
 		this.service.reached(timestampNanos, versions);
+	}
+
+	@Override
+	public void fetched(@Nullable CheckpointAssembly assembly) {
+		this.recorder.fetched(assembly);
 	}
 
 	@Override

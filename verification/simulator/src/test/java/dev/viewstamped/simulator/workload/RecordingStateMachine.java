@@ -17,11 +17,14 @@ import dev.viewstamped.Viewstamp;
 import dev.viewstamped.internal.protocol.model.Entry;
 import dev.viewstamped.internal.protocol.model.Versions;
 import dev.viewstamped.internal.protocol.state.CallClassifier;
+import dev.viewstamped.internal.protocol.state.CheckpointAssembly;
 import dev.viewstamped.internal.protocol.state.Cursor;
 import dev.viewstamped.internal.protocol.state.HandlerResult;
 import dev.viewstamped.internal.protocol.state.Invocation;
 import dev.viewstamped.internal.protocol.state.PageTree;
+import dev.viewstamped.internal.protocol.state.ReadSnapshot;
 import dev.viewstamped.internal.protocol.state.Snapshot;
+import dev.viewstamped.internal.protocol.state.SnapshotParts;
 import dev.viewstamped.internal.protocol.state.SpeculativeState;
 import dev.viewstamped.internal.protocol.state.StateLayout;
 import dev.viewstamped.internal.protocol.state.StateMachine;
@@ -55,7 +58,7 @@ public final class RecordingStateMachine implements StateMachine, CallClassifier
 
 	static final String SLOW = "ms-";
 
-	private final StateMaps maps = new StateMaps();
+	private final StateMaps maps = new StateMaps(StateLayout.UNDIVIDED, SimulatedOverflow.oldPages());
 
 	private final SpeculativeState speculativeState = new SpeculativeState(this.maps);
 
@@ -174,6 +177,11 @@ public final class RecordingStateMachine implements StateMachine, CallClassifier
 	@Override
 	public Snapshot snapshot() {
 		return this.maps.snapshot();
+	}
+
+	@Override
+	public void fetched(@Nullable CheckpointAssembly assembly) {
+		this.maps.onFetched(assembly);
 	}
 
 	@Override
@@ -308,7 +316,7 @@ public final class RecordingStateMachine implements StateMachine, CallClassifier
 	 */
 	private void checkSpeculativeState() {
 		StateMaps expected = new StateMaps();
-		expected.restore(this.maps.snapshot());
+		expected.restore(SnapshotParts.of(this.maps.forReads()));
 		this.unapplied.get().forEach((entry) -> WriteSet.decode(entry.payload()).applyTo(expected));
 		for (String map : List.of(SimulatedHandler.VALUES, SimulatedHandler.HISTORY)) {
 			Cursor actual = this.speculativeState.entries(map).cursor(null, null);
@@ -386,17 +394,23 @@ public final class RecordingStateMachine implements StateMachine, CallClassifier
 
 	@Override
 	public byte[] query(byte[] query) {
-		return query(query, snapshot());
+		return query(query, this.maps.forReads());
 	}
 
 	@Override
 	public HandlerResult answer(byte[] query) {
-		Snapshot state = snapshot();
-		return (!this.detachesQueries || this.detachable++ % 2 == 0) ? HandlerResult.of(query(query, state))
-				: HandlerResult.deferred(() -> query(query, state));
+		ReadSnapshot state = this.maps.forReads();
+		if (!this.detachesQueries || this.detachable++ % 2 == 0) {
+			return HandlerResult.of(query(query, state));
+		}
+		Runnable close = state.open();
+		return HandlerResult.deferred(() -> {
+			close.run();
+			return query(query, state);
+		});
 	}
 
-	private static byte[] query(byte[] query, Snapshot state) {
+	private static byte[] query(byte[] query, ReadSnapshot state) {
 		byte[] value = state.map(SimulatedHandler.VALUES).get(bytes(text(query).substring("get ".length())));
 		return bytes(Value.describe((value != null) ? Value.decode(value) : null));
 	}

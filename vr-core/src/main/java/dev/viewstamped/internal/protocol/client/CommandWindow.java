@@ -163,6 +163,10 @@ final class CommandWindow {
 				.failed(new CommandFailedException("result-too-large",
 						"The command at op-number " + reply.viewstamp().opNumber() + " was applied, but its result is "
 								+ "too large for the group to store. Return a smaller result from the handler"));
+			case RESULT_DISCARDED -> request.completion()
+				.failed(new CommandOutcomeUnknownException("The command at op-number " + reply.viewstamp().opNumber()
+						+ " was executed, but its reply was lost, "
+						+ "and the group had no room to keep its result. Return smaller results, or increase the heap"));
 			case TOO_MANY_SESSIONS -> request.completion().failed(notExecuted(request, reply));
 		}
 	}

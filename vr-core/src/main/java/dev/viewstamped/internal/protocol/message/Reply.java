@@ -38,7 +38,12 @@ public record Reply(UUID groupId, UUID client, long epoch, long view, long reque
 		/**
 		 * The request was not executed, because the session limit has been reached.
 		 */
-		TOO_MANY_SESSIONS
+		TOO_MANY_SESSIONS,
+
+		/**
+		 * The command was executed, but later results have displaced its own.
+		 */
+		RESULT_DISCARDED
 
 	}
 

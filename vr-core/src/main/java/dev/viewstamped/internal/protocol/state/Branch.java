@@ -17,8 +17,11 @@ final class Branch extends Page {
 
 	private final Page[] children;
 
+	private volatile byte[] bytes;
+
 	Branch(byte[] bytes, @Nullable Digest digest, Page[] children, @Nullable PageOwner owner) {
-		super(bytes, digest, owner);
+		super(digest, owner);
+		this.bytes = bytes;
 		this.children = children;
 	}
 
@@ -153,6 +156,16 @@ final class Branch extends Page {
 	}
 
 	@Override
+	byte[] bytes() {
+		return this.bytes;
+	}
+
+	@Override
+	int width() {
+		return this.children.length;
+	}
+
+	@Override
 	int length() {
 		return bytes().length;
 	}
@@ -199,7 +212,7 @@ final class Branch extends Page {
 		byte[][] digests = new byte[this.children.length][];
 		Arrays.setAll(digests, (index) -> Digester.bytes(this.children[index].seal(digester)));
 		byte[] encoded = PageBytes.withValues(bytes(), digests);
-		setBytes(encoded);
+		this.bytes = encoded;
 		return encoded;
 	}
 

@@ -3,6 +3,7 @@ package dev.viewstamped.internal.protocol.state;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.lang.ref.Reference;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -172,6 +173,8 @@ public final class Checkpoint {
 	 */
 	public void write(OutputStream out) throws IOException {
 		CheckpointStream.write(this.root, out);
+		// The pages count as old pages only while their trees are reachable
+		Reference.reachabilityFence(this);
 	}
 
 	/**

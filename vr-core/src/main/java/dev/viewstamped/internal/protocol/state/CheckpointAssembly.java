@@ -28,6 +28,9 @@ public final class CheckpointAssembly {
 	/** Complete subtrees from other checkpoints, by digest. */
 	private final Map<Digest, Page> available = new HashMap<>();
 
+	/** The fetched leaves and the reused subtrees. */
+	private final List<Page> placed = new ArrayList<>();
+
 	/** A synthetic set of sibling pages that contains only the root page. */
 	private final Family top;
 
@@ -112,6 +115,13 @@ public final class CheckpointAssembly {
 		return this.fetchedBytes;
 	}
 
+	/** Return the complete subtrees that this assembly keeps alive. */
+	List<Page> subtrees() {
+		List<Page> subtrees = new ArrayList<>(this.placed);
+		subtrees.addAll(this.available.values());
+		return subtrees;
+	}
+
 	/**
 	 * Make the complete subtrees at or below a page available for reuse.
 	 */
@@ -137,6 +147,7 @@ public final class CheckpointAssembly {
 			Page known = this.available.get(family.digests[i]);
 			if (known != null) {
 				family.pages[i] = known;
+				this.placed.add(known);
 			}
 			else {
 				countMissing(family, 1);
@@ -178,6 +189,7 @@ public final class CheckpointAssembly {
 		}
 		else {
 			this.fetchedLeaves++;
+			this.placed.add(page);
 		}
 		releaseUnusedPages();
 	}

@@ -35,10 +35,6 @@ final class ChunkedBytes {
 		return bytes.length >= MIN_BYTES && bytes.length <= MAX_BYTES;
 	}
 
-	int length() {
-		return this.length;
-	}
-
 	/**
 	 * Return the bytes in a new array.
 	 */

@@ -1,6 +1,6 @@
 package dev.viewstamped.internal.protocol.state;
 
-import java.util.Arrays;
+import java.util.function.Supplier;
 
 import dev.viewstamped.internal.protocol.model.Digest;
 import org.jspecify.annotations.Nullable;
@@ -23,22 +23,49 @@ final class Leaf extends Page {
 	private volatile @Nullable LeafBuffer buffer;
 
 	/**
-	 * The encoded page in chunks if the leaf is very large, or else {@code null}. Such a
-	 * leaf has no write buffer, and the byte array in {@link Page} holds only its header.
+	 * The encoded page as a byte array, or else {@link Indirect}. It is one field so that
+	 * it can change while other threads read it.
 	 */
-	private final @Nullable ChunkedBytes chunks;
+	private volatile Object content;
 
 	/** Whether no other page shares the bytes, so that the owner may overwrite them. */
 	private boolean exclusive;
 
 	Leaf(byte[] bytes, @Nullable Digest digest, @Nullable PageOwner owner) {
-		super(ChunkedBytes.suits(bytes) ? Arrays.copyOf(bytes, PageBytes.EMPTY_LENGTH) : bytes, digest, owner);
-		this.chunks = ChunkedBytes.suits(bytes) ? new ChunkedBytes(bytes) : null;
+		super(digest, owner);
+		this.content = inHeap(bytes);
+	}
+
+	private static Object inHeap(byte[] bytes) {
+		return ChunkedBytes.suits(bytes)
+				? new Indirect(new ChunkedBytes(bytes)::join, PageBytes.width(bytes), bytes.length, false) : bytes;
 	}
 
 	@Override
 	byte[] bytes() {
-		return (this.chunks != null) ? this.chunks.join() : super.bytes();
+		Object current = this.content;
+		return (current instanceof byte[] bytes) ? bytes : ((Indirect) current).reader().get();
+	}
+
+	boolean isInOverflow() {
+		return this.content instanceof Indirect indirect && indirect.inOverflow();
+	}
+
+	/** Release the bytes of this shared and packed leaf, which the overflow now has. */
+	void moveTo(Supplier<byte[]> reader) {
+		this.content = new Indirect(reader, width(), length(), true);
+	}
+
+	/** Bring the bytes back from the overflow. */
+	void load() {
+		this.content = inHeap(bytes());
+	}
+
+	/** Count this leaf as replaced if a snapshot may keep it. */
+	private void onChange(PageOwner owner) {
+		if (!belongsTo(owner)) {
+			owner.replaced(length());
+		}
 	}
 
 	byte @Nullable [] get(byte[] key) {
@@ -58,6 +85,7 @@ final class Leaf extends Page {
 
 	@Override
 	Page put(byte[] key, byte[] value, PageOwner owner) {
+		onChange(owner);
 		LeafBuffer changed = this.buffer;
 		if (changed != null && changed.hasDelta()) {
 			pack();
@@ -107,6 +135,7 @@ final class Leaf extends Page {
 		if (!delta.fits(length - PageBytes.lastValueStart(page))) {
 			throw ValueDelta.mismatch();
 		}
+		onChange(owner);
 		Leaf leaf = belongsTo(owner) ? this : new Leaf(page, null, owner);
 		LeafBuffer withDelta = LeafBuffer.withDelta(page, changed, delta);
 		leaf.buffer = withDelta;
@@ -148,6 +177,7 @@ final class Leaf extends Page {
 		if (!contains(key)) {
 			return this;
 		}
+		onChange(owner);
 		byte[] page = pack();
 		byte[] rest = PageBytes.splice(page, PageBytes.find(page, key), 1, new byte[0][], new byte[0][]);
 		owner.added(-1, rest.length - page.length);
@@ -164,7 +194,7 @@ final class Leaf extends Page {
 			return bytes();
 		}
 		byte[] packed = changed.encode();
-		setBytes(packed);
+		this.content = packed;
 		this.buffer = null;
 		return packed;
 	}
@@ -172,16 +202,21 @@ final class Leaf extends Page {
 	@Override
 	int width() {
 		LeafBuffer changed = this.buffer;
-		return (changed != null) ? changed.width() : super.width();
+		if (changed != null) {
+			return changed.width();
+		}
+		Object current = this.content;
+		return (current instanceof byte[] bytes) ? PageBytes.width(bytes) : ((Indirect) current).width();
 	}
 
 	@Override
 	int length() {
-		if (this.chunks != null) {
-			return this.chunks.length();
-		}
 		LeafBuffer changed = this.buffer;
-		return (changed != null) ? changed.length() : bytes().length;
+		if (changed != null) {
+			return changed.length();
+		}
+		Object current = this.content;
+		return (current instanceof byte[] bytes) ? bytes.length : ((Indirect) current).length();
 	}
 
 	@Override
@@ -211,12 +246,21 @@ final class Leaf extends Page {
 
 	@Override
 	Page join(Page right, PageOwner owner) {
+		onChange(owner);
+		((Leaf) right).onChange(owner);
 		return new Leaf(PageBytes.join(pack(), ((Leaf) right).pack()), null, owner);
 	}
 
 	@Override
 	byte[] encode(Digester digester) {
 		return pack();
+	}
+
+	/**
+	 * The bytes of a leaf that is very large or has left the heap. Such a leaf has no
+	 * write buffer.
+	 */
+	private record Indirect(Supplier<byte[]> reader, int width, int length, boolean inOverflow) {
 	}
 
 }

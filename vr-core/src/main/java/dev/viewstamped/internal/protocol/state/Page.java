@@ -10,9 +10,9 @@ import org.jspecify.annotations.Nullable;
  * modify it in place until the page is shared. After that, only {@link #seal} modifies
  * it, without changing any entry. Any other change creates a new page.
  * <p>
- * One thread may seal a page while others read or copy it. The fields are therefore
- * volatile, and the encoded bytes have the same keys at the same positions before and
- * after sealing.
+ * One thread may seal a page, or move it out of the heap, while others read or copy it.
+ * The fields are therefore volatile, and the encoded bytes have the same keys at the same
+ * positions before and after sealing.
  */
 abstract sealed class Page permits Leaf, Branch {
 
@@ -25,12 +25,12 @@ abstract sealed class Page permits Leaf, Branch {
 
 	private final @Nullable PageOwner owner;
 
-	private volatile byte[] bytes;
-
 	private volatile @Nullable Digest digest;
 
-	Page(byte[] bytes, @Nullable Digest digest, @Nullable PageOwner owner) {
-		this.bytes = bytes;
+	/** The number of the latest {@link PageSweep} that has visited this page. */
+	private int sweep;
+
+	Page(@Nullable Digest digest, @Nullable PageOwner owner) {
 		this.digest = digest;
 		this.owner = owner;
 	}
@@ -119,12 +119,16 @@ abstract sealed class Page permits Leaf, Branch {
 	/**
 	 * Return the encoded page, which may lack recent changes unless the page is sealed.
 	 */
-	byte[] bytes() {
-		return this.bytes;
-	}
+	abstract byte[] bytes();
 
-	final void setBytes(byte[] encoded) {
-		this.bytes = encoded;
+	/**
+	 * Mark the page as visited by a sweep.
+	 * @return whether this is the sweep's first visit
+	 */
+	final boolean mark(int sweepNumber) {
+		boolean first = this.sweep != sweepNumber;
+		this.sweep = sweepNumber;
+		return first;
 	}
 
 	final boolean belongsTo(PageOwner owner) {
@@ -134,9 +138,7 @@ abstract sealed class Page permits Leaf, Branch {
 	/**
 	 * Return the number of entries or children.
 	 */
-	int width() {
-		return PageBytes.width(this.bytes);
-	}
+	abstract int width();
 
 	/**
 	 * Split the page recursively if it is too large.

@@ -3,7 +3,8 @@ package dev.viewstamped.internal.protocol.state;
 import org.jspecify.annotations.Nullable;
 
 /**
- * {@link Cursor} over the pages of a B+tree.
+ * {@link Cursor} over the pages of a B+tree. It refers to no branch, so that revoking the
+ * tree frees all pages but the current leaf.
  */
 final class PageCursor implements Cursor {
 
@@ -14,11 +15,11 @@ final class PageCursor implements Cursor {
 	/** 1 in ascending order, and -1 in descending order. */
 	private final int step;
 
-	/**
-	 * The branches on the path from the root to the current leaf, indexed by height.
-	 */
-	private final Branch[] path;
+	private final PageTree tree;
 
+	/**
+	 * The path from the root to the current leaf, indexed by the height of the branch.
+	 */
 	private final int[] childIndexes;
 
 	/** The encoded current leaf, including its buffered changes. */
@@ -32,12 +33,13 @@ final class PageCursor implements Cursor {
 	/** The index after the leaf's last entry in the range. */
 	private int end;
 
-	PageCursor(Page root, byte @Nullable [] fromInclusive, byte @Nullable [] toExclusive, boolean descending) {
+	PageCursor(PageTree tree, byte @Nullable [] fromInclusive, byte @Nullable [] toExclusive, boolean descending) {
 		this.fromInclusive = fromInclusive;
 		this.step = descending ? -1 : 1;
 		this.toExclusive = toExclusive;
-		int height = PageBytes.height(root.bytes());
-		this.path = new Branch[height + 1];
+		this.tree = tree;
+		Page root = tree.root();
+		int height = (root instanceof Branch) ? PageBytes.height(root.bytes()) : 0;
 		this.childIndexes = new int[height + 1];
 		descend(root, descending ? toExclusive : fromInclusive);
 	}
@@ -75,15 +77,24 @@ final class PageCursor implements Cursor {
 	}
 
 	private boolean nextLeaf() {
-		for (int height = 1; height < this.path.length; height++) {
+		for (int height = 1; height < this.childIndexes.length; height++) {
+			Branch branch = branchAt(height);
 			int next = this.childIndexes[height] + this.step;
-			if (next >= 0 && next < this.path[height].width()) {
+			if (next >= 0 && next < branch.width()) {
 				this.childIndexes[height] = next;
-				descend(this.path[height].child(next), null);
+				descend(branch.child(next), null);
 				return true;
 			}
 		}
 		return false;
+	}
+
+	private Branch branchAt(int height) {
+		Branch branch = (Branch) this.tree.root();
+		for (int above = this.childIndexes.length - 1; above > height; above--) {
+			branch = (Branch) branch.child(this.childIndexes[above]);
+		}
+		return branch;
 	}
 
 	/**
@@ -97,7 +108,6 @@ final class PageCursor implements Cursor {
 			int height = PageBytes.height(branch.bytes());
 			int first = (this.step > 0) ? 0 : branch.width() - 1;
 			int child = (key != null) ? branch.childFor(key) : first;
-			this.path[height] = branch;
 			this.childIndexes[height] = child;
 			page = branch.child(child);
 		}

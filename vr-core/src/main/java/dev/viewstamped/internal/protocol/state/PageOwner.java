@@ -10,6 +10,8 @@ final class PageOwner {
 
 	private long bytes;
 
+	private long growthBytes;
+
 	PageOwner(long size, long bytes) {
 		this.size = size;
 		this.bytes = bytes;
@@ -32,6 +34,21 @@ final class PageOwner {
 	void added(int entries, int entryBytes) {
 		this.size += entries;
 		this.bytes += entryBytes;
+		this.growthBytes += Math.max(0, entryBytes);
+	}
+
+	void replaced(int pageBytes) {
+		this.growthBytes += pageBytes;
+	}
+
+	/**
+	 * Return by how much the current and old pages may have grown since the last call:
+	 * the added bytes, plus the shared leaves that were replaced.
+	 */
+	long pollGrowthBytes() {
+		long replaced = this.growthBytes;
+		this.growthBytes = 0;
+		return replaced;
 	}
 
 }

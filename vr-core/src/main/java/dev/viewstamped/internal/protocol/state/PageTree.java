@@ -11,7 +11,8 @@ public final class PageTree implements Tree {
 
 	public static final PageTree EMPTY = new PageTree(Leaf.EMPTY, 0, 0);
 
-	private final Page root;
+	/** The root, or {@code null} once a {@link ReadSnapshot} has revoked this tree. */
+	private @Nullable Page root;
 
 	private final long size;
 
@@ -28,7 +29,24 @@ public final class PageTree implements Tree {
 	}
 
 	Page root() {
-		return this.root;
+		Page page = this.root;
+		if (page == null) {
+			throw new SnapshotTooOldException();
+		}
+		return page;
+	}
+
+	/** Return a tree with the same pages, which can be revoked by itself. */
+	PageTree copy() {
+		return new PageTree(root(), this.size, this.entryBytes);
+	}
+
+	void revoke() {
+		this.root = null;
+	}
+
+	boolean isRevoked() {
+		return this.root == null;
 	}
 
 	@Override
@@ -48,7 +66,7 @@ public final class PageTree implements Tree {
 
 	@Override
 	public Cursor cursor(byte @Nullable [] fromInclusive, byte @Nullable [] toExclusive, boolean descending) {
-		return new PageCursor(this.root, fromInclusive, toExclusive, descending);
+		return new PageCursor(this, fromInclusive, toExclusive, descending);
 	}
 
 	@Override
@@ -61,7 +79,7 @@ public final class PageTree implements Tree {
 	}
 
 	private Leaf leafFor(byte[] key) {
-		Page page = this.root;
+		Page page = root();
 		while (page instanceof Branch branch) {
 			page = branch.child(branch.childFor(key));
 		}

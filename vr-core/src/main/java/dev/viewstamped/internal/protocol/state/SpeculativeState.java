@@ -76,7 +76,7 @@ public final class SpeculativeState {
 	 */
 	public Function<String, Tree> snapshot() {
 		overlayPending();
-		Snapshot shared = this.applied.snapshot();
+		ReadSnapshot shared = this.applied.forReads();
 		Map<String, Tree> changed = new HashMap<>();
 		this.overlays.forEach((name, overlay) -> {
 			if (overlay.hasChanges()) {

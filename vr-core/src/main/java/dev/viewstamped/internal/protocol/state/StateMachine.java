@@ -2,6 +2,7 @@ package dev.viewstamped.internal.protocol.state;
 
 import dev.viewstamped.Viewstamp;
 import dev.viewstamped.internal.protocol.model.Versions;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The replicated service as the protocol sees it, with the two up-calls of VR Revisited.
@@ -166,6 +167,14 @@ public interface StateMachine {
 	 * per map is constant, regardless of its size.
 	 */
 	Snapshot snapshot();
+
+	/**
+	 * Called when a state transfer has made progress. Its pages take memory beside the
+	 * state.
+	 * @param assembly the pages so far, or {@code null} if the replica has released them
+	 */
+	default void fetched(@Nullable CheckpointAssembly assembly) {
+	}
 
 	/**
 	 * Replace the current state with a snapshot. The cost per map is constant, regardless

@@ -1,5 +1,7 @@
 package dev.viewstamped.internal.protocol.state;
 
+import java.util.function.LongConsumer;
+
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,7 +22,20 @@ public final class StateMap {
 
 	private @Nullable PageTree shared = PageTree.EMPTY;
 
+	private final LongConsumer onGrowth;
+
 	StateMap() {
+		this((bytes) -> {
+		});
+	}
+
+	/**
+	 * Create an empty map.
+	 * @param onGrowth receives by how much a change may have grown the current and old
+	 * pages
+	 */
+	StateMap(LongConsumer onGrowth) {
+		this.onGrowth = onGrowth;
 	}
 
 	/**
@@ -87,6 +102,10 @@ public final class StateMap {
 		}
 		this.root = page;
 		this.shared = null;
+		long growthBytes = this.owner.pollGrowthBytes();
+		if (growthBytes > 0) {
+			this.onGrowth.accept(growthBytes);
+		}
 	}
 
 }

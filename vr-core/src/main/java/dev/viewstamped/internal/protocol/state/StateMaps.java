@@ -7,6 +7,8 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
+import org.jspecify.annotations.Nullable;
+
 /**
  * The replicated state, which consists of named maps. Only one thread at a time may
  * create or modify maps, take snapshots or restore them.
@@ -20,15 +22,22 @@ public final class StateMaps {
 
 	private final StateLayout layout;
 
+	private final OldPages oldPages;
+
 	/**
 	 * Create an empty state in which every map counts as an application map.
 	 */
 	public StateMaps() {
-		this(StateLayout.UNDIVIDED);
+		this(StateLayout.UNDIVIDED, OldPages.unbounded());
 	}
 
-	public StateMaps(StateLayout layout) {
+	public StateMaps(StateLayout layout, OldPages oldPages) {
 		this.layout = layout;
+		this.oldPages = oldPages;
+	}
+
+	public OldPages oldPages() {
+		return this.oldPages;
 	}
 
 	public StateLayout layout() {
@@ -45,7 +54,7 @@ public final class StateMaps {
 	}
 
 	private StateMap create(String name) {
-		StateMap map = new StateMap();
+		StateMap map = new StateMap((bytes) -> this.oldPages.onGrowth(bytes, this));
 		this.maps.put(name, map);
 		StateArea area = this.layout.areaOf(name);
 		if (area != null) {
@@ -70,6 +79,11 @@ public final class StateMaps {
 		return new StateSize(sizeByArea());
 	}
 
+	/** Return the size of all maps, whether or not the quota counts them. */
+	long sizeBytes() {
+		return this.maps.values().stream().mapToLong(StateMap::sizeBytes).sum();
+	}
+
 	long[] sizeByArea() {
 		long[] bytes = new long[this.layout.areas().size()];
 		for (CountedMap each : this.counted) {
@@ -85,7 +99,29 @@ public final class StateMaps {
 	public Snapshot snapshot() {
 		SortedMap<String, PageTree> trees = new TreeMap<>();
 		this.maps.forEach((name, map) -> trees.put(name, map.share()));
-		return Snapshot.of(trees);
+		Snapshot snapshot = Snapshot.of(trees);
+		this.oldPages.hold(snapshot);
+		return snapshot;
+	}
+
+	/** Variant of {@link #snapshot()} for work that may fail if it takes too long. */
+	public ReadSnapshot forReads() {
+		Map<String, PageTree> trees = new HashMap<>();
+		this.maps.forEach((name, map) -> {
+			PageTree tree = map.share();
+			if (tree.size() > 0) {
+				trees.put(name, tree.copy());
+			}
+		});
+		return new ReadSnapshot(trees, this.oldPages);
+	}
+
+	/**
+	 * Count the pages of a state transfer as old pages.
+	 * @see StateMachine#fetched
+	 */
+	public void onFetched(@Nullable CheckpointAssembly assembly) {
+		this.oldPages.onFetched(assembly, this);
 	}
 
 	/**
@@ -94,8 +130,10 @@ public final class StateMaps {
 	 * release of the application may declare them.
 	 */
 	public void restore(Snapshot snapshot) {
+		long replacedBytes = sizeBytes();
 		snapshot.mapNames().forEach(this::map);
 		this.maps.forEach((name, map) -> map.restore(snapshot.map(name)));
+		this.oldPages.onRestored(snapshot, replacedBytes, this);
 	}
 
 	private record CountedMap(StateArea area, StateMap map) {

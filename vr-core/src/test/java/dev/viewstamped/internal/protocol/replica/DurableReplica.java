@@ -122,7 +122,7 @@ public final class DurableReplica implements Network, Time, EchoService {
 
 	public static Entry entry(long view, long opNumber) {
 		return new Entry(0, view, opNumber, opNumber, Operation.REGISTER, new UUID(1, opNumber), 0, 0, 0,
-				new SessionLimits(100, 1 << 20).encode());
+				new SessionLimits(100, 1 << 20, 1 << 20, 0).encode());
 	}
 
 	/**

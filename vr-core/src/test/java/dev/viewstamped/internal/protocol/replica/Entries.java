@@ -46,20 +46,9 @@ public final class Entries {
 				Checkpointing.never());
 	}
 
-	/**
-	 * Return options with lower limits than those of the other members.
-	 */
-	public static ReplicaOptions smallerOptions(int memberId) {
-		ReplicaOptions options = options(memberId);
-		return new ReplicaOptions(memberId, options.start().processId(), options.start().configuration(), true,
-				options.timing(),
-				new ReplicaLimits(MAX_IN_FLIGHT, 100, 1 << 16, 1, 1, MAX_REPLY_BYTES, MIN_IDLE_NANOS, 1, 2_000_000_000),
-				Checkpointing.never());
-	}
-
 	public static Entry register(long opNumber, UUID client) {
 		return new Entry(0, 0, opNumber, opNumber, Operation.REGISTER, client, 0, 0, 0,
-				new SessionLimits(MAX_SESSIONS, MAX_COMMAND_BYTES).encode());
+				new SessionLimits(MAX_SESSIONS, MAX_COMMAND_BYTES, MAX_REPLY_BYTES, MIN_IDLE_NANOS).encode());
 	}
 
 	public static Entry command(long opNumber, UUID client, long session, long requestNumber, long acknowledged,

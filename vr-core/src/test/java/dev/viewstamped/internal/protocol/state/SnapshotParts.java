@@ -1,5 +1,6 @@
 package dev.viewstamped.internal.protocol.state;
 
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 
@@ -31,6 +32,15 @@ public final class SnapshotParts {
 		TreeMap<String, PageTree> maps = new TreeMap<>();
 		first.mapNames().forEach((name) -> maps.put(name, first.map(name)));
 		second.mapNames().forEach((name) -> maps.put(name, second.map(name)));
+		return Snapshot.of(maps);
+	}
+
+	/**
+	 * Return the maps of a read as a snapshot that does not count as holding old pages.
+	 */
+	public static Snapshot of(ReadSnapshot read) {
+		SortedMap<String, PageTree> maps = new TreeMap<>();
+		read.mapNames().forEach((name) -> maps.put(name, read.map(name)));
 		return Snapshot.of(maps);
 	}
 

@@ -213,8 +213,8 @@ public final class GroupSettingsFactory {
 	}
 
 	private LocalReplica replica(ReplicaOptions options, @Nullable JoinSettings join) {
-		return new LocalReplica(options, this.settings.storage(), join, this.properties.drain().timeout(),
-				this.properties.handlers().inline());
+		return new LocalReplica(options, this.settings.storage(), this.settings.overflow(), join,
+				this.properties.drain().timeout(), this.properties.handlers().inline());
 	}
 
 	private GroupSettings settings(int memberId, int memberCount, MemberAddresses addresses,

@@ -7,9 +7,11 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.BiFunction;
+import java.util.function.Supplier;
 
 import javax.net.ssl.SSLEngine;
 
@@ -43,6 +45,7 @@ import dev.viewstamped.internal.protocol.replica.options.UpgradeOptions;
 import dev.viewstamped.internal.protocol.replica.port.BackupSource;
 import dev.viewstamped.internal.runtime.HeapBudget;
 import dev.viewstamped.internal.runtime.JoinSettings;
+import dev.viewstamped.internal.runtime.OverflowSpace;
 import dev.viewstamped.internal.runtime.StorageSettings;
 import dev.viewstamped.internal.spi.StartupException;
 import dev.viewstamped.internal.spi.arbiter.Arbiter;
@@ -62,6 +65,7 @@ import org.springframework.boot.info.BuildProperties;
 import org.springframework.boot.ssl.SslBundles;
 import org.springframework.core.env.Environment;
 import org.springframework.util.StringUtils;
+import org.springframework.util.function.SingletonSupplier;
 import org.springframework.util.unit.DataSize;
 
 /**
@@ -78,8 +82,6 @@ class NodeSettings {
 	private static final int MAX_GROUP_LENGTH = 200;
 
 	private static final int MAX_BATCH_BYTES = 512 * 1024;
-
-	private static final long MAX_REPLY_BYTES = 64L * 1024 * 1024;
 
 	private static final long CHECKPOINT_BYTES = 8L * 1024 * 1024;
 
@@ -134,6 +136,8 @@ class NodeSettings {
 	private final @Nullable BuildProperties buildProperties;
 
 	private final HeapBudget heap;
+
+	private final Supplier<Optional<OverflowSpace>> overflow = SingletonSupplier.of(this::findOverflow)::obtain;
 
 	NodeSettings(VrProperties properties, VrConnectionDetails connectionDetails, Environment environment,
 			@Nullable SslBundles sslBundles, @Nullable BuildProperties buildProperties, HeapBudget heap) {
@@ -337,8 +341,8 @@ class NodeSettings {
 				this.properties.timing().viewChangeTimeout().toNanos(), this.properties.reads().lease());
 		ReplicaLimits limits = new ReplicaLimits(this.properties.pipeline().maxRequests(),
 				this.properties.pipeline().maxBatch(), MAX_BATCH_BYTES, this.properties.client().window(),
-				this.properties.client().maxSessions(), MAX_REPLY_BYTES, MIN_SESSION_IDLE.toNanos(), commandBytes(),
-				this.properties.limits().commandTime().toNanos(), checkedStateQuotaBytes());
+				this.properties.client().maxSessions(), this.heap.resultBytes(), MIN_SESSION_IDLE.toNanos(),
+				commandBytes(), this.properties.limits().commandTime().toNanos(), checkedStateQuotaBytes());
 		return new ReplicaOptions(memberId, processId, new Configuration(0, members), mayBootstrap, timing, limits,
 				checkpoints())
 			.withUpgrades(upgrades())
@@ -348,8 +352,37 @@ class NodeSettings {
 	}
 
 	private long stateQuotaBytes() {
+		return stateQuotaBytesOr(
+				(overflow() != null || !kind().keepsState()) ? this.heap.stateBytes() : this.heap.copyableStateBytes());
+	}
+
+	private long stateQuotaBytesOr(long defaultBytes) {
 		DataSize configured = this.properties.limits().stateSize();
-		return (configured != null) ? configured.toBytes() : this.heap.stateBytes();
+		return (configured != null) ? configured.toBytes() : defaultBytes;
+	}
+
+	@Nullable OverflowSpace overflow() {
+		return kind().keepsState() ? this.overflow.get().orElse(null) : null;
+	}
+
+	private Optional<OverflowSpace> findOverflow() {
+		long quotaBytes = stateQuotaBytesOr(this.heap.stateBytes());
+		StorageChoice storage = StorageChoice.of(this.properties.storage());
+		List<String> problems = new ArrayList<>();
+		OverflowSpace space = OverflowSpace.find(quotaBytes,
+				Path.of(this.environment.getProperty("java.io.tmpdir", System.getProperty("java.io.tmpdir"))),
+				storage.durable() ? storage.directory() : null,
+				DurableOptions.defaults().withQuota(quotaBytes).boundBytes(0), problems::add);
+		if (space == null && quotaBytes > this.heap.copyableStateBytes()) {
+			logger.warn(
+					"Old pages of the state cannot overflow into a temporary file, because %s. %s. Set java.io.tmpdir to a directory on a disk, or set 'vr.limits.state-size' to at most %s MB"
+						.formatted(String.join(", and ", problems),
+								(this.properties.limits().stateSize() == null)
+										? "The quota is therefore a fifth of the heap instead of two fifths"
+										: "A backup or a state transfer may therefore exhaust the heap",
+								this.heap.copyableStateBytes() >> 20));
+		}
+		return Optional.ofNullable(space);
 	}
 
 	private long checkedStateQuotaBytes() {
@@ -416,11 +449,10 @@ class NodeSettings {
 			storage.warnOfIgnoredData();
 			return null;
 		}
-		return new StorageSettings(group(), () -> FileDirectory.open(storage.directory()),
-				(kind().keepsState() ? DurableOptions.defaults().withQuota(stateQuotaBytes())
-						: DurableOptions.withoutState())
-					.withBacklogAtMost(this.heap.diskBacklogBytes()),
-				storage::ephemeralWarning);
+		return new StorageSettings(group(), () -> FileDirectory.open(storage.directory()), (kind().keepsState()
+				? DurableOptions.defaults().withQuota(stateQuotaBytes()).withLoadLimit(this.heap.copyableStateBytes())
+				: DurableOptions.withoutState())
+			.withBacklogAtMost(this.heap.diskBacklogBytes()), storage::ephemeralWarning);
 	}
 
 	ClientOptions client() {

@@ -102,9 +102,14 @@ class NodeSettingsTests {
 	}
 
 	@Test
-	void stateQuotaIsAFifthOfTheHeapBudgetUnlessItIsSet() {
+	void stateQuotaFollowsTheHeapAndTheRoomForOldPagesUnlessItIsSet() {
 		MockEnvironment environment = new MockEnvironment().withProperty("vr.members", "localhost:9001");
-		assertThat(stateQuotaBytes(settings(environment))).isEqualTo(100 << 20);
+		assertThat(stateQuotaBytes(settings(environment.withProperty("java.io.tmpdir", "target"))))
+			.isEqualTo(200 << 20);
+		assertThat(stateQuotaBytes(settings(environment.withProperty("java.io.tmpdir", "target/missing"))))
+			.isEqualTo(100 << 20);
+		assertThat(stateQuotaBytes(settings(environment.withProperty("vr.storage.directory", "target/later/data"))))
+			.isEqualTo(200 << 20);
 		assertThat(stateQuotaBytes(settings(environment.withProperty("vr.limits.state-size", "3MB"))))
 			.isEqualTo(3 << 20);
 	}

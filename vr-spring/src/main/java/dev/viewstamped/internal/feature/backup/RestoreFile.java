@@ -64,7 +64,7 @@ public record RestoreFile(Path file, int number, Versions supported, HeapBudget 
 	void checkSize(long checkpointBytes) throws IOException {
 		if (checkpointBytes > this.heap.bytes() / HEAP_PER_BACKUP) {
 			throw new IOException(("The backup has %s MB, which is more than half of this replica's heap of %s MB. "
-					+ "Restart the member with a larger -Xmx. Five times the backup is recommended for each replica")
+					+ "Restart the member with a larger -Xmx. Three times the backup is recommended for each replica")
 				.formatted(checkpointBytes / MEGABYTE, this.heap.bytes() / MEGABYTE));
 		}
 	}

@@ -90,8 +90,8 @@ public final class RestoreSource implements BackupSource {
 	}
 
 	private BackupFile readDirectory() throws IOException {
-		DirectoryContents contents = DirectoryContents.read(this.path.file(), this.salvage, this.path::checkSize,
-				logger::warn);
+		DirectoryContents contents = DirectoryContents.read(this.path.file(), this.salvage,
+				this.path.heap().copyableStateBytes(), this.path::checkSize, logger::warn);
 		WholeLog log = WholeLog.of(contents.state())
 			.orElseThrow(() -> new IOException(
 					"The directory belongs to a witness that keeps only the log. Use the directory of a full member"));

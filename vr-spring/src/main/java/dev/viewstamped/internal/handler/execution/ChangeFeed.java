@@ -18,7 +18,7 @@ import dev.viewstamped.internal.protocol.model.Versions;
 import dev.viewstamped.internal.protocol.state.ChangeObserver;
 import dev.viewstamped.internal.protocol.state.ChangeSignal;
 import dev.viewstamped.internal.protocol.state.Cursor;
-import dev.viewstamped.internal.protocol.state.Snapshot;
+import dev.viewstamped.internal.protocol.state.ReadSnapshot;
 import dev.viewstamped.internal.protocol.state.StateMaps;
 import dev.viewstamped.internal.protocol.state.WriteSet;
 import org.jspecify.annotations.Nullable;
@@ -209,7 +209,7 @@ public final class ChangeFeed implements ChangeObserver {
 	/**
 	 * Return a view of a snapshot at the time of the last applied entry.
 	 */
-	StateView viewOf(Snapshot snapshot) {
+	StateView viewOf(ReadSnapshot snapshot) {
 		return new StateView(snapshot, this.timeNanos, this.versions);
 	}
 

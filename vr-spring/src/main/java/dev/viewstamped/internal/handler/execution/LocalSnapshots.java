@@ -78,7 +78,13 @@ public final class LocalSnapshots {
 	 */
 	public <T extends @Nullable Object, E extends Throwable> T read(LocalSnapshot snapshot,
 			CurrentHandler.Read<T, E> read) throws E {
-		return this.handlers.read(snapshot.view(), read);
+		Runnable close = snapshot.view().open();
+		try {
+			return this.handlers.read(snapshot.view(), read);
+		}
+		finally {
+			close.run();
+		}
 	}
 
 	/**

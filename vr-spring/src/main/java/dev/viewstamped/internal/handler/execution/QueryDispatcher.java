@@ -78,7 +78,7 @@ record QueryDispatcher(HandlerRegistry registry, ReplicatedMaps maps, ChangeFeed
 		ServiceReader reader = new ServiceReader(view, envelope, this.environment);
 		if (slots != null) {
 			boolean page = envelope.routing().page();
-			return HandlerResult.deferred(() -> {
+			return view.defer(() -> {
 				BitSet read = page ? SlotPage.first(slots, view) : slots;
 				view.restrictTo(Scope.ofSlots(read, page));
 				return new PartialResult(read, checkSize(reader.runQuery(call), handler, page)).encode();
@@ -90,7 +90,7 @@ record QueryDispatcher(HandlerRegistry registry, ReplicatedMaps maps, ChangeFeed
 			return reader.runQuery(handler, poll, () -> signalFor(poll));
 		}
 		return this.environment.mayRunInline(handler) ? HandlerResult.of(reader.runQuery(call))
-				: HandlerResult.deferred(() -> reader.runQuery(call));
+				: view.defer(() -> reader.runQuery(call));
 	}
 
 	private byte[] checkSize(byte[] result, Handler handler, boolean page) {

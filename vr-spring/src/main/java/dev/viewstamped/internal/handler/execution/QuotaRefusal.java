@@ -3,6 +3,7 @@ package dev.viewstamped.internal.handler.execution;
 import dev.viewstamped.internal.protocol.state.StateArea;
 import dev.viewstamped.internal.protocol.state.StateGrowth;
 import dev.viewstamped.internal.protocol.state.StateQuota;
+import dev.viewstamped.internal.status.QuotaAdvice;
 
 /**
  * The refusal of a command whose changes do not fit into the state quota.
@@ -30,10 +31,9 @@ public record QuotaRefusal(StateQuota quota, StateGrowth growth, StateQuota.Exce
 		StateArea share = this.excess.share();
 		if (share == null) {
 			return ("The command '%s' was rejected because the replicated state is full: it has %s bytes, its quota "
-					+ "is %s, and the command would add %s. Nothing was changed. "
-					+ "Remove entries, or increase the heap or vr.limits.state-size on all replicas")
+					+ "is %s, and the command would add %s. Nothing was changed. %s")
 				.formatted(command, this.quota.used().totalBytes(), this.quota.quotaBytes(),
-						this.growth.size().totalBytes());
+						this.growth.size().totalBytes(), QuotaAdvice.TEXT);
 		}
 		return ("The command '%1$s' was rejected because the '%2$s' share of the replicated state is full: it has "
 				+ "%3$s bytes, its limit is %4$s, and the command would add %5$s. Nothing was changed. "

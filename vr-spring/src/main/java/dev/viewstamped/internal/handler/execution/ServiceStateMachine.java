@@ -23,8 +23,11 @@ import dev.viewstamped.internal.map.Scope;
 import dev.viewstamped.internal.map.StateView;
 import dev.viewstamped.internal.protocol.model.Versions;
 import dev.viewstamped.internal.protocol.state.CallClassifier;
+import dev.viewstamped.internal.protocol.state.CheckpointAssembly;
 import dev.viewstamped.internal.protocol.state.HandlerResult;
 import dev.viewstamped.internal.protocol.state.Invocation;
+import dev.viewstamped.internal.protocol.state.OldPages;
+import dev.viewstamped.internal.protocol.state.ReadSnapshot;
 import dev.viewstamped.internal.protocol.state.Snapshot;
 import dev.viewstamped.internal.protocol.state.SpeculativeState;
 import dev.viewstamped.internal.protocol.state.StateLayout;
@@ -88,23 +91,23 @@ public final class ServiceStateMachine implements StateMachine {
 	 * Cached snapshot of the applied state, or {@code null} if none has been requested
 	 * since the last change.
 	 */
-	private @Nullable Snapshot cachedSnapshot;
+	private @Nullable ReadSnapshot cachedSnapshot;
 
 	/**
 	 * Create a service.
 	 * @param groupNumber the number of this group among those of the application
 	 * @param maxPayloadBytes the maximum size of a command, and of its result
-	 * @param layout the areas of the state
+	 * @param applied the empty state
 	 * @param inlineHandlers whether fast handlers may run on the event loop
 	 * @param maxHeldBytes the heap that the entries of one command may take
 	 * @param nanoTime the clock that measures how long handlers take
 	 */
 	public ServiceStateMachine(HandlerRegistry registry, PayloadMapper mapper, ReplicatedMaps maps, int groupNumber,
-			int maxPayloadBytes, StateLayout layout, boolean inlineHandlers, long maxHeldBytes, LongSupplier nanoTime) {
+			int maxPayloadBytes, StateMaps applied, boolean inlineHandlers, long maxHeldBytes, LongSupplier nanoTime) {
 		this.registry = registry;
 		this.mapper = mapper;
 		this.maps = maps;
-		this.applied = new StateMaps(layout);
+		this.applied = applied;
 		this.changes = new ChangeFeed(this.applied, groupNumber);
 		this.speculative = new SpeculativeState(this.applied, this.changes);
 		HandlerFailures failures = new HandlerFailures(mapper.failures(), () -> this.memberId,
@@ -233,12 +236,16 @@ public final class ServiceStateMachine implements StateMachine {
 
 	@Override
 	public Snapshot snapshot() {
-		Snapshot current = this.cachedSnapshot;
-		if (current == null) {
-			current = this.applied.snapshot();
-			this.cachedSnapshot = current;
-		}
-		return current;
+		return this.applied.snapshot();
+	}
+
+	@Override
+	public void fetched(@Nullable CheckpointAssembly assembly) {
+		this.applied.onFetched(assembly);
+	}
+
+	public OldPages oldPages() {
+		return this.applied.oldPages();
 	}
 
 	/**
@@ -246,7 +253,10 @@ public final class ServiceStateMachine implements StateMachine {
 	 * @return the view, which any thread may use and which later entries do not affect
 	 */
 	public StateView view() {
-		StateView view = this.changes.viewOf(snapshot());
+		if (this.cachedSnapshot == null) {
+			this.cachedSnapshot = this.applied.forReads();
+		}
+		StateView view = this.changes.viewOf(this.cachedSnapshot);
 		view.restrictTo(this.environment.hasGlobalState() ? Scope.GLOBAL : Scope.NONE);
 		return view;
 	}

@@ -28,7 +28,9 @@ import dev.viewstamped.internal.handler.execution.ChangeListener.Change;
 import dev.viewstamped.internal.handler.execution.EncodedChange;
 import dev.viewstamped.internal.handler.execution.ServiceStateMachine;
 import dev.viewstamped.internal.map.ReplicatedMaps;
+import dev.viewstamped.internal.protocol.state.OldPages;
 import dev.viewstamped.internal.protocol.state.Snapshot;
+import dev.viewstamped.internal.protocol.state.StateMaps;
 import dev.viewstamped.internal.spi.CandidateBean;
 import dev.viewstamped.internal.spi.StartupException;
 import dev.viewstamped.internal.thread.GroupThreads;
@@ -63,7 +65,8 @@ class EventListenersTests {
 	private final PayloadMapper mapper = new PayloadMapper();
 
 	private final ServiceStateMachine service = new ServiceStateMachine(new HandlerRegistry(this.mapper, false),
-			this.mapper, this.maps, 0, 1 << 20, StandardLayout.DEFAULT, true, Long.MAX_VALUE, System::nanoTime);
+			this.mapper, this.maps, 0, 1 << 20, new StateMaps(StandardLayout.DEFAULT, OldPages.unbounded()), true,
+			Long.MAX_VALUE, System::nanoTime);
 
 	private final RecentChanges recent = new RecentChanges(this.maps, this.service.changes(), 16 << 20,
 			System::nanoTime);

@@ -29,7 +29,9 @@ import dev.viewstamped.internal.protocol.model.Versions;
 import dev.viewstamped.internal.protocol.state.Checkpoint;
 import dev.viewstamped.internal.protocol.state.HandlerResult;
 import dev.viewstamped.internal.protocol.state.Invocation;
+import dev.viewstamped.internal.protocol.state.OldPages;
 import dev.viewstamped.internal.protocol.state.StateArea;
+import dev.viewstamped.internal.protocol.state.StateMaps;
 import dev.viewstamped.internal.spi.CandidateBean;
 import dev.viewstamped.internal.template.CallRouter;
 import dev.viewstamped.internal.template.CallValidator;
@@ -107,7 +109,7 @@ public final class ServiceReplica {
 		this.maps = new ReplicatedMaps(mapper);
 		this.registry = new HandlerRegistry(this.mapper, false);
 		this.service = new ServiceStateMachine(this.registry, this.mapper, this.maps, 0, 1 << 20,
-				StandardLayout.DEFAULT, inlineHandlers, MAX_HELD_BYTES, nanoTime);
+				new StateMaps(StandardLayout.DEFAULT, OldPages.unbounded()), inlineHandlers, MAX_HELD_BYTES, nanoTime);
 		this.service.onFatalError(this.fatalErrors::incrementAndGet);
 		this.timers = Timers.plugInto(this.service, MAX_PARKED);
 		this.idempotency = IdempotencyStore.plugInto(this.service, idempotency);

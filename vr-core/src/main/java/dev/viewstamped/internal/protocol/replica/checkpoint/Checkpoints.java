@@ -23,6 +23,7 @@ import dev.viewstamped.internal.protocol.replica.report.Condition;
 import dev.viewstamped.internal.protocol.replica.report.Condition.Failed.Activity;
 import dev.viewstamped.internal.protocol.replica.report.Status;
 import dev.viewstamped.internal.protocol.state.Checkpoint;
+import dev.viewstamped.internal.protocol.state.CheckpointAssembly;
 import dev.viewstamped.internal.protocol.state.Snapshot;
 import dev.viewstamped.internal.protocol.state.StateMachine;
 import org.jspecify.annotations.Nullable;
@@ -296,6 +297,14 @@ public final class Checkpoints {
 		}
 		CapturedState captured = capture();
 		return () -> List.of(captured.toCheckpoint());
+	}
+
+	/**
+	 * Report the pages that a state transfer holds.
+	 * @see StateMachine#fetched
+	 */
+	public void onFetched(@Nullable CheckpointAssembly assembly) {
+		this.stateMachine.fetched(assembly);
 	}
 
 	private void take() {

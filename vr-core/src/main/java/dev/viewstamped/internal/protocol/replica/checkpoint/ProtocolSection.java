@@ -36,7 +36,7 @@ public record ProtocolSection(long timestampNanos, long lastWriteNanos, long pay
 		Membership membership, ClientTableSnapshot clientTable) {
 
 	/** The name of the section in a checkpoint. */
-	static final String NAME = "replica";
+	public static final String NAME = "replica";
 
 	public LogBase base() {
 		return new LogBase(this.history.viewstamp(this.history.opNumber()), this.timestampNanos, this.history);

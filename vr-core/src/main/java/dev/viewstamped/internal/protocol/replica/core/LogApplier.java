@@ -62,7 +62,7 @@ public final class LogApplier {
 		this.routes = routes;
 		this.onApplied = onApplied;
 		this.inFlight = new InFlightRequests();
-		this.clientTable = new ClientTable(state.options(), this.inFlight::evicted);
+		this.clientTable = new ClientTable(this.inFlight::evicted);
 	}
 
 	public long appliedNumber() {
@@ -229,12 +229,9 @@ public final class LogApplier {
 			reply(new Evicted(this.state.groupId(), entry.client(), entry.session()));
 			return;
 		}
-		this.clientTable.acknowledge(session, entry);
-		if (result != null && !session.isFinished(entry.requestNumber())) {
-			CachedReply stored = this.clientTable.store(session, entry, result);
-			if (sendsReplyTo(entry)) {
-				reply(entry.client(), stored);
-			}
+		CachedReply stored = this.clientTable.record(session, entry, result);
+		if (stored != null && sendsReplyTo(entry)) {
+			reply(entry.client(), stored);
 		}
 	}
 

@@ -1,6 +1,8 @@
 package dev.viewstamped.internal.protocol.replica.session;
 
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -9,7 +11,6 @@ import java.util.function.LongConsumer;
 
 import dev.viewstamped.internal.protocol.message.Reply.Outcome;
 import dev.viewstamped.internal.protocol.model.Entry;
-import dev.viewstamped.internal.protocol.replica.options.ReplicaOptions;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,16 +23,13 @@ public final class ClientTable {
 
 	private static final byte[] EMPTY = {};
 
-	private final ReplicaOptions options;
-
 	private final LongConsumer onEvicted;
 
 	private final Map<UUID, ClientTableEntry> sessions = new HashMap<>();
 
 	private long replyBytes;
 
-	public ClientTable(ReplicaOptions options, LongConsumer onEvicted) {
-		this.options = options;
+	public ClientTable(LongConsumer onEvicted) {
 		this.onEvicted = onEvicted;
 	}
 
@@ -66,16 +64,25 @@ public final class ClientTable {
 		}
 		SessionLimits limits = SessionLimits.decode(entry.payload());
 		if (this.sessions.size() >= limits.maxSessions()) {
-			ClientTableEntry oldest = leastRecentlyUsed(null);
-			if (oldest == null || entry.timestampNanos() - oldest.lastTimestampNanos() < this.options.limits()
-				.minSessionIdleNanos()) {
+			ClientTableEntry oldest = leastRecentlyUsed();
+			if (oldest == null || entry.timestampNanos() - oldest.lastTimestampNanos() < limits.minIdleNanos()) {
 				return null;
 			}
 			evict(oldest);
 		}
-		ClientTableEntry session = new ClientTableEntry(entry, limits.maxResultBytes());
+		ClientTableEntry session = new ClientTableEntry(entry, limits);
 		this.sessions.put(entry.client(), session);
 		return session;
+	}
+
+	/**
+	 * Record an applied request of a session.
+	 * @param result the result of a command, or {@code null} for an acknowledgement
+	 * @return the reply, or {@code null} if the client expects none
+	 */
+	public @Nullable CachedReply record(ClientTableEntry session, Entry entry, byte @Nullable [] result) {
+		acknowledge(session, entry);
+		return (result != null && !session.isFinished(entry.requestNumber())) ? store(session, entry, result) : null;
 	}
 
 	/**
@@ -87,21 +94,22 @@ public final class ClientTable {
 	}
 
 	/**
-	 * Cache the reply to an entry of the session.
+	 * Cache the reply to an entry of the session. If its result has no room, earlier
+	 * results are discarded, starting with the session that has the most bytes.
 	 */
 	public CachedReply store(ClientTableEntry session, Entry entry, byte[] result) {
 		boolean tooLarge = result.length > session.maxResultBytes();
 		CachedReply reply = new CachedReply(entry.requestNumber(), entry.viewstamp(),
 				tooLarge ? Outcome.RESULT_TOO_LARGE : Outcome.EXECUTED, tooLarge ? EMPTY : result);
+		while (this.replyBytes > 0 && this.replyBytes + reply.result().length > session.maxTotalBytes()) {
+			this.replyBytes -= Collections
+				.max(this.sessions.values(),
+						Comparator.comparingLong(ClientTableEntry::replyBytes)
+							.thenComparingLong(ClientTableEntry::session))
+				.discardLargestResult();
+		}
 		session.store(reply);
 		this.replyBytes += reply.result().length;
-		while (this.replyBytes > this.options.limits().maxReplyBytes()) {
-			ClientTableEntry oldest = leastRecentlyUsed(session);
-			if (oldest == null) {
-				break;
-			}
-			evict(oldest);
-		}
 		return reply;
 	}
 
@@ -131,10 +139,10 @@ public final class ClientTable {
 	 * Find the least recently used session. No two sessions were last used at the same
 	 * op-number, so every replica finds the same one.
 	 */
-	private @Nullable ClientTableEntry leastRecentlyUsed(@Nullable ClientTableEntry except) {
+	private @Nullable ClientTableEntry leastRecentlyUsed() {
 		ClientTableEntry oldest = null;
 		for (ClientTableEntry session : this.sessions.values()) {
-			if (session != except && (oldest == null || session.lastOpNumber() < oldest.lastOpNumber())) {
+			if (oldest == null || session.lastOpNumber() < oldest.lastOpNumber()) {
 				oldest = session;
 			}
 		}

@@ -1,8 +1,12 @@
 package dev.viewstamped.internal.protocol.replica.session;
 
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.Objects;
 import java.util.UUID;
 
 import dev.viewstamped.Viewstamp;
+import dev.viewstamped.internal.protocol.message.Reply.Outcome;
 import dev.viewstamped.internal.protocol.model.Entry;
 import org.jspecify.annotations.Nullable;
 
@@ -19,6 +23,8 @@ public final class ClientTableEntry {
 	private final Viewstamp opened;
 
 	private final int maxResultBytes;
+
+	private final long maxTotalBytes;
 
 	/**
 	 * A ring buffer whose length is a power of two. The reply to request n is in slot n
@@ -41,16 +47,18 @@ public final class ClientTableEntry {
 		this.client = snapshot.client();
 		this.opened = snapshot.opened();
 		this.maxResultBytes = snapshot.maxResultBytes();
+		this.maxTotalBytes = snapshot.maxTotalBytes();
 		this.low = snapshot.low();
 		this.lastOpNumber = snapshot.lastOpNumber();
 		this.lastTimestampNanos = snapshot.lastTimestampNanos();
 		snapshot.replies().forEach(this::store);
 	}
 
-	ClientTableEntry(Entry register, int maxResultBytes) {
+	ClientTableEntry(Entry register, SessionLimits limits) {
 		this.client = register.client();
 		this.opened = register.viewstamp();
-		this.maxResultBytes = maxResultBytes;
+		this.maxResultBytes = limits.maxResultBytes();
+		this.maxTotalBytes = limits.maxTotalBytes();
 		touch(register);
 	}
 
@@ -70,6 +78,10 @@ public final class ClientTableEntry {
 		return this.maxResultBytes;
 	}
 
+	long maxTotalBytes() {
+		return this.maxTotalBytes;
+	}
+
 	public long lastOpNumber() {
 		return this.lastOpNumber;
 	}
@@ -87,8 +99,8 @@ public final class ClientTableEntry {
 	 */
 	SessionSnapshot snapshot() {
 		this.shared = true;
-		return new SessionSnapshot(this.client, this.opened, this.maxResultBytes, this.low, this.lastOpNumber,
-				this.lastTimestampNanos, this.replies);
+		return new SessionSnapshot(this.client, this.opened, this.maxResultBytes, this.maxTotalBytes, this.low,
+				this.lastOpNumber, this.lastTimestampNanos, this.replies);
 	}
 
 	void touch(Entry entry) {
@@ -149,6 +161,22 @@ public final class ClientTableEntry {
 		copyIfShared();
 		this.replies[slot(reply.requestNumber())] = reply;
 		this.replyBytes += reply.result().length;
+	}
+
+	/**
+	 * Discard the largest result, or the oldest of several. The reply remains, so that
+	 * the request is still not executed again.
+	 * @return the number of bytes freed
+	 */
+	long discardLargestResult() {
+		CachedReply largest = Arrays.stream(this.replies)
+			.filter(Objects::nonNull)
+			.min(Comparator.comparingInt((CachedReply reply) -> -reply.result().length)
+				.thenComparingLong(CachedReply::requestNumber))
+			.orElseThrow();
+		store(new CachedReply(largest.requestNumber(), largest.viewstamp(), Outcome.RESULT_DISCARDED, new byte[0]));
+		this.replyBytes -= largest.result().length;
+		return largest.result().length;
 	}
 
 	private void copyIfShared() {

@@ -42,6 +42,7 @@ public record ClientTableSnapshot(List<SessionSnapshot> sessions) {
 		out.writeUuid(session.client());
 		ModelCodec.write(out, session.opened());
 		out.writeNumber(session.maxResultBytes());
+		out.writeNumber(session.maxTotalBytes());
 		out.writeNumber(session.low());
 		out.writeNumber(session.lastOpNumber());
 		out.writeLong(session.lastTimestampNanos());
@@ -50,7 +51,7 @@ public record ClientTableSnapshot(List<SessionSnapshot> sessions) {
 
 	private static SessionSnapshot readSession(ByteReader in) throws MalformedDataException {
 		return new SessionSnapshot(in.readUuid(), ModelCodec.readViewstamp(in), in.readNumber(Integer.MAX_VALUE),
-				in.readNumber(), in.readNumber(), in.readLong(),
+				in.readNumber(), in.readNumber(), in.readNumber(), in.readLong(),
 				in.readList(MAX_LIST, ClientTableSnapshot::readReply).toArray(new CachedReply[0]));
 	}
 

@@ -14,10 +14,13 @@ import dev.viewstamped.internal.protocol.replica.options.ReplicaOptions;
  * @param maxSessions the maximum number of sessions in the client table, including this
  * one
  * @param maxResultBytes the maximum size of a cached result
+ * @param maxTotalBytes the maximum size of the cached results of all sessions
+ * @param minIdleNanos the replicated time for which another session must have been idle
+ * to be evicted for this one
  */
-public record SessionLimits(int maxSessions, int maxResultBytes) {
+public record SessionLimits(int maxSessions, int maxResultBytes, long maxTotalBytes, long minIdleNanos) {
 
-	private static final int ENCODED_BYTES = 2 * Integer.BYTES;
+	private static final int ENCODED_BYTES = 2 * Integer.BYTES + 2 * Long.BYTES;
 
 	public SessionLimits {
 		if (maxSessions < 1 || maxResultBytes < 1) {
@@ -32,11 +35,17 @@ public record SessionLimits(int maxSessions, int maxResultBytes) {
 	 */
 	public static SessionLimits of(ReplicaOptions options) {
 		return new SessionLimits(options.limits().maxSessions(),
-				Math.min(options.limits().maxCommandBytes(), QueryReply.MAX_RESULT_BYTES));
+				Math.min(options.limits().maxCommandBytes(), QueryReply.MAX_RESULT_BYTES),
+				options.limits().maxReplyBytes(), options.limits().minSessionIdleNanos());
 	}
 
 	public byte[] encode() {
-		return ByteBuffer.allocate(ENCODED_BYTES).putInt(this.maxSessions).putInt(this.maxResultBytes).array();
+		return ByteBuffer.allocate(ENCODED_BYTES)
+			.putInt(this.maxSessions)
+			.putInt(this.maxResultBytes)
+			.putLong(this.maxTotalBytes)
+			.putLong(this.minIdleNanos)
+			.array();
 	}
 
 	/**
@@ -49,7 +58,7 @@ public record SessionLimits(int maxSessions, int maxResultBytes) {
 					"Encoded client session limits must have " + ENCODED_BYTES + " bytes, but have " + payload.length);
 		}
 		ByteBuffer buffer = ByteBuffer.wrap(payload);
-		return new SessionLimits(buffer.getInt(), buffer.getInt());
+		return new SessionLimits(buffer.getInt(), buffer.getInt(), buffer.getLong(), buffer.getLong());
 	}
 
 }

@@ -14,13 +14,14 @@ import org.jspecify.annotations.Nullable;
  * @param client the client ID
  * @param opened the viewstamp of the entry that opened the session
  * @param maxResultBytes the maximum size of a cached result
+ * @param maxTotalBytes the size up to which its results may fill the client table
  * @param low the request number up to which the client has finished with all requests
  * @param lastOpNumber the op-number of the client's last entry
  * @param lastTimestampNanos the replicated time of that entry
  * @param ring the replies, in any order; must not be modified
  */
-record SessionSnapshot(UUID client, Viewstamp opened, int maxResultBytes, long low, long lastOpNumber,
-		long lastTimestampNanos, @Nullable CachedReply[] ring) {
+record SessionSnapshot(UUID client, Viewstamp opened, int maxResultBytes, long maxTotalBytes, long low,
+		long lastOpNumber, long lastTimestampNanos, @Nullable CachedReply[] ring) {
 
 	List<CachedReply> replies() {
 		List<CachedReply> replies = new ArrayList<>();

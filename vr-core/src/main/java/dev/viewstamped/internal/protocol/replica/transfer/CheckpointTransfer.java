@@ -61,7 +61,7 @@ public final class CheckpointTransfer {
 		this.state = state;
 		this.checkpoints = checkpoints;
 		this.sources = sources;
-		this.pages = new PageTransfer(state, sources, background, checkpoints::localPages, this::onPagesFetched);
+		this.pages = new PageTransfer(state, sources, background, checkpoints, this::onPagesFetched);
 		this.transfer = transfer;
 		this.askedPrimaryNanos = state.nowNanos() - state.timing().viewChangeTimeoutNanos();
 	}

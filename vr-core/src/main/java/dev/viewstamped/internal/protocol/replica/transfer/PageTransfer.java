@@ -14,6 +14,7 @@ import dev.viewstamped.internal.protocol.message.GetPages;
 import dev.viewstamped.internal.protocol.message.NewPages;
 import dev.viewstamped.internal.protocol.model.CheckpointId;
 import dev.viewstamped.internal.protocol.model.PageRange;
+import dev.viewstamped.internal.protocol.replica.checkpoint.Checkpoints;
 import dev.viewstamped.internal.protocol.replica.core.ReplicaState;
 import dev.viewstamped.internal.protocol.replica.port.BackgroundExecutor;
 import dev.viewstamped.internal.protocol.replica.report.Condition;
@@ -54,7 +55,7 @@ final class PageTransfer {
 
 	private final BackgroundExecutor background;
 
-	private final Supplier<Supplier<List<Checkpoint>>> localPages;
+	private final Checkpoints checkpoints;
 
 	private final TransferSources sources;
 
@@ -131,16 +132,14 @@ final class PageTransfer {
 
 	/**
 	 * Create an instance.
-	 * @param localPages captures this replica's own state, whose pages are then encoded
-	 * in the background
 	 * @param onComplete receives the completed checkpoint
 	 */
-	PageTransfer(ReplicaState state, TransferSources sources, BackgroundExecutor background,
-			Supplier<Supplier<List<Checkpoint>>> localPages, Consumer<Checkpoint> onComplete) {
+	PageTransfer(ReplicaState state, TransferSources sources, BackgroundExecutor background, Checkpoints checkpoints,
+			Consumer<Checkpoint> onComplete) {
 		this.state = state;
 		this.sources = sources;
 		this.background = background;
-		this.localPages = localPages;
+		this.checkpoints = checkpoints;
 		this.onComplete = onComplete;
 		this.lastProgressNanos = state.nowNanos();
 		this.timeoutNanos = minTimeoutNanos();
@@ -193,7 +192,7 @@ final class PageTransfer {
 		abandon();
 		this.progress = 0;
 		this.id = started;
-		Supplier<List<Checkpoint>> known = this.localPages.get();
+		Supplier<List<Checkpoint>> known = this.checkpoints.localPages();
 		CheckpointAssembly earlier = this.assembly;
 		work(() -> new CheckpointAssembly(started.digest(), known.get(), earlier), (created) -> {
 			this.assembly = created;
@@ -213,6 +212,7 @@ final class PageTransfer {
 		this.active = false;
 		this.id = null;
 		this.assembly = null;
+		this.checkpoints.onFetched(null);
 		abandon();
 	}
 
@@ -254,6 +254,7 @@ final class PageTransfer {
 	}
 
 	private void onProgress(CheckpointAssembly current) {
+		this.checkpoints.onFetched(current);
 		this.progress = current.progress();
 		this.fetchedBytes = current.fetchedBytes();
 		this.lastProgressNanos = this.state.nowNanos();

@@ -154,8 +154,8 @@ class ClientRequestsTests {
 		this.replica.request(request);
 		assertThat(this.replica.replies).isEmpty();
 		assertThat(this.replica.state.log().opNumber()).isEqualTo(2);
-		assertThat(SessionLimits.decode(this.replica.state.log().get(2).payload()))
-			.isEqualTo(new SessionLimits(Entries.MAX_SESSIONS, Entries.MAX_COMMAND_BYTES));
+		assertThat(SessionLimits.decode(this.replica.state.log().get(2).payload())).isEqualTo(new SessionLimits(
+				Entries.MAX_SESSIONS, Entries.MAX_COMMAND_BYTES, Entries.MAX_REPLY_BYTES, Entries.MIN_IDLE_NANOS));
 		this.replica.applyAll();
 		this.replica.replies.clear();
 		this.replica.request(request);

@@ -17,7 +17,8 @@ class ClientTableEntryTests {
 
 	private static final int MORE_THAN_INITIAL_CAPACITY = 40;
 
-	private final ClientTableEntry session = new ClientTableEntry(Entries.register(1, new UUID(0, 1)), 12);
+	private final ClientTableEntry session = new ClientTableEntry(Entries.register(1, new UUID(0, 1)),
+			new SessionLimits(1, 12, 100, 0));
 
 	@Test
 	void requestIsFinishedOnceAcknowledged() {

@@ -36,7 +36,7 @@ class ClientTableSnapshotTests {
 
 	private static final String RECORDED = "0100000000000000110000000000000010d20900010502000109000480a094a58d1d02020103623a310403653a310000030101020003613a"
 			+ "310103623a3100010209010503663a310000000000000003000000000000000402000601010000000100000000000000000000"
-			+ "0000000000010000010c00010000000000000001010100000200020708";
+			+ "0000000000010000010c0a00010000000000000001010100000200020708";
 
 	private static final History HISTORY = new History(new Viewstamp(0, 1, 5),
 			List.of(new Run(0, 1, 9), new Run(0, 4, 1_000_000_000_000L)));
@@ -53,12 +53,12 @@ class ClientTableSnapshotTests {
 			Random random = new Random(seed);
 			List<Long> evicted = new ArrayList<>();
 			List<Long> evictedAfterRestore = new ArrayList<>();
-			ClientTable table = new ClientTable(Entries.options(0), evicted::add);
-			ClientTable restored = new ClientTable(Entries.smallerOptions(1), evictedAfterRestore::add);
+			ClientTable table = new ClientTable(evicted::add);
+			ClientTable restored = new ClientTable(evictedAfterRestore::add);
 			for (long op = 1; op <= 200; op++) {
 				if (random.nextInt(10) == 0) {
 					ProtocolSection section = decoded(table);
-					restored = new ClientTable(Entries.smallerOptions(1), evictedAfterRestore::add);
+					restored = new ClientTable(evictedAfterRestore::add);
 					restored.restore(section.clientTable());
 				}
 				long step = random.nextLong();
@@ -74,7 +74,7 @@ class ClientTableSnapshotTests {
 	void snapshotIsUnaffectedByLaterChanges() {
 		for (int seed = 0; seed < 100; seed++) {
 			Random random = new Random(seed);
-			ClientTable table = new ClientTable(Entries.options(0), (client) -> {
+			ClientTable table = new ClientTable((client) -> {
 			});
 			long op = 1;
 			while (op <= 50) {
@@ -91,7 +91,7 @@ class ClientTableSnapshotTests {
 
 	@Test
 	void sectionSurvivesRoundTrip() {
-		ClientTable table = new ClientTable(Entries.options(0), (client) -> {
+		ClientTable table = new ClientTable((client) -> {
 		});
 		ProtocolSection section = decoded(table);
 		assertThat(section).usingRecursiveComparison().isEqualTo(section(table.snapshot()));
@@ -100,7 +100,7 @@ class ClientTableSnapshotTests {
 
 	@Test
 	void clientTableHasTheRecordedBytes() {
-		ClientTable table = new ClientTable(Entries.options(0), (client) -> {
+		ClientTable table = new ClientTable((client) -> {
 		});
 		UUID client = new UUID(0, 1);
 		table.store(Objects.requireNonNull(table.register(Entries.register(1, client))),
@@ -127,7 +127,7 @@ class ClientTableSnapshotTests {
 	@Test
 	void sectionRecordsLaterVersions() {
 		Membership later = MEMBERSHIP.withVersions(new Versions(Versions.NEWEST_PROTOCOL, 7));
-		ClientTableSnapshot nothing = new ClientTable(Entries.options(0), (client) -> {
+		ClientTableSnapshot nothing = new ClientTable((client) -> {
 		}).snapshot();
 		assertThat(ProtocolSection.decode(new ProtocolSection(17, 16, 1234, HISTORY, later, nothing).encode())
 			.membership()).isEqualTo(later);
@@ -140,7 +140,7 @@ class ClientTableSnapshotTests {
 
 	@Test
 	void truncatedSectionIsRejected() {
-		ClientTable table = new ClientTable(Entries.options(0), (client) -> {
+		ClientTable table = new ClientTable((client) -> {
 		});
 		for (long op = 1; op < 10; op++) {
 			execute(table, op, new Random(op));

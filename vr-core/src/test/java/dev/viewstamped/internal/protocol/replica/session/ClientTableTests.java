@@ -24,7 +24,7 @@ class ClientTableTests {
 
 	private final List<Long> evicted = new ArrayList<>();
 
-	private final ClientTable table = new ClientTable(Entries.options(0), this.evicted::add);
+	private final ClientTable table = new ClientTable(this.evicted::add);
 
 	@Test
 	void secondRegisterFindsTheSessionWithItsReplies() {
@@ -89,35 +89,37 @@ class ClientTableTests {
 	}
 
 	@Test
-	void tooManyBytesOfResultsEvictTheOtherSession() {
+	void tooManyBytesOfResultsDisplaceTheLargestOne() {
 		ClientTableEntry a = open(1, A);
 		ClientTableEntry b = open(2, B);
 		store(a, 3, 1, 6);
 		store(b, 4, 1, 4);
 		assertThat(this.table.size()).isEqualTo(2);
 		store(b, 5, 2, 1);
-		assertThat(this.table.find(A)).isNull();
-		assertThat(b.find(1)).isNotNull();
-		assertThat(b.find(2)).isNotNull();
+		assertThat(this.evicted).isEmpty();
+		assertThat(a.find(1)).extracting(CachedReply::outcome).isEqualTo(Outcome.RESULT_DISCARDED);
+		assertThat(a.replyBytes()).isZero();
+		assertThat(b.replyBytes()).isEqualTo(5);
 	}
 
 	@Test
-	void sessionIsNotEvictedForItsOwnResults() {
+	void resultsOfASingleSessionAreBoundedToo() {
 		ClientTableEntry a = open(1, A);
 		store(a, 2, 1, 6);
 		store(a, 3, 2, 6);
 		assertThat(this.table.find(A)).isSameAs(a);
-		assertThat(a.find(1)).isNotNull();
+		assertThat(a.find(1)).extracting(CachedReply::outcome).isEqualTo(Outcome.RESULT_DISCARDED);
+		assertThat(a.replyBytes()).isEqualTo(6);
 	}
 
 	@Test
 	void acknowledgementReleasesResultBytes() {
 		ClientTableEntry a = open(1, A);
-		open(2, B);
-		store(a, 3, 1, 6);
+		store(a, 2, 1, 6);
+		store(a, 3, 2, 4);
 		this.table.acknowledge(a, Entries.acknowledge(4, A, 1, 1));
-		store(a, 5, 2, 6);
-		assertThat(this.table.find(B)).isNotNull();
+		store(a, 5, 3, 6);
+		assertThat(a.replyBytes()).isEqualTo(10);
 	}
 
 	@Test
@@ -126,8 +128,9 @@ class ClientTableTests {
 		open(3, B);
 		ClientTableEntry c = open(9, C);
 		assertThat(this.table.find(A)).isNull();
-		store(c, 10, 1, 6);
-		assertThat(this.table.find(B)).isNotNull();
+		store(c, 10, 1, 4);
+		store(c, 11, 2, 6);
+		assertThat(c.replyBytes()).isEqualTo(10);
 	}
 
 	@Test

@@ -1,0 +1,266 @@
+package dev.viewstamped.internal.protocol.state;
+
+import java.lang.ref.WeakReference;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicLong;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Bounds the heap of the pages that are not part of the current state: those that a
+ * snapshot has kept, and those of a checkpoint that is being fetched. Not in the paper.
+ * <p>
+ * This class tracks who holds such pages, and starts a {@link PageSweep} in the
+ * background when they may have outgrown their room. If the state changes faster than the
+ * sweep frees memory, the thread that changes it waits. Only that thread may call the
+ * methods, unless they say otherwise.
+ */
+public final class OldPages {
+
+	private final Limits limits;
+
+	private final PageOverflow overflow;
+
+	private final Executor executor;
+
+	/** The trees of snapshots that cannot be revoked, oldest first. */
+	private final List<HeldTree> held = new ArrayList<>();
+
+	private final Set<WeakReference<ReadSnapshot>> reads = ConcurrentHashMap.newKeySet();
+
+	private final AtomicLong endedReads = new AtomicLong();
+
+	private @Nullable CheckpointAssembly assembly;
+
+	private long fetchedBytes;
+
+	private long position;
+
+	private long checkedPosition;
+
+	/** The position at which {@link #residentBytes} was, or is being, determined. */
+	private long sweptPosition;
+
+	private volatile long residentBytes;
+
+	private int sweeps;
+
+	/** The number of sweeps that have not finished. Guarded by {@code this}. */
+	private int unfinished;
+
+	/** The bytes that the unfinished sweeps have moved. Guarded by {@code this}. */
+	private long movedBytes;
+
+	/**
+	 * Create an instance for one {@link StateMaps}.
+	 * @param executor runs the sweeps one after another
+	 */
+	public OldPages(Limits limits, PageOverflow overflow, Executor executor) {
+		this.limits = limits;
+		this.overflow = overflow;
+		this.executor = executor;
+	}
+
+	/** Return an instance that leaves all pages in the heap. */
+	public static OldPages unbounded() {
+		return new OldPages(new Limits(Long.MAX_VALUE, Long.MAX_VALUE, Long.MAX_VALUE), PageOverflow.NONE,
+				Runnable::run);
+	}
+
+	/** Return the heap that old pages had at the latest sweep. Any thread may ask. */
+	public long residentBytes() {
+		return this.residentBytes;
+	}
+
+	/** Return the size of the old pages outside the heap. Any thread may ask. */
+	public long overflowBytes() {
+		return this.overflow.usedBytes();
+	}
+
+	/** Return how many snapshots were taken from their reads. Any thread may ask. */
+	public long endedReads() {
+		return this.endedReads.get();
+	}
+
+	/**
+	 * Return the total size of what has been added, replaced or fetched so far. The
+	 * current and old pages together grow by at most as much as this number.
+	 */
+	long position() {
+		return this.position;
+	}
+
+	/** Count the pages of a snapshot for as long as anybody refers to its trees. */
+	void hold(Snapshot snapshot) {
+		if (snapshot.encodedBytes() < this.limits.minSnapshotBytes()) {
+			return;
+		}
+		this.held.removeIf(HeldTree::isGarbage);
+		for (PageTree tree : snapshot.trees().values()) {
+			if (this.held.stream().noneMatch((known) -> known.tree().refersTo(tree))) {
+				this.held
+					.add(new HeldTree(new WeakReference<>(tree), new WeakReference<>(tree.root()), tree.sizeBytes()));
+			}
+		}
+	}
+
+	/** Register a read. Any thread may call this method, and the returned action. */
+	Runnable open(ReadSnapshot snapshot) {
+		WeakReference<ReadSnapshot> read = new WeakReference<>(snapshot);
+		this.reads.add(read);
+		return () -> this.reads.remove(read);
+	}
+
+	void onFetched(@Nullable CheckpointAssembly current, StateMaps state) {
+		long before = (current == this.assembly) ? this.fetchedBytes : 0;
+		this.assembly = current;
+		this.fetchedBytes = (current != null) ? current.fetchedBytes() : 0;
+		onGrowth(this.fetchedBytes - before, state);
+	}
+
+	/**
+	 * Handle the replacement of the whole state. The sweep brings those of its pages back
+	 * that overflowed while they were being fetched.
+	 */
+	void onRestored(Snapshot snapshot, long replacedBytes, StateMaps state) {
+		this.assembly = null;
+		hold(snapshot);
+		if (this.sweeps > 0) {
+			this.position += replacedBytes;
+			sweep(state, slowReads());
+		}
+		else {
+			onGrowth(replacedBytes, state);
+		}
+	}
+
+	void onGrowth(long bytes, StateMaps state) {
+		this.position += bytes;
+		if (this.position - this.checkedPosition < this.limits.stepBytes()) {
+			return;
+		}
+		this.checkedPosition = this.position;
+		if (keepPaceWithSweep() || this.residentBytes + this.position - this.sweptPosition <= roomBytes(state)) {
+			return;
+		}
+		this.held.removeIf(HeldTree::isGarbage);
+		List<ReadSnapshot> slowReads = slowReads();
+		long mostBytes = this.held.stream().mapToLong(HeldTree::bytes).sum()
+				+ slowReads.stream().mapToLong(ReadSnapshot::sizeBytes).sum();
+		if (this.assembly != null || mostBytes > roomBytes(state)) {
+			sweep(state, slowReads);
+		}
+		else {
+			// The next step checks again, because sweptPosition stays behind
+			this.sweptPosition -= this.residentBytes;
+			this.residentBytes = 0;
+		}
+	}
+
+	private long roomBytes(StateMaps state) {
+		return Math.max(this.limits.stepBytes(), this.limits.heapBytes() - state.sizeBytes());
+	}
+
+	/**
+	 * Return the snapshots of the reads that began at least a step ago, newest first. The
+	 * others together hold less than a step.
+	 */
+	private List<ReadSnapshot> slowReads() {
+		this.reads.removeIf((read) -> read.refersTo(null));
+		return this.reads.stream()
+			.map(WeakReference::get)
+			.filter(Objects::nonNull)
+			.filter((read) -> this.position - read.position() >= this.limits.stepBytes())
+			.distinct()
+			.sorted(Comparator.comparingLong(ReadSnapshot::position).reversed())
+			.toList();
+	}
+
+	/**
+	 * Wait while the changes since the start of a running sweep exceed a step plus half
+	 * of what it has moved. Each sweep thus gains on the changes.
+	 * @return whether a sweep is still running
+	 */
+	private synchronized boolean keepPaceWithSweep() {
+		try {
+			while (this.unfinished > 0
+					&& this.position - this.sweptPosition > this.limits.stepBytes() + this.movedBytes / 2) {
+				wait();
+			}
+		}
+		catch (InterruptedException ex) {
+			Thread.currentThread().interrupt();
+		}
+		return this.unfinished > 0;
+	}
+
+	private void sweep(StateMaps state, List<ReadSnapshot> slowReads) {
+		PageSweep sweep = new PageSweep(++this.sweeps, state.forReads().roots(), slowReads, this.overflow,
+				this::onMoved);
+		for (HeldTree tree : this.held) {
+			Page root = tree.isGarbage() ? null : tree.root().get();
+			if (root != null) {
+				sweep.addHolder(List.of(root));
+			}
+		}
+		if (this.assembly != null) {
+			sweep.addHolder(this.assembly.subtrees());
+		}
+		long roomBytes = roomBytes(state);
+		this.sweptPosition = this.position;
+		countUnfinished(1);
+		this.executor.execute(() -> {
+			try {
+				this.endedReads.addAndGet(sweep.shrinkTo(roomBytes));
+				this.residentBytes = sweep.residentBytes();
+				sweep.loadCurrentPages();
+			}
+			finally {
+				countUnfinished(-1);
+			}
+		});
+	}
+
+	private synchronized void onMoved(long bytes) {
+		this.movedBytes += bytes;
+		notifyAll();
+	}
+
+	private synchronized void countUnfinished(int change) {
+		this.unfinished += change;
+		this.movedBytes = 0;
+		notifyAll();
+	}
+
+	/**
+	 * The limits for old pages.
+	 *
+	 * @param heapBytes the heap for the current and the old pages together
+	 * @param stepBytes the size of the changes between two checks, and the least room for
+	 * old pages. They can exceed their room by a few steps
+	 * @param minSnapshotBytes the size below which a snapshot that cannot be revoked is
+	 * not counted. The library holds only a few of those
+	 */
+	public record Limits(long heapBytes, long stepBytes, long minSnapshotBytes) {
+	}
+
+	/**
+	 * A tree that somebody may still hold. Only its root is ever dereferenced: G1 keeps
+	 * whatever is dereferenced during its marking, so frequent sweeps would keep the tree
+	 * forever.
+	 */
+	private record HeldTree(WeakReference<PageTree> tree, WeakReference<Page> root, long bytes) {
+
+		boolean isGarbage() {
+			return this.tree.refersTo(null);
+		}
+
+	}
+
+}

@@ -1,0 +1,192 @@
+package dev.viewstamped.internal.protocol.state;
+
+import java.io.IOException;
+import java.lang.ref.Reference;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+import dev.viewstamped.Viewstamp;
+import dev.viewstamped.internal.protocol.model.Digest;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+
+/**
+ * Tests for {@link OldPages}, with a state of about 3 MB and 1 MB of room beside it.
+ */
+class OldPagesTests {
+
+	private static final int ENTRIES = 3000;
+
+	private static final long MEGABYTE = 1 << 20;
+
+	private static final OldPages.Limits LIMITS = new OldPages.Limits(4 * MEGABYTE, 64 * 1024, MEGABYTE);
+
+	/** The room, plus the steps between two checks. */
+	private static final long BOUND_BYTES = MEGABYTE + 3 * LIMITS.stepBytes();
+
+	private long storedBytes;
+
+	private long maxStoredBytes = Long.MAX_VALUE;
+
+	private Executor executor = Runnable::run;
+
+	private final OldPages oldPages = new OldPages(LIMITS, this::store, (sweep) -> this.executor.execute(sweep));
+
+	private final StateMaps state = new StateMaps(StateLayout.UNDIVIDED, this.oldPages);
+
+	@ParameterizedTest
+	@ValueSource(ints = { 1000, 300_000 })
+	void snapshotsLeaveTheHeapAndKeepTheirDigests(int valueBytes) throws IOException {
+		StateMaps plain = new StateMaps();
+		List<Snapshot> snapshots = new ArrayList<>();
+		List<Digest> digests = new ArrayList<>();
+		for (int round = 0; round < 4; round++) {
+			write(this.state, round, ENTRIES * 1000 / valueBytes, valueBytes);
+			write(plain, round, ENTRIES * 1000 / valueBytes, valueBytes);
+			snapshots.add(this.state.snapshot());
+			digests.add(Checkpoint.take(Viewstamp.ZERO, plain.snapshot()).digest());
+		}
+		assertThat(snapshots.subList(0, 3).stream().mapToLong((it) -> residentBytes(it.map("m").root())).sum())
+			.isLessThan(BOUND_BYTES);
+		for (int round = 0; round < 4; round++) {
+			assertThat(Checkpoints.written(Checkpoint.take(Viewstamp.ZERO, snapshots.get(round))).digest())
+				.isEqualTo(digests.get(round));
+		}
+	}
+
+	@Test
+	void oldestReadEndsWhenTheOverflowIsFull() {
+		this.maxStoredBytes = 2 * MEGABYTE;
+		write(this.state, 0);
+		ReadSnapshot older = openRead();
+		Cursor cursor = older.map("m").cursor(null, null);
+		write(this.state, 1, ENTRIES * 3 / 4, 1000);
+		ReadSnapshot newer = openRead();
+		write(this.state, 2, ENTRIES / 4, 1000);
+		assertThatExceptionOfType(SnapshotTooOldException.class).isThrownBy(() -> {
+			while (cursor.next()) {
+				assertThat(cursor.value()[0]).isZero();
+			}
+		});
+		assertThatExceptionOfType(SnapshotTooOldException.class).isThrownBy(() -> older.map("m").get(Entries.key(0)));
+		assertThat(newer.map("m").get(Entries.key(0))).containsOnly(1);
+		assertThat(this.oldPages.endedReads()).isOne();
+	}
+
+	@Test
+	void checkpointSurvivesTheReadWithWhichItSharesPages() {
+		this.maxStoredBytes = 0;
+		write(this.state, 0);
+		Snapshot checkpoint = this.state.snapshot();
+		ReadSnapshot same = openRead();
+		write(this.state, 1);
+		ReadSnapshot later = openRead();
+		write(this.state, 2);
+		assertThat(same.roots()).isEmpty();
+		assertThat(later.roots()).isEmpty();
+		assertThat(checkpoint.map("m").get(Entries.key(7))).containsOnly(0);
+	}
+
+	@Test
+	void smallStateAndFinishedReadsCostNoSweep() {
+		this.executor = (sweep) -> {
+			throw new AssertionError("A sweep has started");
+		};
+		List<Object> kept = new ArrayList<>();
+		for (int round = 0; round < 10; round++) {
+			write(this.state, round, ENTRIES / 4, 1000);
+			ReadSnapshot read = this.state.forReads();
+			read.open().run();
+			kept.addAll(List.of(read, this.state.snapshot()));
+		}
+		Reference.reachabilityFence(kept);
+	}
+
+	@Test
+	void growingStateDisplacesOldPages() {
+		write(this.state, 0, ENTRIES / 2, 1000);
+		Snapshot snapshot = this.state.snapshot();
+		write(this.state, 1);
+		assertThat(residentBytes(snapshot.map("m").root())).isLessThan(BOUND_BYTES);
+	}
+
+	@Test
+	void fetchedPagesOverflowAndReturnWhenTheyAreInstalled() {
+		StateMaps source = new StateMaps();
+		write(source, 1);
+		write(this.state, 0);
+		Checkpoint wanted = Entries.checkpoint(source);
+		CheckpointAssembly assembly = new CheckpointAssembly(wanted.digest(), List.of(), null);
+		while (!assembly.isComplete()) {
+			Checkpoints.fetch(wanted, assembly, 10);
+			this.state.onFetched(assembly);
+			assertThat(assembly.subtrees().stream().mapToLong(OldPagesTests::residentBytes).sum())
+				.isLessThan(BOUND_BYTES);
+		}
+		this.state.restore(assembly.checkpoint().snapshot());
+		assertThat(residentBytes(this.state.entries("m").root())).isEqualTo(residentBytes(source.entries("m").root()));
+		assertThat(this.state.entries("m").get(Entries.key(0))).containsOnly(1);
+	}
+
+	@Test
+	void writerWaitsForASweepThatIsBehind() throws InterruptedException {
+		CompletableFuture<Runnable> firstSweep = new CompletableFuture<>();
+		this.executor = (sweep) -> {
+			if (!firstSweep.complete(sweep)) {
+				sweep.run();
+			}
+		};
+		write(this.state, 0);
+		Snapshot snapshot = this.state.snapshot();
+		Thread writer = new Thread(() -> write(this.state, 1));
+		writer.start();
+		while (writer.isAlive() && writer.getState() != Thread.State.WAITING) {
+			Thread.sleep(1);
+		}
+		assertThat(writer.isAlive()).isTrue();
+		firstSweep.join().run();
+		writer.join();
+		assertThat(residentBytes(snapshot.map("m").root())).isLessThan(BOUND_BYTES);
+	}
+
+	private ReadSnapshot openRead() {
+		ReadSnapshot read = this.state.forReads();
+		read.open();
+		return read;
+	}
+
+	private List<Supplier<byte[]>> store(List<byte[]> pages, boolean forRead) {
+		this.storedBytes += pages.stream().mapToLong((page) -> page.length).sum();
+		return (this.storedBytes > this.maxStoredBytes) ? List.of()
+				: pages.stream().<Supplier<byte[]>>map((page) -> page::clone).toList();
+	}
+
+	private static void write(StateMaps maps, int round) {
+		write(maps, round, ENTRIES, 1000);
+	}
+
+	private static void write(StateMaps maps, int round, int entries, int valueBytes) {
+		byte[] value = new byte[valueBytes];
+		Arrays.fill(value, (byte) round);
+		for (int i = 0; i < entries; i++) {
+			maps.map("m").put(Entries.key(i), value);
+		}
+	}
+
+	private static long residentBytes(Page page) {
+		if (page instanceof Branch branch) {
+			return Stream.of(branch.children()).mapToLong(OldPagesTests::residentBytes).sum();
+		}
+		return ((Leaf) page).isInOverflow() ? 0 : page.length();
+	}
+
+}
