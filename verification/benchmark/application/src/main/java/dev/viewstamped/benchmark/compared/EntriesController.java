@@ -5,6 +5,7 @@ import java.lang.management.MemoryType;
 
 import dev.viewstamped.CommandOutcomeUnknownException;
 import dev.viewstamped.CommandRejectedException;
+import dev.viewstamped.GroupMonitor;
 import dev.viewstamped.ReadOptions;
 import dev.viewstamped.ReplicaUnavailableException;
 import dev.viewstamped.VrException;
@@ -15,9 +16,13 @@ import dev.viewstamped.benchmark.ours.Get;
 import dev.viewstamped.benchmark.ours.Put;
 
 import org.springframework.http.HttpStatus;
+import org.springframework.util.Assert;
 import org.springframework.web.bind.annotation.ExceptionHandler;
 import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.PutMapping;
+import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.ResponseStatus;
 import org.springframework.web.bind.annotation.RestController;
@@ -32,8 +37,17 @@ class EntriesController {
 
 	private final VrOperations operations;
 
-	EntriesController(VrOperations operations) {
+	private final GroupMonitor group;
+
+	EntriesController(VrOperations operations, GroupMonitor group) {
 		this.operations = operations;
+		this.group = group;
+	}
+
+	@PutMapping("/at-backup/{key}")
+	String putAtBackup(@PathVariable String key, @RequestBody String value) {
+		Assert.state(!this.group.status().isPrimary(), "This member is the primary");
+		return Long.toString(this.operations.execute(new Put(key, value)));
 	}
 
 	@PostMapping("/entries")

@@ -151,7 +151,7 @@ public final class Benchmark {
 	private void measureFootprint(Lineup lineup, Clusters clusters) throws IOException, InterruptedException {
 		Map<Cluster, Row> shops = new LinkedHashMap<>();
 		for (Row row : lineup.rows()) {
-			if (ShopRows.isShop(row) && !row.name().contains(ShopRows.ONE_MILLI)) {
+			if (ShopRows.isShop(row) && ShopRows.JOBS.containsKey(ShopRows.jobOf(row.name()))) {
 				shops.putIfAbsent(clusters.start(row, this.options), row);
 			}
 		}

@@ -111,6 +111,9 @@ final class Cluster implements AutoCloseable {
 		command.add(this.row.replica());
 		command.add(Integer.toString(id));
 		command.addAll(this.row.arguments());
+		if (this.row.syncMicros() > 0) {
+			command.addAll(0, SlowSync.prefix(this.row.syncMicros(), this.data));
+		}
 		return new Child(command, log(log));
 	}
 

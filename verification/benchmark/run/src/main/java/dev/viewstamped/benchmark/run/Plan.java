@@ -86,7 +86,7 @@ final class Plan {
 		List<Integer> both = Stream.concat(clients.stream(), listening.stream()).distinct().toList();
 		Map<String, Lineup> standard = new LinkedHashMap<>();
 		Stream
-			.of(jobs(), jobsApart(),
+			.of(jobs(), jobsApart(), jobsOnDisk(ShopRows.DISK), jobsOnDisk(ShopRows.NETWORK_DISK),
 					lineup(MEMORY, clients, "client", "jgroups-raft", "jgroups-raft-json", "sofajraft"),
 					lineup(FEATURES, both, "client").with(this.rows.get("client-tls"), clients)
 						.with(this.rows.get("client-listeners"), listening),
@@ -107,6 +107,12 @@ final class Plan {
 	private Lineup jobsApart() {
 		Lineup lineup = new Lineup(JOBS_APART);
 		ShopRows.apart().forEach((row) -> lineup.with(row, List.of(1, 32)));
+		return lineup;
+	}
+
+	private Lineup jobsOnDisk(String suffix) {
+		Lineup lineup = new Lineup(JOBS + suffix);
+		ShopRows.onDisk(suffix).forEach((row) -> lineup.with(row, List.of(1, 32)));
 		return lineup;
 	}
 

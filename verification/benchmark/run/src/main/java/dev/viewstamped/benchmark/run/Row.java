@@ -27,6 +27,8 @@ final class Row {
 
 	private boolean onDisk;
 
+	private int syncMicros;
+
 	private boolean tls;
 
 	private int keys;
@@ -98,6 +100,16 @@ final class Row {
 		return this;
 	}
 
+	int syncMicros() {
+		return this.syncMicros;
+	}
+
+	/** Add time to each sync, and between the processes. */
+	Row slowed(int addedSyncMicros, int roundTripMicros) {
+		this.syncMicros = addedSyncMicros;
+		return flags("-D" + Settings.ROUND_TRIP + "=" + roundTripMicros);
+	}
+
 	boolean isTls() {
 		return this.tls;
 	}
@@ -147,7 +159,8 @@ final class Row {
 	 * Return a value that is equal for rows that can use the same processes.
 	 */
 	Object setup() {
-		return List.of(this.module, this.replica, this.onDisk, this.tls, this.keys, this.arguments, this.flags);
+		return List.of(this.module, this.replica, this.onDisk, this.syncMicros, this.tls, this.keys, this.arguments,
+				this.flags);
 	}
 
 	List<String> arguments() {

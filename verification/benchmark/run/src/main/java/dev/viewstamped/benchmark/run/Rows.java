@@ -3,6 +3,7 @@ package dev.viewstamped.benchmark.run;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /**
  * All available rows, by name.
@@ -15,8 +16,11 @@ final class Rows {
 		ours();
 		peers();
 		faults();
-		ShopRows.all().forEach((row) -> this.rows.put(row.name(), row));
-		ShopRows.apart().forEach((row) -> this.rows.put(row.name(), row));
+		Stream
+			.of(ShopRows.all(), ShopRows.apart(), ShopRows.onDisk(ShopRows.DISK),
+					ShopRows.onDisk(ShopRows.NETWORK_DISK))
+			.flatMap(List::stream)
+			.forEach((row) -> this.rows.put(row.name(), row));
 	}
 
 	List<String> names() {

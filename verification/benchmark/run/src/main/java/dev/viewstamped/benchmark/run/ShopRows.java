@@ -45,6 +45,14 @@ final class ShopRows {
 	/** The suffix of a job whose processes are a millisecond apart. */
 	static final String ONE_MILLI = "-1ms";
 
+	/** The suffix of a job on systems that write to a disk. */
+	static final String DISK = "-disk";
+
+	/** The same with syncs of 2 ms and a round trip of 1 ms. */
+	static final String NETWORK_DISK = "-network-disk";
+
+	private static final List<String> DISK_JOBS = List.of("read", "change", "login", "new-lock", "rate-limit");
+
 	private ShopRows() {
 	}
 
@@ -80,6 +88,44 @@ final class ShopRows {
 		return row.withRoundTrip(row.name().replace("/", ONE_MILLI + "/"), 1000);
 	}
 
+	/**
+	 * Return the rows of durable mode beside Redis with an append-only file.
+	 * @param suffix {@link #DISK} or {@link #NETWORK_DISK}
+	 */
+	static List<Row> onDisk(String suffix) {
+		Row durable = durable("mixed", suffix);
+		Row redis = appending("mixed", suffix, REFERENCE, "everysec");
+		Row memory = ours("mixed");
+		List<Row> rows = new ArrayList<>();
+		for (String job : DISK_JOBS) {
+			if (suffix.equals(DISK)) {
+				rows.add(ours(job + suffix + "/memory", job, "this library in memory mode").burnIn(memory,
+						BURN_IN_FACTOR));
+			}
+			rows.add(durable(job, suffix).burnIn(durable, BURN_IN_FACTOR));
+			rows.add(appending(job, suffix, REFERENCE, "everysec").burnIn(redis, BURN_IN_FACTOR));
+			rows.add(appending(job, suffix, "redis-always", "always").burnIn(redis, BURN_IN_FACTOR));
+		}
+		return rows;
+	}
+
+	private static Row durable(String job, String suffix) {
+		return onDisk(ours(job + suffix + "/durable", job, "this library with a storage directory for each instance")
+			.arguments("--vr.storage.mode=durable"), suffix);
+	}
+
+	private static Row appending(String job, String suffix, String system, String policy) {
+		return onDisk(new Row(job + suffix + "/" + system, "shop-redis", "shop.redis.RedisShop",
+				"shop.redis.AppendingJobs:" + policy + "/" + job,
+				"the installed redis-server without a replica, with appendfsync " + policy)
+			.needs("redis-server", "redis-server")
+			.flags(HEAP), suffix);
+	}
+
+	private static Row onDisk(Row row, String suffix) {
+		return suffix.equals(NETWORK_DISK) ? row.onDisk().slowed(2000, 1000) : row.onDisk();
+	}
+
 	static boolean isShop(Row row) {
 		return row.name().contains("/");
 	}
@@ -93,9 +139,11 @@ final class ShopRows {
 	}
 
 	static Row ours(String job) {
-		return new Row(job + "/" + OURS, "shop-ours", "shop.ours.ReplicatedShop", "shop.Jobs:" + job,
-				"this library with its defaults, which keep all data on three replicas")
-			.flags(HEAP);
+		return ours(job + "/" + OURS, job, "this library with its defaults, which keep all data on three replicas");
+	}
+
+	private static Row ours(String name, String job, String settings) {
+		return new Row(name, "shop-ours", "shop.ours.ReplicatedShop", "shop.Jobs:" + job, settings).flags(HEAP);
 	}
 
 	static Row redis(String job) {

@@ -44,6 +44,10 @@ final class Trials {
 		this.trials.put("commands", inTurns(row("commands", KV, 3), Options::clients));
 		this.trials.put("durable",
 				inTurns(row("durable", KV, 3).arguments("--vr.storage.mode=durable").onDisk(), Options::clients));
+		this.trials.put("at-backup",
+				inTurns(row("at-backup", "compared.BackupKv", 3).arguments("--vr.storage.mode=durable")
+					.onDisk()
+					.slowed(1000, 2000), (options) -> List.of(1)));
 		this.trials.put("many-keys", inTurns(row("many-keys", KV, 2).keys(this.keys), (options) -> MANY_KEYS_CLIENTS));
 		this.trials.put("heap", Trial.ofEach(this::heap));
 		this.trials.put("restart", Trial.ofEach(this::restart));
@@ -90,6 +94,7 @@ final class Trials {
 		long fill = this.keys / ENTRIES_IN_SECOND;
 		return switch (name) {
 			case "commands", "durable" -> burnIn + options.turns() * options.clients().size() * load;
+			case "at-backup" -> burnIn + options.turns() * load;
 			case "many-keys" -> fill + burnIn + options.turns() * load;
 			case IdleCost.NAME -> 2 * START_SECONDS;
 			case "start" -> options.turns() * START_SECONDS / 2;

@@ -17,12 +17,12 @@ import org.springframework.integration.redis.util.RedisLockRegistry;
 import org.springframework.integration.redis.util.RedisLockRegistry.RedisLockType;
 
 /**
- * The shop on one Redis server without a replica or a disk, with Spring Session's default
+ * The shop on one Redis server without a replica, with Spring Session's default
  * repository. The first instance starts the server.
  */
 public class RedisShop {
 
-	private static final int REDIS_PORT = 10;
+	static final int REDIS_PORT = 10;
 
 	private static final RedisScript<Boolean> TAKE_PERMIT = RedisScript.of("""
 			local time = redis.call('time')
@@ -36,7 +36,8 @@ public class RedisShop {
 	public static void main(String[] args) throws IOException {
 		String port = Integer.toString(Settings.port(REDIS_PORT));
 		if (args[0].equals("0")) {
-			Program.start("redis-server", "--bind", "127.0.0.1", "--port", port, "--save", "", "--appendonly", "no");
+			Program.start("redis-server", "--bind", "127.0.0.1", "--port", port, "--save", "", "--appendonly", "no",
+					"--dir", Settings.data().toString());
 			Settings.delay(REDIS_PORT);
 		}
 		System.setProperty("spring.data.redis.host", "127.0.0.1");
