@@ -61,9 +61,8 @@ class CapacityVerification {
 		String name = "capacity-" + collector + (durable ? "-durable" : "-memory");
 		assumeTrue(name.contains(System.getProperty("capacity.only", "")));
 		FaultyDisk disk = new FaultyDisk(this.folder.resolve("data"));
-		Program program = new Program(RewrittenApplication.class,
-				List.of("-Xmx256m", "-XX:+Use" + collector + "GC", "-XX:TieredStopAtLevel=4",
-						"-XX:+ExitOnOutOfMemoryError", "-Xlog:gc:file=target/" + name + "/gc-%p.log"))
+		Program program = new Program(RewrittenApplication.class, List.of("-Xmx256m", "-XX:+Use" + collector + "GC",
+				"-XX:+ExitOnOutOfMemoryError", "-Xlog:gc:file=target/" + name + "/gc-%p.log"))
 			.with(disk.environment());
 		Path backup = this.folder.resolve("state.vrbackup");
 		try (LocalGroup group = new LocalGroup(program, name, LocalGroup.MEMBERS, arguments(durable, "first"))) {
@@ -162,7 +161,7 @@ class CapacityVerification {
 		int replica = (driver.awaitPrimary() + 1) % LocalGroup.MEMBERS;
 		group.process(replica).kill();
 		FileSystemUtils.deleteRecursively(this.folder.resolve("data/first-" + replica));
-		group.relay().throttle(replica, DataSize.ofMegabytes(2));
+		group.relay().throttle(replica, DataSize.ofMegabytes(20));
 		this.avoided = replica;
 		group.restart(replica);
 		driver.await("the transfer runs", () -> progress(replica) > 0);
@@ -177,7 +176,7 @@ class CapacityVerification {
 		int replica = (driver.awaitPrimary() + 1) % LocalGroup.MEMBERS;
 		this.avoided = replica;
 		awaitRewrite(driver, 0.05);
-		group.relay().throttle(replica, DataSize.ofMegabytes(30));
+		group.relay().throttle(replica, DataSize.ofMegabytes(50));
 		for (int i = 0; i <= 5; i++) {
 			long interrupted = GroupDriver.describe(replica, "").at("/transfer/opNumber").asLong(0);
 			group.process(replica).signal("STOP");

@@ -42,8 +42,14 @@ public abstract sealed class IdentitySource {
 
 	final NodeStorage storage;
 
-	private IdentitySource(NodeStorage storage) {
+	private final int configuredId;
+
+	private final boolean mayJoin;
+
+	private IdentitySource(NodeStorage storage, int configuredId, boolean mayJoin) {
 		this.storage = storage;
+		this.configuredId = configuredId;
+		this.mayJoin = mayJoin;
 	}
 
 	/**
@@ -73,13 +79,19 @@ public abstract sealed class IdentitySource {
 	}
 
 	/** Return the member ID that the settings suggest, or {@link Node#NO_MEMBER}. */
-	abstract int configuredId();
+	final int configuredId() {
+		return this.configuredId;
+	}
 
 	/** Return whether the process asks a group that does not list it for admission. */
-	abstract boolean mayJoin();
+	final boolean mayJoin() {
+		return this.mayJoin;
+	}
 
 	/** Return whether a process without state may become the member at its address. */
-	abstract boolean addressConfersId();
+	boolean addressConfersId() {
+		return true;
+	}
 
 	abstract NodeState firstState(Incarnations incarnations);
 
@@ -87,7 +99,9 @@ public abstract sealed class IdentitySource {
 	abstract NodeState locate(Incarnations incarnations, UUID processId);
 
 	/** Return whether the process may replace its state with that of a group. */
-	abstract boolean accepts(GroupLocation location);
+	boolean accepts(GroupLocation location) {
+		return true;
+	}
 
 	/** Open the storage of an incarnation whose ID a group has assigned. */
 	abstract void openStorage(GroupLocation location, int memberId);
@@ -147,30 +161,24 @@ public abstract sealed class IdentitySource {
 
 		private final StartOptions configured;
 
-		private final int position;
-
-		private final boolean mayJoin;
-
 		/** The stored members, if they list this process under another ID. */
 		private final @Nullable Configuration renumbered;
 
 		private Listed(ReplicaOptions options, int position, boolean mayJoin, NodeStorage storage) {
-			super(storage);
+			super(storage, position, mayJoin);
 			this.configured = options.start();
-			this.position = position;
-			this.mayJoin = mayJoin;
 			storage.refuseIfFenced();
 			this.renumbered = findRenumbered();
 			storage.openFirst(usesPosition() ? position : storage.formerMember());
 		}
 
 		private boolean usesPosition() {
-			return this.position != Node.NO_MEMBER && this.renumbered == null;
+			return configuredId() != Node.NO_MEMBER && this.renumbered == null;
 		}
 
 		private @Nullable Configuration findRenumbered() {
-			StorageIdentity owner = (this.position != Node.NO_MEMBER) ? this.storage.formerOwner() : null;
-			if (owner == null || owner.memberId() == this.position) {
+			StorageIdentity owner = (configuredId() != Node.NO_MEMBER) ? this.storage.formerOwner() : null;
+			if (owner == null || owner.memberId() == configuredId()) {
 				return null;
 			}
 			Configuration stored = this.storage.peekState().map(PersistentState::configuration).orElse(null);
@@ -185,7 +193,7 @@ public abstract sealed class IdentitySource {
 		}
 
 		private boolean isSingleInstance() {
-			return this.position != Node.NO_MEMBER && this.configured.configuration().size() == 1;
+			return configuredId() != Node.NO_MEMBER && this.configured.configuration().size() == 1;
 		}
 
 		@Override
@@ -206,7 +214,7 @@ public abstract sealed class IdentitySource {
 		 * addresses. Only a StatefulSet's pod at its own address may keep its first list.
 		 */
 		private void requireOnlyVoter(int owner, Configuration stored) {
-			boolean keepsFirstList = this.mayJoin && stored.members().contains(new Member(owner, ownAddress()));
+			boolean keepsFirstList = mayJoin() && stored.members().contains(new Member(owner, ownAddress()));
 			if (!keepsFirstList && (stored.size() > 1 || !stored.contains(owner))) {
 				throw new StorageException(ConflictText.notSingle(this.storage.directory().location(), stored),
 						ConflictText.copyOrOriginal(owner, stored), null);
@@ -214,22 +222,7 @@ public abstract sealed class IdentitySource {
 		}
 
 		private String ownAddress() {
-			return Objects.requireNonNull(this.configured.configuration().member(this.position)).address();
-		}
-
-		@Override
-		int configuredId() {
-			return this.position;
-		}
-
-		@Override
-		boolean mayJoin() {
-			return this.mayJoin;
-		}
-
-		@Override
-		boolean addressConfersId() {
-			return true;
+			return Objects.requireNonNull(this.configured.configuration().member(configuredId())).address();
 		}
 
 		@Override
@@ -257,17 +250,12 @@ public abstract sealed class IdentitySource {
 		private boolean isReordered(Configuration stored) {
 			Configuration listed = this.configured.configuration();
 			return !stored.members().equals(listed.members()) && stored.addresses().equals(listed.addresses())
-					&& Objects.equals(stored.member(this.position), listed.member(this.position));
+					&& Objects.equals(stored.member(configuredId()), listed.member(configuredId()));
 		}
 
 		@Override
 		NodeState locate(Incarnations incarnations, UUID processId) {
 			return new NodeState.Joining(incarnations.join(List.of(), processId, false));
-		}
-
-		@Override
-		boolean accepts(GroupLocation location) {
-			return true;
 		}
 
 		@Override
@@ -322,23 +310,8 @@ public abstract sealed class IdentitySource {
 		final NodeDiscovery discovery;
 
 		private Discovered(NodeDiscovery discovery, NodeStorage storage) {
-			super(storage);
+			super(storage, Node.NO_MEMBER, true);
 			this.discovery = discovery;
-		}
-
-		@Override
-		int configuredId() {
-			return Node.NO_MEMBER;
-		}
-
-		@Override
-		boolean mayJoin() {
-			return true;
-		}
-
-		@Override
-		boolean addressConfersId() {
-			return true;
 		}
 
 		@Override
@@ -349,11 +322,6 @@ public abstract sealed class IdentitySource {
 		@Override
 		NodeState locate(Incarnations incarnations, UUID processId) {
 			return new NodeState.Discovering(Condition.Discovering.STARTED);
-		}
-
-		@Override
-		boolean accepts(GroupLocation location) {
-			return true;
 		}
 
 		@Override
