@@ -99,7 +99,7 @@ public final class ConflictText {
 	}
 
 	public static String setAside(String path) {
-		return "The old data of this instance has been set aside in %s, which vr.restore.from accepts. Delete that directory once you no longer need its data"
+		return "The old data of this instance has been set aside in %s, which vr.restore.from accepts unless the application has several groups. Delete that directory once you no longer need its data"
 			.formatted(path);
 	}
 
