@@ -78,6 +78,8 @@ final class Fleet {
 	/** The situations that the run has reached. */
 	private final Set<String> seen = new TreeSet<>();
 
+	private final Set<String> excused = new HashSet<>();
+
 	/** The running instances, oldest first. */
 	private List<Instance> instances = List.of();
 
@@ -162,6 +164,7 @@ final class Fleet {
 			}
 			catch (CopyChecker.Takeover ex) {
 				note("COPY_TOOK_OVER");
+				excuse("everything after the takeover by a copy");
 			}
 			if (this.options.durable()) {
 				this.keptWrites.checkAll();
@@ -681,6 +684,14 @@ final class Fleet {
 						.reduce(this.options.members(), Math::max))
 			.boxed()
 			.toList();
+	}
+
+	/** Print that this run has needed an excuse, so that each can be traced to a seed. */
+	void excuse(String check) {
+		if (this.excused.add(check)) {
+			System.out.printf("Seed %d in %s mode is excused from %s%n", this.options.seed(),
+					this.options.durable() ? "durable" : "memory", check);
+		}
 	}
 
 	void note(String situation) {

@@ -223,9 +223,10 @@ final class GroupChecker {
 		Membership members = this.fleet.group(other).membership;
 		boolean established = this.fleet.options().durable() && members != null
 				&& (members.configuration().size() >= 3 || members.epoch() >= 2);
-		check(!GroupAge.isProvisional(other) || established
-				|| GroupAge.formedMillis(other) <= GroupAge.formedMillis(this.id), "S34-OLDER-STAYS",
-				"a group yields to a younger, provisional one");
+		if (GroupAge.isProvisional(other) && GroupAge.formedMillis(other) > GroupAge.formedMillis(this.id)) {
+			check(established, "S34-OLDER-STAYS", "a group yields to a younger, provisional one");
+			this.fleet.excuse("S34-OLDER-STAYS");
+		}
 	}
 
 	private Set<Integer> silent() {
@@ -243,7 +244,10 @@ final class GroupChecker {
 			check(next.checkedEpoch() >= old.epoch(), "S31-ONE-CHANGE", "%s follows an incomplete change", next);
 			int size = this.fleet.template().members;
 			int largest = this.fleet.instances().stream().mapToInt(Instance::voters).reduce(size, Math::max);
-			check(next.configuration().size() <= Math.max(largest, old.size()), "S31-SIZE", "%s is too large", next);
+			if (next.configuration().size() > Math.max(size, old.size())) {
+				check(next.configuration().size() <= largest, "S31-SIZE", "%s is too large", next);
+				this.fleet.excuse("S31-SIZE");
+			}
 			check(next.configuration().size() >= Math.min(size, old.size())
 					|| old.members().stream().anyMatch((it) -> this.stopped.contains(it.memberId())), "S31-SIZE",
 					"%s shrinks although no member stops", old);

@@ -287,7 +287,11 @@ final class Instance implements SimulatedNode.Environment {
 		}
 		else if (this.fleet.nowNanos() - this.stoppingNanos > FleetOptions.DRAIN_TIMEOUT_NANOS) {
 			// Without a lookup, an instance must assume that a replacement is starting
-			end((this.drainDisturbed || (this.drainLackedDns && !this.drainHadLookup)) ? Exit.FAULT : Exit.TIMED_OUT);
+			boolean lackedLookup = this.drainLackedDns && !this.drainHadLookup;
+			if (lackedLookup && !this.drainDisturbed) {
+				this.fleet.excuse("S31-MAJORITY");
+			}
+			end((this.drainDisturbed || lackedLookup) ? Exit.FAULT : Exit.TIMED_OUT);
 		}
 	}
 
