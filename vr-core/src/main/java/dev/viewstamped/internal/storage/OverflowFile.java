@@ -84,6 +84,10 @@ public final class OverflowFile implements PageOverflow {
 	public synchronized List<Supplier<byte[]>> store(List<byte[]> pages, boolean forRead) {
 		int blockCount = (pages.stream().mapToInt((page) -> page.length).sum() + BLOCK_BYTES - 1) / BLOCK_BYTES;
 		if (this.usedBytes + (long) blockCount * BLOCK_BYTES > (forRead ? this.maxBytes / 4 * 3 : this.maxBytes)) {
+			if (!forRead) {
+				warnOnce("the file has reached its bound of %s MB".formatted(this.maxBytes >> 20),
+						"Check for backups or state transfers that hang");
+			}
 			return List.of();
 		}
 		int[] blocks = allocate(blockCount);
@@ -94,14 +98,19 @@ public final class OverflowFile implements PageOverflow {
 		}
 		catch (IOException | GeneralSecurityException ex) {
 			release(blocks);
-			if (!this.failing) {
-				logger.warn(
-						"Old pages of the state cannot be written to a temporary file in %s: %s. They stay in the heap, which may run out, and long reads may be ended. Check that the directory is writable and has %s MB free"
-							.formatted(this.directory, ex, this.maxBytes >> 20));
-			}
-			this.failing = true;
+			warnOnce(ex.toString(),
+					"Check that the directory is writable and has %s MB free".formatted(this.maxBytes >> 20));
 			return List.of();
 		}
+	}
+
+	private void warnOnce(String reason, String remedy) {
+		if (!this.failing) {
+			logger.warn(
+					"Old pages of the state cannot be written to a temporary file in %s: %s. They stay in the heap, which may run out, and long reads may be ended. %s"
+						.formatted(this.directory, reason, remedy));
+		}
+		this.failing = true;
 	}
 
 	private int[] allocate(int blockCount) {

@@ -43,6 +43,7 @@ import dev.viewstamped.internal.protocol.message.Recovery;
 import dev.viewstamped.internal.protocol.message.RecoveryResponse;
 import dev.viewstamped.internal.protocol.message.Rejoin;
 import dev.viewstamped.internal.protocol.message.RestoreStatus;
+import dev.viewstamped.internal.protocol.message.SlowDown;
 import dev.viewstamped.internal.protocol.message.StartEpoch;
 import dev.viewstamped.internal.protocol.message.StartView;
 import dev.viewstamped.internal.protocol.message.StartViewChange;
@@ -143,6 +144,8 @@ public final class PeerMessageCodec {
 					ModelCodec.write(out, synced.crashVector());
 					out.writeNumber(synced.opNumber());
 				}, (in) -> new Synced(readHeader(in), readCrashVector(in), in.readNumber())),
+				type(38, SlowDown.class, (out, request) -> out.writeNumber(request.fetchNanos()),
+						(in) -> new SlowDown(readHeader(in), in.readNumber())),
 				type(6, StartViewChange.class, (out, change) -> out.writeBoolean(change.entered()),
 						(in) -> new StartViewChange(readHeader(in), in.readBoolean())),
 				type(7, DoViewChange.class, (out, change) -> {

@@ -15,6 +15,7 @@ import dev.viewstamped.internal.handler.execution.LocalSnapshot;
 import dev.viewstamped.internal.handler.execution.LocalSnapshots;
 import dev.viewstamped.internal.handler.execution.LocalSnapshots.Answer;
 import dev.viewstamped.internal.protocol.message.QueryReply;
+import dev.viewstamped.internal.protocol.state.SnapshotTooOldException;
 import dev.viewstamped.internal.spi.CallRetry;
 import org.jspecify.annotations.Nullable;
 
@@ -87,7 +88,7 @@ final class LocalReads {
 		try {
 			return withToken((R) this.snapshots.read(snapshot, () -> handler.invoke(query, null)), snapshot.token());
 		}
-		catch (Error ex) {
+		catch (Error | SnapshotTooOldException ex) {
 			throw ex;
 		}
 		catch (Throwable ex) {

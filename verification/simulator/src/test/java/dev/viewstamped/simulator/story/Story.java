@@ -24,6 +24,7 @@ import dev.viewstamped.simulator.network.PacketOptions;
 import dev.viewstamped.simulator.network.PacketScript.Selector;
 import dev.viewstamped.simulator.process.Cluster;
 import dev.viewstamped.simulator.process.SimulatedReplica;
+import dev.viewstamped.simulator.workload.Ballast;
 import dev.viewstamped.simulator.workload.SimulatedClient;
 import org.jspecify.annotations.Nullable;
 
@@ -201,9 +202,12 @@ public final class Story extends ChangeStory<Story> {
 	 * transfer, and too long to hash at every interval.
 	 */
 	public static Story withManyPages() {
-		CheckpointOptions checkpoints = new CheckpointOptions(10, 100, 0, 0, 0, Long.MAX_VALUE, 6000, 0,
-				Long.MAX_VALUE);
-		return new Story(SimulatorOptions.quietWithBallast().with(checkpoints)).eventuallyBootstrapped(3);
+		return withManyPages(new Ballast(100_000, 500, 2000), Long.MAX_VALUE);
+	}
+
+	public static Story withManyPages(Ballast ballast, long maxLogBytes) {
+		CheckpointOptions checkpoints = new CheckpointOptions(10, 100, 0, 0, 0, maxLogBytes, 6000, 0, Long.MAX_VALUE);
+		return new Story(SimulatorOptions.quietWith(ballast).with(checkpoints)).eventuallyBootstrapped(3);
 	}
 
 	/**

@@ -6,8 +6,8 @@ package dev.viewstamped.internal.protocol.message;
 public sealed interface PeerMessage extends Message permits Ping, Pong, Prepare, PrepareOk, Commit, Synced,
 		StartViewChange, DoViewChange, StartView, GetView, GetState, NewState, IncarnationRequest, IncarnationResponse,
 		Recovery, RecoveryResponse, Hello, HelloResponse, Propose, Consent, Withdraw, ConfirmView, ConfirmViewOk,
-		Forward, GetPages, NewPages, NewCheckpoint, NewBase, CheckpointTaken, StartEpoch, EpochStarted, GetEpoch,
-		GetReadIndex, ReadIndex, ProposeSuccessor, SuccessorVote, Rejoin {
+		Forward, GetPages, SlowDown, NewPages, NewCheckpoint, NewBase, CheckpointTaken, StartEpoch, EpochStarted,
+		GetEpoch, GetReadIndex, ReadIndex, ProposeSuccessor, SuccessorVote, Rejoin {
 
 	Header header();
 

@@ -43,6 +43,7 @@ import dev.viewstamped.internal.protocol.message.ReadIndex;
 import dev.viewstamped.internal.protocol.message.Recovery;
 import dev.viewstamped.internal.protocol.message.RecoveryResponse;
 import dev.viewstamped.internal.protocol.message.Rejoin;
+import dev.viewstamped.internal.protocol.message.SlowDown;
 import dev.viewstamped.internal.protocol.message.StartEpoch;
 import dev.viewstamped.internal.protocol.message.StartView;
 import dev.viewstamped.internal.protocol.message.StartViewChange;
@@ -160,6 +161,7 @@ final class RoutingTable {
 
 		// Checkpoints and state transfer (§5.1, §5.2). A request for state changes nothing, so any replica may send one.
 		row(CheckpointTaken.class,     ACTIVE,     FOLLOWERS,    CONTACT,  null,                   ANY_VIEW,     (p, m) -> p.checkpoints.on(m)),
+		row(SlowDown.class,            WITH_STATE, NOT_LATER,    NOTHING,  null,                   ANY_VIEW,     (p, m) -> p.backpressure.on(m)),
 		row(GetState.class,            WITH_STATE, NOT_LATER,    NOTHING,  null,                   ANY_VIEW,     (p, m) -> p.stateServer.on(m)),
 		row(GetPages.class,            WITH_STATE, NOT_LATER,    NOTHING,  null,                   ANY_VIEW,     (p, m) -> p.stateServer.on(m)),
 		row(NewState.class,            NORMAL,     SOURCES,      CONTACT,  null,                   FROM_PRIMARY, (p, m) -> p.normalCase.on(m)),

@@ -46,6 +46,8 @@ public final class CheckpointAssembly {
 
 	private long fetchedBytes;
 
+	private volatile Snapshot assembled = Snapshot.EMPTY;
+
 	/**
 	 * Start assembling a checkpoint.
 	 * @param digest the digest of the checkpoint
@@ -92,7 +94,14 @@ public final class CheckpointAssembly {
 		if (!isComplete()) {
 			throw new IllegalStateException("The checkpoint is still missing pages. Check isComplete() first");
 		}
-		return Checkpoint.of((Branch) this.top.pages[0]);
+		Checkpoint checkpoint = Checkpoint.of((Branch) this.top.pages[0]);
+		this.assembled = checkpoint.snapshot();
+		return checkpoint;
+	}
+
+	/** Return the state that {@link #checkpoint()} has handed out, if any. */
+	Snapshot assembled() {
+		return this.assembled;
 	}
 
 	/**

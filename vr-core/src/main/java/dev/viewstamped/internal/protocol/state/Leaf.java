@@ -47,6 +47,10 @@ final class Leaf extends Page {
 		return (current instanceof byte[] bytes) ? bytes : ((Indirect) current).reader().get();
 	}
 
+	void setBytes(byte[] encoded) {
+		this.content = encoded;
+	}
+
 	boolean isInOverflow() {
 		return this.content instanceof Indirect indirect && indirect.inOverflow();
 	}
@@ -194,7 +198,7 @@ final class Leaf extends Page {
 			return bytes();
 		}
 		byte[] packed = changed.encode();
-		this.content = packed;
+		setBytes(packed);
 		this.buffer = null;
 		return packed;
 	}

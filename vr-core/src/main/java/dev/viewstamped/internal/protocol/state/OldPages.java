@@ -111,13 +111,17 @@ public final class OldPages {
 	}
 
 	/** Register a read. Any thread may call this method, and the returned action. */
-	Runnable open(ReadSnapshot snapshot) {
+	Runnable register(ReadSnapshot snapshot) {
 		WeakReference<ReadSnapshot> read = new WeakReference<>(snapshot);
 		this.reads.add(read);
 		return () -> this.reads.remove(read);
 	}
 
 	void onFetched(@Nullable CheckpointAssembly current, StateMaps state) {
+		if (this.assembly != null && current != this.assembly) {
+			// The replica may keep a complete checkpoint while it fetches a later one
+			hold(this.assembly.assembled());
+		}
 		long before = (current == this.assembly) ? this.fetchedBytes : 0;
 		this.assembly = current;
 		this.fetchedBytes = (current != null) ? current.fetchedBytes() : 0;
@@ -146,6 +150,7 @@ public final class OldPages {
 			return;
 		}
 		this.checkedPosition = this.position;
+		this.reads.removeIf((read) -> read.refersTo(null));
 		if (keepPaceWithSweep() || this.residentBytes + this.position - this.sweptPosition <= roomBytes(state)) {
 			return;
 		}
@@ -172,7 +177,6 @@ public final class OldPages {
 	 * others together hold less than a step.
 	 */
 	private List<ReadSnapshot> slowReads() {
-		this.reads.removeIf((read) -> read.refersTo(null));
 		return this.reads.stream()
 			.map(WeakReference::get)
 			.filter(Objects::nonNull)

@@ -18,7 +18,10 @@ final class PageSweep {
 
 	private static final int BATCH_BYTES = 256 * 1024;
 
-	/** Reads that hold less than this together are not worth ending. */
+	/**
+	 * Reads that together hold less than this, or than half the room, are never ended.
+	 * The rest may well belong to garbage that has not been collected yet.
+	 */
 	private static final long MIN_REVOKED_BYTES = 1 << 20;
 
 	private final int number;
@@ -77,7 +80,8 @@ final class PageSweep {
 		}
 		int revoked = 0;
 		long readBytes = read.stream().mapToLong((share) -> share.totalBytes).sum();
-		for (int i = read.size() - 1; this.residentBytes > roomBytes && readBytes > MIN_REVOKED_BYTES; i--) {
+		for (int i = read.size() - 1; this.residentBytes > roomBytes
+				&& readBytes > Math.max(MIN_REVOKED_BYTES, roomBytes / 2); i--) {
 			revoked += this.reads.get(i).roots().isEmpty() ? 0 : 1;
 			this.reads.get(i).revoke();
 			this.residentBytes -= read.get(i).residentBytes;

@@ -45,8 +45,8 @@ public final class PageTree implements Tree {
 		this.root = null;
 	}
 
-	boolean isRevoked() {
-		return this.root == null;
+	@Nullable Page rootUnlessRevoked() {
+		return this.root;
 	}
 
 	@Override

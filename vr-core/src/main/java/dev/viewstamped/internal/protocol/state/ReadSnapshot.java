@@ -2,6 +2,9 @@ package dev.viewstamped.internal.protocol.state;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+
+import org.jspecify.annotations.Nullable;
 
 /**
  * A snapshot of the maps for reads and queries. Unlike a {@link Snapshot}, it can be
@@ -16,6 +19,10 @@ public final class ReadSnapshot {
 	private final OldPages oldPages;
 
 	private final long position;
+
+	private int openCount;
+
+	private @Nullable Runnable deregistration;
 
 	ReadSnapshot(Map<String, PageTree> maps, OldPages oldPages) {
 		this.maps = maps;
@@ -39,8 +46,17 @@ public final class ReadSnapshot {
 	 * @return the action to run when the read has finished. If it is never run, the pages
 	 * count until this snapshot is garbage
 	 */
-	public Runnable open() {
-		return this.oldPages.open(this);
+	public synchronized Runnable open() {
+		if (this.openCount++ == 0) {
+			this.deregistration = this.oldPages.register(this);
+		}
+		return this::close;
+	}
+
+	private synchronized void close() {
+		if (--this.openCount == 0) {
+			Objects.requireNonNull(this.deregistration).run();
+		}
 	}
 
 	/** Return the {@linkplain OldPages#position() position} at which it was taken. */
@@ -50,11 +66,11 @@ public final class ReadSnapshot {
 
 	/** Return the root pages, of which a revoked snapshot has none. */
 	List<Page> roots() {
-		return this.maps.values().stream().filter((tree) -> !tree.isRevoked()).map(PageTree::root).toList();
+		return this.maps.values().stream().map(PageTree::rootUnlessRevoked).filter(Objects::nonNull).toList();
 	}
 
 	long sizeBytes() {
-		return this.maps.values().stream().filter((tree) -> !tree.isRevoked()).mapToLong(PageTree::sizeBytes).sum();
+		return this.maps.values().stream().mapToLong(PageTree::sizeBytes).sum();
 	}
 
 	void revoke() {

@@ -74,7 +74,7 @@ public final class SpeculativeState {
 	 * entries do not affect it. It may be passed to another thread, but is not
 	 * thread-safe.
 	 */
-	public Function<String, Tree> snapshot() {
+	public View snapshot() {
 		overlayPending();
 		ReadSnapshot shared = this.applied.forReads();
 		Map<String, Tree> changed = new HashMap<>();
@@ -83,7 +83,7 @@ public final class SpeculativeState {
 				changed.put(name, overlay.copy(shared.map(name)));
 			}
 		});
-		return (name) -> changed.getOrDefault(name, shared.map(name));
+		return new View(shared, changed);
 	}
 
 	/**
@@ -147,6 +147,22 @@ public final class SpeculativeState {
 		this.pending.clear();
 		this.overlays.clear();
 		this.overlaid = false;
+	}
+
+	/**
+	 * A snapshot of the speculative state.
+	 *
+	 * @param applied the applied state. Nothing is appended while a command runs, so it
+	 * keeps few old pages. Open it if the command is abandoned
+	 * @param changed the maps that unapplied entries change
+	 */
+	public record View(ReadSnapshot applied, Map<String, Tree> changed) implements Function<String, Tree> {
+
+		@Override
+		public Tree apply(String name) {
+			return this.changed.getOrDefault(name, this.applied.map(name));
+		}
+
 	}
 
 	private record Appended(long opNumber, WriteSet writeSet, List<Runnable> removals) {

@@ -138,6 +138,21 @@ class OldPagesTests {
 	}
 
 	@Test
+	void completeCheckpointCountsWhileALaterOneIsFetched() {
+		StateMaps source = new StateMaps();
+		List<Checkpoint> fetched = new ArrayList<>();
+		for (int round = 0; round < 2; round++) {
+			write(source, round);
+			Checkpoint wanted = Entries.checkpoint(source);
+			CheckpointAssembly assembly = new CheckpointAssembly(wanted.digest(), List.of(), null);
+			Checkpoints.fetch(wanted, assembly, Integer.MAX_VALUE);
+			this.state.onFetched(assembly);
+			fetched.add(assembly.checkpoint());
+		}
+		assertThat(fetched.stream().mapToLong((it) -> residentBytes(it.root())).sum()).isLessThan(LIMITS.heapBytes());
+	}
+
+	@Test
 	void writerWaitsForASweepThatIsBehind() throws InterruptedException {
 		CompletableFuture<Runnable> firstSweep = new CompletableFuture<>();
 		this.executor = (sweep) -> {

@@ -47,6 +47,9 @@ final class CommandExecution {
 
 	private final UnitOfWork work;
 
+	/** The state that the command sees, unless it runs on the loop. */
+	private final SpeculativeState.@Nullable View snapshot;
+
 	private final @Nullable Transaction transaction;
 
 	private final HandlerEnvironment environment;
@@ -82,8 +85,9 @@ final class CommandExecution {
 		this.failures = environment.failures();
 		this.inline = environment.mayRunInline(this.handler) && !origin.mayHaveCrashedPrimary()
 				&& (transaction == null || !transaction.mayFetch());
-		UnitOfWork work = new UnitOfWork(this.inline ? head::entries : head.snapshot(), invocation.timestampNanos(),
-				invocation.versions());
+		this.snapshot = this.inline ? null : head.snapshot();
+		UnitOfWork work = new UnitOfWork((this.snapshot != null) ? this.snapshot : head::entries,
+				invocation.timestampNanos(), invocation.versions());
 		this.work = work;
 		work.held().limitTo(environment.maxHeldBytes());
 		this.context = new CallContext(origin, invocation, work, quota, transaction, environment);
@@ -282,6 +286,10 @@ final class CommandExecution {
 	 */
 	byte[] abort() {
 		this.work.abort();
+		if (this.snapshot != null) {
+			// The handler may never return, so its pages count as those of a slow read
+			this.snapshot.applied().open();
+		}
 		synchronized (this) {
 			this.aborted = true;
 		}

@@ -6,6 +6,8 @@ import java.util.function.Consumer;
 
 import dev.viewstamped.internal.protocol.message.Refused.Reason;
 import dev.viewstamped.internal.protocol.message.Request;
+import dev.viewstamped.internal.protocol.message.SlowDown;
+import dev.viewstamped.internal.protocol.model.Entry;
 import dev.viewstamped.internal.protocol.model.HeapSize;
 import dev.viewstamped.internal.protocol.model.Member;
 import dev.viewstamped.internal.protocol.model.Operation;
@@ -66,6 +68,8 @@ public final class Backpressure {
 
 	private final CatchUpThrottle throttle;
 
+	private final CatchUpPacing pacing;
+
 	private final CommandQueue queue;
 
 	private final ParkedRequests parked;
@@ -101,6 +105,7 @@ public final class Backpressure {
 		this.parked = new ParkedRequests(state.limits().maxRequestsInFlight(), state.options().maxUncommittedBytes());
 		this.queue = new CommandQueue(state.limits().maxRequestsInFlight(), state.options().maxUncommittedBytes(),
 				this.parked::count, state.nowNanos());
+		this.pacing = new CatchUpPacing(state);
 		this.throttle = new CatchUpThrottle(state.options().maxUncommittedBytes(),
 				THROTTLE_TIMEOUTS * state.timing().viewChangeTimeoutNanos());
 	}
@@ -114,6 +119,14 @@ public final class Backpressure {
 			return Verdict.REFUSE;
 		}
 		return mustQueueClients() ? Verdict.QUEUE : Verdict.RUN;
+	}
+
+	public void on(SlowDown request) {
+		this.pacing.on(request);
+	}
+
+	void onAppended(Entry entry) {
+		this.pacing.onAppended(entry);
 	}
 
 	private boolean isFull() {
@@ -203,11 +216,11 @@ public final class Backpressure {
 	}
 
 	/**
-	 * Return whether no command can execute now, because the sequencer is blocked or too
-	 * many committed entries have yet to be applied.
+	 * Return whether no command can execute now, because the sequencer is blocked,
+	 * commands are being paced, or too many committed entries have yet to be applied.
 	 */
 	private boolean isBlocked() {
-		return this.sequencerBlocked.getAsBoolean()
+		return this.sequencerBlocked.getAsBoolean() || this.pacing.isPausing()
 				|| this.state.commitNumber() - this.applier.appliedNumber() > MAX_APPLY_LAG;
 	}
 

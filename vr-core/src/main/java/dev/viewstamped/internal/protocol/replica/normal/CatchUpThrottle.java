@@ -2,9 +2,8 @@ package dev.viewstamped.internal.protocol.replica.normal;
 
 /**
  * Limits the rate of large commands while a member needs a checkpoint to catch up. Not in
- * the paper. The sender keeps the checkpoint's old data on the heap next to whatever
- * overwrites it, so fast writes could double its memory use. They could also grow the log
- * faster than the member can fetch it.
+ * the paper. Such commands could grow the log faster than the member can fetch it, even
+ * with {@link CatchUpPacing}.
  * <p>
  * Small commands are never throttled, and the allowance is renewed periodically, so a
  * member that never catches up cannot stop the group.

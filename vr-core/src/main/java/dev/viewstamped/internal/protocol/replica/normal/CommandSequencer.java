@@ -229,6 +229,7 @@ public final class CommandSequencer {
 		}
 		this.state.durability().append(entry);
 		this.applier.inFlight().add(entry);
+		this.backpressure.onAppended(entry);
 		if (arrival.backupReplies()) {
 			this.applier.inFlight().delegateReply(entry.session(), entry.requestNumber(), entry.acknowledged());
 			this.normalCase.announcements().recordWaiting(ReplyRoutes.member(arrival.origin()), entry.opNumber());

@@ -74,6 +74,8 @@ final class PageTransfer {
 
 	private final TransferWindow window;
 
+	private final RepeatedFetches repetitions;
+
 	/** The lanes that wait neither for a response nor for its verification. */
 	private final Deque<Lane> ready = new ArrayDeque<>();
 
@@ -141,6 +143,7 @@ final class PageTransfer {
 		this.background = background;
 		this.checkpoints = checkpoints;
 		this.onComplete = onComplete;
+		this.repetitions = new RepeatedFetches(state);
 		this.lastProgressNanos = state.nowNanos();
 		this.timeoutNanos = minTimeoutNanos();
 		this.window = new TransferWindow(state.timing().heartbeatIntervalNanos() / QUEUEING_DIVISOR,
@@ -192,6 +195,7 @@ final class PageTransfer {
 		abandon();
 		this.progress = 0;
 		this.id = started;
+		this.repetitions.onStarted();
 		Supplier<List<Checkpoint>> known = this.checkpoints.localPages();
 		CheckpointAssembly earlier = this.assembly;
 		work(() -> new CheckpointAssembly(started.digest(), known.get(), earlier), (created) -> {
@@ -255,6 +259,7 @@ final class PageTransfer {
 
 	private void onProgress(CheckpointAssembly current) {
 		this.checkpoints.onFetched(current);
+		this.repetitions.onProgress();
 		this.progress = current.progress();
 		this.fetchedBytes = current.fetchedBytes();
 		this.lastProgressNanos = this.state.nowNanos();
@@ -262,6 +267,7 @@ final class PageTransfer {
 		this.unanswered = 0;
 		this.timeoutNanos = Math.max(this.timeoutNanos - this.timeoutNanos / TIMEOUT_DECAY_DIVISOR, minTimeoutNanos());
 		if (current.isComplete()) {
+			this.repetitions.onCompleted();
 			work(current::checkpoint, (checkpoint) -> this.fetched = checkpoint);
 		}
 	}

@@ -1,0 +1,62 @@
+package dev.viewstamped.internal.protocol.replica.normal;
+
+import dev.viewstamped.internal.protocol.message.SlowDown;
+import dev.viewstamped.internal.protocol.model.Entry;
+import dev.viewstamped.internal.protocol.replica.core.ReplicaState;
+
+/**
+ * Spaces out commands while a replica asks to {@link SlowDown slow down}, so that the
+ * entries of one whole fetch fit into the log that is retained for it. Otherwise, heavy
+ * writing would keep that replica out of the group for as long as it lasts. No command
+ * causes a pause of more than a heartbeat interval.
+ */
+final class CatchUpPacing {
+
+	/** Half of the part of the log's memory that is retained for fetching replicas. */
+	private static final int LOG_DIVISOR = 6;
+
+	/** For how many view-change timeouts a request holds. */
+	private static final int REQUEST_TIMEOUTS = 3;
+
+	/** The heap that an entry takes besides its payload. */
+	private static final int ENTRY_BYTES = 128;
+
+	private final ReplicaState state;
+
+	private long fetchNanos;
+
+	private long endNanos;
+
+	private long nextCommandNanos;
+
+	CatchUpPacing(ReplicaState state) {
+		this.state = state;
+		this.endNanos = state.nowNanos();
+		this.nextCommandNanos = state.nowNanos();
+	}
+
+	void on(SlowDown request) {
+		this.fetchNanos = Math.max(isActive() ? this.fetchNanos : 0, request.fetchNanos());
+		this.endNanos = this.state.nowNanos() + REQUEST_TIMEOUTS * this.state.timing().viewChangeTimeoutNanos();
+	}
+
+	void onAppended(Entry entry) {
+		if (isActive()) {
+			long heartbeatNanos = this.state.timing().heartbeatIntervalNanos();
+			double share = (double) LOG_DIVISOR * (ENTRY_BYTES + entry.payload().length)
+					/ this.state.options().checkpoints().maxLogBytes();
+			// Time that was unused during the last heartbeat interval still counts
+			this.nextCommandNanos = Math.max(this.nextCommandNanos, this.state.nowNanos() - heartbeatNanos)
+					+ Math.min(heartbeatNanos, (long) (share * this.fetchNanos));
+		}
+	}
+
+	boolean isPausing() {
+		return this.state.nowNanos() < this.nextCommandNanos;
+	}
+
+	private boolean isActive() {
+		return this.state.nowNanos() < this.endNanos;
+	}
+
+}
