@@ -52,6 +52,11 @@ class CapacityVerification {
 	/** The replica that must get no requests, because it may be frozen. */
 	private volatile int avoided = -1;
 
+	/**
+	 * Whether the writers leave most of the CPU to other work, which shortens the run.
+	 */
+	private volatile boolean relaxed;
+
 	@TempDir
 	private Path folder;
 
@@ -108,6 +113,7 @@ class CapacityVerification {
 	}
 
 	private void startWriters(GroupDriver driver) {
+		this.relaxed = false;
 		for (int i = 0; i < WRITERS; i++) {
 			driver.repeat(Duration.ZERO, () -> {
 				int replica = ThreadLocalRandom.current().nextInt(LocalGroup.MEMBERS);
@@ -117,6 +123,7 @@ class CapacityVerification {
 				Response response = new Browser().get(replica, "/rewrite");
 				if (response.status() == 200) {
 					this.steps.accumulateAndGet(Integer.parseInt(response.body()), Math::max);
+					LockSupport.parkNanos(this.relaxed ? Duration.ofMillis(400).toNanos() : 0);
 				}
 				else {
 					assertThat(response).matches(Response::isTransientFailure);
@@ -140,12 +147,13 @@ class CapacityVerification {
 				reads.add(this.http.sendAsync(
 						HttpRequest.newBuilder(LocalGroup.uri(replica, "/verify?slow=true")).build(),
 						HttpResponse.BodyHandlers.ofString()));
-				awaitRewrite(driver, (i < 4) ? 0.25 : 1);
+				awaitRewrite(driver, (i < 4) ? 0.15 : 1);
 				out.write(in.readNBytes(8 << 20));
 			}
 			print("old pages: " + new Browser().get(replica, "/actuator/metrics/vr.state.old.file")
 				.body()
 				.replaceAll(".*\"value\":([^}]*).*", "$1 bytes in the file"));
+			this.relaxed = true;
 			in.transferTo(out);
 		}
 		BackupFiles.verify(file);
@@ -184,6 +192,7 @@ class CapacityVerification {
 			awaitRewrite(driver, 0.4);
 			driver.await("the source gives up", () -> System.nanoTime() > resumeNanos);
 			group.process(replica).signal("CONT");
+			this.relaxed = true;
 			driver.await("half of a new checkpoint has arrived", () -> {
 				JsonNode transfer = GroupDriver.describe(replica, "").path("transfer");
 				return transfer.path("opNumber").asLong(0) > interrupted && transfer.path("percent").asDouble(0) > 50;
@@ -282,6 +291,7 @@ class CapacityVerification {
 	}
 
 	private void awaitRewrite(GroupDriver driver, double part) throws Exception {
+		this.relaxed = false;
 		double target = this.steps.get() + part * RewrittenApplication.STRIPES;
 		driver.await("the entries have been rewritten", () -> this.steps.get() >= target);
 	}

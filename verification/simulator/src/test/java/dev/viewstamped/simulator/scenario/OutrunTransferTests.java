@@ -20,7 +20,7 @@ import static dev.viewstamped.simulator.scenario.Members.C;
 @Tag("thorough")
 class OutrunTransferTests {
 
-	private static final long NANOS_PER_RESPONSE = 10_000_000;
+	private static final long NANOS_PER_RESPONSE = 50_000_000;
 
 	private long linkFreeNanos;
 

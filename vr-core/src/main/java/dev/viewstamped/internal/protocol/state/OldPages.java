@@ -23,6 +23,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class OldPages {
 
+	/** The steps by which the old pages can grow before a sweep has caught up. */
+	private static final int MARGIN_STEPS = 4;
+
 	private final Limits limits;
 
 	private final PageOverflow overflow;
@@ -151,14 +154,14 @@ public final class OldPages {
 		}
 		this.checkedPosition = this.position;
 		this.reads.removeIf((read) -> read.refersTo(null));
-		if (keepPaceWithSweep() || this.residentBytes + this.position - this.sweptPosition <= roomBytes(state)) {
+		if (keepPaceWithSweep() || this.residentBytes + this.position - this.sweptPosition <= targetBytes(state)) {
 			return;
 		}
 		this.held.removeIf(HeldTree::isGarbage);
 		List<ReadSnapshot> slowReads = slowReads();
 		long mostBytes = this.held.stream().mapToLong(HeldTree::bytes).sum()
 				+ slowReads.stream().mapToLong(ReadSnapshot::sizeBytes).sum();
-		if (this.assembly != null || mostBytes > roomBytes(state)) {
+		if (this.assembly != null || mostBytes > targetBytes(state)) {
 			sweep(state, slowReads);
 		}
 		else {
@@ -166,6 +169,11 @@ public final class OldPages {
 			this.sweptPosition -= this.residentBytes;
 			this.residentBytes = 0;
 		}
+	}
+
+	/** Return the size at which old pages start to leave the heap. */
+	private long targetBytes(StateMaps state) {
+		return Math.max(0, roomBytes(state) - MARGIN_STEPS * this.limits.stepBytes());
 	}
 
 	private long roomBytes(StateMaps state) {
@@ -216,12 +224,13 @@ public final class OldPages {
 		if (this.assembly != null) {
 			sweep.addHolder(this.assembly.subtrees());
 		}
+		long targetBytes = targetBytes(state);
 		long roomBytes = roomBytes(state);
 		this.sweptPosition = this.position;
 		countUnfinished(1);
 		this.executor.execute(() -> {
 			try {
-				this.endedReads.addAndGet(sweep.shrinkTo(roomBytes));
+				this.endedReads.addAndGet(sweep.shrinkTo(targetBytes, roomBytes));
 				this.residentBytes = sweep.residentBytes();
 				sweep.loadCurrentPages();
 			}
@@ -247,7 +256,7 @@ public final class OldPages {
 	 *
 	 * @param heapBytes the heap for the current and the old pages together
 	 * @param stepBytes the size of the changes between two checks, and the least room for
-	 * old pages. They can exceed their room by a few steps
+	 * old pages
 	 * @param minSnapshotBytes the size below which a snapshot that cannot be revoked is
 	 * not counted. The library holds only a few of those
 	 */

@@ -62,9 +62,10 @@ final class PageSweep {
 
 	/**
 	 * Reduce the heap of the old pages to the given size, as far as possible.
+	 * @param roomBytes the larger size beyond which reads are revoked
 	 * @return the number of snapshots that were revoked
 	 */
-	int shrinkTo(long roomBytes) {
+	int shrinkTo(long targetBytes, long roomBytes) {
 		this.current.forEach((root) -> visit(root, (page) -> {
 			if (page instanceof Leaf leaf && leaf.isInOverflow()) {
 				this.currentInOverflow.add(leaf);
@@ -74,9 +75,9 @@ final class PageSweep {
 		// A page belongs to the newest read that has it, so that revoking from the oldest
 		// on frees exactly each share
 		List<Share> read = this.reads.stream().map(ReadSnapshot::roots).map(this::shareOf).toList();
-		kept.forEach((share) -> moveOut(share, roomBytes, false));
+		kept.forEach((share) -> moveOut(share, targetBytes, false));
 		for (int i = read.size() - 1; i >= 0; i--) {
-			moveOut(read.get(i), roomBytes, true);
+			moveOut(read.get(i), targetBytes, true);
 		}
 		int revoked = 0;
 		long readBytes = read.stream().mapToLong((share) -> share.totalBytes).sum();
@@ -121,9 +122,9 @@ final class PageSweep {
 		}
 	}
 
-	private void moveOut(Share share, long roomBytes, boolean forRead) {
+	private void moveOut(Share share, long targetBytes, boolean forRead) {
 		int next = 0;
-		while (next < share.leaves.size() && this.residentBytes > roomBytes) {
+		while (next < share.leaves.size() && this.residentBytes > targetBytes) {
 			List<byte[]> batch = new ArrayList<>();
 			long bytes = 0;
 			for (int i = next; i < share.leaves.size() && bytes < BATCH_BYTES; i++) {

@@ -10,7 +10,7 @@ import dev.viewstamped.internal.protocol.replica.core.ReplicaState;
 final class RepeatedFetches {
 
 	/** A fetch that starts within this many view-change timeouts is a repetition. */
-	private static final int REPETITION_TIMEOUTS = 10;
+	private static final int REPETITION_TIMEOUTS = 30;
 
 	private final ReplicaState state;
 
