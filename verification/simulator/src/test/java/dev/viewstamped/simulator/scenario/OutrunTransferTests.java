@@ -28,7 +28,7 @@ class OutrunTransferTests {
 
 	@Test
 	void replicaCatchesUpUnderSustainedWrites() {
-		Story story = Story.withManyPages(new Ballast(300, 40, 40_000), 16 << 20).isolate(C).writes(60);
+		Story story = Story.withManyPages(new Ballast(300, 100, 40_000), 16 << 20).isolate(C).writes(60);
 		story.happens((cluster) -> cluster.packets().setFilter((packet) -> {
 			if (!(packet.message() instanceof NewPages)) {
 				return Verdict.PASS;
@@ -38,7 +38,7 @@ class OutrunTransferTests {
 			cluster.events().after(this.linkFreeNanos - nowNanos, () -> cluster.packets().release(packet::equals));
 			return Verdict.HOLD;
 		})).heal();
-		for (int i = 0; i < 200 && this.lag > 10; i++) {
+		for (int i = 0; i < 150 && this.lag > 10; i++) {
 			story.writes(10)
 				.happens((cluster) -> this.lag = cluster.replica(A).report().opNumber()
 						- cluster.replica(C).report().opNumber());
