@@ -52,6 +52,12 @@ public final class OldPages {
 
 	private volatile long residentBytes;
 
+	/** Whether the latest sweep has left current pages in the overflow. */
+	private volatile boolean loadPending;
+
+	/** Whether the thread that changes the state is waiting for a sweep. */
+	private volatile boolean waiting;
+
 	private int sweeps;
 
 	/** The number of sweeps that have not finished. Guarded by {@code this}. */
@@ -140,7 +146,7 @@ public final class OldPages {
 		hold(snapshot);
 		if (this.sweeps > 0) {
 			this.position += replacedBytes;
-			sweep(state, slowReads());
+			sweep(state);
 		}
 		else {
 			onGrowth(replacedBytes, state);
@@ -154,21 +160,18 @@ public final class OldPages {
 		}
 		this.checkedPosition = this.position;
 		this.reads.removeIf((read) -> read.refersTo(null));
-		if (keepPaceWithSweep() || this.residentBytes + this.position - this.sweptPosition <= targetBytes(state)) {
-			return;
+		if (!keepPaceWithSweep() && (this.loadPending || mayExceed(targetBytes(state)))) {
+			sweep(state);
 		}
+	}
+
+	/** Estimate the old pages from above, without visiting any. */
+	private boolean mayExceed(long targetBytes) {
 		this.held.removeIf(HeldTree::isGarbage);
-		List<ReadSnapshot> slowReads = slowReads();
-		long mostBytes = this.held.stream().mapToLong(HeldTree::bytes).sum()
-				+ slowReads.stream().mapToLong(ReadSnapshot::sizeBytes).sum();
-		if (this.assembly != null || mostBytes > targetBytes(state)) {
-			sweep(state, slowReads);
-		}
-		else {
-			// The next step checks again, because sweptPosition stays behind
-			this.sweptPosition -= this.residentBytes;
-			this.residentBytes = 0;
-		}
+		long heldBytes = this.held.stream().mapToLong(HeldTree::bytes).sum()
+				+ slowReads().stream().mapToLong(ReadSnapshot::sizeBytes).sum();
+		return this.residentBytes + this.position - this.sweptPosition > targetBytes
+				&& (this.assembly != null || heldBytes > targetBytes);
 	}
 
 	/** Return the size at which old pages start to leave the heap. */
@@ -195,25 +198,27 @@ public final class OldPages {
 	}
 
 	/**
-	 * Wait while the changes since the start of a running sweep exceed a step plus half
-	 * of what it has moved. Each sweep thus gains on the changes.
+	 * Wait while the changes since the start of a running sweep exceed a step plus a
+	 * quarter of what it has moved. Each sweep thus gains on the changes.
 	 * @return whether a sweep is still running
 	 */
 	private synchronized boolean keepPaceWithSweep() {
 		try {
 			while (this.unfinished > 0
-					&& this.position - this.sweptPosition > this.limits.stepBytes() + this.movedBytes / 2) {
+					&& this.position - this.sweptPosition > this.limits.stepBytes() + this.movedBytes / 4) {
+				this.waiting = true;
 				wait();
 			}
 		}
 		catch (InterruptedException ex) {
 			Thread.currentThread().interrupt();
 		}
+		this.waiting = false;
 		return this.unfinished > 0;
 	}
 
-	private void sweep(StateMaps state, List<ReadSnapshot> slowReads) {
-		PageSweep sweep = new PageSweep(++this.sweeps, state.forReads().roots(), slowReads, this.overflow,
+	private void sweep(StateMaps state) {
+		PageSweep sweep = new PageSweep(++this.sweeps, state.forReads().roots(), slowReads(), this.overflow,
 				this::onMoved);
 		for (HeldTree tree : this.held) {
 			Page root = tree.isGarbage() ? null : tree.root().get();
@@ -232,7 +237,10 @@ public final class OldPages {
 			try {
 				this.endedReads.addAndGet(sweep.shrinkTo(targetBytes, roomBytes));
 				this.residentBytes = sweep.residentBytes();
-				sweep.loadCurrentPages();
+				// Loading uses up the memory that was freed. If the state keeps changing,
+				// the next sweep continues, and skips the pages that are old by then
+				countUnfinished(0);
+				this.loadPending = sweep.loadCurrentPages((bytes) -> this.waiting && bytes >= this.limits.stepBytes());
 			}
 			finally {
 				countUnfinished(-1);
@@ -245,6 +253,7 @@ public final class OldPages {
 		notifyAll();
 	}
 
+	/** Change the number of unfinished sweeps, and forget what they have moved. */
 	private synchronized void countUnfinished(int change) {
 		this.unfinished += change;
 		this.movedBytes = 0;

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
+import java.util.function.LongPredicate;
 import java.util.function.Supplier;
 
 /**
@@ -45,7 +46,7 @@ final class PageSweep {
 	 * @param number differs from that of all earlier sweeps
 	 * @param current the roots of the current state
 	 * @param reads the snapshots of the reads, newest first
-	 * @param onMoved receives the size of the pages that were moved in either direction
+	 * @param onMoved receives the size of the pages that have left the heap
 	 */
 	PageSweep(int number, List<Page> current, List<ReadSnapshot> reads, PageOverflow overflow, LongConsumer onMoved) {
 		this.number = number;
@@ -95,13 +96,22 @@ final class PageSweep {
 		return this.residentBytes;
 	}
 
-	/** Bring the pages of the current state back into the heap. */
-	void loadCurrentPages() {
+	/**
+	 * Bring the pages of the current state back into the heap.
+	 * @param enough receives the size loaded so far, and may end the loading
+	 * @return whether pages remain outside
+	 */
+	boolean loadCurrentPages(LongPredicate enough) {
 		this.holders.clear();
+		long loadedBytes = 0;
 		for (Leaf leaf : this.currentInOverflow) {
+			if (enough.test(loadedBytes)) {
+				return true;
+			}
 			leaf.load();
-			this.onMoved.accept(leaf.length());
+			loadedBytes += leaf.length();
 		}
+		return false;
 	}
 
 	private Share shareOf(List<Page> roots) {

@@ -33,6 +33,10 @@ class OldPagesTests {
 	/** The room, plus the steps between two checks. */
 	private static final long BOUND_BYTES = MEGABYTE + 3 * LIMITS.stepBytes();
 
+	private final Thread testThread = Thread.currentThread();
+
+	private long loadedBeforeWriterResumed;
+
 	private long storedBytes;
 
 	private long maxStoredBytes = Long.MAX_VALUE;
@@ -152,6 +156,36 @@ class OldPagesTests {
 		assertThat(fetched.stream().mapToLong((it) -> residentBytes(it.root())).sum()).isLessThan(LIMITS.heapBytes());
 	}
 
+	/**
+	 * Loading takes memory, so it must not earn the writer the room that moving out does.
+	 */
+	@Test
+	void writerWaitsWhileAnInstalledStateIsLoaded() throws InterruptedException {
+		write(this.state, 0);
+		Snapshot installed = this.state.snapshot();
+		write(this.state, 1);
+		List<Runnable> queued = new ArrayList<>();
+		this.executor = queued::add;
+		this.state.restore(installed);
+		this.executor = Runnable::run;
+		Thread writer = startWriterUntilItWaits(2);
+		queued.get(0).run();
+		writer.join();
+		assertThat(residentBytes(installed.map("m").root())).isLessThan(BOUND_BYTES);
+		assertThat(this.loadedBeforeWriterResumed).isLessThan(2 * LIMITS.stepBytes());
+	}
+
+	private Thread startWriterUntilItWaits(int round) throws InterruptedException {
+		Thread writer = new Thread(() -> write(this.state, round));
+		writer.start();
+		while (writer.isAlive()
+				&& Stream.of(writer.getStackTrace()).noneMatch((frame) -> frame.getMethodName().equals("wait"))) {
+			Thread.sleep(1);
+		}
+		assertThat(writer.isAlive()).isTrue();
+		return writer;
+	}
+
 	@Test
 	void writerWaitsForASweepThatIsBehind() throws InterruptedException {
 		CompletableFuture<Runnable> firstSweep = new CompletableFuture<>();
@@ -162,12 +196,7 @@ class OldPagesTests {
 		};
 		write(this.state, 0);
 		Snapshot snapshot = this.state.snapshot();
-		Thread writer = new Thread(() -> write(this.state, 1));
-		writer.start();
-		while (writer.isAlive() && writer.getState() != Thread.State.WAITING) {
-			Thread.sleep(1);
-		}
-		assertThat(writer.isAlive()).isTrue();
+		Thread writer = startWriterUntilItWaits(1);
 		firstSweep.join().run();
 		writer.join();
 		assertThat(residentBytes(snapshot.map("m").root())).isLessThan(BOUND_BYTES);
@@ -182,7 +211,12 @@ class OldPagesTests {
 	private List<Supplier<byte[]>> store(List<byte[]> pages, boolean forRead) {
 		this.storedBytes += pages.stream().mapToLong((page) -> page.length).sum();
 		return (this.storedBytes > this.maxStoredBytes) ? List.of()
-				: pages.stream().<Supplier<byte[]>>map((page) -> page::clone).toList();
+				: pages.stream().<Supplier<byte[]>>map((page) -> () -> {
+					if (Thread.currentThread().equals(this.testThread)) {
+						this.loadedBeforeWriterResumed += page.length;
+					}
+					return page.clone();
+				}).toList();
 	}
 
 	private static void write(StateMaps maps, int round) {
