@@ -208,10 +208,11 @@ class CapacityVerification {
 		try (GroupDriver driver = new GroupDriver(group)) {
 			disk.hangCheckpoints();
 			startWriters(driver);
-			for (int before = -1; before != this.steps.get(); Thread.sleep(4000)) {
-				before = this.steps.get();
-				driver.checkAndPause();
-			}
+			driver.await("the writes have stopped", () -> {
+				int before = this.steps.get();
+				Thread.sleep(4000);
+				return before == this.steps.get();
+			});
 			print("journal: " + GroupDriver.describe(0, "").path("journal"));
 			ChildProcess.killTogether(group.processes());
 			driver.finishLoad();
