@@ -172,9 +172,13 @@ public final class Checkpoint {
 	 * @throws IOException if writing fails
 	 */
 	public void write(OutputStream out) throws IOException {
-		CheckpointStream.write(this.root, out);
-		// The pages count as old pages only while their trees are reachable
-		Reference.reachabilityFence(this);
+		try {
+			CheckpointStream.write(this.root, out);
+		}
+		finally {
+			// The pages count as old pages only while their trees are reachable
+			Reference.reachabilityFence(this);
+		}
 	}
 
 	/**

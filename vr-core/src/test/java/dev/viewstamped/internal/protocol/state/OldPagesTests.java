@@ -1,7 +1,6 @@
 package dev.viewstamped.internal.protocol.state;
 
 import java.io.IOException;
-import java.lang.ref.Reference;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -112,7 +111,7 @@ class OldPagesTests {
 			read.open().run();
 			kept.addAll(List.of(read, this.state.snapshot()));
 		}
-		Reference.reachabilityFence(kept);
+		assertThat(kept).hasSize(20);
 	}
 
 	@Test
