@@ -23,6 +23,9 @@ final class StorageQueue {
 
 	private final Deque<Task> tasks = new ArrayDeque<>();
 
+	/** For each task, the commit-number of the log before it. */
+	private final Deque<Long> commitNumbersBefore = new ArrayDeque<>();
+
 	private final long maxBacklogBytes;
 
 	/** The size of the queued tasks, except for those that replace the log. */
@@ -42,8 +45,6 @@ final class StorageQueue {
 	private boolean working;
 
 	private long commitNumber;
-
-	private long takenCommitNumber;
 
 	StorageQueue(long maxBacklogBytes) {
 		this.maxBacklogBytes = maxBacklogBytes;
@@ -190,6 +191,7 @@ final class StorageQueue {
 		}
 		if (!this.abandoned) {
 			this.tasks.add(task);
+			this.commitNumbersBefore.add(this.commitNumber);
 			this.backlogBytes += backlogBytes(task);
 		}
 	}
@@ -209,6 +211,7 @@ final class StorageQueue {
 	synchronized void abandon() {
 		this.abandoned = true;
 		this.tasks.clear();
+		this.commitNumbersBefore.clear();
 		this.backlogBytes = 0;
 	}
 
@@ -269,21 +272,15 @@ final class StorageQueue {
 				this.taken++;
 			}
 			this.tasks.remove();
+			this.commitNumbersBefore.remove();
 			next = this.tasks.peek();
 		}
 		// Use the latest commit-number only if this batch empties the queue. A task still
 		// in the queue may replace log entries, and the old ones must not be recorded as
-		// committed
-		if (next == null) {
-			this.takenCommitNumber = this.commitNumber;
-		}
-		else if (batch.get(batch.size() - 1) instanceof Append last
-				&& this.tasks.stream().noneMatch((task) -> task instanceof Replace || task instanceof Rewrite)) {
-			// A restart keeps all entries after the commit-number in the heap, so the
-			// number must advance during a lasting backlog too
-			this.takenCommitNumber = Math.min(this.commitNumber, last.entry().opNumber());
-		}
-		return new Batch(batch, bytes, this.taken, this.takenCommitNumber);
+		// committed. The number still advances during a backlog, because a restart
+		// keeps all entries after it in the heap
+		long committed = (next == null) ? this.commitNumber : this.commitNumbersBefore.getFirst();
+		return new Batch(batch, bytes, this.taken, committed);
 	}
 
 	/**
