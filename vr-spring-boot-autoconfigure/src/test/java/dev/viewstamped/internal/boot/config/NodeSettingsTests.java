@@ -1,5 +1,9 @@
 package dev.viewstamped.internal.boot.config;
 
+import java.io.IOException;
+import java.nio.file.FileStore;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Properties;
 import java.util.UUID;
@@ -21,6 +25,7 @@ import org.springframework.boot.info.BuildProperties;
 import org.springframework.mock.env.MockEnvironment;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 class NodeSettingsTests {
 
@@ -102,7 +107,10 @@ class NodeSettingsTests {
 	}
 
 	@Test
-	void stateQuotaFollowsTheHeapAndTheRoomForOldPagesUnlessItIsSet() {
+	void stateQuotaFollowsTheHeapAndTheRoomForOldPagesUnlessItIsSet() throws IOException {
+		FileStore volume = Files.getFileStore(Path.of("target"));
+		assumeTrue(!volume.type().equals("tmpfs") && volume.getUsableSpace() > 2L << 30,
+				"The build is on a disk with room");
 		MockEnvironment environment = new MockEnvironment().withProperty("vr.members", "localhost:9001");
 		assertThat(stateQuotaBytes(settings(environment.withProperty("java.io.tmpdir", "target"))))
 			.isEqualTo(200 << 20);
