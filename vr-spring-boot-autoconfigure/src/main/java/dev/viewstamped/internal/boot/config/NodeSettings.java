@@ -374,13 +374,17 @@ class NodeSettings {
 				storage.durable() ? storage.directory() : null,
 				DurableOptions.defaults().withQuota(quotaBytes).boundBytes(0), problems::add);
 		if (space == null && quotaBytes > this.heap.copyableStateBytes()) {
-			logger.warn(
-					"Old pages of the state cannot overflow into a temporary file, because %s. %s. Set java.io.tmpdir to a directory on a disk, or set 'vr.limits.state-size' to at most %s MB"
-						.formatted(String.join(", and ", problems),
-								(this.properties.limits().stateSize() == null)
-										? "The quota is therefore a fifth of the heap instead of two fifths"
-										: "A backup or a state transfer may therefore exhaust the heap",
-								this.heap.copyableStateBytes() >> 20));
+			String reason = "Old pages of the state cannot overflow into a temporary file, because "
+					+ String.join(", and ", problems);
+			if (this.properties.limits().stateSize() == null) {
+				logger.info(reason
+						+ ". The quota is therefore a fifth of the heap. For two fifths, set java.io.tmpdir to a directory on a disk");
+			}
+			else {
+				logger.warn(
+						"%s. A backup or a state transfer may therefore exhaust the heap. Set java.io.tmpdir to a directory on a disk, or set 'vr.limits.state-size' to at most %s MB"
+							.formatted(reason, this.heap.copyableStateBytes() >> 20));
+			}
 		}
 		return Optional.ofNullable(space);
 	}
