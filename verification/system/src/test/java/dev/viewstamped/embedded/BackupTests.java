@@ -170,6 +170,14 @@ class BackupTests {
 		Path file = directory.resolve("survivor.vrbackup");
 		cluster.takeBackup(survivor, file);
 		long opNumber = BackupFiles.verify(file).opNumber();
+		// A commit-number is stored with the next entry, which now needs the survivor's
+		// disk
+		int primary = cluster.primary();
+		cluster.runningMembers()
+			.stream()
+			.filter((member) -> member != survivor && member != primary)
+			.forEach(cluster::kill);
+		cluster.replica(survivor).getBean(VrOperations.class).execute(new Put("later", "value"));
 		cluster.runningMembers().stream().filter((member) -> member != survivor).forEach(cluster::kill);
 		Awaitility.await().atMost(TIMEOUT).until(() -> !report(survivor).available());
 		assertThat(keys(read(post(survivor, "?consistency=stale")))).contains("last");

@@ -116,8 +116,9 @@ class RollingReleaseTests {
 				this.acknowledged.put(key, operations(cluster, this.inService).execute(new Put(key, release + " ")));
 				assertThat(find(cluster, this.inService, key)).isEqualTo(this.acknowledged.get(key));
 			}
-			catch (VrException ex) {
-				// This replica is being restarted, so the call may fail
+			catch (VrException | IllegalStateException ex) {
+				// This replica is being restarted, so it may be gone, or the call may
+				// fail
 			}
 			LockSupport.parkNanos(PAUSE_NANOS);
 		}
