@@ -92,7 +92,13 @@ class SessionEvictionTests {
 	@Test
 	@Tag("mutation")
 	void usingLocalSessionLimitIsCaught() {
-		NaiveRule.replace("SessionLimits.decode(entry.payload())", "SessionLimits.of(this.options)")
+		NaiveRule
+			.replace("session = this.clientTable.register(entry);",
+					"""
+							session = this.clientTable.register(new Entry(entry.epoch(), entry.view(), entry.opNumber(), entry.timestampNanos(),
+									entry.operation(), entry.client(), entry.session(), entry.requestNumber(), entry.acknowledged(),
+									dev.viewstamped.internal.protocol.replica.session.SessionLimits.of(this.state.options()).encode()));
+							""")
 			.isCaughtBy(getClass(), "allReplicasUseSessionLimitsOfPrimary", "S9-SAME-CLIENT-TABLE");
 	}
 
@@ -127,7 +133,7 @@ class SessionEvictionTests {
 					"""
 							if (found == null) {
 								found = new ClientTableEntry(new Entry(0, 0, session, 0, dev.viewstamped.internal.protocol.model.Operation.REGISTER,
-										client, 0, 0, 0, new byte[0]), SessionLimits.of(this.options).maxResultBytes());
+										client, 0, 0, 0, new byte[0]), new SessionLimits(1, 1 << 20, 1 << 20, 0));
 								this.sessions.put(client, found);
 							}
 							return found;
