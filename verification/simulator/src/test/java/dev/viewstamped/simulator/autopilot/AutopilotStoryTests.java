@@ -18,6 +18,7 @@ import dev.viewstamped.internal.protocol.message.StartView;
 import dev.viewstamped.internal.protocol.model.Configuration;
 import dev.viewstamped.internal.protocol.model.Lifecycle;
 import dev.viewstamped.internal.protocol.model.Member;
+import dev.viewstamped.internal.protocol.model.Standby;
 import dev.viewstamped.internal.protocol.replica.ReplicaInternals;
 import dev.viewstamped.internal.protocol.replica.report.Role;
 import dev.viewstamped.internal.spi.codec.ByteWriter;
@@ -536,8 +537,8 @@ class AutopilotStoryTests extends FleetStories {
 		MessageCodec<PeerMessage> codec = new MessageCodec<>(PeerMessageCodec.types());
 		AtomicInteger largest = new AtomicInteger();
 		this.fleet.packets().setFilter((packet) -> {
-			if (packet.message() instanceof StartEpoch || packet.message() instanceof StartView
-					|| packet.message() instanceof RecoveryResponse) {
+			if ((packet.message() instanceof StartEpoch start && !listsLastReplaced(start))
+					|| packet.message() instanceof StartView || packet.message() instanceof RecoveryResponse) {
 				ByteWriter out = codec.writer(1 << 20);
 				codec.write(out, (PeerMessage) packet.message());
 				largest.accumulateAndGet(out.toByteArray().length, Math::max);
@@ -553,6 +554,17 @@ class AutopilotStoryTests extends FleetStories {
 		this.fleet.until("the group has settled", this.fleet::isSettled);
 		HostedReplica replica = this.fleet.instances().get(0).replica();
 		return new Footprint(largest.get(), replica.inside().rememberedReplicas(), replica.peers().size());
+	}
+
+	/**
+	 * Return whether the member that the previous epoch replaced is still leaving, beside
+	 * the one that this epoch replaces. That depends on timing, and not on the group's
+	 * age.
+	 */
+	private static boolean listsLastReplaced(StartEpoch start) {
+		List<Standby> standbys = start.membership().standbys();
+		return standbys.size() == 2 && standbys.get(0).leaving()
+				&& standbys.get(0).memberId() + 1 == standbys.get(1).memberId();
 	}
 
 	/**
