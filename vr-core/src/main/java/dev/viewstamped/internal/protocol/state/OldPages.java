@@ -105,7 +105,7 @@ public final class OldPages {
 		return this.position;
 	}
 
-	/** Count the pages of a snapshot for as long as anybody refers to its trees. */
+	/** Count the pages of a snapshot for as long as any object refers to its trees. */
 	void hold(Snapshot snapshot) {
 		if (snapshot.encodedBytes() < this.limits.minSnapshotBytes()) {
 			return;
@@ -273,7 +273,7 @@ public final class OldPages {
 	}
 
 	/**
-	 * A tree that somebody may still hold. Only its root is ever dereferenced: G1 keeps
+	 * A tree that a snapshot may still hold. Only its root is ever dereferenced: G1 keeps
 	 * whatever is dereferenced during its marking, so frequent sweeps would keep the tree
 	 * forever.
 	 */

@@ -155,7 +155,7 @@ final class PageSweep {
 		}
 	}
 
-	/** The pages of a holder that nobody who was visited earlier has. */
+	/** The pages of a holder that no earlier holder has. */
 	private static final class Share {
 
 		/** The leaves that can be moved out of the heap. */
