@@ -68,7 +68,7 @@ public final class CheckedMember implements SimulatedMachine.Listener {
 	public void onFounding(Successor successor) {
 		SimulatedMachine machine = running().machine();
 		if (machine != null) {
-			onLost(machine.contents());
+			onLost(machine.contents().copy());
 		}
 		checkerOf(successor.location().groupId()).inherit(successor, List.of());
 	}

@@ -43,6 +43,17 @@ public final class DiskContents {
 		this.owner = owner;
 	}
 
+	/** Return the present contents, which later writes do not affect. */
+	public DiskContents copy() {
+		DiskContents copy = new DiskContents(this.owner);
+		copy.log.addAll(this.log);
+		copy.persistentState = this.persistentState;
+		copy.baseOpNumber = this.baseOpNumber;
+		copy.skipped = this.skipped;
+		copy.agreed = this.agreed;
+		return copy;
+	}
+
 	public @Nullable PersistentState persistentState() {
 		return this.persistentState;
 	}
