@@ -78,6 +78,7 @@ final class Callers {
 
 			@Override
 			public void failed(VrException ex) {
+				Callers.this.fleet.log().note(() -> call + " failed: " + ex);
 				Callers.this.failures++;
 				if (ex instanceof CommandOutcomeUnknownException) {
 					history().unknown(call);
