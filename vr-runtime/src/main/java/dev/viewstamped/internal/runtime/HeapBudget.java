@@ -7,9 +7,8 @@ import dev.viewstamped.internal.protocol.state.OldPages;
  * replicas hold the same state and log, so limits that are too large for the heap would
  * make them all run out of memory together.
  * <p>
- * The state and its old pages take half of the budget. The other limits add up to less
- * than the rest, because G1 can need up to twice the size of a large array, and the
- * application needs memory too.
+ * The state and its old pages take half of the budget. The other limits and the
+ * application share the rest, which is not enough for all of those limits at once.
  *
  * @param bytes the size of the replica's share
  */

@@ -92,7 +92,7 @@ public final class OldPages {
 		return this.overflow.usedBytes();
 	}
 
-	/** Return how many snapshots were taken from their reads. Any thread may ask. */
+	/** Return how many snapshots of reads were revoked. Any thread may ask. */
 	public long endedReads() {
 		return this.endedReads.get();
 	}

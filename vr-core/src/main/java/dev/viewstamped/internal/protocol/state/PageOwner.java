@@ -46,9 +46,9 @@ final class PageOwner {
 	 * the added bytes, plus the shared leaves that were replaced.
 	 */
 	long pollGrowthBytes() {
-		long replaced = this.growthBytes;
+		long growth = this.growthBytes;
 		this.growthBytes = 0;
-		return replaced;
+		return growth;
 	}
 
 }
