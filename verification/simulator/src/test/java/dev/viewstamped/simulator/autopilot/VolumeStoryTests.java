@@ -6,6 +6,7 @@ import java.util.Set;
 import java.util.stream.IntStream;
 
 import dev.viewstamped.internal.node.NodeState;
+import dev.viewstamped.internal.protocol.message.Commit;
 import dev.viewstamped.internal.protocol.message.Join;
 import dev.viewstamped.internal.protocol.message.Ping;
 import dev.viewstamped.internal.protocol.message.Pong;
@@ -67,6 +68,51 @@ class VolumeStoryTests extends FleetStories {
 			fleet.start();
 			fleet.later(5);
 			fleet.checkSeamless();
+		});
+	}
+
+	/** A rollout would otherwise stop a second voter, and then depend on the standby. */
+	@Test
+	void standbyIsUnreadyUntilItHasRelievedAStoppingVoter() {
+		this.fleet.run(3, (fleet) -> {
+			fleet.settle();
+			int host = fleet.createPod();
+			fleet.member(0).stop();
+			fleet.later(2);
+			fleet.until("it is ready", fleet.startAt(host)::isReady);
+			expectVoters(1, 2, 3);
+		});
+	}
+
+	@Test
+	void releasedStandbyThatHasRestartedStaysUnready() {
+		this.fleet.run(4, (fleet) -> {
+			fleet.settle();
+			Instance released = fleet.member(3);
+			stop(released);
+			// The standby has stored its release, but not that it is committed
+			fleet.packets()
+				.setFilter((packet) -> (packet.to() == released.host() && packet.message() instanceof Commit)
+						? Verdict.DROP : Verdict.PASS);
+			Instance restarted = fleet.resumeAt(released.host());
+			fleet.until("it has resumed", () -> restarted.hasState() && restarted.report().available());
+			fleet.later(0.2);
+			restarted.stop();
+			fleet.later(0.1);
+			expect(restarted.isUp() && !restarted.isReady(), "it gets no requests");
+		});
+	}
+
+	@Test
+	void olderSingleDirectoryYieldsToAGroupThatHasGrownFromOne() {
+		this.fleet.run(0, (fleet) -> {
+			Volume forgotten = volumeOfSingleInstance();
+			fleet.template().minInstances = 1;
+			fleet.startReady();
+			fleet.start();
+			fleet.start();
+			fleet.settle();
+			fleet.until("the older directory is fenced", fleet.resume(forgotten)::isFenced);
 		});
 	}
 

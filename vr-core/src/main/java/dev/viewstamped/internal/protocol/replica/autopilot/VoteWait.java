@@ -1,6 +1,8 @@
 package dev.viewstamped.internal.protocol.replica.autopilot;
 
+import dev.viewstamped.internal.protocol.model.Configuration;
 import dev.viewstamped.internal.protocol.model.Lifecycle;
+import dev.viewstamped.internal.protocol.model.Member;
 import dev.viewstamped.internal.protocol.replica.core.FailureDetector;
 import dev.viewstamped.internal.protocol.replica.core.Peer;
 import dev.viewstamped.internal.protocol.replica.core.ReplicaState;
@@ -24,6 +26,9 @@ final class VoteWait {
 	/** When this replica could first have been promoted. */
 	private long sinceNanos = Peer.NEVER;
 
+	/** The end of the log with which this replica first became normal. */
+	private long firstOpNumber = Long.MAX_VALUE;
+
 	private boolean over;
 
 	VoteWait(ReplicaState state, FailureDetector failureDetector) {
@@ -38,8 +43,11 @@ final class VoteWait {
 		if (this.sinceNanos == Peer.NEVER && this.failureDetector.lifecycle(this.state.self()) != Lifecycle.STARTING) {
 			this.sinceNanos = this.state.nowNanos();
 		}
-		if (this.state.identifiesByDirectory() && this.state.isStandby() && (this.state.durability().awaitsFirstWrite()
-				|| this.failureDetector.reachable() < this.state.configuration().size())) {
+		this.firstOpNumber = Math.min(this.firstOpNumber, this.state.log().opNumber());
+		// After a restart, the release may be among the entries that are not committed
+		boolean mayBeReleased = isReleased() || this.state.commitNumber() < this.firstOpNumber;
+		if (this.state.identifiesByDirectory() && this.state.isStandby()
+				&& (this.state.durability().awaitsFirstWrite() || isLosingMember() || mayBeReleased)) {
 			return;
 		}
 		boolean due = this.state.isStandby() && this.failureDetector.reachable() < options.voters();
@@ -48,9 +56,18 @@ final class VoteWait {
 
 	boolean isWaiting() {
 		// A standby that has restarted after its leave is about to join under a new ID
-		boolean rejoins = this.state.participants().membership().isLeaving(this.state.self())
-				&& !this.failureDetector.isStopping(this.state.self());
+		boolean rejoins = isReleased() && !this.failureDetector.isStopping(this.state.self());
 		return (!this.over || rejoins) && this.state.isStandby();
+	}
+
+	private boolean isLosingMember() {
+		Configuration members = this.state.configuration();
+		return this.failureDetector.reachable() < members.size()
+				|| members.members().stream().map(Member::memberId).anyMatch(this.failureDetector::isStopping);
+	}
+
+	private boolean isReleased() {
+		return this.state.participants().membership().isLeaving(this.state.self());
 	}
 
 }
