@@ -637,6 +637,15 @@ class AutopilotWaitTests extends DefaultSettingsStories {
 	}
 
 	@Test
+	void primaryWithTheLargerSettingStillAddsVoters() {
+		this.fleet.run(1, (fleet) -> {
+			fleet.template().members = 1;
+			fleet.start();
+			fleet.until("the new instance votes", () -> fleet.checker().voters().size() == 2);
+		});
+	}
+
+	@Test
 	void voterWhoseAddressVanishesWithItIsReplacedSoon() {
 		this.fleet.run(4, (fleet) -> {
 			fleet.later(2);
