@@ -14,6 +14,7 @@ import dev.viewstamped.internal.protocol.model.MemberKind;
 import dev.viewstamped.internal.protocol.replica.Replica;
 import dev.viewstamped.internal.protocol.replica.ReplicaInternals;
 import dev.viewstamped.internal.protocol.replica.options.ReplicaOptions;
+import dev.viewstamped.internal.protocol.replica.port.BackgroundExecutor;
 import dev.viewstamped.internal.protocol.replica.port.Storage;
 import dev.viewstamped.internal.protocol.replica.report.ReplicaReport;
 import dev.viewstamped.internal.protocol.replica.report.Status;
@@ -56,6 +57,8 @@ public final class SimulatedReplica {
 	private @Nullable SimulatedNode process;
 
 	private @Nullable Replica replica;
+
+	private @Nullable BackgroundExecutor background;
 
 	private RecordingStateMachine stateMachine = new RecordingStateMachine();
 
@@ -141,10 +144,10 @@ public final class SimulatedReplica {
 		GroupLocation located = options.start().located();
 		this.memberState.setNeedsRecovery((located != null) ? !this.memberState.isOfIncarnationIn(located)
 				&& located.membership().configuration().contains(this.memberId) : this.incarnation > 1);
+		this.background = host.background(this.cluster.options().backgroundNanos());
 		this.replica = new Replica(this.cluster.releases().start(options, this.machine),
 				new SimulatedNetwork(this.memberId, this.cluster, host), this.clock, this.cluster.splitRandom(),
-				MixedStateMachine.of(this, this.stateMachine, this.cluster),
-				host.background(this.cluster.options().backgroundNanos()), storage);
+				MixedStateMachine.of(this, this.stateMachine, this.cluster), this.background, storage);
 		ReplicaInternals.OfReplica inside = ReplicaInternals.of(this.replica);
 		this.stateMachine.afterEachEntry(inside::onApplied);
 		this.stateMachine.checkSpeculativeStateWith(() -> MixedStateMachine.recorded(inside.unappliedCommands()));
@@ -454,6 +457,14 @@ public final class SimulatedReplica {
 			throw new IllegalStateException("Member " + this.memberId + " is not up");
 		}
 		return current;
+	}
+
+	/** Keep the background thread busy, so that checkpoints have to wait. */
+	public void occupyBackground(long nanos) {
+		Objects.requireNonNull(this.background).run(new SimulatedBackground.Slow<>(nanos, () -> true), (result) -> {
+		}, (ex) -> {
+			throw new IllegalStateException(ex);
+		});
 	}
 
 }

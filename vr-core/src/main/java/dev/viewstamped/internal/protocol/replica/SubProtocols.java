@@ -147,7 +147,7 @@ final class SubProtocols implements Transitions.Listener {
 		this.stateTransfer = new StateTransfer(state, this.checkpoints,
 				new TransferSources(state, this.failureDetector), background.forShortWork(), this.transitions);
 		this.stateServer = new StateServer(state, this.checkpoints, fetching);
-		this.normalCase = new NormalCase(state, this.stateTransfer, this.applier);
+		this.normalCase = new NormalCase(state, this.stateTransfer, this.applier, this.checkpoints);
 		this.backpressure = new Backpressure(state, this.applier, this.normalCase, this.checkpoints,
 				this.failureDetector, this::isSequencerBlocked);
 		this.sequencer = new CommandSequencer(state, stateMachine, this.applier, this.normalCase, this.releases,

@@ -100,7 +100,7 @@ public final class LoneReplica implements Network, Time, StateMachine {
 		FailureDetector failureDetector = new FailureDetector(this.state);
 		this.stateTransfer = new StateTransfer(this.state, this.checkpoints,
 				new TransferSources(this.state, failureDetector), background, this.transitions);
-		this.normalCase = new NormalCase(this.state, this.stateTransfer, this.applier);
+		this.normalCase = new NormalCase(this.state, this.stateTransfer, this.applier, this.checkpoints);
 		LeaseGrant grant = new LeaseGrant(this.state);
 		Reads reads = new Reads(this.state, this.applier, this.normalCase, new ReadLease(this.state), grant);
 		ViewChange viewChange = new ViewChange(this.state, this.transitions, failureDetector, this.normalCase,

@@ -177,6 +177,22 @@ public final class Checkpoints {
 		return (isInProgress() && logExceeds(fraction)) || (!fullyApplied && logExceeds(fraction * 4 / 3));
 	}
 
+	/**
+	 * Return whether this backup has no memory for more entries, and must fetch them
+	 * later. A backup with state refuses entries only while it is applying others or
+	 * taking a checkpoint, so it always becomes free without help. A log-only witness
+	 * cannot drop entries that are uncommitted or not yet on disk.
+	 */
+	public boolean isBackupLogFull() {
+		if (this.witnessLog != null) {
+			long maxBytes = this.state.options().checkpoints().maxLogBytes();
+			return this.state.log().bytes() + this.state.durability().waitingBytes() > maxBytes + maxBytes / 3;
+		}
+		// During a checkpoint, allow more than the primary does, so that it stops first
+		return (this.applier.appliedNumber() < this.state.commitNumber() && logExceeds(1))
+				|| (isInProgress() && logExceeds(4.0 / 3));
+	}
+
 	private boolean logExceeds(double fraction) {
 		return this.state.log().bytes() > fraction * this.state.options().checkpoints().maxLogBytes();
 	}

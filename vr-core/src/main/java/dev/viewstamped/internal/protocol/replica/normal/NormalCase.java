@@ -11,6 +11,7 @@ import dev.viewstamped.internal.protocol.message.Synced;
 import dev.viewstamped.internal.protocol.model.Entry;
 import dev.viewstamped.internal.protocol.model.Member;
 import dev.viewstamped.internal.protocol.model.Operation;
+import dev.viewstamped.internal.protocol.replica.checkpoint.Checkpoints;
 import dev.viewstamped.internal.protocol.replica.core.InFlightRequests;
 import dev.viewstamped.internal.protocol.replica.core.LogApplier;
 import dev.viewstamped.internal.protocol.replica.core.MembershipPayload;
@@ -35,6 +36,8 @@ public final class NormalCase {
 	private final CommitAnnouncements announcements;
 
 	private final InFlightRequests inFlight;
+
+	private final Checkpoints checkpoints;
 
 	private long lastSentNanos;
 
@@ -71,8 +74,9 @@ public final class NormalCase {
 
 	private boolean silent;
 
-	public NormalCase(ReplicaState state, StateTransfer stateTransfer, LogApplier applier) {
+	public NormalCase(ReplicaState state, StateTransfer stateTransfer, LogApplier applier, Checkpoints checkpoints) {
 		this.state = state;
+		this.checkpoints = checkpoints;
 		this.stateTransfer = stateTransfer;
 		this.inFlight = applier.inFlight();
 		this.announcements = new CommitAnnouncements(state, applier);
@@ -338,22 +342,11 @@ public final class NormalCase {
 		long opNumberBefore = log.opNumber();
 		for (Entry entry : entries) {
 			boolean possible = entry.epoch() < this.state.epoch() || entry.view() <= this.state.view();
-			if (log.isFollowedBy(entry) && possible && hasMemoryForEntries()) {
+			if (log.isFollowedBy(entry) && possible && !this.checkpoints.isBackupLogFull()) {
 				this.state.durability().append(entry);
 			}
 		}
 		return log.opNumber() > opNumberBefore;
-	}
-
-	/**
-	 * Return whether this backup has memory for more entries. Only a log-only witness can
-	 * run out, because it cannot drop entries that are uncommitted or not yet on disk. It
-	 * fetches the rejected entries later.
-	 */
-	private boolean hasMemoryForEntries() {
-		long maxBytes = this.state.options().checkpoints().maxLogBytes();
-		return this.state.kind().keepsState()
-				|| this.state.log().bytes() + this.state.durability().waitingBytes() <= maxBytes + maxBytes / 3;
 	}
 
 	public void tick() {

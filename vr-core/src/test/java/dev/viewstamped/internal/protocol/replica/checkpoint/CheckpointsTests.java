@@ -94,6 +94,17 @@ class CheckpointsTests {
 	}
 
 	@Test
+	void logOfABackupIsFullOnlyWhileItHasEntriesToApply() {
+		CheckpointedReplica full = new CheckpointedReplica(1, 3, optionsWithLog(1));
+		full.appendTo(5);
+		assertThat(full.checkpoints.isBackupLogFull()).isFalse();
+		full.state.commit(5);
+		assertThat(full.checkpoints.isBackupLogFull()).isTrue();
+		full.applyTo(5);
+		assertThat(full.checkpoints.isBackupLogFull()).isFalse();
+	}
+
+	@Test
 	void logAboveHalfItsLimitIsTruncatedAtLatestCheckpoint() {
 		// The 11 MB of payloads occupy 19 heap regions of 1 MB
 		assertThat(firstOpNumberAfterLargeCommands(40 << 20)).isEqualTo(11);
