@@ -53,4 +53,11 @@ public interface StorageLanes extends AutoCloseable {
 	@Override
 	void close();
 
+	/**
+	 * Let threads that are waiting for a CPU run first. Returns at once if there are
+	 * none.
+	 */
+	default void yieldCpu() {
+	}
+
 }

@@ -68,6 +68,12 @@ public final class StorageThreads implements StorageLanes {
 	}
 
 	@Override
+	@SuppressWarnings("ThreadPriorityCheck") // Only the throughput depends on it
+	public void yieldCpu() {
+		Thread.yield();
+	}
+
+	@Override
 	public long nanoTime() {
 		return System.nanoTime();
 	}

@@ -79,6 +79,9 @@ final class StorageWorker {
 
 	private boolean droppingFallback;
 
+	/** Whether the last batch had several tasks, which suggests concurrent commands. */
+	private boolean sharedLastSync;
+
 	/** Whether a batch was dropped, and the whole state has not been written since. */
 	private boolean hasDroppedBatch;
 
@@ -188,7 +191,14 @@ final class StorageWorker {
 	 * Write the next batch of queued tasks to the journal. Runs on the journal's thread.
 	 */
 	void write() {
-		writeWhenRoom(this.queue.take(this.context.options().batchBytes()));
+		if (this.sharedLastSync) {
+			// On a saturated CPU, this thread would otherwise preempt those that are
+			// about to add entries, and each sync would cover only a few
+			this.lanes.yieldCpu();
+		}
+		StorageQueue.Batch batch = this.queue.take(this.context.options().batchBytes());
+		this.sharedLastSync = batch.tasks().size() > 1;
+		writeWhenRoom(batch);
 	}
 
 	private void writeWhenRoom(StorageQueue.Batch batch) {
