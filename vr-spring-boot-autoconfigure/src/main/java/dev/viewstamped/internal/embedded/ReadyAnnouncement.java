@@ -44,7 +44,19 @@ final class ReadyAnnouncement implements ApplicationListener<ApplicationReadyEve
 
 	@Override
 	public void onApplicationEvent(ApplicationReadyEvent event) {
-		this.executor.scheduleWithFixedDelay(this::announceWhenReady, 0, INTERVAL_MILLIS, TimeUnit.MILLISECONDS);
+		this.executor.scheduleWithFixedDelay(this::poll, 0, INTERVAL_MILLIS, TimeUnit.MILLISECONDS);
+	}
+
+	private void poll() {
+		try {
+			announceWhenReady();
+		}
+		catch (RuntimeException | Error ex) {
+			if (!this.executor.isShutdown()) {
+				this.logger.warn("Failed to announce that the group is ready", ex);
+				this.executor.shutdown();
+			}
+		}
 	}
 
 	private void announceWhenReady() {
