@@ -39,7 +39,8 @@ record OwnConnections(Supplier<AbstractDriverBasedDataSource> settings) {
 	static @Nullable OwnConnections like(DataSource source) {
 		AbstractDriverBasedDataSource plain = DataSourceUnwrapper.unwrap(source, AbstractDriverBasedDataSource.class);
 		if (plain != null) {
-			return new OwnConnections(() -> plain);
+			return new OwnConnections(() -> Objects
+				.requireNonNull(DataSourceUnwrapper.unwrap(source, AbstractDriverBasedDataSource.class)));
 		}
 		return HIKARI_PRESENT ? Hikari.like(source) : null;
 	}
@@ -74,24 +75,36 @@ record OwnConnections(Supplier<AbstractDriverBasedDataSource> settings) {
 	private static final class Hikari {
 
 		static @Nullable OwnConnections like(DataSource source) {
-			HikariDataSource pool = DataSourceUnwrapper.unwrap(source, HikariConfigMXBean.class,
-					HikariDataSource.class);
+			HikariDataSource pool = poolOf(source);
 			return (pool != null && pool.getJdbcUrl() != null && pool.getDataSource() == null
-					&& pool.getDataSourceClassName() == null) ? new OwnConnections(() -> settingsOf(pool)) : null;
+					&& pool.getDataSourceClassName() == null)
+							? new OwnConnections(() -> settingsOf(Objects.requireNonNull(poolOf(source)))) : null;
+		}
+
+		/** Return the current pool, which a refresh-scoped proxy may replace. */
+		private static @Nullable HikariDataSource poolOf(DataSource source) {
+			return DataSourceUnwrapper.unwrap(source, HikariConfigMXBean.class, HikariDataSource.class);
 		}
 
 		private static AbstractDriverBasedDataSource settingsOf(HikariDataSource pool) {
 			Properties properties = new Properties();
 			pool.getDataSourceProperties().forEach((name, value) -> properties.put(name, value.toString()));
-			Credentials credentials = (pool.getCredentialsProvider() != null)
-					? pool.getCredentialsProvider().getCredentials()
-					: Credentials.of(pool.getUsername(), pool.getPassword());
+			Credentials credentials = credentialsOf(pool);
 			DriverManagerDataSource settings = new DriverManagerDataSource(pool.getJdbcUrl(), properties);
 			settings.setUsername(credentials.getUsername());
 			settings.setPassword(credentials.getPassword());
 			settings.setSchema(pool.getSchema());
 			settings.setCatalog(pool.getCatalog());
 			return settings;
+		}
+
+		/** Ask the same sources as the pool does for a new connection. */
+		private static Credentials credentialsOf(HikariDataSource pool) {
+			if (pool.getCredentialsProvider() != null) {
+				return pool.getCredentialsProvider().getCredentials();
+			}
+			return Boolean.getBoolean("com.zaxxer.hikari.legacy.supportUserPassDataSourceOverride")
+					? Credentials.of(pool.getUsername(), pool.getPassword()) : pool.getCredentials();
 		}
 
 	}

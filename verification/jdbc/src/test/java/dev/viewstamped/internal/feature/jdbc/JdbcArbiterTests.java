@@ -3,11 +3,13 @@ package dev.viewstamped.internal.feature.jdbc;
 import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.UUID;
 
 import javax.sql.DataSource;
 
 import com.zaxxer.hikari.HikariDataSource;
+import com.zaxxer.hikari.util.Credentials;
 import dev.viewstamped.GroupMonitor;
 import dev.viewstamped.ReplicatedLocks;
 import dev.viewstamped.internal.spi.StartupException;
@@ -18,6 +20,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+import org.springframework.aop.framework.ProxyFactory;
+import org.springframework.aop.target.HotSwappableTargetSource;
 import org.springframework.beans.factory.support.AbstractBeanDefinition;
 import org.springframework.boot.LazyInitializationBeanFactoryPostProcessor;
 import org.springframework.boot.jdbc.DataSourceBuilder;
@@ -155,6 +159,29 @@ class JdbcArbiterTests {
 			.withBean("vrArbiterDataSource", DataSource.class, () -> new DriverManagerDataSource("jdbc:postgresql:own"))
 			.run((context) -> assertThat(context).getFailure()
 				.hasMessageContainingAll("has replaced the application's DataSource", "defaultCandidate = false"));
+	}
+
+	@Test
+	void credentialsAreThoseThatThePoolWouldUseNow() {
+		HotSwappableTargetSource scope = new HotSwappableTargetSource(poolWithPassword("old"));
+		OwnConnections connections = Objects
+			.requireNonNull(OwnConnections.like(ProxyFactory.getProxy(DataSource.class, scope)));
+		assertThat(connections.settings().get().getPassword()).isEqualTo("old");
+		scope.swap(poolWithPassword("new"));
+		assertThat(connections.settings().get().getPassword()).isEqualTo("new");
+	}
+
+	private static HikariDataSource poolWithPassword(String password) {
+		HikariDataSource pool = new HikariDataSource() {
+
+			@Override
+			public Credentials getCredentials() {
+				return Credentials.of("shop", password);
+			}
+
+		};
+		pool.setJdbcUrl("jdbc:postgresql://db/shop");
+		return pool;
 	}
 
 	@Test
