@@ -82,6 +82,12 @@ public final class CacheStore implements GroupExtension {
 		if (before != null && command.ifAbsent()) {
 			return new Stored(before, 0, 0, limit);
 		}
+		if (command.value().length == 0) {
+			// The sender has left out a value that is too large for a command
+			remove(key);
+			this.log.append(command.invalidation());
+			return new Stored(null, 1, 0, limit);
+		}
 		Instant expiry = context.time().plus(settings.timeToLive());
 		long periodMillis = settings.timeToLive().toMillis() / PERIODS_PER_TIME_TO_LIVE + 1;
 		Entry entry = new Entry(expiry.toEpochMilli() / periodMillis * periodMillis, command.value());

@@ -24,17 +24,20 @@ record LateFailures(Supplier<CacheErrorHandler> errorHandler) {
 	/** Return the reporter for one write, which calls the handler's method for it. */
 	Consumer<Throwable> of(String cache, BiConsumer<CacheErrorHandler, RuntimeException> method) {
 		return (failure) -> {
-			Throwable cause = (failure instanceof CompletionException && failure.getCause() != null)
-					? failure.getCause() : failure;
 			try {
-				method.accept(this.errorHandler.get(),
-						(cause instanceof RuntimeException ex) ? ex : new IllegalStateException(cause));
+				method.accept(this.errorHandler.get(), unwrap(failure));
 			}
 			catch (RuntimeException ex) {
 				logger.warn(
 						"A write to the cache '%s' has failed after its caller had continued: %s".formatted(cache, ex));
 			}
 		};
+	}
+
+	static RuntimeException unwrap(Throwable failure) {
+		Throwable cause = (failure instanceof CompletionException && failure.getCause() != null) ? failure.getCause()
+				: failure;
+		return (cause instanceof RuntimeException ex) ? ex : new IllegalStateException(cause);
 	}
 
 	/** Pass the failure of a write to its reporter, off the library's threads. */

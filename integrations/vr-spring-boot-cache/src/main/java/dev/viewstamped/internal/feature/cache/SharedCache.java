@@ -10,6 +10,7 @@ import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 
 import com.github.benmanes.caffeine.cache.stats.CacheStats;
+import dev.viewstamped.CommandRejectedException;
 import dev.viewstamped.ReadOptions;
 import dev.viewstamped.VrOperations;
 import dev.viewstamped.internal.feature.cache.CacheCommands.Entry;
@@ -124,17 +125,40 @@ public final class SharedCache extends AbstractValueAdaptingCache {
 		catch (Exception ex) {
 			throw new ValueRetrievalException(key, loader, ex);
 		}
-		return valueOr(putIfAbsent(key, loaded), loaded);
+		try {
+			return valueOr(putIfAbsent(key, loaded), loaded);
+		}
+		catch (RuntimeException failure) {
+			try {
+				return afterFailedPut(key, loaded, failure);
+			}
+			catch (RuntimeException ex) {
+				throw new ValueRetrievalException(key, loader, ex);
+			}
+		}
+	}
+
+	/**
+	 * Report that a loaded value was not stored. Spring would take the exception for a
+	 * failed read, and load the value again.
+	 */
+	private <T> T afterFailedPut(Object key, T loaded, Throwable failure) {
+		this.lateFailures.errorHandler().get().handleCachePutError(LateFailures.unwrap(failure), this, key, loaded);
+		return loaded;
 	}
 
 	@Override
 	public <T> CompletableFuture<T> retrieve(Object key, Supplier<CompletableFuture<T>> loader) {
-		return retrieve(key).thenCompose((found) -> (found != null)
-				? CompletableFuture.completedFuture(valueOr(found, null)) : loader.get().thenCompose((loaded) -> {
-					Put put = putOf(key, loaded, true);
-					return after(put.key(), () -> this.operations.submit(put))
-						.thenApply((result) -> valueOr(toValueWrapper(read(onStored(result.value()))), loaded));
-				}));
+		return retrieve(key)
+			.thenCompose((found) -> (found != null) ? CompletableFuture.completedFuture(valueOr(found, null))
+					: loader.get().thenCompose((loaded) -> storeLoaded(key, loaded)));
+	}
+
+	private <T> CompletableFuture<T> storeLoaded(Object key, T loaded) {
+		return CompletableFuture.supplyAsync(() -> putOf(key, loaded, true), Runnable::run)
+			.thenCompose((put) -> after(put.key(), () -> submit(put)))
+			.thenApply((existing) -> valueOr(toValueWrapper(read(existing)), loaded))
+			.exceptionally((failure) -> afterFailedPut(key, loaded, failure));
 	}
 
 	@NullUnmarked
@@ -147,20 +171,46 @@ public final class SharedCache extends AbstractValueAdaptingCache {
 	public void put(Object key, @Nullable Object value) {
 		Put put = putOf(key, value, false);
 		if (NonBlockingThreads.isCurrent()) {
-			writeLater(put.key(), put.value().length,
-					() -> this.operations.submit(put).thenAccept((result) -> onStored(result.value())),
+			writeLater(put.key(), put.value().length, () -> submit(put),
 					(handler, ex) -> handler.handleCachePutError(ex, this, key, value));
 			return;
 		}
-		awaitPending(put.key());
-		onStored(CallRetry.call(() -> this.operations.execute(put)));
+		execute(put);
 	}
 
 	@Override
 	public @Nullable ValueWrapper putIfAbsent(Object key, @Nullable Object value) {
-		Put put = putOf(key, value, true);
+		return toValueWrapper(read(execute(putOf(key, value, true))));
+	}
+
+	/** Send a put, and return the entry that has prevented it, if any. */
+	private @Nullable Entry execute(Put put) {
 		awaitPending(put.key());
-		return toValueWrapper(read(onStored(CallRetry.call(() -> this.operations.execute(put)))));
+		try {
+			return onStored(CallRetry.call(() -> this.operations.execute(put)));
+		}
+		catch (CommandRejectedException ex) {
+			Put empty = insteadOf(put, ex);
+			return onStored(CallRetry.call(() -> this.operations.execute(empty)));
+		}
+	}
+
+	private CompletableFuture<@Nullable Entry> submit(Put put) {
+		return this.operations.submit(put)
+			.exceptionallyCompose((failure) -> this.operations.submit(insteadOf(put, LateFailures.unwrap(failure))))
+			.<@Nullable Entry>thenApply((result) -> onStored(result.value()));
+	}
+
+	/**
+	 * Return a put without a value, which only removes the old one, if a reloadable value
+	 * is too large for a command. Throw any other failure.
+	 */
+	private Put insteadOf(Put put, RuntimeException failure) {
+		if (this.settings.reloadable() && failure instanceof CommandRejectedException rejected
+				&& rejected.getReason() == CommandRejectedException.Reason.TOO_LARGE) {
+			return new Put(put.cache(), put.key(), new byte[0], put.ifAbsent(), put.settings(), put.invalidation());
+		}
+		throw failure;
 	}
 
 	@Override

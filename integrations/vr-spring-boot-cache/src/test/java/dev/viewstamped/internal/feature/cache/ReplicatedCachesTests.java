@@ -396,6 +396,30 @@ class ReplicatedCachesTests {
 		assertThat(neighbors).allMatch((neighbor) -> neighbor.get("a") != null);
 	}
 
+	@Test
+	void reloadableValueMayBeLargerThanACommand() {
+		Cache cache = new Instance("pictures", 4 << 20, true).caches.getCache("pictures");
+		byte[] large = new byte[1_500_000];
+		cache.put("a", "old");
+		assertThat(cache.putIfAbsent("a", large).get()).isEqualTo("old");
+		cache.put("a", large);
+		assertThat(cache.get("a")).isNull();
+		cache.put("a", "old");
+		onEventLoop(() -> cache.put("a", large));
+		assertThat(cache.get("a", () -> large)).isSameAs(large);
+	}
+
+	@Test
+	void valueThatAFullCacheRefusesIsLoadedOnce() {
+		Instance full = new Instance("catalog", 10);
+		assertThat(full.catalog.findOnce("a", NOTHING)).isEqualTo("old");
+		assertThat(full.catalog.loads()).isOne();
+		assertThat(
+				full.caches.getCache("catalog").retrieve("a", () -> CompletableFuture.completedFuture("loaded")).join())
+			.isEqualTo("loaded");
+		assertThat(full.errors).containsExactly("handleCachePutError", "handleCachePutError");
+	}
+
 	private static void assertFull(Cache cache) {
 		assertThatExceptionOfType(CommandRejectedException.class).isThrownBy(() -> cache.put("new", new byte[800]))
 			.withMessageContaining("vr.cache.shared.full.max-size");
