@@ -23,9 +23,10 @@ import dev.viewstamped.internal.spi.LongPoll;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the handler for a query, and decides when and on which thread it runs. A query
- * runs on the event loop if its handler is faster than a switch to another thread. A long
- * poll always runs on the loop, so that it cannot miss a change.
+ * Finds the handler for a query, and decides when and on which thread it runs. A query of
+ * the library runs on the event loop if it is faster than a switch to another thread. One
+ * of the application never does, because any call of it may be slow, and would block all
+ * commands. A long poll always runs on the loop, so that it cannot miss a change.
  *
  * @param registry the handlers
  * @param maps the replicated maps of the handlers
@@ -89,7 +90,7 @@ record QueryDispatcher(HandlerRegistry registry, ReplicatedMaps maps, ChangeFeed
 		if (poll != null) {
 			return reader.runQuery(handler, poll, () -> signalFor(poll));
 		}
-		return this.environment.mayRunInline(handler) ? HandlerResult.of(reader.runQuery(call))
+		return (handler.isOwn() && this.environment.mayRunInline(handler)) ? HandlerResult.of(reader.runQuery(call))
 				: view.defer(() -> reader.runQuery(call));
 	}
 

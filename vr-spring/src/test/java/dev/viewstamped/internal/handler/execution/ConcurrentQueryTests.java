@@ -1,6 +1,5 @@
 package dev.viewstamped.internal.handler.execution;
 
-import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
@@ -48,26 +47,30 @@ class ConcurrentQueryTests {
 	}
 
 	@Test
-	void quickQueriesRunInlineUntilTheyBecomeSlow() {
-		this.nanosPerClockRead = 1000;
-		int queries = 0;
-		while (answer(new Find()).work() != null) {
+	void queryOfTheApplicationNeverRunsOnTheLoop() {
+		for (int i = 0; i < 100; i++) {
 			runOnOtherThread(answer(new Find()));
-			queries++;
 		}
-		assertThat(queries).isBetween(2, 100);
-		assertThat(answer(new Find()).work()).isNull();
+	}
+
+	@Test
+	void quickQueryOfTheLibraryRunsInlineUntilItBecomesSlow() {
+		this.nanosPerClockRead = 1000;
+		for (int i = 0; i < 100; i++) {
+			this.replica.query(new Own());
+		}
+		assertThat(answer(new Own()).work()).isNull();
 		this.nanosPerClockRead = 1_000_000;
-		assertThat(answer(new Find()).result()).isNotNull();
-		assertThat(answer(new Find()).result()).as("after a single slow call").isNotNull();
-		assertThat(answer(new Find()).work()).isNotNull();
+		assertThat(answer(new Own()).result()).isNotNull();
+		assertThat(answer(new Own()).result()).as("after a single slow call").isNotNull();
+		assertThat(answer(new Own()).work()).isNotNull();
 	}
 
 	@Test
 	void fastQueriesStayOnThePoolWhenInlineHandlersAreDisabled() {
 		ServiceReplica pooled = ServiceReplica.withPooledHandlers(Store::new);
 		for (int i = 0; i < 100; i++) {
-			runOnOtherThread(pooled.service().answer(pooled.payload(new Find())));
+			runOnOtherThread(pooled.service().answer(pooled.payload(new Own())));
 		}
 	}
 
@@ -81,16 +84,6 @@ class ConcurrentQueryTests {
 			.withMessageEndingWith("The query 'Fail' overflowed the stack");
 		put("2");
 		assertThat(value(runOnOtherThread(answer(new Find())))).isEqualTo("2 2");
-	}
-
-	@Test
-	void errorInInlineQueryIsReturnedAsResult() {
-		while (answer(new Fail(false)).work() != null) {
-			runOnOtherThread(answer(new Fail(false)));
-		}
-		byte[] result = Objects.requireNonNull(answer(new Fail(true)).result());
-		assertThatExceptionOfType(CommandFailedException.class).isThrownBy(() -> value(result))
-			.withMessageContaining("overflowed the stack");
 	}
 
 	private void put(String value) {
@@ -120,6 +113,10 @@ class ConcurrentQueryTests {
 
 	}
 
+	record Own() implements Query<String> {
+
+	}
+
 	record Fail(boolean hard) implements Query<String> {
 
 	}
@@ -141,6 +138,11 @@ class ConcurrentQueryTests {
 		void put(Put command) {
 			this.one.put(KEY, command.value());
 			this.other.put(KEY, command.value());
+		}
+
+		@ReplicatedQuery("vr.own")
+		String own(Own query) {
+			return "";
 		}
 
 		@ReplicatedQuery("Find")
