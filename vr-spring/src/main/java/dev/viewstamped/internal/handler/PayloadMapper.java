@@ -134,8 +134,9 @@ public final class PayloadMapper implements ValueMappers {
 	 */
 	public static void checkSize(HandlerKind kind, String name, byte[] payload, int maxBytes) {
 		if (payload.length > maxBytes) {
-			throw new CommandRejectedException("The %s '%s' has %s bytes, but at most %s are accepted".formatted(kind,
-					name, payload.length, maxBytes), CommandRejectedException.Reason.TOO_LARGE);
+			throw new CommandRejectedException(("The %s '%s' has %s bytes, but at most %s are accepted. "
+					+ "Send less data at a time, or raise vr.limits.command-size on every instance")
+				.formatted(kind, name, payload.length, maxBytes), CommandRejectedException.Reason.TOO_LARGE);
 		}
 	}
 

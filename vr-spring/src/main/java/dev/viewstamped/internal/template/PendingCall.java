@@ -11,13 +11,13 @@ import java.util.function.Supplier;
 import dev.viewstamped.CommandFailedException;
 import dev.viewstamped.CommandOutcomeUnknownException;
 import dev.viewstamped.CommandRejectedException;
-import dev.viewstamped.CommandRejectedException.Reason;
 import dev.viewstamped.ReplicaUnavailableException;
 import dev.viewstamped.VrException;
 import dev.viewstamped.internal.handler.HandlerKind;
 import dev.viewstamped.internal.handler.context.CallScope;
 import dev.viewstamped.internal.handler.failure.Violations;
 import dev.viewstamped.internal.spi.log.NonBlockingLog;
+import dev.viewstamped.internal.support.LibraryNames;
 import org.apache.commons.logging.Log;
 
 /**
@@ -29,8 +29,6 @@ final class PendingCall<A, T> {
 	private static final Log logger = NonBlockingLog.of(PendingCall.class);
 
 	private static final String SUCCESS = "success";
-
-	private static final String SIZE_PROPERTY = "vr.limits.command-size";
 
 	private final HandlerKind kind;
 
@@ -78,7 +76,7 @@ final class PendingCall<A, T> {
 		CompletableFuture<T> future = new CompletableFuture<>();
 		this.reply.whenComplete((value, failure) -> {
 			if (failure != null) {
-				fail(future, withRemedy(unwrap(failure)));
+				fail(future, withName(unwrap(failure)));
 				return;
 			}
 			T decoded;
@@ -119,7 +117,7 @@ final class PendingCall<A, T> {
 					"No response to the %s '%s' within %s ms".formatted(this.kind, this.name, timeout.toMillis()));
 		}
 		catch (ExecutionException ex) {
-			throw failed(withRemedy(unwrap(ex)));
+			throw failed(withName(unwrap(ex)));
 		}
 		catch (RuntimeException | Error ex) {
 			throw failed(ex);
@@ -176,12 +174,13 @@ final class PendingCall<A, T> {
 	}
 
 	/**
-	 * Add advice to a rejection for size, naming the property that raises the limit.
+	 * Add the name of an application's query to its failure, because the client knows
+	 * only its bytes.
 	 */
-	private static Throwable withRemedy(Throwable failure) {
-		if (failure instanceof CommandRejectedException rejection && rejection.getReason() == Reason.TOO_LARGE) {
-			return new CommandRejectedException("%s. Send less data at a time, or raise %s on every instance"
-				.formatted(rejection.getMessage(), SIZE_PROPERTY), Reason.TOO_LARGE);
+	private Throwable withName(Throwable failure) {
+		if (this.kind == HandlerKind.QUERY && failure.getClass() == ReplicaUnavailableException.class
+				&& !this.name.startsWith(LibraryNames.PREFIX)) {
+			return new ReplicaUnavailableException("%s (query '%s')".formatted(failure.getMessage(), this.name));
 		}
 		return failure;
 	}

@@ -167,12 +167,12 @@ class VrTemplateTests {
 	}
 
 	@Test
-	void sizeRejectionByReplicaNamesProperty() {
+	void sizeRejectionByReplicaKeepsItsOwnRemedy() {
 		this.client.replies.add(CompletableFuture
 			.failedFuture(new CommandRejectedException("Too much", CommandRejectedException.Reason.TOO_LARGE)));
 		assertThatExceptionOfType(CommandRejectedException.class)
 			.isThrownBy(() -> this.template.execute(new Put("a", "1")))
-			.withMessage("Too much. Send less data at a time, or raise vr.limits.command-size on every instance");
+			.withMessage("Too much");
 	}
 
 	@Test

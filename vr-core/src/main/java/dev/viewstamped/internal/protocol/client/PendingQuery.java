@@ -89,7 +89,8 @@ final class PendingQuery extends PendingOperation<QueryReply> {
 		if (attempts() == 0) {
 			return new ReplicaUnavailableException(waited + "No replica was connected");
 		}
-		String last = (this.lastRefusal == null) ? "No replica responded, which can mean that the group has no quorum"
+		String last = (this.lastRefusal == null)
+				? "No replica responded. If the group is available, the query is too slow for its timeout"
 				: (this.lastRefusal == Reason.BUSY) ? "The last replica to respond was busy"
 						: "The last replica to respond did not know a primary or could not serve the query";
 		return new ReplicaUnavailableException(waited + "The query was sent " + attempts() + " time(s). " + last

@@ -47,10 +47,9 @@ final class QueryTable extends PendingTable<PendingQuery> {
 					reject(query, CommandRejectedException.Reason.BUSY, "the replica is overloaded. Try again later");
 				}
 			}
-			case TOO_LARGE -> reject(query, CommandRejectedException.Reason.TOO_LARGE,
-					"either the query (" + query.payload().length
-							+ " bytes) is larger than the replica accepts, or its result exceeds "
-							+ QueryReply.MAX_RESULT_BYTES + " bytes");
+			case TOO_LARGE ->
+				reject(query, CommandRejectedException.Reason.TOO_LARGE, "its result exceeds the fixed limit of "
+						+ QueryReply.MAX_RESULT_BYTES + " bytes. Return it in pages, or use vr.read");
 			case UNKNOWN_COMMAND -> reject(query, CommandRejectedException.Reason.UNKNOWN_COMMAND,
 					"the replica has no handler for it. Add one to every replica");
 		}

@@ -127,7 +127,7 @@ class QueryTableTests {
 		CommandRejectedException tooLarge = outcome.failure(CommandRejectedException.class);
 		assertThat(tooLarge.isRetryable()).isFalse();
 		assertThat(tooLarge.getReason()).isEqualTo(CommandRejectedException.Reason.TOO_LARGE);
-		assertThat(tooLarge).hasMessageContaining("result").hasMessageContaining("or its result exceeds");
+		assertThat(tooLarge).hasMessageContaining("result").hasMessageContaining("its result exceeds the fixed limit");
 	}
 
 	@Test
