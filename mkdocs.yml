@@ -60,6 +60,7 @@ nav:
           - guide/handlers.md
           - guide/maps.md
           - guide/indexes.md
+          - guide/modelling.md
           - guide/values.md
           - guide/reads.md
           - guide/errors.md

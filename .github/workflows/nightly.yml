@@ -72,6 +72,7 @@ jobs:
           - { name: members, tests: 'BackupVerification,WitnessVerification,AutopilotVerification' }
           - { name: passing-faults, tests: 'BlockedLogVerification,BrokenLinkVerification,ClockStepVerification' }
           - { name: sessions, tests: SessionCapacityVerification }
+          - { name: models, tests: ChangedModelVerification }
           - { name: capacity, tests: CapacityVerification }
           - { name: overload, tests: OverloadVerification }
           - { name: groups, tests: 'Group*Verification,MapMigrationVerification' }

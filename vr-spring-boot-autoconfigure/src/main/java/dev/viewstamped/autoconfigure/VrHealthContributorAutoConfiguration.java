@@ -107,9 +107,9 @@ public final class VrHealthContributorAutoConfiguration {
 			@Nullable GroupReadyPublisher ready) {
 		ReplicaReport replica = node.report().replica();
 		if (replica != null && replica.awaitsVote()) {
-			return "The group lacks a voter, or has yet to take this standby back. Once its application is ready, it waits for that, in memory mode for up to 10 s";
+			return "The group lacks a voter, is about to lose one, or has yet to take this standby back. Once its application is ready, it waits for that, in memory mode for up to 10 s";
 		}
-		String missing = (maps != null) ? maps.missingMigration() : null;
+		String missing = (maps != null) ? maps.obstacle() : null;
 		String initializer = (ready != null) ? ready.pendingInitializer() : null;
 		return (missing != null || initializer == null) ? missing
 				: "The GroupInitializer '%s' has not succeeded yet".formatted(initializer);

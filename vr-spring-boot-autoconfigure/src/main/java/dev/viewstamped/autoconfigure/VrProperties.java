@@ -486,8 +486,8 @@ public record VrProperties(@DefaultValue("true") boolean enabled, @DefaultValue(
 	 * transferred to a member that runs the newest release. Defaults to the version in
 	 * the build information or the manifest.
 	 * @param level Behavior level that this release of the application supports. The
-	 * group enables a level only once all members support it. Needed only if command
-	 * handlers check the level.
+	 * group enables a level only once all members support it. Needed if command handlers
+	 * check the level, and for migrations.
 	 */
 	public record Application(@Nullable String release, @DefaultValue("0") int level) {
 

@@ -16,12 +16,17 @@ import dev.viewstamped.internal.feature.maintenance.Inventory;
 import dev.viewstamped.internal.feature.timer.TimerExtension;
 import dev.viewstamped.internal.feature.timer.Timers;
 import dev.viewstamped.internal.group.ReplicaGroup;
+import dev.viewstamped.internal.map.EntryCheck;
 import dev.viewstamped.internal.map.ExpiryTimes;
 import dev.viewstamped.internal.map.StateView;
 import dev.viewstamped.internal.map.TypedMap;
 import dev.viewstamped.internal.protocol.state.BackupFile;
 import dev.viewstamped.internal.protocol.state.Cursor;
 import dev.viewstamped.internal.protocol.state.StateMaps;
+import org.apache.commons.logging.Log;
+import org.apache.commons.logging.LogFactory;
+
+import org.springframework.util.Assert;
 
 /**
  * Checks that the application under test can read every entry of a backup, typically one
@@ -48,6 +53,8 @@ import dev.viewstamped.internal.protocol.state.StateMaps;
  */
 public final class VrBackupCheck {
 
+	private static final Log logger = LogFactory.getLog(VrBackupCheck.class);
+
 	private static final int MAX_FAILURES_PER_MAP = 20;
 
 	private final Supplier<ReplicaGroup> group;
@@ -58,12 +65,12 @@ public final class VrBackupCheck {
 
 	/**
 	 * Assert that every entry of a backup can be read, and that the application declares
-	 * every map in it.
+	 * every map in it. The {@link Report#warnings() warnings} are only logged.
 	 * @param file the backup
 	 * @param abandonedMaps the names of maps and values that this release no longer
 	 * declares on purpose
-	 * @throws AssertionError if an entry cannot be read or another map is not declared.
-	 * The message gives the map, the key and the reason
+	 * @throws AssertionError if an entry cannot be read, an index function has changed,
+	 * or another map is not declared. The message gives the map, the key and the reason
 	 * @throws UncheckedIOException if the file is not a complete, undamaged backup
 	 */
 	public void assertReadable(Path file, String... abandonedMaps) {
@@ -81,6 +88,8 @@ public final class VrBackupCheck {
 			.forEach((map) -> problems.add(("'%s': No bean of this test declares the map. Include its bean, or pass "
 					+ "its name as an abandoned map")
 				.formatted(map)));
+		problems.addAll(report.changedIndexes());
+		report.warnings().forEach(logger::warn);
 		if (!problems.isEmpty()) {
 			throw new AssertionError(
 					"This release cannot read all of the backup " + file + ":\n- " + String.join("\n- ", problems));
@@ -106,7 +115,8 @@ public final class VrBackupCheck {
 			throw new UncheckedIOException("Cannot read " + file + ": " + ex.getMessage(), ex);
 		}
 		return new Report(inspection.entries, inspection.unreadable, inspection.failures,
-				List.copyOf(inspection.undeclared));
+				List.copyOf(inspection.undeclared), List.copyOf(inspection.changedIndexes),
+				List.copyOf(inspection.warnings));
 	}
 
 	/**
@@ -118,13 +128,19 @@ public final class VrBackupCheck {
 	 * @param failures the first 20 unreadable entries of each map in each group
 	 * @param undeclaredMaps the names of the maps and values that the backup contains but
 	 * the application does not declare. Their entries were not checked
+	 * @param changedIndexes a message for each complete index whose function disagrees
+	 * with what is stored
+	 * @param warnings a message for each property that seems to have been renamed without
+	 * an alias
 	 */
 	public record Report(long checkedEntries, long unreadableEntries, List<UnreadableEntry> failures,
-			List<String> undeclaredMaps) {
+			List<String> undeclaredMaps, List<String> changedIndexes, List<String> warnings) {
 
 		public Report {
 			failures = List.copyOf(failures);
 			undeclaredMaps = List.copyOf(undeclaredMaps);
+			changedIndexes = List.copyOf(changedIndexes);
+			warnings = List.copyOf(warnings);
 		}
 
 	}
@@ -153,6 +169,10 @@ public final class VrBackupCheck {
 
 		private final List<UnreadableEntry> failures = new ArrayList<>();
 
+		private final Set<String> changedIndexes = new LinkedHashSet<>();
+
+		private final Set<String> warnings = new LinkedHashSet<>();
+
 		private long entries;
 
 		private long unreadable;
@@ -173,7 +193,11 @@ public final class VrBackupCheck {
 		}
 
 		private void read(TypedMap<?, ?> map, StateView state) {
+			EntryCheck<?> check = EntryCheck.ofAll(map, state);
+			check.changedIndexes().forEach(this.changedIndexes::add);
+			check.renamedProperties().forEach(this.warnings::add);
 			ExpiryTimes expiry = state.expiry(map);
+			String keyProblem = map.keyProblem(state);
 			long unreadableBefore = this.unreadable;
 			for (Cursor cursor = state.tree(map.name()).cursor(null, null); cursor.next();) {
 				if (expiry.isExpired(cursor.key())) {
@@ -183,6 +207,7 @@ public final class VrBackupCheck {
 				Object key = null;
 				try {
 					map.checkStoredForm(state);
+					Assert.state(keyProblem == null, () -> String.valueOf(keyProblem));
 					key = map.keyCodec().decode(cursor.key());
 					Object value = map.valueCodec().decode(cursor.value());
 					this.timers.checkReadable(value);

@@ -215,6 +215,9 @@ class ConsoleTests {
 		browser.awaitText("table", "A-1054");
 		assertThat(browser.text("table")).doesNotContain("A-1049");
 		browser.checkAccessibility("map-entries");
+		browser.find("[role=search] input").sendKeys("A-1049", Keys.ENTER);
+		browser.awaitNoText("main", "A-1054");
+		browser.awaitText("table", "A-1049");
 		open(browser, 0, "maps/%3Cb%3E", "<b>");
 		browser.awaitText(".banner", "There is no map named '<b>'");
 		open(browser, 0, "maps/a%2F..%2Forders", "This page cannot be shown");

@@ -10,6 +10,7 @@ import java.util.stream.IntStream;
 
 import dev.viewstamped.CursorPage;
 import dev.viewstamped.UniqueIndexViolationException;
+import dev.viewstamped.VrOperations;
 import dev.viewstamped.embedded.VrTest;
 import dev.viewstamped.embedded.VrTestClock;
 import org.junit.jupiter.api.Test;
@@ -20,7 +21,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /**
- * Runs the examples in the guides to maps, indexes and releases.
+ * Runs the examples in the guides to maps, indexes, modelling and releases.
  */
 @VrTest(properties = "vr.application.level=1")
 class MapsTests {
@@ -50,6 +51,36 @@ class MapsTests {
 		assertThat(first.content()).hasSize(20).startsWith("part-20", "part-19");
 		assertThat(articles.newest("ann", first.nextCursor()).map(Articles.Article::slug))
 			.isEqualTo(new CursorPage<>(List.of("part-0"), null));
+	}
+
+	@Test
+	void postsAreFilteredCountedAndMerged(@Autowired Blog blog, @Autowired VrOperations vr) {
+		List<Blog.Post> posts = IntStream.range(0, 9)
+			.mapToObj((i) -> new Blog.Post("p" + i, "a" + i % 3, Set.of("t", "t" + i % 2)))
+			.toList();
+		assertThat(posts.stream().map(blog::publish)).startsWith(1L, 2L);
+		blog.follow(new Blog.Follow("ann", "a0"));
+		blog.follow(new Blog.Follow("ann", "a1"));
+		blog.follow(new Blog.Follow("bob", "a1"));
+		assertThat(vr.read(() -> blog.followersOf("a1"))).containsExactly("ann", "bob");
+		assertThat(vr.read(() -> blog.countTagged("t0"))).isEqualTo(5);
+		assertThat(vr.read(() -> blog.tagged("t0", 1, 2))).containsExactly(posts.get(6), posts.get(4));
+		assertThat(vr.read(() -> blog.find("a0", "t0", null)).content()).containsExactly(posts.get(6), posts.get(0));
+		assertThat(vr.read(() -> blog.feed("ann", 1, 3))).containsExactly(posts.get(6), posts.get(4), posts.get(3));
+		assertThat(vr.read(blog::tags)).containsExactly("t", "t0", "t1");
+	}
+
+	@Test
+	void commentsAreDeletedWithTheirPost(@Autowired Blog blog, @Autowired VrOperations vr,
+			@Autowired VrTestClock clock) {
+		long deleted = blog.publish(new Blog.Post("a", "ann", Set.of()));
+		long kept = blog.publish(new Blog.Post("b", "ann", Set.of()));
+		IntStream.range(0, 501).forEach((i) -> blog.comment(deleted, "c" + i));
+		blog.comment(kept, "kept");
+		blog.delete(new Blog.DeletePost(deleted));
+		clock.advance(Duration.ofSeconds(1));
+		assertThat(vr.read(() -> blog.comments(deleted, null)).content()).isEmpty();
+		assertThat(vr.read(() -> blog.comments(kept, null)).content()).containsExactly("kept");
 	}
 
 	@Test

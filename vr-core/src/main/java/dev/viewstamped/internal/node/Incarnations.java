@@ -49,6 +49,8 @@ final class Incarnations {
 
 	private Lifecycle lifecycle = Lifecycle.STARTING;
 
+	private boolean stateUsable = true;
+
 	/** The replica from before its start until its end, during which a disk can fail. */
 	private @Nullable Replica current;
 
@@ -80,9 +82,19 @@ final class Incarnations {
 	void announce(Lifecycle next) {
 		if (next.compareTo(this.lifecycle) > 0) {
 			this.lifecycle = next;
-			if (this.current != null) {
-				this.current.announce(next);
-			}
+			announce();
+		}
+	}
+
+	void onStateUsable(boolean usable) {
+		this.stateUsable = usable;
+		announce();
+	}
+
+	private void announce() {
+		if (this.current != null) {
+			boolean unfit = this.lifecycle == Lifecycle.ELIGIBLE && !this.stateUsable;
+			this.current.announce(unfit ? Lifecycle.STARTING : this.lifecycle);
 		}
 	}
 
@@ -165,7 +177,7 @@ final class Incarnations {
 		Replica replica = this.host.openReplica(this.options, this.storage.current());
 		this.current = replica;
 		replica.onAddress(new Member(this.memberId, this.host.address()));
-		replica.announce(this.lifecycle);
+		announce();
 		start.accept(replica);
 		updateGroup();
 		return replica;

@@ -299,6 +299,14 @@ public final class Node {
 	}
 
 	/**
+	 * Record whether the application can use the applied state. While it cannot, the
+	 * replica is as ineligible as before {@link #onReady()}.
+	 */
+	public void onStateUsable(boolean usable) {
+		this.incarnations.onStateUsable(usable);
+	}
+
+	/**
 	 * Record that the application is about to stop. With discovery, the next round should
 	 * follow at once.
 	 */

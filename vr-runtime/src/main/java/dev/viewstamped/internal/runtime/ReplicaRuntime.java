@@ -324,6 +324,11 @@ public final class ReplicaRuntime implements NodeRuntime, AutoCloseable {
 		this.mailbox.put((LoopEvent.ForNode) Node::onReady);
 	}
 
+	/** Call {@link Node#onStateUsable} on the loop. Never blocks. */
+	public void onStateUsable(boolean usable) {
+		this.mailbox.put((LoopEvent.ForNode) (node) -> node.onStateUsable(usable));
+	}
+
 	/**
 	 * Stop the replica permanently, without waiting for it to stop.
 	 * @param condition the reason, which the replica reports from then on

@@ -55,15 +55,23 @@ function drop(map) {
 }
 
 function entries(page, name) {
-	const feed = page.poll(itemPath('maps', name), { intervalMillis: 5000, query: { size: PAGE_SIZE, from: page.query.get('from') } });
+	const key = page.query.get('key');
+	const feed = page.poll(itemPath('maps', name), { intervalMillis: 5000, query: { size: PAGE_SIZE, from: page.query.get('from'), key } });
+	const onsubmit = (event) => {
+		event.preventDefault();
+		location.hash = link(['maps', name], { key: new FormData(event.target).get('key') || null });
+	};
 	return () => [
 		el('nav.breadcrumbs', { 'aria-label': 'Breadcrumbs' }, el('a', { href: '#/maps' }, 'Maps'), el('span', name)),
 		pageHeader(name, 'The entries in key order, as they are stored.'),
+		el('form.toolbar', { role: 'search', onsubmit },
+			el('input', { type: 'search', name: 'key', value: key, 'aria-label': 'Key', placeholder: 'A key, or a record as JSON' }),
+			el('button', { type: 'submit' }, 'Look up')),
 		loaded(feed, ({ entries: rows, next }) => [
 			rows.some((entry) => isMasked(entry.key) && isMasked(entry.value)) && maskNote(),
 			card({ key: 'entries', footer: pager(['maps', name], page.query, next) }, el('.entry-table', table({
 				caption: 'Entries', rows, key: (entry) => entry.rawKey ?? JSON.stringify(entry.key),
-				empty: emptyState('database', 'No entries'),
+				empty: emptyState('database', key ? 'No entry has this key' : 'No entries'),
 				columns: [
 					{ label: 'Key', cell: (entry) => (entry.rawKey === undefined) ? valuePreview(entry.key, 'Key') : el('code', entry.rawKey) },
 					{ label: 'Value', cell: (entry) => valuePreview(entry.value) },

@@ -261,7 +261,7 @@ public final class JsonType implements PayloadCodec {
 					.formatted(simpleName(), lost);
 	}
 
-	private Set<String> writtenButNotRead(Object value) {
+	Set<String> writtenButNotRead(Object value) {
 		try {
 			return unknownProperties(codecs().writer().writeValueAsBytes(value), 0);
 		}

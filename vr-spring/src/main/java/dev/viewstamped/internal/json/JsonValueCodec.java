@@ -48,6 +48,10 @@ final class JsonValueCodec<V> implements ValueCodec<V> {
 		return codec;
 	}
 
+	JsonType type() {
+		return this.type;
+	}
+
 	@Override
 	public boolean hasTypeOf(ValueCodec<?> other) {
 		return other instanceof JsonValueCodec<?> json && this.type.type().equals(json.type.type());

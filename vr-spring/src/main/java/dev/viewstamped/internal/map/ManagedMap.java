@@ -231,6 +231,9 @@ final class ManagedMap<V> {
 					(key) -> this.values.containsKey(key) || !this.expiry.isExpired(key))
 				.run();
 		}
+		if (this.size > this.stored.size() && !this.map.isOfLibrary()) {
+			this.map.keyGuard().record(this.view, trees);
+		}
 		if (this.stored.size() == 0 && record.changes() > changesBefore) {
 			markMigrationsComplete(trees);
 			if (this.map.isPartitioned() != PartitionedMaps.contains(this.view.tree(PartitionedMaps.TREE),

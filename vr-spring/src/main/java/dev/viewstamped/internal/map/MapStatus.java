@@ -6,23 +6,26 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Function;
 
+import dev.viewstamped.internal.map.key.KeySchema;
 import dev.viewstamped.internal.protocol.state.Tree;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
- * The replicated status of a map's indexes and migrations. It is part of the state, so
- * every reader finds the status that belongs to its snapshot.
+ * The replicated status of a map's keys, indexes and migrations. It is part of the state,
+ * so every reader finds the status that belongs to its snapshot.
  *
  * @param indexes the status of each index, by the name of its tree
  * @param migrations the status of each migration that has started, by name
+ * @param keys how the keys are encoded, or {@code null} if that is not recorded
  */
-public record MapStatus(Map<String, IndexStatus> indexes, Map<String, MigrationStatus> migrations) {
+public record MapStatus(Map<String, IndexStatus> indexes, Map<String, MigrationStatus> migrations,
+		@Nullable KeySchema keys) {
 
 	/** The name of the map that holds the status of all other maps. */
 	public static final String MAP = "vr.maps";
 
-	public static final MapStatus NONE = new MapStatus(Map.of(), Map.of());
+	public static final MapStatus NONE = new MapStatus(Map.of(), Map.of(), null);
 
 	public static byte[] keyOf(String map) {
 		return map.getBytes(StandardCharsets.UTF_8);
@@ -57,13 +60,17 @@ public record MapStatus(Map<String, IndexStatus> indexes, Map<String, MigrationS
 	public MapStatus withIndex(String tree, @Nullable IndexStatus status) {
 		Map<String, IndexStatus> changed = new TreeMap<>(this.indexes);
 		changed.compute(tree, (name, before) -> status);
-		return new MapStatus(changed, this.migrations);
+		return new MapStatus(changed, this.migrations, this.keys);
 	}
 
 	public MapStatus withMigration(String name, MigrationStatus status) {
 		Map<String, MigrationStatus> changed = new TreeMap<>(this.migrations);
 		changed.put(name, status);
-		return new MapStatus(this.indexes, changed);
+		return new MapStatus(this.indexes, changed, this.keys);
+	}
+
+	public MapStatus withKeys(@Nullable KeySchema schema) {
+		return new MapStatus(this.indexes, this.migrations, schema);
 	}
 
 	/**

@@ -62,9 +62,11 @@ public final class PendingTrees {
 	 * @param maintained the trees of the indexes that the writer has maintained
 	 */
 	public void acceptForeignChanges(String map, Collection<String> maintained) {
-		Phase initial = (this.view.tree(map).size() == 0) ? Phase.COMPLETE : Phase.STALE;
+		boolean empty = this.view.tree(map).size() == 0;
+		Phase initial = empty ? Phase.COMPLETE : Phase.STALE;
 		updateStatus(map, (before) -> {
-			MapStatus status = before;
+			// The writer may have another key type than the one that has emptied the map
+			MapStatus status = empty ? before.withKeys(null) : before;
 			for (Map.Entry<String, IndexStatus> index : before.indexes().entrySet()) {
 				if (!maintained.contains(index.getKey())) {
 					status = status.withIndex(index.getKey(), IndexStatus.of(Phase.STALE));

@@ -48,6 +48,8 @@ public final class ReplicatedMaps implements ReplicatedState {
 
 	private final List<TypedMap<?, ?>> ofApplication = new CopyOnWriteArrayList<>();
 
+	private final KeyWatch keyWatch = new KeyWatch(this.ofApplication);
+
 	public ReplicatedMaps(ValueMappers mapper) {
 		this.mapper = mapper;
 		this.declarations = new Declarations(mapper);
@@ -141,6 +143,10 @@ public final class ReplicatedMaps implements ReplicatedState {
 	public synchronized byte[] encodeKey(String name, Object key) {
 		Declared known = Objects.requireNonNull(this.declared.get(name));
 		return ((TypedMap<Object, ?>) known.map()).keyCodec().encode(key);
+	}
+
+	public KeyWatch keyWatch() {
+		return this.keyWatch;
 	}
 
 	public CurrentHandler handlers() {

@@ -50,6 +50,8 @@ public sealed class TypedMap<K, V> implements ReplicatedMap<K, V> permits TypedP
 
 	private final int partitionOffset;
 
+	private final KeyGuard keyGuard;
+
 	/** Whether the applied state stores this map as a partitioned map. */
 	private volatile boolean listed;
 
@@ -74,6 +76,7 @@ public sealed class TypedMap<K, V> implements ReplicatedMap<K, V> permits TypedP
 		this.statusKey = MapStatus.keyOf(name);
 		this.library = name.startsWith(LibraryNames.PREFIX);
 		this.partitionOffset = keyCodec.partitionOffset();
+		this.keyGuard = new KeyGuard(this);
 	}
 
 	@Override
@@ -146,6 +149,25 @@ public sealed class TypedMap<K, V> implements ReplicatedMap<K, V> permits TypedP
 			// keep waiting until a release that can run the migration is deployed
 			throw new HandlerRefusal(missing.describeMissing(), Reason.OTHER);
 		}
+	}
+
+	final void checkKeys(StateView view) {
+		if (!this.library) {
+			this.keyGuard.check(view);
+		}
+	}
+
+	/** Return why this release would not find the stored keys, if it would not. */
+	public @Nullable String keyProblem(StateView view) {
+		return this.library ? null : this.keyGuard.problem(view);
+	}
+
+	KeyGuard keyGuard() {
+		return this.keyGuard;
+	}
+
+	public boolean isOfLibrary() {
+		return this.library;
 	}
 
 	String expiryTreeName() {
@@ -227,7 +249,7 @@ public sealed class TypedMap<K, V> implements ReplicatedMap<K, V> permits TypedP
 
 	/**
 	 * Check that the stored entries match this release's declaration of the map: required
-	 * migrations have run, and both are partitioned or neither is.
+	 * migrations have run, the key types agree, and both are partitioned or neither is.
 	 * @throws IllegalStateException if they differ in partitioning
 	 */
 	public final void checkStoredForm(StateView view) {
@@ -241,6 +263,7 @@ public sealed class TypedMap<K, V> implements ReplicatedMap<K, V> permits TypedP
 						.formatted(this.name, isPartitioned() ? "partitionedMap()" : "map()",
 								isPartitioned() ? "map()" : "partitionedMap()"));
 		}
+		checkKeys(view);
 	}
 
 	private StateView forReading(K key, byte[] encoded) {

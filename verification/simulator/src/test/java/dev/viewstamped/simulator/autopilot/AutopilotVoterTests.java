@@ -144,6 +144,22 @@ class AutopilotVoterTests extends FleetStories {
 	}
 
 	@Test
+	void newerReleaseLeadsOnlyWhileItCanUseTheState() {
+		this.fleet.run(3, (fleet) -> {
+			fleet.template().release++;
+			Instance newer = fleet.start();
+			fleet.until("it has the state", newer::hasState);
+			newer.process().command((node) -> node.onStateUsable(false));
+			fleet.later(5);
+			expectVoters(0, 1, 2);
+			newer.process().command((node) -> node.onStateUsable(true));
+			fleet.until("it leads", () -> newer.report().role() == Role.PRIMARY);
+			newer.process().command((node) -> node.onStateUsable(false));
+			fleet.until("it has handed over", () -> newer.report().role() == Role.BACKUP);
+		});
+	}
+
+	@Test
 	void memberThatIsNeverReadyExecutesNoCommandAfterAFailover() {
 		this.fleet.run(0, (fleet) -> {
 			fleet.template().members = 5;

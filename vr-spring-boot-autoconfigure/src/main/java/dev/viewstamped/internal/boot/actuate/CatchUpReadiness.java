@@ -44,7 +44,7 @@ public final class CatchUpReadiness extends ReadinessStateHealthIndicator {
 		if (super.getState(availability) != ReadinessState.ACCEPTING_TRAFFIC) {
 			return ReadinessState.REFUSING_TRAFFIC;
 		}
-		if (isStoppedOrCannotJoin()) {
+		if (isStoppedOrCannotJoin() || this.group.maps().keyWatch().problem() != null) {
 			this.passed = false;
 		}
 		else if (!this.passed && (this.caughtUp.getAsBoolean() || hasNothingToFetch())) {

@@ -10,23 +10,31 @@ import dev.viewstamped.internal.feature.maintenance.Inventory.IndexSummary;
 import dev.viewstamped.internal.feature.maintenance.Inventory.MigrationState;
 import dev.viewstamped.internal.feature.maintenance.Inventory.MigrationSummary;
 import dev.viewstamped.internal.feature.maintenance.MapQueries.TakeInventory;
+import dev.viewstamped.internal.feature.maintenance.ReleaseCheck;
 import dev.viewstamped.internal.group.ReplicaGroup;
 import dev.viewstamped.internal.map.MapStatus.Phase;
 import dev.viewstamped.internal.map.ReplicatedMaps;
+import dev.viewstamped.internal.protocol.replica.report.ReplicaReport;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Supplies the health details about undeclared maps, incomplete indexes, and migrations
- * that are running, have failed or were deleted. The details contain no keys.
+ * Supplies the health details about undeclared maps, sampled entries, incomplete indexes,
+ * and migrations that are running, have failed or were deleted. The details contain no
+ * keys.
  */
 public final class MapWarnings implements Supplier<Map<String, String>> {
 
 	private final SampledQuery<Inventory> inventory;
 
+	private final ReplicaGroup group;
+
 	private final ReplicatedMaps maps;
+
+	private final IndexWait indexWait = new IndexWait(System::nanoTime);
 
 	public MapWarnings(ReplicaGroup group) {
 		this.inventory = new SampledQuery<>(group, new TakeInventory());
+		this.group = group;
 		this.maps = group.maps();
 	}
 
@@ -48,14 +56,27 @@ public final class MapWarnings implements Supplier<Map<String, String>> {
 										|| migration.state() == MigrationState.FAILED)
 								.map(MapWarnings::describe)));
 		}
+		Backlog.add(details, "entryWarning",
+				this.group.extension(ReleaseCheck.class).stream().flatMap((check) -> check.warnings().stream()));
 		return details;
 	}
 
-	/**
-	 * Return a message if this release requires a data migration that the group has not
-	 * completed, or else {@code null}. Such an instance stays out of service.
-	 */
-	public @Nullable String missingMigration() {
+	/** Return why the maps keep this instance out of service, if they do. */
+	public @Nullable String obstacle() {
+		String keys = this.maps.keyWatch().problem();
+		String problem = (keys != null) ? keys : missingMigration();
+		return (problem != null) ? problem : awaitedIndex();
+	}
+
+	private @Nullable String awaitedIndex() {
+		ReplicaReport replica = this.group.node().report().replica();
+		boolean alone = replica != null && replica.configuration().size() == 1
+				&& replica.configuration().contains(replica.memberId());
+		return this.indexWait.obstacle(alone && this.maps.all().stream().anyMatch((map) -> !map.indexes().isEmpty()),
+				this.inventory::get);
+	}
+
+	private @Nullable String missingMigration() {
 		if (this.maps.migrations().stream().allMatch((migration) -> migration.function() != null)) {
 			return null;
 		}
@@ -66,7 +87,7 @@ public final class MapWarnings implements Supplier<Map<String, String>> {
 		return sample.missingMigrations().findFirst().orElse(null);
 	}
 
-	private static String describe(IndexSummary index) {
+	static String describe(IndexSummary index) {
 		String subject = "The build of the index '%s' of '%s' ".formatted(index.name(), index.map());
 		return subject + describe(index.progress(), index.failure());
 	}

@@ -104,7 +104,7 @@ public class VrEndpoint {
 	 */
 	@ReadOperation
 	public WebEndpointResponse<OperationResponseBody> part(@Selector String part, @Nullable String from) {
-		return read(part, new ReadRequest(from, null, this.showValues.isShown(true)));
+		return read(part, new ReadRequest(from, null, null, this.showValues.isShown(true)));
 	}
 
 	WebEndpointResponse<OperationResponseBody> read(String part, ReadRequest request) {
@@ -122,14 +122,16 @@ public class VrEndpoint {
 	 * the name of a map.
 	 * @param from the position at which a paged response starts
 	 * @param size the maximum number of map entries to return
+	 * @param key the key of the only map entry to return: a record as JSON, and any other
+	 * key as plain text
 	 * @param path the name of an {@link EndpointPart}, followed by the segments of the
 	 * item's name
 	 * @return the item, or 404 if a name is unknown
 	 */
 	@ReadOperation
 	public WebEndpointResponse<OperationResponseBody> item(@Nullable String from, @Nullable Integer size,
-			@Selector(match = Selector.Match.ALL_REMAINING) String... path) {
-		return read(path, new ReadRequest(from, size, this.showValues.isShown(true)));
+			@Nullable String key, @Selector(match = Selector.Match.ALL_REMAINING) String... path) {
+		return read(path, new ReadRequest(from, size, key, this.showValues.isShown(true)));
 	}
 
 	WebEndpointResponse<OperationResponseBody> read(String[] path, ReadRequest request) {

@@ -42,17 +42,19 @@ public class VrEndpointWebExtension {
 	@ReadOperation
 	public WebEndpointResponse<OperationResponseBody> part(SecurityContext securityContext, @Selector String part,
 			@Nullable String from) {
-		return this.delegate.read(part, request(securityContext, from, null));
+		return this.delegate.read(part, request(securityContext, from, null, null));
 	}
 
 	@ReadOperation
 	public WebEndpointResponse<OperationResponseBody> item(SecurityContext securityContext, @Nullable String from,
-			@Nullable Integer size, @Selector(match = Selector.Match.ALL_REMAINING) String... path) {
-		return this.delegate.read(path, request(securityContext, from, size));
+			@Nullable Integer size, @Nullable String key,
+			@Selector(match = Selector.Match.ALL_REMAINING) String... path) {
+		return this.delegate.read(path, request(securityContext, from, size, key));
 	}
 
-	private ReadRequest request(SecurityContext securityContext, @Nullable String from, @Nullable Integer size) {
-		return new ReadRequest(from, size, this.showValues.isShown(securityContext, this.roles));
+	private ReadRequest request(SecurityContext securityContext, @Nullable String from, @Nullable Integer size,
+			@Nullable String key) {
+		return new ReadRequest(from, size, key, this.showValues.isShown(securityContext, this.roles));
 	}
 
 }

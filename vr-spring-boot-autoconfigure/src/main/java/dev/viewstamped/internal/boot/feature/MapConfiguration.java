@@ -4,7 +4,7 @@ import java.util.Map;
 
 import dev.viewstamped.VrOperations;
 import dev.viewstamped.internal.feature.maintenance.MaintenanceExtension;
-import dev.viewstamped.internal.feature.maintenance.UndeclaredMapsReporter;
+import dev.viewstamped.internal.feature.maintenance.ReleaseCheck;
 import dev.viewstamped.internal.group.BuiltInFeature;
 import dev.viewstamped.internal.group.ReplicaGroup;
 import dev.viewstamped.internal.spi.actuate.EndpointContributor;
@@ -31,16 +31,22 @@ public final class MapConfiguration {
 
 	@Bean
 	@Order(50)
-	BuiltInFeature vrUndeclaredMapsExtension() {
-		return (group) -> group.hasFullReplica()
-				? new UndeclaredMapsReporter(group.maps(), group.operations(), group.monitor(), group.threads()) : null;
+	BuiltInFeature vrReleaseCheckExtension() {
+		return (group) -> {
+			if (!group.hasFullReplica()) {
+				return null;
+			}
+			group.maps().keyWatch().onChange(group.replica()::onStateUsable);
+			return new ReleaseCheck(group.maps(), group.operations(), group.monitor(),
+					() -> group.node().report().replica(), group.threads());
+		};
 	}
 
 	@Bean
 	EndpointContributor vrMapEndpointParts(ReplicaGroup group, ObjectProvider<VrOperations> operations) {
 		return () -> Map.of("maps", new MapsPart(operations.getObject(), group.maps()), "indexes",
 				new IndexesPart(operations.getObject(), group.maps()), "migrations",
-				new MigrationsPart(operations.getObject()));
+				new MigrationsPart(operations.getObject(), group.node()));
 	}
 
 	@Bean

@@ -12,6 +12,7 @@ import dev.viewstamped.internal.feature.maintenance.Job;
 import dev.viewstamped.internal.feature.maintenance.MaintenanceCommands.RecordFailure;
 import dev.viewstamped.internal.feature.maintenance.MaintenanceCommands.RunBatch;
 import dev.viewstamped.internal.feature.maintenance.MapQueries.TakeInventory;
+import dev.viewstamped.internal.runtime.VrNode;
 import dev.viewstamped.internal.spi.actuate.EndpointPart;
 import dev.viewstamped.internal.spi.actuate.JsonObject;
 import dev.viewstamped.internal.spi.actuate.ReadRequest;
@@ -28,7 +29,10 @@ final class MigrationsPart implements EndpointPart {
 
 	private final VrOperations operations;
 
-	MigrationsPart(VrOperations operations) {
+	private final VrNode node;
+
+	MigrationsPart(VrOperations operations, VrNode node) {
+		this.node = node;
 		this.operations = operations;
 	}
 
@@ -40,8 +44,10 @@ final class MigrationsPart implements EndpointPart {
 				migrations.stream().map((migration) -> describe(migration, request)).toList()));
 	}
 
-	private static JsonObject describe(MigrationSummary migration, ReadRequest request) {
-		return JsonObject.of(migration).with("failure", migration.failure(), request::loggedFailure);
+	private JsonObject describe(MigrationSummary migration, ReadRequest request) {
+		return JsonObject.of(migration)
+			.with("waitingFor", migration.explainWait(this.node.report().replica()))
+			.with("failure", migration.failure(), request::loggedFailure);
 	}
 
 	/**

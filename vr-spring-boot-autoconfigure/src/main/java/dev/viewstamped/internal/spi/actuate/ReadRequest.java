@@ -12,9 +12,10 @@ import org.springframework.boot.actuate.endpoint.SanitizableData;
  * @param from the position at which to start, or {@code null} for the first page
  * @param size the maximum number of entries in a page of a map, or {@code null} for the
  * default
+ * @param key the key of the only map entry to return, if any
  * @param showValues whether the caller may see the application's data
  */
-public record ReadRequest(@Nullable String from, @Nullable Integer size, boolean showValues) {
+public record ReadRequest(@Nullable String from, @Nullable Integer size, @Nullable String key, boolean showValues) {
 
 	private static final JsonMapper MAPPER = JsonMapper.builder()
 		.enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS)

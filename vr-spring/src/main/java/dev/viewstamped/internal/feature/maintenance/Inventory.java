@@ -23,9 +23,11 @@ import dev.viewstamped.internal.map.ReplicatedMaps;
 import dev.viewstamped.internal.map.StateView;
 import dev.viewstamped.internal.map.TypedMap;
 import dev.viewstamped.internal.map.key.KeyRange;
-import dev.viewstamped.internal.support.LibraryNames;
+import dev.viewstamped.internal.protocol.replica.report.ReplicaReport;
+import dev.viewstamped.internal.protocol.replica.report.UpgradeReport;
 import dev.viewstamped.internal.protocol.state.Cursor;
 import dev.viewstamped.internal.protocol.state.Tree;
+import dev.viewstamped.internal.support.LibraryNames;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -63,7 +65,11 @@ public record Inventory(List<MapSummary> maps, List<IndexSummary> indexes, List<
 		state.treeNames().forEach((name) -> statuses.put(name, MapStatus.NONE));
 		declared.all().forEach((map) -> statuses.put(map.name(), MapStatus.NONE));
 		for (Cursor cursor = KeyRange.ALL.cursor(state.tree(MapStatus.MAP)); cursor.next();) {
-			statuses.put(new String(cursor.key(), StandardCharsets.UTF_8), MapStatus.decode(cursor.value()));
+			MapStatus status = MapStatus.decode(cursor.value());
+			// The key type alone is no reason to list a map that is empty and undeclared
+			if (!status.withKeys(null).equals(MapStatus.NONE)) {
+				statuses.put(new String(cursor.key(), StandardCharsets.UTF_8), status);
+			}
 		}
 		// Indexes and expiry times are stored like maps. Do not list them as such
 		Map.copyOf(statuses).forEach((name, status) -> {
@@ -283,6 +289,25 @@ public record Inventory(List<MapSummary> maps, List<IndexSummary> indexes, List<
 	public record MigrationSummary(String map, String name, int level, boolean declared, MigrationState state,
 			@Nullable String waitingFor, long processed, double progress, @Nullable Instant startedAt,
 			@Nullable Instant completedAt, @Nullable String failure) {
+
+		/**
+		 * Return {@link #waitingFor}. If that is the level, add when the group raises it.
+		 */
+		public @Nullable String explainWait(@Nullable ReplicaReport replica) {
+			if (replica == null || !("level " + this.level).equals(this.waitingFor)) {
+				return this.waitingFor;
+			}
+			UpgradeReport upgrade = replica.membership().upgrade();
+			if (upgrade.build().newest().level() < this.level) {
+				return "%s. Deploy a release with vr.application.level=%s".formatted(this.waitingFor, this.level);
+			}
+			if (upgrade.possible().level() < this.level || upgrade.waitingFor() == null) {
+				return this.waitingFor + ", which takes effect once all replicas have had it for vr.upgrade.soak. "
+						+ "When they all have it, POST /actuator/vr/upgrade ends that wait";
+			}
+			return "%s, which waits for %s. To skip the rest of vr.upgrade.soak, and give up the rollback, POST /actuator/vr/upgrade"
+				.formatted(this.waitingFor, upgrade.waitingFor());
+		}
 
 	}
 

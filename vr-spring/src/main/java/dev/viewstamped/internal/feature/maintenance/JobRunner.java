@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 
 import dev.viewstamped.CommandFailedException;
@@ -51,6 +52,10 @@ final class JobRunner {
 
 	private final Map<Job, Attempts> attempts = new HashMap<>();
 
+	private final JobLog log = new JobLog();
+
+	private final AtomicLong batches = new AtomicLong();
+
 	JobRunner(VrOperations operations, LongSupplier wallClockNanos) {
 		this.operations = operations;
 		this.wallClockNanos = wallClockNanos;
@@ -61,6 +66,12 @@ final class JobRunner {
 	 */
 	void reset() {
 		this.attempts.clear();
+		this.log.reset();
+	}
+
+	/** Return how many batches of builds and migrations were sent. Any thread may ask. */
+	long batches() {
+		return this.batches.get();
 	}
 
 	/**
@@ -88,6 +99,7 @@ final class JobRunner {
 	 * @return whether any job was due
 	 */
 	boolean runDue(List<PendingJob> jobs) {
+		this.log.update(jobs, this.wallClockNanos.getAsLong());
 		boolean any = false;
 		for (PendingJob pending : jobs) {
 			if (dueNanos(pending) <= this.wallClockNanos.getAsLong()) {
@@ -117,6 +129,7 @@ final class JobRunner {
 	 */
 	private long runBatch(PendingJob pending, Attempts known) {
 		Job job = pending.job();
+		this.batches.addAndGet((job.kind() != Job.Kind.EXPIRY) ? 1 : 0);
 		try {
 			int entries = this.operations.execute(new RunBatch(job, known.maxEntries));
 			known.maxEntries = Math.min(MAX_ENTRIES, Math.max(known.maxEntries, 2 * entries));

@@ -12,7 +12,6 @@ import dev.viewstamped.ReadOptions;
 import dev.viewstamped.VrException;
 import dev.viewstamped.VrOperations;
 import dev.viewstamped.internal.group.GroupSettings;
-import dev.viewstamped.internal.group.GroupSettings.LocalReplica;
 import dev.viewstamped.internal.handler.execution.ChangeFeed;
 import dev.viewstamped.internal.handler.execution.ServiceStateMachine;
 import dev.viewstamped.internal.map.ExpiryTimes;
@@ -30,9 +29,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Adds the background work on maps to a group. On the primary, a thread looks for pending
- * jobs whenever the state may call for a new one, and pauses between batches for as long
- * as they took, so that the application's commands retain at least half of the primary's
- * time.
+ * jobs whenever the state may call for a new one. While other commands arrive, it pauses
+ * between batches for as long as they took, so that those commands retain at least half
+ * of the primary's time.
  */
 public final class MaintenanceExtension implements GroupExtension {
 
@@ -68,6 +67,9 @@ public final class MaintenanceExtension implements GroupExtension {
 
 	/** The earliest expiry time in {@link #jobs}. */
 	private volatile long expiryNanos = ExpiryTimes.NEVER;
+
+	/** The commands besides builds and migrations, up to the last round of batches. */
+	private long otherCommands;
 
 	public MaintenanceExtension(ServiceStateMachine service, GroupSettings.@Nullable LocalReplica replica,
 			VrOperations operations, GroupMonitor monitor, LongSupplier groupTimeNanos, GroupThreads threads) {
@@ -135,6 +137,7 @@ public final class MaintenanceExtension implements GroupExtension {
 	}
 
 	private Duration maintain() {
+		long batchesBefore = this.runner.batches();
 		long startNanos = System.nanoTime();
 		try {
 			// Do not sleep if the job list must be recomputed: runDue blocks, and so may
@@ -151,6 +154,11 @@ public final class MaintenanceExtension implements GroupExtension {
 		catch (RuntimeException ex) {
 			logger.error("Failed to maintain the replicated maps. Retrying", ex);
 			return retryLater();
+		}
+		long othersBefore = this.otherCommands;
+		this.otherCommands = this.service.executions() - this.runner.batches();
+		if (this.runner.batches() > batchesBefore && this.otherCommands == othersBefore) {
+			return Duration.ZERO;
 		}
 		// Pause as long as the work took, which also throttles frequent wake-ups
 		return Duration

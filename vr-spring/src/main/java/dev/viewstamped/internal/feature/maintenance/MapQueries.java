@@ -61,7 +61,9 @@ public final class MapQueries {
 		// A page cursor normally contains the last key. If the caller may not see keys,
 		// use a numeric offset instead
 		long offset = query.values() ? 0 : parseOffset(query.from());
-		Cursor cursor = KeyRange.ALL.afterPosition(query.values() ? query.from() : null).cursor(tree);
+		byte[] key = query.key();
+		Cursor cursor = (key != null) ? tree.cursor(key, KeyRange.successor(key))
+				: KeyRange.ALL.afterPosition(query.values() ? query.from() : null).cursor(tree);
 		boolean more = cursor.next();
 		for (long skipped = 0; more && skipped < offset; skipped++) {
 			more = cursor.next();
@@ -96,7 +98,8 @@ public final class MapQueries {
 
 	private static @Nullable String keyAsJson(@Nullable TypedMap<?, ?> map, byte[] key) {
 		try {
-			return (map != null) ? JsonMapper.shared().writeValueAsString(map.keyCodec().decode(key)) : null;
+			return (map != null && map.keyCodec().finds(key))
+					? JsonMapper.shared().writeValueAsString(map.keyCodec().decode(key)) : null;
 		}
 		catch (IllegalArgumentException | JacksonException ex) {
 			// This release cannot decode the key, so it is listed as raw bytes instead
@@ -129,10 +132,11 @@ public final class MapQueries {
 	 * first page
 	 * @param size the maximum number of entries
 	 * @param values whether to include keys and values
+	 * @param key the encoded key of the only entry to list, if any
 	 */
 	@ReplicatedName("vr.maps.entries")
-	public record ListEntries(String map, @Nullable String from, int size,
-			boolean values) implements LocalQuery<@Nullable Listing<ListedEntry>> {
+	public record ListEntries(String map, @Nullable String from, int size, boolean values,
+			byte @Nullable [] key) implements LocalQuery<@Nullable Listing<ListedEntry>> {
 
 		/**
 		 * Return whether {@code from} is a valid page cursor: an encoded key if values

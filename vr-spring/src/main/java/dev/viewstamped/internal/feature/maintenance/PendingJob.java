@@ -22,8 +22,10 @@ import org.jspecify.annotations.Nullable;
  * @param dueNanos the replicated time from which it has work, in nanoseconds since the
  * Unix epoch
  * @param failed whether the state records that its last batch failed
+ * @param processed the number of entries that a build or a migration has passed
+ * @param entries the number of entries that it must pass, or 0 for any other job
  */
-public record PendingJob(Job job, long dueNanos, boolean failed) {
+public record PendingJob(Job job, long dueNanos, boolean failed, long processed, long entries) {
 
 	/**
 	 * Return the jobs that this release can perform on a state.
@@ -31,37 +33,40 @@ public record PendingJob(Job job, long dueNanos, boolean failed) {
 	public static List<PendingJob> in(StateView state, ReplicatedMaps maps) {
 		List<PendingJob> jobs = new ArrayList<>();
 		for (TypedMap<?, ?> map : maps.all()) {
-			if (map.missingMigration(state) != null) {
+			if (map.missingMigration(state) != null || map.keyProblem(state) != null) {
 				continue;
 			}
 			long expiryNanos = state.expiry(map).firstNanos();
 			if (expiryNanos != ExpiryTimes.NEVER) {
-				jobs.add(new PendingJob(new Job(Job.Kind.EXPIRY, map.name(), ""), expiryNanos, false));
+				jobs.add(new PendingJob(new Job(Job.Kind.EXPIRY, map.name(), ""), expiryNanos, false, 0, 0));
 			}
-			addIndexes(map, map.status(state).indexes(), jobs);
+			addIndexes(map, map.status(state).indexes(), state.tree(map.name()).size(), jobs);
 		}
 		Migration<?, ?> migration = nextMigration(state, maps);
 		if (migration != null) {
 			MigrationStatus status = migration.status(state);
 			jobs.add(new PendingJob(new Job(Job.Kind.MIGRATION, migration.map().name(), migration.name()), 0,
-					status != null && status.failure() != null));
+					status != null && status.failure() != null, (status != null) ? status.processed() : 0,
+					state.tree(migration.map().name()).size()));
 		}
 		return jobs;
 	}
 
-	private static void addIndexes(TypedMap<?, ?> map, Map<String, IndexStatus> statuses, List<PendingJob> jobs) {
+	private static void addIndexes(TypedMap<?, ?> map, Map<String, IndexStatus> statuses, long entries,
+			List<PendingJob> jobs) {
 		for (MapIndex<?, ?, ?> index : map.indexes()) {
 			IndexStatus status = statuses.get(index.treeName());
 			if (status == null || status.phase() != Phase.COMPLETE) {
 				jobs.add(new PendingJob(new Job(Job.Kind.INDEX, map.name(), index.treeName()), 0,
-						status != null && status.failure() != null));
+						status != null && status.failure() != null, (status != null) ? status.processed() : 0,
+						entries));
 			}
 		}
 		// Remove indexes that have missed changes even if this release does not declare
 		// them, because no release can use their contents
 		statuses.forEach((tree, status) -> {
 			if (status.phase() == Phase.STALE && map.indexStoredIn(tree) == null) {
-				jobs.add(new PendingJob(new Job(Job.Kind.INDEX, map.name(), tree), 0, false));
+				jobs.add(new PendingJob(new Job(Job.Kind.INDEX, map.name(), tree), 0, false, 0, 0));
 			}
 		});
 	}
@@ -72,7 +77,8 @@ public record PendingJob(Job job, long dueNanos, boolean failed) {
 	static @Nullable Migration<?, ?> nextMigration(StateView state, ReplicatedMaps maps) {
 		for (Migration<?, ?> migration : maps.migrations()) {
 			if (!migration.isComplete(state)) {
-				return (migration.mayRun(state) && !migration.isMissing(state)) ? migration : null;
+				return (migration.mayRun(state) && !migration.isMissing(state)
+						&& migration.map().keyProblem(state) == null) ? migration : null;
 			}
 		}
 		return null;

@@ -16,6 +16,7 @@ import dev.viewstamped.internal.handler.HandlerRegistry;
 import dev.viewstamped.internal.handler.PayloadMapper;
 import dev.viewstamped.internal.handler.context.ContextPropagation;
 import dev.viewstamped.internal.map.Footprint;
+import dev.viewstamped.internal.map.MapStatus;
 import dev.viewstamped.internal.map.PartitionedMaps;
 import dev.viewstamped.internal.map.ReplicatedMaps;
 import dev.viewstamped.internal.map.Reservations;
@@ -87,6 +88,8 @@ public final class ServiceStateMachine implements StateMachine {
 
 	private final AtomicLong refusals = new AtomicLong();
 
+	private final AtomicLong executions = new AtomicLong();
+
 	/**
 	 * Cached snapshot of the applied state, or {@code null} if none has been requested
 	 * since the last change.
@@ -121,6 +124,8 @@ public final class ServiceStateMachine implements StateMachine {
 		Runnable listed = () -> maps.onPartitionedMaps(this.applied.entries(PartitionedMaps.TREE));
 		this.changes.watch(PartitionedMaps.TREE, (key) -> listed.run());
 		this.changes.onReplaced(listed);
+		this.changes.watch(MapStatus.MAP, (key) -> maps.keyWatch().onStatusChanged());
+		this.changes.watch(PartitionedMaps.TREE, (key) -> maps.keyWatch().onStatusChanged());
 	}
 
 	/**
@@ -138,6 +143,11 @@ public final class ServiceStateMachine implements StateMachine {
 	 */
 	public long quotaRefusals() {
 		return this.refusals.get();
+	}
+
+	/** Return how many commands this replica has executed as the primary. */
+	public long executions() {
+		return this.executions.get();
 	}
 
 	@Override
@@ -282,6 +292,12 @@ public final class ServiceStateMachine implements StateMachine {
 		this.applied.restore(snapshot);
 		this.cachedSnapshot = null;
 		this.changes.restored(opNumber);
+		checkKeys();
+	}
+
+	private void checkKeys() {
+		this.maps.keyWatch()
+			.check(new StateView(this.applied::entries, this.changes.timeNanos(), this.changes.versions()));
 	}
 
 	/**
@@ -320,6 +336,7 @@ public final class ServiceStateMachine implements StateMachine {
 			return origin.defer(admission);
 		}
 		origin.admitted();
+		this.executions.incrementAndGet();
 		CommandExecution started = new CommandExecution(origin, call, invocation, admission.transaction(),
 				this.speculative, quota, this.environment);
 		this.execution = started;
@@ -389,6 +406,9 @@ public final class ServiceStateMachine implements StateMachine {
 		this.cachedSnapshot = null;
 
 		this.changes.applied(writeSet);
+		if (this.maps.keyWatch().isDue()) {
+			checkKeys();
+		}
 		if (viewstamp.opNumber() <= this.lastTransactionNumber) {
 			this.plugins.transactions().applied(viewstamp.opNumber());
 		}

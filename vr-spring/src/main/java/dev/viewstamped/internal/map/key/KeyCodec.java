@@ -84,6 +84,24 @@ public final class KeyCodec<K> implements RangeDecoder<K> {
 		return (this.partitioned != null) ? this.partitioned.partitionKeyType() : null;
 	}
 
+	public Class<K> type() {
+		return this.type;
+	}
+
+	public KeySchema schema() {
+		return KeySchema.of(this.type);
+	}
+
+	/** Return whether a lookup of the decoded key would find a stored key. */
+	public boolean finds(byte[] stored) {
+		try {
+			return Arrays.equals(stored, encode(decode(stored)));
+		}
+		catch (IllegalArgumentException ex) {
+			return false;
+		}
+	}
+
 	public boolean isRecord() {
 		return this.type.isRecord();
 	}

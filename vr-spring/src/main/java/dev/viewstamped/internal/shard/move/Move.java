@@ -212,8 +212,9 @@ final class Move {
 			}
 		}
 		PartitionedMaps.update(command.changes(), tree.map(), tree.offset());
-		command.changes()
-			.acceptForeignChanges(tree.map(), MapStatus.in(this.sourceStatus::map, tree.map()).indexes().keySet());
+		MapStatus status = MapStatus.in(this.sourceStatus::map, tree.map());
+		command.changes().acceptForeignChanges(tree.map(), status.indexes().keySet());
+		command.changes().updateStatus(tree.map(), (own) -> (own.keys() != null) ? own : own.withKeys(status.keys()));
 		return command.fitsIntoQuota() ? command.reply(true) : command.stall(Deferral.busy(
 				"the state of group %s is full, so its quota has stalled the move of slots to it. Increase its heap or vr.limits.state-size"
 					.formatted(this.context.local().number())));

@@ -13,6 +13,7 @@ import dev.viewstamped.internal.feature.maintenance.DropCommands.DropMap;
 import dev.viewstamped.internal.feature.maintenance.DropCommands.DropOutcome;
 import dev.viewstamped.internal.map.ExpiryTimes;
 import dev.viewstamped.internal.map.MapIndex;
+import dev.viewstamped.internal.map.MapStatus;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -89,7 +90,7 @@ class DropCommandsTests {
 		assertThat(this.service.storedMaps()).contains(tree);
 		assertThat(dropIndex()).isEqualTo(DropOutcome.DROPPED);
 		this.service.settle();
-		assertThat(this.service.storedMaps()).containsExactly("m", ExpiryTimes.treeName("m"));
+		assertThat(this.service.storedMaps()).containsExactly("m", ExpiryTimes.treeName("m"), MapStatus.MAP);
 		assertThat(dropIndex()).isEqualTo(DropOutcome.NOT_FOUND);
 	}
 

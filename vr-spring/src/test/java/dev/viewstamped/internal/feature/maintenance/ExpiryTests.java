@@ -13,6 +13,7 @@ import java.util.stream.Stream;
 import dev.viewstamped.ReplicatedMap;
 import dev.viewstamped.ReplicatedState;
 import dev.viewstamped.ValueType;
+import dev.viewstamped.internal.map.MapStatus;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -47,7 +48,7 @@ class ExpiryTests {
 		assertThat(this.service.query(() -> this.map.keys().toList())).isEmpty();
 		assertThat(this.service.query(this.map::size)).isOne();
 		this.service.settle();
-		assertThat(this.service.storedMaps()).isEmpty();
+		assertThat(this.service.storedMaps()).containsExactly(MapStatus.MAP);
 	}
 
 	@Test

@@ -71,7 +71,7 @@ class IndexTests {
 		assertThat(this.service.storedMaps()).contains("vr.index.m/tags");
 		this.service.command(() -> plain.map.put(2, new ArrayList<>()));
 		this.service.settle();
-		assertThat(this.service.storedMaps()).containsExactly("m");
+		assertThat(this.service.storedMaps()).containsExactly("m", MapStatus.MAP);
 	}
 
 	@Test

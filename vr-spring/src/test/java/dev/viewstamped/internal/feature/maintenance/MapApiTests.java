@@ -14,6 +14,7 @@ import dev.viewstamped.EntryRange;
 import dev.viewstamped.InvalidCursorException;
 import dev.viewstamped.ReplicatedMap;
 import dev.viewstamped.internal.handler.PayloadMapper;
+import dev.viewstamped.internal.map.MapStatus;
 import dev.viewstamped.internal.map.ReplicatedMaps;
 import org.junit.jupiter.api.Test;
 
@@ -126,7 +127,7 @@ class MapApiTests {
 			map.clear();
 			assertThat(map.size()).isZero();
 		});
-		assertThat(this.service.storedMaps()).isEmpty();
+		assertThat(this.service.storedMaps()).containsExactly(MapStatus.MAP);
 	}
 
 	@Test

@@ -13,6 +13,7 @@ import dev.viewstamped.internal.feature.maintenance.Inventory.MapSummary;
 import dev.viewstamped.internal.feature.maintenance.MapQueries.ListEntries;
 import dev.viewstamped.internal.feature.maintenance.MapQueries.ListedEntry;
 import dev.viewstamped.internal.feature.maintenance.MapQueries.TakeInventory;
+import dev.viewstamped.internal.handler.execution.ServiceReplica;
 import dev.viewstamped.internal.map.ExpiryTimes;
 import dev.viewstamped.internal.support.Listing;
 import org.junit.jupiter.api.Test;
@@ -45,7 +46,7 @@ class MapQueriesTests {
 	}
 
 	private Listing<ListedEntry> list(String map, String from, boolean values) {
-		return this.service.replica().query(new ListEntries(map, from, 1000, values));
+		return this.service.replica().query(new ListEntries(map, from, 1000, values, null));
 	}
 
 	@Test

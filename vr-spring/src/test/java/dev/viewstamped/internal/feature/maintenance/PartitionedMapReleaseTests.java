@@ -9,6 +9,7 @@ import dev.viewstamped.PartitionedMap;
 import dev.viewstamped.ReplicatedIndex;
 import dev.viewstamped.ReplicatedMap;
 import dev.viewstamped.ReplicatedState;
+import dev.viewstamped.internal.map.MapStatus;
 import dev.viewstamped.internal.map.Scope;
 import dev.viewstamped.internal.map.key.Partition;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
@@ -88,7 +89,7 @@ class PartitionedMapReleaseTests {
 		ReplicatedMap<String, String> second = this.service.deploy(PartitionedMapReleaseTests::ordinary);
 		this.service.command(() -> second.put("a", "v"));
 		this.service.command(() -> second.remove("a"));
-		assertThat(this.service.storedMaps()).isEmpty();
+		assertThat(this.service.storedMaps()).containsExactly(MapStatus.MAP);
 		assertThat(queryAll(fill()::size)).isEqualTo(KEYS.size());
 	}
 

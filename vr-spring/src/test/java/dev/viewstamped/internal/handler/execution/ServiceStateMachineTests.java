@@ -1,12 +1,12 @@
 package dev.viewstamped.internal.handler.execution;
 
 import java.io.IOException;
-import java.util.concurrent.FutureTask;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 
@@ -95,7 +95,7 @@ class ServiceStateMachineTests {
 	@Test
 	void commandThatChangesTooMuchFails() {
 		assertThatExceptionOfType(CommandFailedException.class).isThrownBy(() -> execute(new Fill(17)))
-			.withMessageContaining("it changed 17 entries")
+			.withMessageContaining("it changed 18 entries")
 			.satisfies((ex) -> assertThat(ex.getCode()).isEqualTo("changes-too-large"));
 		assertThat(this.replica.query(new All())).isEqualTo(Map.of());
 	}

@@ -158,6 +158,13 @@ class MapInspectionTests {
 	}
 
 	@Test
+	void entryIsLookedUpByItsKey() {
+		assertThat(get("maps/orders?key=2", true).findValues("key")).extracting(JsonNode::asInt).containsExactly(2);
+		assertThat(get("maps/orders?key=9", true).path("entries")).isEmpty();
+		assertThat(web().get().uri("/actuator/vr/maps/orders?key=2")).hasStatus(403);
+	}
+
+	@Test
 	void keysAreNeitherShownNorProbedWithoutAuthorization() {
 		JsonNode page = get("maps/orders?size=2", false);
 		assertThat(page.findValuesAsString("key")).containsExactly(MASK, MASK);
@@ -170,9 +177,10 @@ class MapInspectionTests {
 	@ParameterizedTest
 	@CsvSource({ "GET,maps/vr.sessions,403", "GET,maps/vr.idempotency,403", "GET,maps/vr.expiry.orders,403",
 			"GET,maps/none,404", "GET,maps/,404", "GET,maps/orders?size=0,400", "GET,maps/orders?size=1001,400",
-			"GET,maps/orders?from=x,400", "DELETE,maps/orders,409", "DELETE,maps/vr.timers,409", "DELETE,maps/none,404",
-			"DELETE,indexes/orders/customer,409", "DELETE,indexes/orders/none,404", "DELETE,indexes/orders,400",
-			"POST,migrations/orders/none,404", "POST,migrations/orders/later,409" })
+			"GET,maps/orders?from=x,400", "GET,maps/orders?key=x,400", "GET,maps/orders?key=,400",
+			"GET,maps/vr.sessions?key=a,403", "DELETE,maps/orders,409", "DELETE,maps/vr.timers,409",
+			"DELETE,maps/none,404", "DELETE,indexes/orders/customer,409", "DELETE,indexes/orders/none,404",
+			"DELETE,indexes/orders,400", "POST,migrations/orders/none,404", "POST,migrations/orders/later,409" })
 	void requestIsRefused(String method, String path, int status) {
 		assertThat(web().method(HttpMethod.valueOf(method)).uri("/actuator/vr/" + path).principal(() -> "user"))
 			.hasStatus(status);
@@ -231,7 +239,8 @@ class MapInspectionTests {
 			assertThat(gauge("vr.migrations.failed")).isOne();
 			assertThat(gauge("vr.migrations.pending")).isEqualTo(2);
 		});
-		assertThat(named("migrations", "later").path("waitingFor").asString()).isEqualTo("level 3");
+		assertThat(named("migrations", "later").path("waitingFor").asString())
+			.isEqualTo("level 3. Deploy a release with vr.application.level=3");
 		assertThat(named("migrations", "trim").path("state").asString()).isEqualTo("completed");
 		assertThat(get("migrations", false).toString()).doesNotContain("key '1'");
 		assertThat(web().post().uri("/actuator/vr/migrations/orders/cents")).hasStatus(409)
@@ -286,7 +295,7 @@ class MapInspectionTests {
 				VrEndpoint endpoint = client.getBean(VrEndpoint.class);
 				await(() -> assertThat(endpoint.part("maps", null).getBody()).asString()
 					.contains("name=orders, kind=application"));
-				assertThat(endpoint.item(null, null, "maps", "orders").getBody()).asString()
+				assertThat(endpoint.item(null, null, null, "maps", "orders").getBody()).asString()
 					.contains(MASK)
 					.doesNotContain("ada");
 				assertThat(client.getBean(MBeanServer.class)

@@ -219,9 +219,9 @@ class ParkedWorkTests {
 			.run((client) -> {
 				VrEndpoint endpoint = client.getBean(VrEndpoint.class);
 				await(() -> {
-					assertThat(endpoint.item(null, null, "events", "parked").getBody().toString()).contains(MASK)
+					assertThat(endpoint.item(null, null, null, "events", "parked").getBody().toString()).contains(MASK)
 						.doesNotContain("remote");
-					assertThat(endpoint.item(null, null, "timers", "parked").getBody().toString()).contains(MASK)
+					assertThat(endpoint.item(null, null, null, "timers", "parked").getBody().toString()).contains(MASK)
 						.doesNotContain("remote");
 				});
 				String key = get("events/parked", null).at("/events/0/key").asString();

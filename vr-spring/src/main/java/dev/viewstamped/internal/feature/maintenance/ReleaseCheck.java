@@ -1,0 +1,137 @@
+package dev.viewstamped.internal.feature.maintenance;
+
+import java.util.List;
+import java.util.function.Supplier;
+
+import dev.viewstamped.GroupMonitor;
+import dev.viewstamped.ReadOptions;
+import dev.viewstamped.VrException;
+import dev.viewstamped.VrOperations;
+import dev.viewstamped.internal.map.EntryCheck;
+import dev.viewstamped.internal.map.MapStatus;
+import dev.viewstamped.internal.map.ReplicatedMaps;
+import dev.viewstamped.internal.map.StateView;
+import dev.viewstamped.internal.protocol.replica.report.ReplicaReport;
+import dev.viewstamped.internal.spi.GroupExtension;
+import dev.viewstamped.internal.spi.log.NonBlockingLog;
+import dev.viewstamped.internal.spi.thread.Worker;
+import dev.viewstamped.internal.thread.GroupThreads;
+import org.apache.commons.logging.Log;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Compares the state with this release once the local replica has caught up, and logs
+ * undeclared maps, waiting migrations, and the results of an {@link EntryCheck}.
+ */
+public final class ReleaseCheck implements GroupExtension {
+
+	private static final Log logger = NonBlockingLog.of(ReleaseCheck.class);
+
+	private static final long RETRY_MILLIS = 500;
+
+	private static final long REPEAT_MILLIS = 60_000;
+
+	private final ReplicatedMaps maps;
+
+	private final VrOperations operations;
+
+	private final GroupMonitor monitor;
+
+	private final Supplier<@Nullable ReplicaReport> replica;
+
+	private final Worker worker;
+
+	private volatile List<String> warnings = List.of();
+
+	private boolean hasSkippedMaps;
+
+	public ReleaseCheck(ReplicatedMaps maps, VrOperations operations, GroupMonitor monitor,
+			Supplier<@Nullable ReplicaReport> replica, GroupThreads threads) {
+		this.replica = replica;
+		this.maps = maps;
+		this.operations = operations;
+		this.monitor = monitor;
+		this.worker = new Worker(threads, "release-check");
+	}
+
+	@Override
+	public void start() {
+		this.worker.startResuming(this::run);
+	}
+
+	@Override
+	public void stop() {
+		this.worker.stop();
+	}
+
+	/** Return what the latest sample of the entries has shown. */
+	public List<String> warnings() {
+		return this.warnings;
+	}
+
+	private void run() throws InterruptedException {
+		whenAvailable(this::reportInventory);
+		whenAvailable(this::checkEntries);
+		// A migration may end, and the application may correct the entries
+		while (this.hasSkippedMaps || !this.warnings.isEmpty()) {
+			Thread.sleep(REPEAT_MILLIS);
+			whenAvailable(this::checkEntries);
+		}
+	}
+
+	private void whenAvailable(Runnable read) throws InterruptedException {
+		while (!this.monitor.status().available() || !tryRead(read)) {
+			Thread.sleep(RETRY_MILLIS);
+		}
+	}
+
+	private void checkEntries() {
+		List<EntryCheck<?>> checks = this.operations.read(ReadOptions.stale(), () -> {
+			StateView state = this.maps.handlers().forReading(MapStatus.MAP);
+			List<EntryCheck<?>> all = this.maps.all()
+				.stream()
+				.<EntryCheck<?>>map((map) -> EntryCheck.ofSample(map, state))
+				.toList();
+			this.hasSkippedMaps = all.stream().anyMatch(EntryCheck::awaitsMigration);
+			return all;
+		});
+		List<String> found = checks.stream().flatMap(EntryCheck::warnings).toList();
+		List<String> known = this.warnings.stream().map(ReleaseCheck::withoutNumbers).toList();
+		found.stream().filter((warning) -> !known.contains(withoutNumbers(warning))).forEach(logger::warn);
+		this.warnings = found;
+	}
+
+	private static String withoutNumbers(String warning) {
+		return warning.replaceAll(" \\d+ ", " ");
+	}
+
+	private void reportInventory() {
+		// Read the local state instead of sending a query, which a replica that runs
+		// another release might answer
+		Inventory inventory = this.operations.read(ReadOptions.linearizable(),
+				() -> Inventory.of(this.maps.handlers().forReading(MapStatus.MAP), this.maps));
+		inventory.missingMigrations().forEach(logger::error);
+		inventory.forgottenMigrations().forEach(logger::warn);
+		inventory.undeclaredMaps()
+			.forEach((map) -> logger
+				.warn(("This release does not declare the replicated map %s. It is kept, and counts "
+						+ "towards the state quota. If no release needs it any more, drop it with DELETE /actuator/vr/maps/%s")
+					.formatted(map, map.name())));
+		inventory.declaredMigrations()
+			.filter((migration) -> migration.state() == Inventory.MigrationState.WAITING)
+			.forEach((migration) -> logger.info("The migration '%s' of '%s' waits for %s".formatted(migration.name(),
+					migration.map(), migration.explainWait(this.replica.get()))));
+	}
+
+	private static boolean tryRead(Runnable read) {
+		try {
+			read.run();
+			return true;
+		}
+		catch (VrException ex) {
+			logger.debug("The state cannot be read at the moment", ex);
+			return false;
+		}
+	}
+
+}

@@ -1,0 +1,71 @@
+package dev.viewstamped.internal.map;
+
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Consumer;
+
+import dev.viewstamped.internal.spi.log.NonBlockingLog;
+import org.apache.commons.logging.Log;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Follows whether a {@link KeyGuard} refuses any map of the applied state. It runs on the
+ * replica's loop, so the result is known before the replica can become the primary.
+ */
+public final class KeyWatch {
+
+	private static final Log logger = NonBlockingLog.of(KeyWatch.class);
+
+	private final List<TypedMap<?, ?>> maps;
+
+	private volatile Consumer<Boolean> listener = (usable) -> {
+	};
+
+	private volatile @Nullable String problem;
+
+	private boolean due;
+
+	KeyWatch(List<TypedMap<?, ?>> maps) {
+		this.maps = maps;
+	}
+
+	/** Set the listener that learns whether this release can use all its maps. */
+	public void onChange(Consumer<Boolean> usable) {
+		this.listener = usable;
+	}
+
+	/** Return why this release cannot use a map, if it cannot. Any thread may ask. */
+	public @Nullable String problem() {
+		return this.problem;
+	}
+
+	public void onStatusChanged() {
+		this.due = true;
+	}
+
+	public boolean isDue() {
+		return this.due;
+	}
+
+	public void check(StateView applied) {
+		List<KeyGuard> differing = this.maps.stream()
+			.map(TypedMap::keyGuard)
+			.filter((guard) -> guard.differsFrom(applied))
+			.toList();
+		// Any command may empty such a map, or add its first entry
+		this.due = !differing.isEmpty();
+		String found = differing.stream()
+			.map((guard) -> guard.problem(applied))
+			.filter(Objects::nonNull)
+			.findFirst()
+			.orElse(null);
+		if (!Objects.equals(found, this.problem)) {
+			this.problem = found;
+			this.listener.accept(found == null);
+			if (found != null) {
+				logger.error(found);
+			}
+		}
+	}
+
+}

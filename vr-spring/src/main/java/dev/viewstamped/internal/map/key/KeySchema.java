@@ -1,0 +1,87 @@
+package dev.viewstamped.internal.map.key;
+
+import java.lang.reflect.RecordComponent;
+import java.math.BigInteger;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+import org.springframework.util.ClassUtils;
+
+/**
+ * Describes how the keys of a map are encoded. The state stores it, so that a release can
+ * tell whether its key type would find the stored keys.
+ *
+ * @param type the key type, for messages
+ * @param encoding is equal for all types that encode the same key to the same bytes
+ * @param components the paths of the record components, in their order
+ * @param constants the stored names of the constants of all enums in the type
+ */
+public record KeySchema(String type, String encoding, List<String> components, List<String> constants) {
+
+	private static final Set<Class<?>> INTEGERS = Set.of(Byte.class, Short.class, Integer.class, Long.class,
+			BigInteger.class);
+
+	static KeySchema of(Class<?> type) {
+		// A string that is the whole key needs no terminator, unlike an enum or a
+		// component
+		return new KeySchema(describe(type), (type == String.class) ? "UTF-8" : encodingOf(type),
+				paths("", type).toList(), constantsOf(type).toList());
+	}
+
+	/**
+	 * Return whether keys of this schema find those that were stored with another. A
+	 * component may get a new name, but not the former name of another one.
+	 */
+	public boolean finds(KeySchema stored) {
+		return this.encoding.equals(stored.encoding) && this.components.stream()
+			.filter(stored.components::contains)
+			.allMatch((path) -> stored.components.indexOf(path) == this.components.indexOf(path));
+	}
+
+	/**
+	 * Return whether new enum constants have taken the place of other constants, or of
+	 * strings. Only the stored keys can show whether that hides any.
+	 */
+	public boolean mayRenameConstantsOf(KeySchema stored) {
+		return !stored.constants.containsAll(this.constants)
+				&& (stored.constants.isEmpty() || !this.constants.containsAll(stored.constants));
+	}
+
+	private static Stream<String> constantsOf(Class<?> type) {
+		if (type.isRecord()) {
+			return Stream.of(type.getRecordComponents()).flatMap((part) -> constantsOf(part.getType()));
+		}
+		return type.isEnum() ? Stream.of((Enum<?>[]) type.getEnumConstants()).map(EnumNames::of) : Stream.empty();
+	}
+
+	private static String describe(Class<?> type) {
+		return type.getSimpleName()
+				+ (type.isRecord() ? join(type, (part) -> describe(part.getType()) + " " + part.getName()) : "");
+	}
+
+	private static String encodingOf(Class<?> type) {
+		if (type.isRecord()) {
+			return join(type, (part) -> encodingOf(part.getType()));
+		}
+		Class<?> scalar = type.isEnum() ? String.class : ClassUtils.resolvePrimitiveIfNecessary(type);
+		return INTEGERS.contains(scalar) ? "Integer" : scalar.getSimpleName();
+	}
+
+	private static String join(Class<?> type, Function<RecordComponent, String> text) {
+		return Stream.of(type.getRecordComponents()).map(text).collect(Collectors.joining(", ", "(", ")"));
+	}
+
+	private static Stream<String> paths(String prefix, Class<?> type) {
+		if (!type.isRecord()) {
+			return Stream.empty();
+		}
+		return Stream.of(type.getRecordComponents()).flatMap((part) -> {
+			String path = prefix + part.getName();
+			return Stream.concat(Stream.of(path), paths(path + ".", part.getType()));
+		});
+	}
+
+}

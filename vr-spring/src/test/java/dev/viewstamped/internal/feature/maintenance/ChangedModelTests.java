@@ -1,0 +1,248 @@
+package dev.viewstamped.internal.feature.maintenance;
+
+import java.math.BigInteger;
+import java.time.DayOfWeek;
+import java.time.LocalDate;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.UUID;
+import java.util.concurrent.TimeUnit;
+import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+import com.fasterxml.jackson.annotation.JsonAlias;
+import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import com.fasterxml.jackson.annotation.JsonInclude;
+import dev.viewstamped.CommandRejectedException;
+import dev.viewstamped.ReplicatedMap;
+import dev.viewstamped.internal.map.EntryCheck;
+import dev.viewstamped.internal.map.MapStatus;
+import dev.viewstamped.internal.map.StateView;
+import dev.viewstamped.internal.map.TypedMap;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+
+/**
+ * Tests what a release notices when its classes differ from those of the stored entries.
+ */
+class ChangedModelTests {
+
+	private static final UUID ID = new UUID(1, 2);
+
+	private final MaintainedService service = new MaintainedService();
+
+	static Stream<Arguments> incompatibleKeys() {
+		return Stream.of(Arguments.of(ID.toString(), ID), Arguments.of(1L, "1"), Arguments.of(0.1f, 0.1),
+				Arguments.of("MONDAY", DayOfWeek.MONDAY), Arguments.of(1L, LocalDate.EPOCH),
+				Arguments.of(DayOfWeek.MONDAY, TimeUnit.DAYS),
+				Arguments.of(new Line("a", "monday"), new Renamed("a", DayOfWeek.MONDAY)),
+				Arguments.of(new Line("a", "b"), new Swapped("b", "a")),
+				Arguments.of(new Line("a", "b"), new Longer("a", "b", 0)));
+	}
+
+	@ParameterizedTest
+	@MethodSource("incompatibleKeys")
+	void releaseThatWouldMissTheKeysIsRefused(Object before, Object after) {
+		store(before, "kept");
+		ReplicatedMap<Object, Object> changed = deploy(after, String.class);
+		assertThat(problem()).contains("'m'", before.getClass().getSimpleName(), after.getClass().getSimpleName(),
+				"migrate()");
+		assertThatExceptionOfType(CommandRejectedException.class)
+			.isThrownBy(() -> this.service.command(() -> changed.put(after, "second")));
+		assertThatExceptionOfType(RuntimeException.class)
+			.isThrownBy(() -> this.service.query(() -> changed.keys().toList()))
+			.withMessageContaining("No entry is lost");
+		assertFinds(before);
+	}
+
+	static Stream<Arguments> compatibleKeys() {
+		return Stream.of(Arguments.of(1, 1L), Arguments.of(1L, 1), Arguments.of(1L, BigInteger.ONE),
+				Arguments.of(new Line("a", "MONDAY"), new Renamed("a", DayOfWeek.MONDAY)));
+	}
+
+	@ParameterizedTest
+	@MethodSource("compatibleKeys")
+	void compatibleKeyTypePasses(Object before, Object after) {
+		store(before, "kept");
+		assertFinds(after);
+	}
+
+	@Test
+	void emptyMapMayChangeItsKeyType() {
+		this.service.command(store("a", "gone")::clear);
+		store(ID, "kept");
+		assertFinds(ID);
+		deploy("a", String.class);
+		assertThat(problem()).contains("stored as UUID");
+	}
+
+	@Test
+	void stateOfABackupIsComparedWhateverTheReplicaHolds() {
+		ReplicatedMap<Object, Object> map = store(1L, "old");
+		StateView backup = this.service.view();
+		this.service.command(map::clear);
+		assertThat(((TypedMap<?, ?>) store("a", "new")).keyProblem(backup)).contains("stored as Long");
+	}
+
+	@Test
+	void keysWithoutARecordAreSampled() {
+		store(1000L, "kept");
+		this.service.command(() -> this.service.replica()
+			.maps()
+			.handlers()
+			.forWriting("m")
+			.trees()
+			.updateStatus("m", (status) -> MapStatus.NONE));
+		deploy("a", String.class);
+		assertThat(problem()).contains("stored as another type");
+		store(1001L, "new");
+		assertThat(this.service.status("m").keys()).isNotNull();
+	}
+
+	@Test
+	void changedIndexFunctionIsFoundInABoundedSample() {
+		ReplicatedMap<Integer, String> map = deployIndex("mail", (mail) -> mail);
+		this.service
+			.command(() -> IntStream.range(0, 5000).forEach((i) -> map.put(i, ((i % 50 == 1) ? "A" : "a") + i)));
+		assertThat(warnings()).isEmpty();
+		deployIndex("mail", (mail) -> mail.toLowerCase(Locale.ROOT));
+		assertThat(warnings()).singleElement()
+			.asString()
+			.contains("unique index 'mail' of 'm'", "a new name")
+			.containsPattern("of 1\\d{3} checked");
+		deployIndex("lower", (mail) -> mail.toLowerCase(Locale.ROOT));
+		assertThat(warnings()).as("an incomplete index").isEmpty();
+	}
+
+	@ParameterizedTest
+	@ValueSource(classes = { RenamedMail.class, RenamedBean.class, RenamedLeniently.class, RenamedInList.class })
+	void renamedPropertyIsReported(Class<?> type) {
+		store(1, new User("ann", "a@b", List.of(new Line("ann", "tea"))));
+		deploy(1, type);
+		assertThat(warnings()).singleElement()
+			.asString()
+			.containsPattern("@JsonAlias\\(\"(mail|item)\"")
+			.containsPattern("\\[(email|product)]");
+	}
+
+	@ParameterizedTest
+	@ValueSource(classes = { User.class, Added.class, Removed.class, AliasedAndRemoved.class, Silenced.class })
+	void ordinaryChangeIsNotReported(Class<?> type) {
+		store(1, new User("ann", "a@b", List.of()));
+		deploy(1, type);
+		assertThat(warnings()).isEmpty();
+	}
+
+	@Test
+	void mapThatAwaitsAMigrationIsSkipped() {
+		store(1, new User("ann", "a@b", List.of()));
+		this.service
+			.deploy((state) -> state.map("m", Integer.class, RenamedMail.class).migrate("fill", 1, (id, user) -> user));
+		assertThat(warnings()).isEmpty();
+	}
+
+	@Test
+	void unreadableEntryIsReported() {
+		store(Long.MAX_VALUE, "kept");
+		deploy(1, String.class);
+		assertThat(warnings()).singleElement().asString().contains("cannot read 1 of 1");
+	}
+
+	private ReplicatedMap<Integer, String> deployIndex(String name, UnaryOperator<String> function) {
+		return this.service.deploy((state) -> {
+			ReplicatedMap<Integer, String> map = state.map("m", Integer.class, String.class);
+			map.uniqueIndex(name, String.class, function);
+			return map;
+		});
+	}
+
+	private ReplicatedMap<Object, Object> store(Object key, Object value) {
+		ReplicatedMap<Object, Object> map = deploy(key, value.getClass());
+		this.service.command(() -> map.put(key, value));
+		return map;
+	}
+
+	@SuppressWarnings("unchecked")
+	private ReplicatedMap<Object, Object> deploy(Object key, Class<?> valueType) {
+		return this.service
+			.deploy((state) -> state.map("m", (Class<Object>) key.getClass(), (Class<Object>) valueType));
+	}
+
+	private void assertFinds(Object key) {
+		ReplicatedMap<Object, Object> map = deploy(key, String.class);
+		assertThat(problem()).isNull();
+		assertThat(this.service.query(() -> map.size() + " " + map.get(key))).isEqualTo("1 kept");
+	}
+
+	private @Nullable String problem() {
+		return this.service.replica().maps().keyWatch().problem();
+	}
+
+	private List<String> warnings() {
+		return EntryCheck.ofSample(Objects.requireNonNull(this.service.replica().maps().find("m")), this.service.view())
+			.warnings()
+			.toList();
+	}
+
+	record Line(String customer, String item) {
+	}
+
+	record Swapped(String item, String customer) {
+	}
+
+	record Longer(String customer, String item, int size) {
+	}
+
+	record Renamed(String buyer, DayOfWeek day) {
+	}
+
+	record User(String name, String mail, List<Line> lines) {
+	}
+
+	record RenamedMail(String name, String email, List<Line> lines) {
+	}
+
+	@JsonIgnoreProperties(ignoreUnknown = true)
+	@JsonInclude(JsonInclude.Include.NON_NULL)
+	record RenamedLeniently(String name, String email, List<Line> lines) {
+	}
+
+	record RenamedLine(String customer, String product) {
+	}
+
+	record RenamedInList(String name, String mail, List<RenamedLine> lines) {
+	}
+
+	record Added(String name, String mail, List<Line> lines, String phone) {
+	}
+
+	record Removed(String name) {
+	}
+
+	record AliasedAndRemoved(@JsonAlias("mail") String email) {
+	}
+
+	@JsonIgnoreProperties("mail")
+	record Silenced(String name, String phone, List<Line> lines) {
+	}
+
+	static class RenamedBean {
+
+		public String name = "";
+
+		public String email = "";
+
+		public List<Line> lines = List.of();
+
+	}
+
+}
