@@ -537,9 +537,9 @@ class VolumeStoryTests extends FleetStories {
 			fleet.until("it has a new ID", () -> removed.memberId() == 4);
 			volume.machine().hang();
 			fleet.packets().setFilter(null);
-			fleet.member(1).stop();
 			fleet.later(0.5);
 			expect(removed.hasState() && !removed.isReady(), "it has the state only in memory");
+			fleet.member(1).stop();
 			fleet.later(15);
 			expect(volume.holds(fleet.checker(), 2), "the directory has the old state");
 			fleet.resume(takeVolume(removed));
