@@ -165,7 +165,7 @@ final class PendingRequest extends PendingOperation<Reply> {
 			case TOO_LARGE -> new CommandRejectedException(
 					refused + "the command has " + this.payload.length
 							+ " bytes, which is more than the replica accepts. The command was not applied. "
-							+ "Send less data at a time, or raise vr.limits.command-size on every instance",
+							+ "Send less data at a time, or raise the limit for the command size on every instance",
 					CommandRejectedException.Reason.TOO_LARGE);
 			case UNKNOWN_COMMAND -> new CommandRejectedException(refused
 					+ "the replica has no handler for the command, or for all of its properties. The command was not applied. "

@@ -49,7 +49,7 @@ final class QueryTable extends PendingTable<PendingQuery> {
 			}
 			case TOO_LARGE ->
 				reject(query, CommandRejectedException.Reason.TOO_LARGE, "its result exceeds the fixed limit of "
-						+ QueryReply.MAX_RESULT_BYTES + " bytes. Return it in pages, or use vr.read");
+						+ QueryReply.MAX_RESULT_BYTES + " bytes. Return it in pages, or use a local read");
 			case UNKNOWN_COMMAND -> reject(query, CommandRejectedException.Reason.UNKNOWN_COMMAND,
 					"the replica has no handler for it. Add one to every replica");
 		}

@@ -300,7 +300,7 @@ class MapInspectionTests {
 					.doesNotContain("ada");
 				assertThat(client.getBean(MBeanServer.class)
 					.invoke(new ObjectName("org.springframework.boot:type=Endpoint,name=Vr"), "item",
-							new Object[] { null, null, "maps,/no//map" }, null))
+							new Object[] { null, null, null, "maps,/no//map" }, null))
 					.asString()
 					.contains("There is no map named '/no//map'");
 				assertThat(endpoint.deleteItem("maps", "orders").getBody()).asString()
