@@ -72,9 +72,9 @@ class ChangedModelVerification {
 		start(0, "key");
 		awaitHealth(0, 503, message);
 		assertThat(log(0, "key")).content().contains(message);
-		assertThat(get(0, "/intact").status()).isNotEqualTo(200);
+		assertThat(new Browser().get(0, "/intact").body()).contains("rejected");
 		if (this.size == 1) {
-			assertThat(get(0, "/add?count=1&from=0").status()).isNotEqualTo(200);
+			assertThat(new Browser().get(0, "/add?count=1&from=0").body()).contains("rejected");
 		}
 		else {
 			for (long endNanos = System.nanoTime() + Duration.ofSeconds(5).toNanos(); System.nanoTime() < endNanos;) {
