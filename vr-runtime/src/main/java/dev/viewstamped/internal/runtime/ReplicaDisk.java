@@ -111,7 +111,8 @@ final class ReplicaDisk implements NodeDisk {
 	}
 
 	private StorageException heapTooSmall(HeapBudget heap, long stateBytes, @Nullable Throwable cause) {
-		long neededBytes = Math.max(HeapBudget.forState(stateBytes).bytes(), 2 * heap.bytes());
+		// The journal may have added half as much again since the checkpoint
+		long neededBytes = Math.max(HeapBudget.forState(stateBytes + stateBytes / 2).bytes(), 2 * heap.bytes());
 		return new StorageException(
 				"The state in the directory %s does not fit into the heap of %s MB: its checkpoint alone has %s MB"
 					.formatted(Objects.requireNonNull(this.directory).location(), heap.bytes() >> 20, stateBytes >> 20),

@@ -58,7 +58,7 @@ public final class RenamedProperties {
 		return this.absent.entrySet()
 			.stream()
 			.filter((found) -> !found.getValue().isEmpty())
-			.map((found) -> ("Entries of '%s' have the property '%s', which %s does not read, and lack its %s. "
+			.map((found) -> ("Entries of '%s' have the property '%s', which %s does not read, and lack the declared %s. "
 					+ "If the property was renamed, annotate it with @JsonAlias(\"%2$s\"), or it stays empty. "
 					+ "If it was removed, silence this warning with @JsonIgnoreProperties(\"%2$s\") on the class, "
 					+ "which discards the old value at the next write")
