@@ -109,9 +109,9 @@ public final class VrHealthContributorAutoConfiguration {
 		if (replica != null && replica.awaitsVote()) {
 			return "The group lacks a voter, is about to lose one, or has yet to take this standby back. Once its application is ready, it waits for that, in memory mode for up to 10 s";
 		}
-		String missing = (maps != null) ? maps.obstacle() : null;
+		String ofMaps = (maps != null) ? maps.obstacle() : null;
 		String initializer = (ready != null) ? ready.pendingInitializer() : null;
-		return (missing != null || initializer == null) ? missing
+		return (ofMaps != null || initializer == null) ? ofMaps
 				: "The GroupInitializer '%s' has not succeeded yet".formatted(initializer);
 	}
 

@@ -29,7 +29,8 @@ final class KeyGuard {
 	}
 
 	/**
-	 * Compare the declared key type with the applied state.
+	 * Compare the declared key type with the applied state, and remember a match, so that
+	 * calls can skip their check.
 	 * @return whether they differ, which matters only while the map has entries
 	 */
 	boolean differsFrom(StateView applied) {

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Follows whether a {@link KeyGuard} refuses any map of the applied state. It runs on the
- * replica's loop, so the result is known before the replica can become the primary.
+ * replica's loop, so the listener is called as soon as such a state has been applied.
  */
 public final class KeyWatch {
 

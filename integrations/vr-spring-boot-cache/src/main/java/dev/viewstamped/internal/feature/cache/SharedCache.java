@@ -133,6 +133,7 @@ public final class SharedCache extends AbstractValueAdaptingCache {
 				return afterFailedPut(key, loaded, failure);
 			}
 			catch (RuntimeException ex) {
+				// Spring unwraps this type, and does not load the value again
 				throw new ValueRetrievalException(key, loader, ex);
 			}
 		}
@@ -155,6 +156,7 @@ public final class SharedCache extends AbstractValueAdaptingCache {
 	}
 
 	private <T> CompletableFuture<T> storeLoaded(Object key, T loaded) {
+		// Serialize inside the future, so that a failure also reaches the error handler
 		return CompletableFuture.supplyAsync(() -> putOf(key, loaded, true), Runnable::run)
 			.thenCompose((put) -> after(put.key(), () -> submit(put)))
 			.thenApply((existing) -> valueOr(toValueWrapper(read(existing)), loaded))
@@ -190,14 +192,15 @@ public final class SharedCache extends AbstractValueAdaptingCache {
 			return onStored(CallRetry.call(() -> this.operations.execute(put)));
 		}
 		catch (CommandRejectedException ex) {
-			Put empty = insteadOf(put, ex);
+			Put empty = withoutValueOrThrow(put, ex);
 			return onStored(CallRetry.call(() -> this.operations.execute(empty)));
 		}
 	}
 
 	private CompletableFuture<@Nullable Entry> submit(Put put) {
 		return this.operations.submit(put)
-			.exceptionallyCompose((failure) -> this.operations.submit(insteadOf(put, LateFailures.unwrap(failure))))
+			.exceptionallyCompose(
+					(failure) -> this.operations.submit(withoutValueOrThrow(put, LateFailures.unwrap(failure))))
 			.<@Nullable Entry>thenApply((result) -> onStored(result.value()));
 	}
 
@@ -205,7 +208,7 @@ public final class SharedCache extends AbstractValueAdaptingCache {
 	 * Return a put without a value, which only removes the old one, if a reloadable value
 	 * is too large for a command. Throw any other failure.
 	 */
-	private Put insteadOf(Put put, RuntimeException failure) {
+	private Put withoutValueOrThrow(Put put, RuntimeException failure) {
 		if (this.settings.reloadable() && failure instanceof CommandRejectedException rejected
 				&& rejected.getReason() == CommandRejectedException.Reason.TOO_LARGE) {
 			return new Put(put.cache(), put.key(), new byte[0], put.ifAbsent(), put.settings(), put.invalidation());
