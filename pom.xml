@@ -613,6 +613,11 @@
 				<artifactId>maven-resources-plugin</artifactId>
 				<executions>
 					<execution>
+						<!-- Maven resolves a module's test fixtures within the build only after a goal has run in this phase. See default-testCompile. -->
+						<id>default-testResources</id>
+						<phase>test-compile</phase>
+					</execution>
+					<execution>
 						<id>licence</id>
 						<phase>process-resources</phase>
 						<goals>
@@ -710,6 +715,8 @@
 					<execution>
 						<!-- Tests declare no configuration properties or auto-configurations -->
 						<id>default-testCompile</id>
+						<!-- One phase later than usual: "spring-boot:run" builds up to "test-compile", and needs no tests. -->
+						<phase>process-test-classes</phase>
 						<configuration>
 							<proc>none</proc>
 							<compilerArgs combine.children="append">
