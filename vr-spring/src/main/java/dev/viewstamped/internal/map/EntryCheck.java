@@ -61,6 +61,10 @@ public final class EntryCheck<V> {
 				1 + Math.max(entries.size() / SAMPLE_ENTRIES, entries.sizeBytes() / SAMPLE_BYTES));
 	}
 
+	public String mapName() {
+		return this.map.name();
+	}
+
 	/** Return whether the map was skipped, because its entries may have an old form. */
 	public boolean awaitsMigration() {
 		return Stream.concat(this.map.migrations().stream(), this.map.requiredMigrations().stream())

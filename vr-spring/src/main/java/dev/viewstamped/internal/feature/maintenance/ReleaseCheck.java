@@ -1,6 +1,8 @@
 package dev.viewstamped.internal.feature.maintenance;
 
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Supplier;
 
 import dev.viewstamped.GroupMonitor;
@@ -41,7 +43,11 @@ public final class ReleaseCheck implements GroupExtension {
 
 	private final Worker worker;
 
+	private final Set<String> loggedMaps = new HashSet<>();
+
 	private volatile List<String> warnings = List.of();
+
+	private List<String> loggedWaits = List.of();
 
 	private boolean hasSkippedMaps;
 
@@ -75,6 +81,7 @@ public final class ReleaseCheck implements GroupExtension {
 		// A migration may end, and the application may correct the entries
 		while (this.hasSkippedMaps || !this.warnings.isEmpty()) {
 			Thread.sleep(REPEAT_MILLIS);
+			whenAvailable(() -> reportWaits(readInventory()));
 			whenAvailable(this::checkEntries);
 		}
 	}
@@ -95,21 +102,23 @@ public final class ReleaseCheck implements GroupExtension {
 			this.hasSkippedMaps = all.stream().anyMatch(EntryCheck::awaitsMigration);
 			return all;
 		});
-		List<String> found = checks.stream().flatMap(EntryCheck::warnings).toList();
-		List<String> known = this.warnings.stream().map(ReleaseCheck::withoutNumbers).toList();
-		found.stream().filter((warning) -> !known.contains(withoutNumbers(warning))).forEach(logger::warn);
-		this.warnings = found;
+		for (EntryCheck<?> check : checks) {
+			if (check.warnings().findAny().isPresent() && this.loggedMaps.add(check.mapName())) {
+				check.warnings().forEach(logger::warn);
+			}
+		}
+		this.warnings = checks.stream().flatMap(EntryCheck::warnings).toList();
 	}
 
-	private static String withoutNumbers(String warning) {
-		return warning.replaceAll(" \\d+ ", " ");
+	private Inventory readInventory() {
+		// Read the local state instead of sending a query, which a replica that runs
+		// another release might answer
+		return this.operations.read(ReadOptions.linearizable(),
+				() -> Inventory.of(this.maps.handlers().forReading(MapStatus.MAP), this.maps));
 	}
 
 	private void reportInventory() {
-		// Read the local state instead of sending a query, which a replica that runs
-		// another release might answer
-		Inventory inventory = this.operations.read(ReadOptions.linearizable(),
-				() -> Inventory.of(this.maps.handlers().forReading(MapStatus.MAP), this.maps));
+		Inventory inventory = readInventory();
 		inventory.missingMigrations().forEach(logger::error);
 		inventory.forgottenMigrations().forEach(logger::warn);
 		inventory.undeclaredMaps()
@@ -117,10 +126,18 @@ public final class ReleaseCheck implements GroupExtension {
 				.warn(("This release does not declare the replicated map %s. It is kept, and counts "
 						+ "towards the state quota. If no release needs it any more, drop it with DELETE /actuator/vr/maps/%s")
 					.formatted(map, map.name())));
-		inventory.declaredMigrations()
+		reportWaits(inventory);
+	}
+
+	/** Log each wait that has changed, as it does when the soak begins or advances. */
+	private void reportWaits(Inventory inventory) {
+		List<String> waits = inventory.declaredMigrations()
 			.filter((migration) -> migration.state() == Inventory.MigrationState.WAITING)
-			.forEach((migration) -> logger.info("The migration '%s' of '%s' waits for %s".formatted(migration.name(),
-					migration.map(), migration.explainWait(this.replica.get()))));
+			.map((migration) -> "The migration '%s' of '%s' waits for %s".formatted(migration.name(), migration.map(),
+					migration.explainWait(this.replica.get())))
+			.toList();
+		waits.stream().filter((wait) -> !this.loggedWaits.contains(wait)).forEach(logger::info);
+		this.loggedWaits = waits;
 	}
 
 	private static boolean tryRead(Runnable read) {
