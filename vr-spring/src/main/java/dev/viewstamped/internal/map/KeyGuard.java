@@ -1,5 +1,6 @@
 package dev.viewstamped.internal.map;
 
+import java.util.List;
 import java.util.function.Supplier;
 
 import dev.viewstamped.CommandRejectedException;
@@ -52,6 +53,14 @@ final class KeyGuard {
 		if (!hasEntries(view) || findsKeys(view)) {
 			return null;
 		}
+		if (differsInPartitioning(view)) {
+			boolean partitioned = this.map.isPartitioned();
+			return ("The map '%s' is declared with %s, but has entries that were stored by %s. "
+					+ "Restore that declaration, add a map with a new name, and move the entries in batches with a "
+					+ "@UsesGlobalState command")
+				.formatted(this.map.name(), partitioned ? "partitionedMap()" : "map()",
+						partitioned ? "map()" : "partitionedMap()");
+		}
 		KeySchema stored = this.map.status(view).keys();
 		return ("The map '%s' cannot be used, because this release declares its keys as %s, but they were stored as %s. "
 				+ "No entry is lost. Declare the old key type again, add a map with a new name for the new type, "
@@ -62,6 +71,11 @@ final class KeyGuard {
 	private String describe(@Nullable KeySchema stored) {
 		if (stored == null) {
 			return "another type";
+		}
+		List<String> replaced = this.declared.replacedConstants(stored);
+		if (!replaced.isEmpty()) {
+			return "%s with the constants %s, whose names must stay, if need be in @JsonProperty"
+				.formatted(stored.type(), replaced);
 		}
 		return stored.type() + (this.declared.finds(stored) ? ", with names that no enum constant has" : "");
 	}
@@ -77,12 +91,18 @@ final class KeyGuard {
 		return view.tree(this.map.name()).size() > 0;
 	}
 
+	/** Another group compares the partitioning itself, before it grants a lock. */
+	private boolean differsInPartitioning(StateView view) {
+		return !view.isRemote() && PartitionedMaps.contains(view.tree(PartitionedMaps.TREE),
+				this.map.name()) != this.map.isPartitioned();
+	}
+
 	private boolean findsKeys(StateView view) {
 		KeySchema stored = this.map.status(view).keys();
-		if (stored != null && !this.declared.finds(stored)) {
+		if (differsInPartitioning(view) || (stored != null && !this.declared.finds(stored))) {
 			return false;
 		}
-		if (stored != null && !this.declared.mayRenameConstantsOf(stored)) {
+		if (stored != null && !this.declared.replacesStringsOf(stored)) {
 			return true;
 		}
 		// Of another group's entries, only the locked partitions can be read

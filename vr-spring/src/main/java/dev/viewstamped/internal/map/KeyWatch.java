@@ -23,7 +23,11 @@ public final class KeyWatch {
 
 	private volatile @Nullable String problem;
 
-	private boolean due;
+	/**
+	 * The guards to ask after the next command. While a key type differs, any command may
+	 * empty that map, or add its first entry.
+	 */
+	private List<KeyGuard> due = List.of();
 
 	KeyWatch(List<TypedMap<?, ?>> maps) {
 		this.maps = maps;
@@ -40,21 +44,16 @@ public final class KeyWatch {
 	}
 
 	public void onStatusChanged() {
-		this.due = true;
+		this.due = this.maps.stream().map(TypedMap::keyGuard).toList();
 	}
 
 	public boolean isDue() {
-		return this.due;
+		return !this.due.isEmpty();
 	}
 
 	public void check(StateView applied) {
-		List<KeyGuard> differing = this.maps.stream()
-			.map(TypedMap::keyGuard)
-			.filter((guard) -> guard.differsFrom(applied))
-			.toList();
-		// Any command may empty such a map, or add its first entry
-		this.due = !differing.isEmpty();
-		String found = differing.stream()
+		this.due = this.due.stream().filter((guard) -> guard.differsFrom(applied)).toList();
+		String found = this.due.stream()
 			.map((guard) -> guard.problem(applied))
 			.filter(Objects::nonNull)
 			.findFirst()

@@ -246,15 +246,6 @@ public final class ReplicatedMaps implements ReplicatedState {
 		return null;
 	}
 
-	/**
-	 * Tell each map whether the applied state stores it as partitioned. If that matches
-	 * the map's declaration, the map can skip checking for a mismatch on each access.
-	 * @param list the tree of the {@link PartitionedMaps}
-	 */
-	public void onPartitionedMaps(Tree list) {
-		all().forEach((map) -> map.setListed(PartitionedMaps.contains(list, map.name())));
-	}
-
 	private <V> TypedValue<V> createValue(String name, Type type, @Nullable V initial) {
 		checkType(name, "type", type);
 		Objects.requireNonNull(initial, () -> "'initial' of value '%s' must not be null".formatted(name));

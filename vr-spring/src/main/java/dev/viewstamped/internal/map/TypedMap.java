@@ -52,9 +52,6 @@ public sealed class TypedMap<K, V> implements ReplicatedMap<K, V> permits TypedP
 
 	private final KeyGuard keyGuard;
 
-	/** Whether the applied state stores this map as a partitioned map. */
-	private volatile boolean listed;
-
 	private final List<MapIndex<?, K, V>> indexes = new CopyOnWriteArrayList<>();
 
 	private volatile List<Migration<?, ?>> migrations = List.of();
@@ -217,10 +214,6 @@ public sealed class TypedMap<K, V> implements ReplicatedMap<K, V> permits TypedP
 		return this.partitionOffset;
 	}
 
-	void setListed(boolean listed) {
-		this.listed = listed;
-	}
-
 	/**
 	 * Return the view of the running call, provided that it may use this map.
 	 */
@@ -250,19 +243,9 @@ public sealed class TypedMap<K, V> implements ReplicatedMap<K, V> permits TypedP
 	/**
 	 * Check that the stored entries match this release's declaration of the map: required
 	 * migrations have run, the key types agree, and both are partitioned or neither is.
-	 * @throws IllegalStateException if they differ in partitioning
 	 */
 	public final void checkStoredForm(StateView view) {
 		checkMigrations(view);
-		if (this.listed != isPartitioned() && view.tree(this.name).size() > 0
-				&& PartitionedMaps.contains(view.tree(PartitionedMaps.TREE), this.name) != isPartitioned()) {
-			throw new IllegalStateException(
-					("The map '%s' is declared with %s, but has entries that were stored by %s. "
-							+ "Restore that declaration, add a map with a new name, and move the entries in batches with a "
-							+ "@UsesGlobalState command")
-						.formatted(this.name, isPartitioned() ? "partitionedMap()" : "map()",
-								isPartitioned() ? "map()" : "partitionedMap()"));
-		}
 		checkKeys(view);
 	}
 

@@ -121,9 +121,6 @@ public final class ServiceStateMachine implements StateMachine {
 		this.snapshots = new LocalSnapshots(this::view, maps.handlers());
 		this.queries = new QueryDispatcher(registry, maps, this.changes, this.snapshots, this::view, this.environment);
 		this.calls = new HandlerClassifier(registry, mapper, this.plugins, this.queries);
-		Runnable listed = () -> maps.onPartitionedMaps(this.applied.entries(PartitionedMaps.TREE));
-		this.changes.watch(PartitionedMaps.TREE, (key) -> listed.run());
-		this.changes.onReplaced(listed);
 		this.changes.watch(MapStatus.MAP, (key) -> maps.keyWatch().onStatusChanged());
 		this.changes.watch(PartitionedMaps.TREE, (key) -> maps.keyWatch().onStatusChanged());
 	}
@@ -292,6 +289,7 @@ public final class ServiceStateMachine implements StateMachine {
 		this.applied.restore(snapshot);
 		this.cachedSnapshot = null;
 		this.changes.restored(opNumber);
+		this.maps.keyWatch().onStatusChanged();
 		checkKeys();
 	}
 

@@ -2,10 +2,12 @@ package dev.viewstamped.internal.map.key;
 
 import java.lang.reflect.RecordComponent;
 import java.math.BigInteger;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 import org.springframework.util.ClassUtils;
@@ -17,9 +19,10 @@ import org.springframework.util.ClassUtils;
  * @param type the key type, for messages
  * @param encoding is equal for all types that encode the same key to the same bytes
  * @param components the paths of the record components, in their order
- * @param constants the stored names of the constants of all enums in the type
+ * @param constants for each scalar in the key, the stored names of its constants if it is
+ * an enum
  */
-public record KeySchema(String type, String encoding, List<String> components, List<String> constants) {
+public record KeySchema(String type, String encoding, List<String> components, List<List<String>> constants) {
 
 	private static final Set<Class<?>> INTEGERS = Set.of(Byte.class, Short.class, Integer.class, Long.class,
 			BigInteger.class);
@@ -36,25 +39,46 @@ public record KeySchema(String type, String encoding, List<String> components, L
 	 * component may get a new name, but not the former name of another one.
 	 */
 	public boolean finds(KeySchema stored) {
-		return this.encoding.equals(stored.encoding) && this.components.stream()
-			.filter(stored.components::contains)
-			.allMatch((path) -> stored.components.indexOf(path) == this.components.indexOf(path));
+		return this.encoding.equals(stored.encoding) && replacedConstants(stored).isEmpty()
+				&& this.components.stream()
+					.filter(stored.components::contains)
+					.allMatch((path) -> stored.components.indexOf(path) == this.components.indexOf(path));
 	}
 
 	/**
-	 * Return whether new enum constants have taken the place of other constants, or of
-	 * strings. Only the stored keys can show whether that hides any.
+	 * Return the stored constants that seem to have been renamed, because their enum has
+	 * both lost them and gained others.
 	 */
-	public boolean mayRenameConstantsOf(KeySchema stored) {
-		return !stored.constants.containsAll(this.constants)
-				&& (stored.constants.isEmpty() || !this.constants.containsAll(stored.constants));
+	public List<String> replacedConstants(KeySchema stored) {
+		if (!this.encoding.equals(stored.encoding)) {
+			return List.of();
+		}
+		List<String> replaced = new ArrayList<>();
+		for (int i = 0; i < this.constants.size(); i++) {
+			List<String> before = stored.constants.get(i);
+			List<String> after = this.constants.get(i);
+			if (!before.containsAll(after)) {
+				before.stream().filter((name) -> !after.contains(name)).forEach(replaced::add);
+			}
+		}
+		return replaced;
 	}
 
-	private static Stream<String> constantsOf(Class<?> type) {
+	/**
+	 * Return whether an enum has taken the place of a string in a schema with the same
+	 * encoding. Only the stored keys can show whether that hides any.
+	 */
+	public boolean replacesStringsOf(KeySchema stored) {
+		return IntStream.range(0, this.constants.size())
+			.anyMatch((i) -> stored.constants.get(i).isEmpty() && !this.constants.get(i).isEmpty());
+	}
+
+	private static Stream<List<String>> constantsOf(Class<?> type) {
 		if (type.isRecord()) {
 			return Stream.of(type.getRecordComponents()).flatMap((part) -> constantsOf(part.getType()));
 		}
-		return type.isEnum() ? Stream.of((Enum<?>[]) type.getEnumConstants()).map(EnumNames::of) : Stream.empty();
+		return Stream
+			.of(type.isEnum() ? Stream.of((Enum<?>[]) type.getEnumConstants()).map(EnumNames::of).toList() : List.of());
 	}
 
 	private static String describe(Class<?> type) {

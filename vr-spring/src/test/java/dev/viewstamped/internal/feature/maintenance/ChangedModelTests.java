@@ -15,6 +15,7 @@ import java.util.stream.Stream;
 import com.fasterxml.jackson.annotation.JsonAlias;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonProperty;
 import dev.viewstamped.CommandRejectedException;
 import dev.viewstamped.ReplicatedMap;
 import dev.viewstamped.internal.map.EntryCheck;
@@ -45,6 +46,7 @@ class ChangedModelTests {
 				Arguments.of("MONDAY", DayOfWeek.MONDAY), Arguments.of(1L, LocalDate.EPOCH),
 				Arguments.of(DayOfWeek.MONDAY, TimeUnit.DAYS),
 				Arguments.of(new Line("a", "monday"), new Renamed("a", DayOfWeek.MONDAY)),
+				Arguments.of(new Renamed("open", DayOfWeek.MONDAY), new TwoEnums(Status.OPEN, DayOfWeek.MONDAY)),
 				Arguments.of(new Line("a", "b"), new Swapped("b", "a")),
 				Arguments.of(new Line("a", "b"), new Longer("a", "b", 0)));
 	}
@@ -66,6 +68,7 @@ class ChangedModelTests {
 
 	static Stream<Arguments> compatibleKeys() {
 		return Stream.of(Arguments.of(1, 1L), Arguments.of(1L, 1), Arguments.of(1L, BigInteger.ONE),
+				Arguments.of(Status.CANCELED, LaterStatus.CANCELLED),
 				Arguments.of(new Line("a", "MONDAY"), new Renamed("a", DayOfWeek.MONDAY)));
 	}
 
@@ -74,6 +77,22 @@ class ChangedModelTests {
 	void compatibleKeyTypePasses(Object before, Object after) {
 		store(before, "kept");
 		assertFinds(after);
+	}
+
+	@Test
+	void renamedConstantIsRefusedWhereverItsKeysSort() {
+		ReplicatedMap<Object, Object> map = store(new Ticket(50, Status.OPEN), "kept");
+		this.service.command(() -> IntStream.range(0, 100).forEach((i) -> map.put(new Ticket(i, Status.CANCELED), "")));
+		deploy(new RenamedTicket(50, RenamedStatus.ACTIVE), String.class);
+		assertThat(problem()).contains("[OPEN]", "@JsonProperty");
+	}
+
+	@Test
+	void changedPartitioningIsRefused() {
+		store("a", "kept");
+		this.service.deploy((state) -> state.partitionedMap("m", String.class, String.class));
+		assertThat(problem()).contains("stored by map()");
+		assertFinds("a");
 	}
 
 	@Test
@@ -134,8 +153,46 @@ class ChangedModelTests {
 			.containsPattern("\\[(email|product)]");
 	}
 
+	@Test
+	void renamedPropertyIsStillReportedAfterAnUpdate() {
+		store(1, new User("ann", "a@b", List.of()));
+		store(2, new User("bob", "b@b", List.of()));
+		ReplicatedMap<Object, Object> map = deploy(1, RenamedMail.class);
+		this.service.command(() -> {
+			RenamedMail user = (RenamedMail) Objects.requireNonNull(map.get(1));
+			map.put(1, new RenamedMail("anne", user.email(), user.lines()));
+		});
+		assertThat(warnings()).singleElement().asString().contains("[email]");
+	}
+
+	static Stream<Arguments> ordinaryChanges() {
+		return Stream.of(Arguments.of(new Added("ann", "a@b", List.of(), "1"), User.class),
+				Arguments.of(new Added("ann", "a@b", List.of(), null), NameAndPhone.class),
+				Arguments.of(new RenamedMail("ann", "a@b", List.of()), RenameStep2.class),
+				Arguments.of(new RenameStep2("ann", "a@b"), AliasedAndRemoved.class),
+				Arguments.of(new Visits(1), ManyVisits.class), Arguments.of(Status.CANCELED, LaterStatus.class),
+				Arguments.of(new Wallet(new Payment.Card("1")), LaterWallet.class));
+	}
+
 	@ParameterizedTest
-	@ValueSource(classes = { User.class, Added.class, Removed.class, AliasedAndRemoved.class, Silenced.class })
+	@MethodSource("ordinaryChanges")
+	void changeThatTheGuideAllowsIsNotReported(Object before, Class<?> after) {
+		store(1, before);
+		deploy(1, after);
+		assertThat(warnings()).isEmpty();
+	}
+
+	@Test
+	void indexOfAnEnumThatKeepsItsStoredNamesIsNotReported() {
+		ReplicatedMap<Integer, Status> map = deployIndexOf(Status.class);
+		this.service.command(() -> map.put(1, Status.CANCELED));
+		deployIndexOf(LaterStatus.class);
+		assertThat(warnings()).isEmpty();
+	}
+
+	@ParameterizedTest
+	@ValueSource(classes = { User.class, Added.class, Removed.class, RenameStep2.class, AliasedAndRemoved.class,
+			Silenced.class })
 	void ordinaryChangeIsNotReported(Class<?> type) {
 		store(1, new User("ann", "a@b", List.of()));
 		deploy(1, type);
@@ -161,6 +218,14 @@ class ChangedModelTests {
 		return this.service.deploy((state) -> {
 			ReplicatedMap<Integer, String> map = state.map("m", Integer.class, String.class);
 			map.uniqueIndex(name, String.class, function);
+			return map;
+		});
+	}
+
+	private <V> ReplicatedMap<Integer, V> deployIndexOf(Class<V> type) {
+		return this.service.deploy((state) -> {
+			ReplicatedMap<Integer, V> map = state.map("m", Integer.class, type);
+			map.uniqueIndex("value", type, (value) -> value);
 			return map;
 		});
 	}
@@ -222,7 +287,7 @@ class ChangedModelTests {
 	record RenamedInList(String name, String mail, List<RenamedLine> lines) {
 	}
 
-	record Added(String name, String mail, List<Line> lines, String phone) {
+	record Added(String name, String mail, List<Line> lines, @Nullable String phone) {
 	}
 
 	record Removed(String name) {
@@ -242,6 +307,71 @@ class ChangedModelTests {
 		public String email = "";
 
 		public List<Line> lines = List.of();
+
+	}
+
+	record NameAndPhone(String name, @Nullable String phone) {
+	}
+
+	record RenameStep2(String name, @JsonProperty("mail") @JsonAlias("email") String email) {
+	}
+
+	record Visits(int count) {
+	}
+
+	record ManyVisits(long count) {
+	}
+
+	enum Status {
+
+		OPEN, CANCELED
+
+	}
+
+	enum LaterStatus {
+
+		OPEN, PAID,
+
+		@JsonProperty("CANCELED")
+		CANCELLED
+
+	}
+
+	enum RenamedStatus {
+
+		ACTIVE, CANCELED
+
+	}
+
+	record Ticket(int number, Status status) {
+	}
+
+	record RenamedTicket(int number, RenamedStatus status) {
+	}
+
+	record TwoEnums(Status status, DayOfWeek day) {
+	}
+
+	record Wallet(Payment payment) {
+	}
+
+	sealed interface Payment {
+
+		record Card(String number) implements Payment {
+		}
+
+	}
+
+	record LaterWallet(LaterPayment payment, int points) {
+	}
+
+	sealed interface LaterPayment {
+
+		record Card(String number, String holder) implements LaterPayment {
+		}
+
+		record Cash(long cents) implements LaterPayment {
+		}
 
 	}
 

@@ -77,7 +77,7 @@ class PartitionedMapReleaseTests {
 		fill();
 		this.service.deploy((state) -> ordinary(state).migrate("a", 1, (key, value) -> key));
 		this.service.settle();
-		assertThat(this.service.status("m").migrations().get("a").failure()).contains("stored by partitionedMap()");
+		assertThat(this.service.replica().maps().keyWatch().problem()).contains("stored by partitionedMap()");
 		PartitionedMap<String, String> map = this.service.deploy(PartitionedMapReleaseTests::partitioned);
 		assertThat(queryAll(() -> map.values().toList())).containsOnly("v");
 	}
