@@ -40,11 +40,14 @@ public final class PendingTrees {
 			// not write it. That group updates the status in acceptForeignChanges
 			return;
 		}
+		setStatus(map, update.apply(MapStatus.decode(tree(MapStatus.MAP).get(MapStatus.keyOf(map)))));
+	}
+
+	/** Replace the status of a map of this group, including any pending update. */
+	public void setStatus(String map, MapStatus status) {
 		PendingTree statuses = tree(MapStatus.MAP);
 		byte[] key = MapStatus.keyOf(map);
-		byte[] before = statuses.get(key);
-		MapStatus updated = update.apply(MapStatus.decode(before));
-		statuses.change(key, before, updated.equals(MapStatus.NONE) ? null : updated.encode());
+		statuses.change(key, statuses.get(key), status.equals(MapStatus.NONE) ? null : status.encode());
 	}
 
 	/**

@@ -138,7 +138,7 @@ public final class MaintenanceCommands {
 				logger.error("The %s has stopped, and continues when the entry is fixed or removed. %s".formatted(job,
 						next.failure()));
 			}
-			setStatus(work, job, next);
+			work.trees().setStatus(job.map(), map.status(work).withIndex(job.name(), next));
 		}
 	}
 
@@ -161,14 +161,14 @@ public final class MaintenanceCommands {
 
 	private static IndexStatus build(UnitOfWork work, MapIndex<?, ?, ?> index, IndexStatus status, Batch batch) {
 		Cursor cursor = KeyRange.ALL.afterPosition(status.position()).cursor(work.tree(index.map().name()));
-		String position = status.position();
+		byte[] last = null;
 		long processed = status.processed();
 		Ownership ownership = work.ownership();
 		for (; cursor.next(); processed++) {
 			byte[] key = cursor.key();
 			byte[] value = cursor.value();
 			if (batch.endsAt(ownership, index.map().partitionAt(key)) || !batch.tryAdd(key.length + value.length)) {
-				return new IndexStatus(Phase.BUILDING, position, processed, null);
+				return new IndexStatus(Phase.BUILDING, positionOr(last, status.position()), processed, null);
 			}
 			try {
 				index.add(work, key, value);
@@ -176,9 +176,10 @@ public final class MaintenanceCommands {
 			catch (RuntimeException ex) {
 				String failure = (ex instanceof UniqueIndexViolationException) ? String.valueOf(ex.getMessage())
 						: describe(index.map(), key, ex);
-				return new IndexStatus(Phase.BUILDING, position, processed, truncate(failure));
+				return new IndexStatus(Phase.BUILDING, positionOr(last, status.position()), processed,
+						truncate(failure));
 			}
-			position = KeyRange.position(key);
+			last = key;
 		}
 		return new IndexStatus(Phase.COMPLETE, null, processed, null);
 	}
@@ -216,8 +217,7 @@ public final class MaintenanceCommands {
 				throw new IllegalStateException(describe(migration.map(), last, ex), ex);
 			}
 		}
-		String position = (last != null) ? KeyRange.position(last) : status.position();
-		setStatus(work, job, new MigrationStatus(migration.level(), more ? position : null,
+		setStatus(work, job, new MigrationStatus(migration.level(), more ? positionOr(last, status.position()) : null,
 				status.processed() + batch.entries(), status.startedAt(), more ? null : now, null));
 	}
 
@@ -248,6 +248,10 @@ public final class MaintenanceCommands {
 	private @Nullable Migration<?, ?> ifNext(UnitOfWork work, Job job) {
 		Migration<?, ?> next = PendingJob.nextMigration(work, this.maps);
 		return (next != null && job.equals(new Job(Job.Kind.MIGRATION, next.map().name(), next.name()))) ? next : null;
+	}
+
+	private static @Nullable String positionOr(byte @Nullable [] lastKey, @Nullable String previous) {
+		return (lastKey != null) ? KeyRange.position(lastKey) : previous;
 	}
 
 	private static MigrationStatus statusOf(UnitOfWork work, Migration<?, ?> migration, Instant now) {
