@@ -28,6 +28,8 @@ class TransferVerification {
 
 	private final List<String> properties = new ArrayList<>(List.of("--management.endpoints.web.exposure.include=vr"));
 
+	private final List<String> jvmOptions = new ArrayList<>(List.of("-Xmx256m", "-XX:+ExitOnOutOfMemoryError"));
+
 	@Test
 	void onLoopback() throws Exception {
 		restartBackups("transfer", DataSize.ofGigabytes(10));
@@ -42,12 +44,13 @@ class TransferVerification {
 			this.properties.add("--spring.ssl.bundle.jks.vr.%s.password=%s".formatted(store, KeyStores.PASSWORD));
 		}
 		this.properties.addAll(List.of("--vr.transport.ssl-bundle=vr", LocalGroup.OWN_PORT));
+		// Without the C2 compiler, the JDK encrypts fewer bytes than the link carries
+		this.jvmOptions.add("-XX:TieredStopAtLevel=4");
 		restartBackups("transfer-tls", DataSize.ofMegabytes(10));
 	}
 
 	private void restartBackups(String name, DataSize perSecond) throws Exception {
-		try (LocalGroup group = new LocalGroup(
-				new Program(FloodedApplication.class, List.of("-Xmx256m", "-XX:+ExitOnOutOfMemoryError")), name,
+		try (LocalGroup group = new LocalGroup(new Program(FloodedApplication.class, this.jvmOptions), name,
 				LocalGroup.MEMBERS, this.properties.toArray(String[]::new));
 				GroupDriver driver = new GroupDriver(group)) {
 			driver.awaitAllNormal();
