@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps a release from using a map whose stored keys it would not find. Lookups would
- * miss, and writes would add second entries.
+ * miss, and writes would add second entries. The library's own maps are exempt.
  */
 final class KeyGuard {
 
@@ -50,7 +50,7 @@ final class KeyGuard {
 
 	/** Return why this release cannot use the map, if it cannot. */
 	@Nullable String problem(StateView view) {
-		if (!hasEntries(view) || findsKeys(view)) {
+		if (this.map.isOfLibrary() || !hasEntries(view) || findsKeys(view)) {
 			return null;
 		}
 		if (differsInPartitioning(view)) {
@@ -82,7 +82,7 @@ final class KeyGuard {
 
 	/** Store the declared key type, for a command that adds entries. */
 	void record(StateView view, Supplier<PendingTrees> trees) {
-		if (!this.declared.equals(this.map.status(view).keys())) {
+		if (!this.map.isOfLibrary() && !this.declared.equals(this.map.status(view).keys())) {
 			trees.get().updateStatus(this.map.name(), (status) -> status.withKeys(this.declared));
 		}
 	}

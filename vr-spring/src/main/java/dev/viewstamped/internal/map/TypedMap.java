@@ -148,15 +148,9 @@ public sealed class TypedMap<K, V> implements ReplicatedMap<K, V> permits TypedP
 		}
 	}
 
-	final void checkKeys(StateView view) {
-		if (!this.library) {
-			this.keyGuard.check(view);
-		}
-	}
-
 	/** Return why this release would not find the stored keys, if it would not. */
 	public @Nullable String keyProblem(StateView view) {
-		return this.library ? null : this.keyGuard.problem(view);
+		return this.keyGuard.problem(view);
 	}
 
 	KeyGuard keyGuard() {
@@ -246,7 +240,7 @@ public sealed class TypedMap<K, V> implements ReplicatedMap<K, V> permits TypedP
 	 */
 	public final void checkStoredForm(StateView view) {
 		checkMigrations(view);
-		checkKeys(view);
+		this.keyGuard.check(view);
 	}
 
 	private StateView forReading(K key, byte[] encoded) {

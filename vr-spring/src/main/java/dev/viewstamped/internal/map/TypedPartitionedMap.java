@@ -40,7 +40,7 @@ final class TypedPartitionedMap<K, V> extends TypedMap<K, V> implements Partitio
 		StateView owner = checked(view).scope().viewOf(Partition.at(encoded, 0), new Use(key, name()), view);
 		if (owner != view) {
 			checkMigrations(owner);
-			checkKeys(owner);
+			keyGuard().check(owner);
 		}
 		return owner;
 	}
