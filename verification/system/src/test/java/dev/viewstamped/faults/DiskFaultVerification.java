@@ -101,7 +101,7 @@ class DiskFaultVerification extends AbstractRegisterVerification {
 		}
 		Thread.sleep(35_000);
 		for (int id = 0; id < MEMBERS; id++) {
-			assertThat(condition(id)).isEqualTo("slow-disk");
+			assertThat(GroupDriver.conditionCode(id)).isEqualTo("slow-disk");
 			assertThat(liveness(id)).isEqualTo(200);
 			this.disks.get(id).heal();
 		}
@@ -116,7 +116,7 @@ class DiskFaultVerification extends AbstractRegisterVerification {
 		int stopping = (primary + 2) % MEMBERS;
 		this.disks.get(hanging).hang();
 		notices("the idle group tolerates no failure", () -> toleratesNow(stopping) == 0 && toleratesNow(primary) == 0);
-		assertThat(condition(hanging)).isEqualTo("slow-disk");
+		assertThat(GroupDriver.conditionCode(hanging)).isEqualTo("slow-disk");
 		startWriting(primary);
 		ChildProcess process = Objects.requireNonNull(this.processes.remove(stopping));
 		try {
@@ -165,7 +165,7 @@ class DiskFaultVerification extends AbstractRegisterVerification {
 		startWriting((primary + 1) % MEMBERS);
 		this.disks.get(primary).failSync();
 		notices("liveness fails", () -> liveness(primary) == 503);
-		assertThat(condition(primary)).isEqualTo("storage-error");
+		assertThat(GroupDriver.conditionCode(primary)).isEqualTo("storage-error");
 		awaitWrites();
 		assertNothingIsLost();
 	}
@@ -290,10 +290,6 @@ class DiskFaultVerification extends AbstractRegisterVerification {
 		Duration time = Duration.ofNanos(System.nanoTime() - startNanos);
 		System.out.println("After " + time.toMillis() + " ms, " + what);
 		assertThat(time).as("time until " + what).isLessThan(NOTICE);
-	}
-
-	private static String condition(int id) {
-		return GroupDriver.describe(id, "").at("/condition/code").asString("");
 	}
 
 	private static int toleratesNow(int id) {

@@ -102,6 +102,10 @@ final class GroupDriver implements AutoCloseable {
 			.allMatch((id) -> describe(id, "").path("status").asString("").equals("normal"));
 	}
 
+	static String conditionCode(int id) {
+		return describe(id, "").at("/condition/code").asString("");
+	}
+
 	static boolean isPrimary(int id) {
 		return describe(id, "").path("role").asString("").equals("primary");
 	}

@@ -56,9 +56,10 @@ class TransferVerification {
 			driver.awaitAllNormal();
 			List<ValueWriter> writers = fill(driver.awaitPrimary());
 			// Filling can make a cold primary so slow that it transfers leadership
-			driver.await("no replica is slow", () -> IntStream.range(0, LocalGroup.MEMBERS)
-				.noneMatch((
-						id) -> GroupDriver.describe(id, "").at("/condition/code").asString("").equals("slow-process")));
+			driver.await("no replica is slow",
+					() -> IntStream.range(0, LocalGroup.MEMBERS)
+						.mapToObj(GroupDriver::conditionCode)
+						.noneMatch("slow-process"::equals));
 			IntStream.range(0, LocalGroup.MEMBERS).forEach((id) -> group.relay().throttle(id, perSecond));
 			int primary = driver.awaitPrimary();
 			long view = GroupDriver.describe(primary, "").path("view").asLong();
