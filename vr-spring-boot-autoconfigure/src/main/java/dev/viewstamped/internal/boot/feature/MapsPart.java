@@ -24,6 +24,8 @@ import dev.viewstamped.internal.spi.log.NonBlockingLog;
 import dev.viewstamped.internal.support.Listing;
 import org.apache.commons.logging.Log;
 import tools.jackson.core.JacksonException;
+import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.ObjectReader;
 import tools.jackson.databind.json.JsonMapper;
 
 import org.springframework.boot.actuate.endpoint.OperationResponseBody;
@@ -45,6 +47,9 @@ final class MapsPart implements EndpointPart {
 	private static final int DROP_BATCH_SIZE = 1024;
 
 	private static final int FORBIDDEN = 403;
+
+	private static final ObjectReader RECORD_READER = JsonMapper.shared()
+		.reader(DeserializationFeature.FAIL_ON_MISSING_CREATOR_PROPERTIES);
 
 	private final VrOperations operations;
 
@@ -99,13 +104,13 @@ final class MapsPart implements EndpointPart {
 		}
 		catch (JacksonException | IllegalArgumentException ex) {
 			return EndpointPart.messageResponse(WebEndpointResponse.STATUS_BAD_REQUEST,
-					"'%s' is not a key of the type %s. Pass a record as JSON, and any other key without quotes"
+					"'%s' is not a key of the type %s. Pass a record as JSON with all components, and any other key without quotes"
 						.formatted(key, known.keyCodec().schema().type()));
 		}
 	}
 
 	private static <K> byte[] encode(String text, KeyCodec<K> codec) {
-		K key = codec.isRecord() ? JsonMapper.shared().readValue(text, codec.type())
+		K key = codec.isRecord() ? RECORD_READER.forType(codec.type()).readValue(text)
 				: JsonMapper.shared().convertValue(text, codec.type());
 		Assert.notNull(key, "A key must not be null");
 		return codec.encode(key);

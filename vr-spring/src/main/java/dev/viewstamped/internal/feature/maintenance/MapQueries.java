@@ -5,6 +5,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 
+import dev.viewstamped.CommandRejectedException;
 import dev.viewstamped.ReplicatedName;
 import dev.viewstamped.ReplicatedQuery;
 import dev.viewstamped.internal.feature.maintenance.Inventory.MapType;
@@ -17,6 +18,7 @@ import dev.viewstamped.internal.map.key.KeyRange;
 import dev.viewstamped.internal.protocol.state.Cursor;
 import dev.viewstamped.internal.protocol.state.StateSize;
 import dev.viewstamped.internal.protocol.state.Tree;
+import dev.viewstamped.internal.spi.HandlerRefusal;
 import dev.viewstamped.internal.spi.LocalQuery;
 import dev.viewstamped.internal.support.Listing;
 import org.jspecify.annotations.Nullable;
@@ -58,6 +60,9 @@ public final class MapQueries {
 		if (kind == MapType.LIBRARY || (kind == MapType.UNDECLARED && tree.size() == 0)) {
 			return null;
 		}
+		if (query.key() != null) {
+			checkKeyType(query.map(), state);
+		}
 		// A page cursor normally contains the last key. If the caller may not see keys,
 		// use a numeric offset instead
 		long offset = query.values() ? 0 : parseOffset(query.from());
@@ -83,6 +88,15 @@ public final class MapQueries {
 
 	private static long parseOffset(@Nullable String from) {
 		return (from != null && !from.isEmpty()) ? Long.parseLong(from) : 0;
+	}
+
+	/** Reject a lookup that would miss the stored keys. They can still be listed. */
+	private void checkKeyType(String name, StateView state) {
+		TypedMap<?, ?> map = this.maps.find(name);
+		String problem = (map != null) ? map.keyProblem(state) : null;
+		if (problem != null) {
+			throw new HandlerRefusal(problem, CommandRejectedException.Reason.OTHER);
+		}
 	}
 
 	private ListedEntry describe(ListEntries query, byte[] key, byte[] value, long expiryNanos) {

@@ -7,6 +7,7 @@ import java.util.UUID;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
+import dev.viewstamped.CommandRejectedException;
 import dev.viewstamped.ReplicatedMap;
 import dev.viewstamped.ReplicatedState;
 import dev.viewstamped.internal.feature.maintenance.Inventory.MapSummary;
@@ -21,6 +22,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /**
  * Tests for {@link MapQueries}. The group of {@link ServiceReplica} has agreed on level
@@ -115,6 +117,15 @@ class MapQueriesTests {
 		fill(1, "v");
 		this.service.deploy((state) -> state.map("m", UUID.class, String.class));
 		assertThat(list("m", null, true).items()).extracting(ListedEntry::rawKey).containsExactly("%C3%A9%250");
+	}
+
+	@Test
+	void lookupWithAnotherKeyTypeIsRejected() {
+		fill(1, "v");
+		this.service.deploy((state) -> state.map("m", UUID.class, String.class));
+		assertThatExceptionOfType(CommandRejectedException.class)
+			.isThrownBy(() -> this.service.replica().query(new ListEntries("m", null, 1, true, new byte[16])))
+			.withMessageContaining("stored as String");
 	}
 
 	@Test

@@ -165,6 +165,13 @@ class MapInspectionTests {
 	}
 
 	@Test
+	void lookupNeedsEveryComponentOfARecordKey() {
+		String uri = "/actuator/vr/maps/refunds?key={key}";
+		assertThat(web().get().uri(uri, "{\"customer\":null,\"total\":1}").principal(() -> "user")).hasStatusOk();
+		assertThat(web().get().uri(uri, "{\"costumer\":\"ada\",\"total\":1}").principal(() -> "user")).hasStatus(400);
+	}
+
+	@Test
 	void keysAreNeitherShownNorProbedWithoutAuthorization() {
 		JsonNode page = get("maps/orders?size=2", false);
 		assertThat(page.findValuesAsString("key")).containsExactly(MASK, MASK);
@@ -396,6 +403,7 @@ class MapInspectionTests {
 	static class SecondRelease {
 
 		SecondRelease(ReplicatedState state) {
+			state.map("refunds", Purchase.class, Integer.class);
 			state.map("seats", String.class, Integer.class);
 			state.map("orders", Long.class, Purchase.class).migrate("cents", 2, (key, order) -> {
 				Assert.state(!migrationFails, "No exchange rate");
