@@ -144,8 +144,10 @@ public final class PeerMessageCodec {
 					ModelCodec.write(out, synced.crashVector());
 					out.writeNumber(synced.opNumber());
 				}, (in) -> new Synced(readHeader(in), readCrashVector(in), in.readNumber())),
-				type(38, SlowDown.class, (out, request) -> out.writeNumber(request.fetchNanos()),
-						(in) -> new SlowDown(readHeader(in), in.readNumber())),
+				type(38, SlowDown.class, (out, request) -> {
+					out.writeNumber(request.neededOpNumber());
+					out.writeNumber(request.attemptNanos());
+				}, (in) -> new SlowDown(readHeader(in), in.readNumber(), in.readNumber())),
 				type(6, StartViewChange.class, (out, change) -> out.writeBoolean(change.entered()),
 						(in) -> new StartViewChange(readHeader(in), in.readBoolean())),
 				type(7, DoViewChange.class, (out, change) -> {

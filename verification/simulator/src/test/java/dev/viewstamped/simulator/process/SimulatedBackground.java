@@ -28,6 +28,8 @@ public final class SimulatedBackground implements BackgroundExecutor {
 
 	private long doneCount;
 
+	private long extraNanos;
+
 	/**
 	 * Create an executor.
 	 * @param events the queue that runs the tasks
@@ -52,7 +54,7 @@ public final class SimulatedBackground implements BackgroundExecutor {
 	@Override
 	public <T> void run(Supplier<T> work, Consumer<T> done, Consumer<Throwable> failed) {
 		// StrictMath gives the same result on every JDK and processor
-		long nanos = (long) (-StrictMath.log(1 - this.random.nextDouble()) * this.meanNanos);
+		long nanos = this.extraNanos + (long) (-StrictMath.log(1 - this.random.nextDouble()) * this.meanNanos);
 		nanos += (work instanceof Slow<T> slow) ? slow.nanos() : 0;
 		long now = this.events.nowNanos();
 		this.busyUntilNanos = (this.ordered ? Math.max(this.busyUntilNanos, now) : now) + nanos;
@@ -73,6 +75,13 @@ public final class SimulatedBackground implements BackgroundExecutor {
 	@Override
 	public BackgroundExecutor forQueries() {
 		return new SimulatedBackground(this.events, this.random, this.meanNanos, this.loop, false);
+	}
+
+	/**
+	 * Add the given time to every later task.
+	 */
+	void slowDown(long nanos) {
+		this.extraNanos = nanos;
 	}
 
 	/**

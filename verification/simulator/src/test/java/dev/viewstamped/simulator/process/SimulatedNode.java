@@ -23,7 +23,6 @@ import dev.viewstamped.internal.protocol.handshake.Identity;
 import dev.viewstamped.internal.protocol.model.Member;
 import dev.viewstamped.internal.protocol.replica.Replica;
 import dev.viewstamped.internal.protocol.replica.options.ReplicaOptions;
-import dev.viewstamped.internal.protocol.replica.port.BackgroundExecutor;
 import dev.viewstamped.internal.protocol.replica.port.Storage;
 import dev.viewstamped.internal.protocol.replica.report.Condition;
 import dev.viewstamped.internal.storage.StorageDirectory;
@@ -179,7 +178,7 @@ public final class SimulatedNode implements NodeHost, NodeDisk, SimulatedLoop.Ho
 	/**
 	 * Create the background threads of the incarnation that is being opened.
 	 */
-	public BackgroundExecutor background(long meanNanos) {
+	public SimulatedBackground background(long meanNanos) {
 		int owner = this.replicas;
 		return new SimulatedBackground(this.events, this.threadRandom, meanNanos,
 				(result) -> deliver(() -> this.replicas == owner, result));

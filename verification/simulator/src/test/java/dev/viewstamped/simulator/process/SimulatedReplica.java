@@ -14,7 +14,6 @@ import dev.viewstamped.internal.protocol.model.MemberKind;
 import dev.viewstamped.internal.protocol.replica.Replica;
 import dev.viewstamped.internal.protocol.replica.ReplicaInternals;
 import dev.viewstamped.internal.protocol.replica.options.ReplicaOptions;
-import dev.viewstamped.internal.protocol.replica.port.BackgroundExecutor;
 import dev.viewstamped.internal.protocol.replica.port.Storage;
 import dev.viewstamped.internal.protocol.replica.report.ReplicaReport;
 import dev.viewstamped.internal.protocol.replica.report.Status;
@@ -58,7 +57,7 @@ public final class SimulatedReplica {
 
 	private @Nullable Replica replica;
 
-	private @Nullable BackgroundExecutor background;
+	private @Nullable SimulatedBackground background;
 
 	private RecordingStateMachine stateMachine = new RecordingStateMachine();
 
@@ -457,6 +456,11 @@ public final class SimulatedReplica {
 			throw new IllegalStateException("Member " + this.memberId + " is not up");
 		}
 		return current;
+	}
+
+	/** Add the given time to each background task, such as hashing a checkpoint. */
+	public void slowDownBackground(long nanos) {
+		Objects.requireNonNull(this.background).slowDown(nanos);
 	}
 
 	/** Keep the background thread busy, so that checkpoints have to wait. */

@@ -1,49 +1,104 @@
 package dev.viewstamped.simulator.scenario;
 
+import java.util.HashSet;
+import java.util.Set;
+
+import dev.viewstamped.internal.protocol.message.NewCheckpoint;
 import dev.viewstamped.internal.protocol.message.NewPages;
+import dev.viewstamped.internal.protocol.model.CheckpointId;
+import dev.viewstamped.simulator.history.Invocation;
+import dev.viewstamped.simulator.history.Invocation.Outcome;
 import dev.viewstamped.simulator.naive.NaiveRule;
 import dev.viewstamped.simulator.network.PacketSimulator.Verdict;
+import dev.viewstamped.simulator.process.Cluster;
 import dev.viewstamped.simulator.story.Story;
 import dev.viewstamped.simulator.workload.Ballast;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static dev.viewstamped.simulator.scenario.Members.A;
+import static dev.viewstamped.simulator.scenario.Members.B;
 import static dev.viewstamped.simulator.scenario.Members.C;
 
 /**
- * While a replica fetches a checkpoint, commands change every page, and write more than
- * the log retains. Each attempt ends as far behind as it began.
+ * While a replica fetches a checkpoint, or waits for its source to hash one, commands
+ * change every page, and write more than the log retains. Each attempt ends as far behind
+ * as it began.
  * <p>
- * Our rule: from its second attempt on, the replica asks the primary to slow down.
+ * Our rule: once an attempt has failed, the replica asks the primary to slow down.
  */
 @Tag("thorough")
 class OutrunTransferTests {
 
 	private static final long NANOS_PER_RESPONSE = 50_000_000;
 
+	private static final long SLOW_HASHING_NANOS = 8_000_000_000L;
+
+	/** Leaves room in the log for the commands during slow hashing. */
+	private static final double TIMEOUTS_BETWEEN_WRITES = 0.06;
+
+	/** The second attempt can get a checkpoint that was started during the first. */
+	private static final int MAX_ATTEMPTS = 3;
+
+	private final Story story = Story.withManyPages(new Ballast(300, 300, 40_000), 16 << 20);
+
+	private final Set<CheckpointId> fetched = new HashSet<>();
+
+	private boolean losesOffers;
+
 	private long linkFreeNanos;
+
+	private long startNanos;
 
 	private long lag = Long.MAX_VALUE;
 
 	@Test
 	void replicaCatchesUpUnderSustainedWrites() {
-		Story story = Story.withManyPages(new Ballast(300, 100, 40_000), 16 << 20).isolate(C).writes(60);
-		story.happens((cluster) -> cluster.packets().setFilter((packet) -> {
-			if (!(packet.message() instanceof NewPages)) {
-				return Verdict.PASS;
-			}
-			long nowNanos = cluster.events().nowNanos();
-			this.linkFreeNanos = Math.max(this.linkFreeNanos, nowNanos) + NANOS_PER_RESPONSE;
-			cluster.events().after(this.linkFreeNanos - nowNanos, () -> cluster.packets().release(packet::equals));
-			return Verdict.HOLD;
-		})).heal();
-		for (int i = 0; i < 150 && this.lag > 10; i++) {
-			story.writes(10)
-				.happens((cluster) -> this.lag = cluster.replica(A).report().opNumber()
-						- cluster.replica(C).report().opNumber());
+		this.story.isolate(C).writes(15).happens(this::slowDownTransfers).heal();
+		writeUntilCaughtUp(0);
+	}
+
+	@Test
+	void replicaCatchesUpIfHashingIsSlow() {
+		this.story.isolate(C).writes(15).happens(this::slowDownHashing).happens(this::slowDownTransfers).heal();
+		writeUntilCaughtUp(TIMEOUTS_BETWEEN_WRITES);
+	}
+
+	@Test
+	void replicaRecoversIfHashingIsSlow() {
+		this.story.crash(C).writes(15).happens(this::slowDownHashing).happens(this::slowDownTransfers).restart(C);
+		writeUntilCaughtUp(TIMEOUTS_BETWEEN_WRITES);
+	}
+
+	@Test
+	void successfulFirstAttemptSlowsNothingDown() {
+		this.story.isolate(C)
+			.writes(15)
+			.happens(this::slowDownTransfers)
+			.heal()
+
+			.eventually("C has the checkpoint", OutrunTransferTests::hasCheckpoint);
+		assertPaced(false);
+	}
+
+	@Test
+	void stuckTransferSlowsCommandsDownOnlyForAWhile() {
+		getStuckAfterFirstAttempt();
+		this.story.later(10);
+		assertPaced(true);
+		this.story.later(30);
+		assertPaced(false);
+	}
+
+	@Test
+	void rareCommandOvertakesPacedOnes() {
+		getStuckAfterFirstAttempt();
+		this.story.later(10);
+		for (int i = 0; i < 16; i++) {
+			this.story.submitAt(A, 0, "import");
 		}
-		story.now("C has caught up", (cluster) -> this.lag <= 10).converges();
+		Invocation renewal = this.story.later(0.5).submitAt(B, 0, "renew");
+		this.story.later(1.5).now("the renewal has succeeded", (cluster) -> renewal.outcome() == Outcome.OK);
 	}
 
 	@Test
@@ -51,6 +106,82 @@ class OutrunTransferTests {
 	void neverSlowingDownIsCaught() {
 		NaiveRule.replace("|| this.pacing.isPausing()", "")
 			.isCaughtBy(getClass(), "replicaCatchesUpUnderSustainedWrites", "C has caught up");
+	}
+
+	@Test
+	@Tag("mutation")
+	void keepingThePaceUntilAnOfferIsCaught() {
+		NaiveRule.replace("askToSlowDown(fromOpNumber);", "")
+			.isCaughtBy(getClass(), "stuckTransferSlowsCommandsDownOnlyForAWhile", "commands are paced: true");
+	}
+
+	@Test
+	@Tag("mutation")
+	void pausingTooBrieflyIsCaught() {
+		NaiveRule.replace("Math.min(maxPauseNanos,", "Math.min(maxPauseNanos / 5,")
+			.isCaughtBy(getClass(), "replicaRecoversIfHashingIsSlow", "C has caught up");
+	}
+
+	@Test
+	@Tag("mutation")
+	void slowingDownForRetainedEntriesIsCaught() {
+		NaiveRule.replace("request.neededOpNumber() >= this.state.log().firstOpNumber()", "false")
+			.isCaughtBy(getClass(), "successfulFirstAttemptSlowsNothingDown", "commands are paced: false");
+	}
+
+	@Test
+	@Tag("mutation")
+	void notChargingPausesIsCaught() {
+		NaiveRule.replace("+ this.pacing.pauseNanos(payloadBytes)", "")
+			.isCaughtBy(getClass(), "rareCommandOvertakesPacedOnes", "the renewal has succeeded");
+	}
+
+	private void writeUntilCaughtUp(double timeoutsBetweenWrites) {
+		for (int i = 0; i < 1500 && this.lag > 10 && this.fetched.size() <= MAX_ATTEMPTS; i++) {
+			this.story.writes(1)
+				.later(timeoutsBetweenWrites)
+				.happens((cluster) -> this.lag = cluster.replica(A).report().opNumber()
+						- cluster.replica(C).report().opNumber());
+		}
+		this.story.now("C has caught up", (cluster) -> this.lag <= 10).converges();
+	}
+
+	private void getStuckAfterFirstAttempt() {
+		this.story.isolate(C).writes(15).happens(this::slowDownTransfers).heal().later(1).writes(110);
+		this.losesOffers = true;
+		this.story.eventually("C has the checkpoint", OutrunTransferTests::hasCheckpoint);
+	}
+
+	private static boolean hasCheckpoint(Cluster cluster) {
+		return cluster.replica(C).report().opNumber() > 0;
+	}
+
+	private void assertPaced(boolean expected) {
+		this.story.happens((cluster) -> this.startNanos = cluster.events().nowNanos())
+			.writes(20)
+			.now("commands are paced: " + expected,
+					(cluster) -> (cluster.events().nowNanos() - this.startNanos > 1_000_000_000) == expected);
+	}
+
+	private void slowDownHashing(Cluster cluster) {
+		cluster.replica(A).slowDownBackground(SLOW_HASHING_NANOS);
+		cluster.replica(B).slowDownBackground(SLOW_HASHING_NANOS);
+	}
+
+	private void slowDownTransfers(Cluster cluster) {
+		cluster.packets().setFilter((packet) -> {
+			if (this.losesOffers && packet.message() instanceof NewCheckpoint) {
+				return Verdict.DROP;
+			}
+			if (!(packet.message() instanceof NewPages pages)) {
+				return Verdict.PASS;
+			}
+			this.fetched.add(pages.checkpoint());
+			long nowNanos = cluster.events().nowNanos();
+			this.linkFreeNanos = Math.max(this.linkFreeNanos, nowNanos) + NANOS_PER_RESPONSE;
+			cluster.events().after(this.linkFreeNanos - nowNanos, () -> cluster.packets().release(packet::equals));
+			return Verdict.HOLD;
+		});
 	}
 
 }

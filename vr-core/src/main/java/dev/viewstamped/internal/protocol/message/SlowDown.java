@@ -1,14 +1,19 @@
 package dev.viewstamped.internal.protocol.message;
 
 /**
- * A replica's request that the primary pace its commands, because the log after the last
- * checkpoint that it fetched was gone by the time it had that checkpoint. It repeats the
- * request while it fetches another. Not in the paper.
+ * A replica's request that the primary pace its commands, if the log after the checkpoint
+ * that it has just fetched is gone. It repeats the request while it waits for another
+ * checkpoint, and while it fetches that one. Not in the paper.
  *
  * @param header the fetching replica
- * @param fetchNanos how long fetching a checkpoint takes
+ * @param neededOpNumber the first entry that the replica asks for, or
+ * {@link #FETCHING_CHECKPOINT}. A primary that has not truncated it keeps its pace.
+ * @param attemptNanos how long it takes to wait for a checkpoint and to fetch it
  */
-public record SlowDown(Header header, long fetchNanos) implements PeerMessage {
+public record SlowDown(Header header, long neededOpNumber, long attemptNanos) implements PeerMessage {
+
+	/** The needed op-number while pages are being fetched, which precedes every log. */
+	public static final long FETCHING_CHECKPOINT = 0;
 
 	@Override
 	public Kind kind() {

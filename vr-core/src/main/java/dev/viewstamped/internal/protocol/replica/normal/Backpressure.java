@@ -324,9 +324,9 @@ public final class Backpressure {
 		return this.resuming ? this.state.time().monotonicNanos() : this.state.nowNanos();
 	}
 
-	void onExecutedInline(Request command, long startNanos) {
+	void onExecutedInline(Request command, long startNanos, int payloadBytes) {
 		if (this.resuming) {
-			charge(command, startNanos);
+			charge(command, startNanos, payloadBytes);
 		}
 	}
 
@@ -335,11 +335,14 @@ public final class Backpressure {
 	}
 
 	/**
-	 * Count a command's execution time against its fair share of the primary's time.
+	 * Count a command's execution time against its fair share of the primary's time. The
+	 * pause after a paced command counts too, so that lock renewals overtake such
+	 * commands.
+	 * @param payloadBytes the size of the command's changes and reply
 	 */
-	void charge(Request command, long startNanos) {
+	void charge(Request command, long startNanos, int payloadBytes) {
 		long now = this.state.time().monotonicNanos();
-		this.queue.executed(commandName(command), now - startNanos, now);
+		this.queue.executed(commandName(command), now - startNanos + this.pacing.pauseNanos(payloadBytes), now);
 	}
 
 	void enteredView() {

@@ -6,9 +6,9 @@ import dev.viewstamped.internal.protocol.replica.core.ReplicaState;
 
 /**
  * Spaces out commands while a replica asks to {@link SlowDown slow down}, so that the
- * entries of one whole fetch fit into the log that is retained for it. Otherwise, heavy
+ * entries of one whole attempt fit into the log that is retained for it. Otherwise, heavy
  * writing would keep that replica out of the group for as long as it lasts. No command
- * causes a pause of more than a heartbeat interval.
+ * causes a pause of more than half a view-change timeout.
  */
 final class CatchUpPacing {
 
@@ -23,7 +23,7 @@ final class CatchUpPacing {
 
 	private final ReplicaState state;
 
-	private long fetchNanos;
+	private long attemptNanos;
 
 	private long endNanos;
 
@@ -36,19 +36,31 @@ final class CatchUpPacing {
 	}
 
 	void on(SlowDown request) {
-		this.fetchNanos = Math.max(isActive() ? this.fetchNanos : 0, request.fetchNanos());
+		if (request.neededOpNumber() >= this.state.log().firstOpNumber()) {
+			return;
+		}
+		this.attemptNanos = Math.max(isActive() ? this.attemptNanos : 0, request.attemptNanos());
 		this.endNanos = this.state.nowNanos() + REQUEST_TIMEOUTS * this.state.timing().viewChangeTimeoutNanos();
 	}
 
 	void onAppended(Entry entry) {
 		if (isActive()) {
 			long heartbeatNanos = this.state.timing().heartbeatIntervalNanos();
-			double share = (double) LOG_DIVISOR * (ENTRY_BYTES + entry.payload().length)
-					/ this.state.options().checkpoints().maxLogBytes();
 			// Time that was unused during the last heartbeat interval still counts
 			this.nextCommandNanos = Math.max(this.nextCommandNanos, this.state.nowNanos() - heartbeatNanos)
-					+ Math.min(heartbeatNanos, (long) (share * this.fetchNanos));
+					+ pauseNanos(entry.payload().length);
 		}
+	}
+
+	/** Return for how long an entry with a payload of this size delays the next one. */
+	long pauseNanos(int payloadBytes) {
+		if (!isActive()) {
+			return 0;
+		}
+		long maxPauseNanos = this.state.timing().viewChangeTimeoutNanos() / 2;
+		double share = (double) LOG_DIVISOR * (ENTRY_BYTES + payloadBytes)
+				/ this.state.options().checkpoints().maxLogBytes();
+		return Math.min(maxPauseNanos, (long) (share * this.attemptNanos));
 	}
 
 	boolean isPausing() {

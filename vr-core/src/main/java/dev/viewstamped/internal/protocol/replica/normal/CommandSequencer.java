@@ -175,7 +175,7 @@ public final class CommandSequencer {
 		Supplier<byte[]> work = handlerResult.work();
 		if (payload != null) {
 			append(arrival, timestampNanos, payload);
-			this.backpressure.onExecutedInline(request, startNanos);
+			this.backpressure.onExecutedInline(request, startNanos, payload.length);
 		}
 		else if (work != null) {
 			Running started = new Running(arrival, timestampNanos, this.state.epoch(), this.state.view(),
@@ -205,7 +205,7 @@ public final class CommandSequencer {
 	private void completed(Running completed, byte[] payload) {
 		if (this.running == completed) {
 			this.running = null;
-			this.backpressure.charge(completed.arrival.request(), completed.startNanos);
+			this.backpressure.charge(completed.arrival.request(), completed.startNanos, payload.length);
 			if (isCurrent(completed)) {
 				append(completed.arrival, completed.timestampNanos, payload);
 			}
@@ -280,7 +280,7 @@ public final class CommandSequencer {
 		}
 		else if (this.runningNanos > timeoutNanos) {
 			this.running = null;
-			this.backpressure.charge(current.arrival.request(), current.startNanos);
+			this.backpressure.charge(current.arrival.request(), current.startNanos, 0);
 			append(current.arrival, current.timestampNanos, this.stateMachine.abort());
 		}
 	}

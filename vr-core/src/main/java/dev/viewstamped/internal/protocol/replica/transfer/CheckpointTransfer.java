@@ -57,11 +57,11 @@ public final class CheckpointTransfer {
 	private long askedPrimaryNanos;
 
 	CheckpointTransfer(ReplicaState state, Checkpoints checkpoints, TransferSources sources,
-			BackgroundExecutor background, StateTransfer transfer) {
+			BackgroundExecutor background, RepeatedFetches repetitions, StateTransfer transfer) {
 		this.state = state;
 		this.checkpoints = checkpoints;
 		this.sources = sources;
-		this.pages = new PageTransfer(state, sources, background, checkpoints, this::onPagesFetched);
+		this.pages = new PageTransfer(state, sources, background, checkpoints, repetitions, this::onPagesFetched);
 		this.transfer = transfer;
 		this.askedPrimaryNanos = state.nowNanos() - state.timing().viewChangeTimeoutNanos();
 	}

@@ -137,13 +137,13 @@ final class PageTransfer {
 	 * @param onComplete receives the completed checkpoint
 	 */
 	PageTransfer(ReplicaState state, TransferSources sources, BackgroundExecutor background, Checkpoints checkpoints,
-			Consumer<Checkpoint> onComplete) {
+			RepeatedFetches repetitions, Consumer<Checkpoint> onComplete) {
 		this.state = state;
 		this.sources = sources;
 		this.background = background;
 		this.checkpoints = checkpoints;
 		this.onComplete = onComplete;
-		this.repetitions = new RepeatedFetches(state);
+		this.repetitions = repetitions;
 		this.lastProgressNanos = state.nowNanos();
 		this.timeoutNanos = minTimeoutNanos();
 		this.window = new TransferWindow(state.timing().heartbeatIntervalNanos() / QUEUEING_DIVISOR,
@@ -251,6 +251,7 @@ final class PageTransfer {
 			request.lane().install();
 			this.ready.add(request.lane());
 			this.pages += useful;
+			this.repetitions.onPagesReceived();
 			this.pagesPerRequest = Math.min(MIN_PAGES_PER_REQUEST + 2 * useful, MAX_PAGES_PER_REQUEST);
 			onProgress(Objects.requireNonNull(this.assembly));
 		});
@@ -259,7 +260,6 @@ final class PageTransfer {
 
 	private void onProgress(CheckpointAssembly current) {
 		this.checkpoints.onFetched(current);
-		this.repetitions.onProgress();
 		this.progress = current.progress();
 		this.fetchedBytes = current.fetchedBytes();
 		this.lastProgressNanos = this.state.nowNanos();

@@ -40,6 +40,8 @@ public final class StateTransfer {
 
 	private final TransferSources sources;
 
+	private final RepeatedFetches repetitions;
+
 	private final Transitions transitions;
 
 	private @Nullable LogTarget target;
@@ -70,7 +72,8 @@ public final class StateTransfer {
 		this.state = state;
 		this.checkpoints = checkpoints;
 		this.sources = sources;
-		this.checkpoint = new CheckpointTransfer(state, checkpoints, sources, background, this);
+		this.repetitions = new RepeatedFetches(state);
+		this.checkpoint = new CheckpointTransfer(state, checkpoints, sources, background, this.repetitions, this);
 		this.transitions = transitions;
 		this.lastRequestNanos = state.nowNanos() - state.timing().viewChangeTimeoutNanos();
 		this.lastGetViewNanos = this.lastRequestNanos;
@@ -361,6 +364,7 @@ public final class StateTransfer {
 		long skipBytes = this.state.kind().keepsState() ? GetState.NEVER_SKIP
 				: this.state.options().checkpoints().maxLogBytes() / 2;
 		this.state.send(from, new GetState(this.state.header(), fromOpNumber, skipBytes));
+		this.repetitions.onEntriesRequested(fromOpNumber);
 	}
 
 	private boolean due(long sinceNanos, long intervalNanos) {
