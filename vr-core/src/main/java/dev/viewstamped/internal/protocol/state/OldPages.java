@@ -143,6 +143,7 @@ public final class OldPages {
 	 */
 	void onRestored(Snapshot snapshot, long replacedBytes, StateMaps state) {
 		this.assembly = null;
+		this.fetchedBytes = 0;
 		hold(snapshot);
 		if (this.sweeps > 0) {
 			this.position += replacedBytes;

@@ -124,9 +124,29 @@ class OldPagesTests {
 
 	@Test
 	void fetchedPagesOverflowAndReturnWhenTheyAreInstalled() {
-		StateMaps source = new StateMaps();
-		write(source, 1);
 		write(this.state, 0);
+		fetchAndInstall(1);
+	}
+
+	@Test
+	void pagesOfASecondTransferOverflowToo() {
+		write(this.state, 0);
+		fetchAndInstall(1);
+		fetchAndInstall(2);
+	}
+
+	@Test
+	void installedCheckpointOverflowsWhenItsEntriesAreRewritten() {
+		write(this.state, 0);
+		Snapshot installed = fetchAndInstall(1);
+		write(this.state, 2);
+		assertThat(residentBytes(installed.map("m").root())).isLessThan(BOUND_BYTES);
+	}
+
+	/** Make the calls of a state transfer, and check the bound after each response. */
+	private Snapshot fetchAndInstall(int round) {
+		StateMaps source = new StateMaps();
+		write(source, round);
 		Checkpoint wanted = Entries.checkpoint(source);
 		CheckpointAssembly assembly = new CheckpointAssembly(wanted.digest(), List.of(), null);
 		while (!assembly.isComplete()) {
@@ -135,9 +155,12 @@ class OldPagesTests {
 			assertThat(assembly.subtrees().stream().mapToLong(OldPagesTests::residentBytes).sum())
 				.isLessThan(BOUND_BYTES);
 		}
-		this.state.restore(assembly.checkpoint().snapshot());
+		Snapshot installed = assembly.checkpoint().snapshot();
+		this.state.restore(installed);
+		this.state.onFetched(null);
 		assertThat(residentBytes(this.state.entries("m").root())).isEqualTo(residentBytes(source.entries("m").root()));
-		assertThat(this.state.entries("m").get(Entries.key(0))).containsOnly(1);
+		assertThat(this.state.entries("m").get(Entries.key(0))).containsOnly(round);
+		return installed;
 	}
 
 	@Test
