@@ -13,15 +13,28 @@ import dev.viewstamped.internal.protocol.state.WriteSet;
  */
 public final class WitnessService implements HostedService {
 
-	private final ServiceStateMachine service = ServiceReplica.of((state) -> List.of()).service();
+	private final ServiceReplica replica = ServiceReplica.of((state) -> List.of());
+
+	private final SimulatedReplica process;
+
+	private final Cluster cluster;
+
+	public WitnessService(SimulatedReplica process, Cluster cluster) {
+		this.process = process;
+		this.cluster = cluster;
+	}
 
 	@Override
 	public ServiceStateMachine service() {
-		return this.service;
+		return this.replica.service();
 	}
 
 	@Override
 	public void applied(Viewstamp viewstamp, WriteSet call) {
+		// The full members may get this command only as part of the witness's checkpoint
+		if (this.cluster.options().runsMaps()) {
+			this.cluster.maps().applied(this.process, this.replica.mapper(), viewstamp, call);
+		}
 	}
 
 }

@@ -7,7 +7,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.SplittableRandom;
-import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.random.RandomGenerator;
@@ -266,10 +265,7 @@ final class MapProcess implements HostedService {
 
 	@Override
 	public void applied(Viewstamp viewstamp, WriteSet call) {
-		PayloadMapper mapper = this.replica.mapper();
-		UUID groupId = Objects.requireNonNull(this.cluster.checker().inside(this.process.memberId())).groupId();
-		this.run.check(groupId, (checker) -> checker.applied(viewstamp, (command) -> mapper.decodeResult(call.reply(),
-				mapper.typeOf(HandlerKind.COMMAND, command.getClass()))));
+		this.run.applied(this.process, this.replica.mapper(), viewstamp, call);
 	}
 
 	/**

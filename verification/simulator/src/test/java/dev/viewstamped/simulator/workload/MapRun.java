@@ -6,6 +6,10 @@ import java.util.Objects;
 import java.util.UUID;
 import java.util.function.Consumer;
 
+import dev.viewstamped.Viewstamp;
+import dev.viewstamped.internal.handler.HandlerKind;
+import dev.viewstamped.internal.handler.PayloadMapper;
+import dev.viewstamped.internal.protocol.state.WriteSet;
 import dev.viewstamped.simulator.check.Convergence;
 import dev.viewstamped.simulator.check.MapChecker;
 import dev.viewstamped.simulator.process.Cluster;
@@ -57,6 +61,15 @@ public final class MapRun {
 	 */
 	void check(UUID groupId, Consumer<MapChecker> check) {
 		this.cluster.events().after(0, () -> check.accept(checker(groupId)));
+	}
+
+	/**
+	 * Tell the checker that a process has applied a command.
+	 */
+	public void applied(SimulatedReplica process, PayloadMapper mapper, Viewstamp viewstamp, WriteSet call) {
+		UUID groupId = Objects.requireNonNull(this.cluster.checker().inside(process.memberId())).groupId();
+		check(groupId, (checker) -> checker.applied(viewstamp, (command) -> mapper.decodeResult(call.reply(),
+				mapper.typeOf(HandlerKind.COMMAND, command.getClass()))));
 	}
 
 	/**

@@ -55,7 +55,7 @@ public final class MixedStateMachine implements StateMachine, CallClassifier {
 	public static StateMachine of(SimulatedReplica process, RecordingStateMachine recorder, Cluster cluster) {
 		if (process.isWitness()) {
 			boolean mixed = cluster.options().runsMaps() || cluster.options().runsService();
-			return mixed ? new MixedStateMachine(recorder, new WitnessService()) : recorder;
+			return mixed ? new MixedStateMachine(recorder, new WitnessService(process, cluster)) : recorder;
 		}
 		if (cluster.options().runsMaps()) {
 			return new MixedStateMachine(recorder, new MapProcess(process, cluster));
