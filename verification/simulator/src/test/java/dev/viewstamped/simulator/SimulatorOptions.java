@@ -188,8 +188,8 @@ public record SimulatorOptions(long seed, int replicas, int clients, boolean loc
 	 * Return the options for a scripted run with the default timing, in which a few
 	 * commands write many pages.
 	 */
-	public static SimulatorOptions quietWith(Ballast ballast) {
-		return quiet(1, 3, MAX_BATCH_BYTES, 1000 * MILLI, 16, ballast);
+	public static SimulatorOptions quietWith(Ballast ballast, long timeoutMillis) {
+		return quiet(1, 3, MAX_BATCH_BYTES, timeoutMillis * MILLI, 16, ballast);
 	}
 
 	private static SimulatorOptions quiet(long seed, int replicas, int maxBatchBytes, long timeoutNanos, int window,

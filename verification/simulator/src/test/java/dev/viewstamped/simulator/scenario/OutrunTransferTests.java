@@ -40,7 +40,7 @@ class OutrunTransferTests {
 	/** The second attempt can get a checkpoint that was started during the first. */
 	private static final int MAX_ATTEMPTS = 3;
 
-	private final Story story = Story.withManyPages(new Ballast(300, 300, 40_000), 16 << 20);
+	private Story story = storyWithTimeout(1000);
 
 	private final Set<CheckpointId> fetched = new HashSet<>();
 
@@ -55,19 +55,28 @@ class OutrunTransferTests {
 	@Test
 	void replicaCatchesUpUnderSustainedWrites() {
 		this.story.isolate(C).writes(15).happens(this::slowDownTransfers).heal();
-		writeUntilCaughtUp(0);
+		writeUntilCaughtUp(0, Outcome.OK);
 	}
 
 	@Test
 	void replicaCatchesUpIfHashingIsSlow() {
 		this.story.isolate(C).writes(15).happens(this::slowDownHashing).happens(this::slowDownTransfers).heal();
-		writeUntilCaughtUp(TIMEOUTS_BETWEEN_WRITES);
+		writeUntilCaughtUp(TIMEOUTS_BETWEEN_WRITES, Outcome.OK);
 	}
 
 	@Test
 	void replicaRecoversIfHashingIsSlow() {
 		this.story.crash(C).writes(15).happens(this::slowDownHashing).happens(this::slowDownTransfers).restart(C);
-		writeUntilCaughtUp(TIMEOUTS_BETWEEN_WRITES);
+		writeUntilCaughtUp(TIMEOUTS_BETWEEN_WRITES, Outcome.OK);
+	}
+
+	@Test
+	void replicaRecoversIfHashingIsSlowAndFailoverIsFast() {
+		this.story = storyWithTimeout(200);
+		this.story.crash(C).writes(15).happens(this::slowDownHashing).happens(this::slowDownTransfers).restart(C);
+		// The simulated request timeout shrinks to 1 s too, so some calls are refused
+		// early
+		writeUntilCaughtUp(5 * TIMEOUTS_BETWEEN_WRITES, Outcome.OK, Outcome.DID_NOT_HAPPEN);
 	}
 
 	@Test
@@ -76,7 +85,6 @@ class OutrunTransferTests {
 			.writes(15)
 			.happens(this::slowDownTransfers)
 			.heal()
-
 			.eventually("C has the checkpoint", OutrunTransferTests::hasCheckpoint);
 		assertPaced(false);
 	}
@@ -118,8 +126,15 @@ class OutrunTransferTests {
 	@Test
 	@Tag("mutation")
 	void pausingTooBrieflyIsCaught() {
-		NaiveRule.replace("Math.min(maxPauseNanos,", "Math.min(maxPauseNanos / 5,")
+		NaiveRule.replace("Math.min(MAX_PAUSE_NANOS,", "Math.min(MAX_PAUSE_NANOS / 5,")
 			.isCaughtBy(getClass(), "replicaRecoversIfHashingIsSlow", "C has caught up");
+	}
+
+	@Test
+	@Tag("mutation")
+	void pausingMoreBrieflyWithFastFailoverIsCaught() {
+		NaiveRule.replace("Math.min(MAX_PAUSE_NANOS,", "Math.min(this.state.timing().viewChangeTimeoutNanos() / 2,")
+			.isCaughtBy(getClass(), "replicaRecoversIfHashingIsSlowAndFailoverIsFast", "C has caught up");
 	}
 
 	@Test
@@ -136,9 +151,14 @@ class OutrunTransferTests {
 			.isCaughtBy(getClass(), "rareCommandOvertakesPacedOnes", "the renewal has succeeded");
 	}
 
-	private void writeUntilCaughtUp(double timeoutsBetweenWrites) {
+	private static Story storyWithTimeout(long millis) {
+		return Story.withManyPages(new Ballast(300, 300, 40_000), 16 << 20, millis);
+	}
+
+	private void writeUntilCaughtUp(double timeoutsBetweenWrites, Outcome... outcomes) {
 		for (int i = 0; i < 1500 && this.lag > 10 && this.fetched.size() <= MAX_ATTEMPTS; i++) {
-			this.story.writes(1)
+			this.story.write()
+				.completesWith(outcomes)
 				.later(timeoutsBetweenWrites)
 				.happens((cluster) -> this.lag = cluster.replica(A).report().opNumber()
 						- cluster.replica(C).report().opNumber());

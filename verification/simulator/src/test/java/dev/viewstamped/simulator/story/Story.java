@@ -202,12 +202,13 @@ public final class Story extends ChangeStory<Story> {
 	 * transfer, and too long to hash at every interval.
 	 */
 	public static Story withManyPages() {
-		return withManyPages(new Ballast(100_000, 500, 2000), Long.MAX_VALUE);
+		return withManyPages(new Ballast(100_000, 500, 2000), Long.MAX_VALUE, 1000);
 	}
 
-	public static Story withManyPages(Ballast ballast, long maxLogBytes) {
+	public static Story withManyPages(Ballast ballast, long maxLogBytes, long timeoutMillis) {
 		CheckpointOptions checkpoints = new CheckpointOptions(10, 100, 0, 0, 0, maxLogBytes, 6000, 0, Long.MAX_VALUE);
-		return new Story(SimulatorOptions.quietWith(ballast).with(checkpoints)).eventuallyBootstrapped(3);
+		return new Story(SimulatorOptions.quietWith(ballast, timeoutMillis).with(checkpoints))
+			.eventuallyBootstrapped(3);
 	}
 
 	/**

@@ -8,7 +8,7 @@ import dev.viewstamped.internal.protocol.replica.core.ReplicaState;
  * Spaces out commands while a replica asks to {@link SlowDown slow down}, so that the
  * entries of one whole attempt fit into the log that is retained for it. Otherwise, heavy
  * writing would keep that replica out of the group for as long as it lasts. No command
- * causes a pause of more than half a view-change timeout.
+ * causes a pause of more than half a second.
  */
 final class CatchUpPacing {
 
@@ -17,6 +17,9 @@ final class CatchUpPacing {
 
 	/** For how many view-change timeouts a request holds. */
 	private static final int REQUEST_TIMEOUTS = 3;
+
+	/** Lets lock renewals and other calls that wait behind a pause finish in time. */
+	private static final long MAX_PAUSE_NANOS = 500_000_000;
 
 	/** The heap that an entry takes besides its payload. */
 	private static final int ENTRY_BYTES = 128;
@@ -57,10 +60,9 @@ final class CatchUpPacing {
 		if (!isActive()) {
 			return 0;
 		}
-		long maxPauseNanos = this.state.timing().viewChangeTimeoutNanos() / 2;
 		double share = (double) LOG_DIVISOR * (ENTRY_BYTES + payloadBytes)
 				/ this.state.options().checkpoints().maxLogBytes();
-		return Math.min(maxPauseNanos, (long) (share * this.attemptNanos));
+		return Math.min(MAX_PAUSE_NANOS, (long) (share * this.attemptNanos));
 	}
 
 	boolean isPausing() {
