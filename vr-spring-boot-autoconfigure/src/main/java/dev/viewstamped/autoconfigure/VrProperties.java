@@ -399,9 +399,9 @@ public record VrProperties(@DefaultValue("true") boolean enabled, @DefaultValue(
 	/**
 	 * Threading settings for command and query handlers.
 	 *
-	 * @param inline Whether handlers that have been fast so far may run on the replica's
-	 * event loop. When disabled, they always run on pooled threads, where a slow handler
-	 * cannot delay heartbeats, at the cost of throughput.
+	 * @param inline Whether command handlers that have been fast so far may run on the
+	 * replica's event loop. When disabled, they always run on pooled threads, where a
+	 * slow handler cannot delay heartbeats, at the cost of throughput.
 	 */
 	public record Handlers(@DefaultValue("true") boolean inline) {
 

@@ -1,5 +1,7 @@
 package dev.viewstamped.internal.runtime;
 
+import java.util.ArrayDeque;
+import java.util.Queue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -40,7 +42,7 @@ final class BackgroundThreads implements BackgroundExecutor, AutoCloseable {
 	BackgroundThreads(Mailbox mailbox, GroupThreads threads) {
 		this(mailbox, threads, threads.singleThread("background", Thread.MIN_PRIORITY),
 				new BackgroundThreads(mailbox, threads, threads.singleThread("pages", Thread.MIN_PRIORITY)),
-				new BackgroundThreads(mailbox, threads, threads.fixedPool("query", QUERY_THREADS)),
+				new BackgroundThreads(mailbox, threads, threads.cachedPool("query")),
 				new BackgroundThreads(mailbox, threads, threads.cachedPool("command")));
 	}
 
@@ -78,7 +80,7 @@ final class BackgroundThreads implements BackgroundExecutor, AutoCloseable {
 
 	@Override
 	public BackgroundExecutor forQueries() {
-		return (this.queries != null) ? this.queries : this;
+		return (this.queries != null) ? this.queries.new QueryLane() : this;
 	}
 
 	@Override
@@ -131,6 +133,55 @@ final class BackgroundThreads implements BackgroundExecutor, AutoCloseable {
 		if (this.commands != null) {
 			this.commands.close();
 		}
+	}
+
+	/**
+	 * Runs one kind of query on at most {@link #QUERY_THREADS} threads of the pool, which
+	 * grows so that no kind waits for another.
+	 */
+	private final class QueryLane implements BackgroundExecutor {
+
+		private final Queue<Runnable> tasks = new ArrayDeque<>();
+
+		private int busyThreads;
+
+		@Override
+		public <T> void run(Supplier<T> work, Consumer<T> done, Consumer<Throwable> failed) {
+			if (!BackgroundThreads.this.closed && add(() -> work(work, done, failed))) {
+				BackgroundThreads.this.executor.execute(this::drain);
+			}
+		}
+
+		@Override
+		public int parallelism() {
+			return QUERY_THREADS;
+		}
+
+		/** Queue a task, and return whether another thread must start. */
+		private synchronized boolean add(Runnable task) {
+			this.tasks.add(task);
+			if (this.busyThreads == QUERY_THREADS) {
+				return false;
+			}
+			this.busyThreads++;
+			return true;
+		}
+
+		private void drain() {
+			for (Runnable task = next(); task != null; task = next()) {
+				task.run();
+				// Keep one handler's interrupt from affecting the next
+				Thread.interrupted();
+			}
+		}
+
+		private synchronized @Nullable Runnable next() {
+			if (this.tasks.isEmpty()) {
+				this.busyThreads--;
+			}
+			return this.tasks.poll();
+		}
+
 	}
 
 }

@@ -5,7 +5,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Semaphore;
 
+import dev.viewstamped.internal.protocol.replica.port.BackgroundExecutor;
 import dev.viewstamped.internal.thread.GroupThreads;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
@@ -48,6 +50,26 @@ class BackgroundThreadsTests {
 			.matches(Thread::isDaemon)
 			.returns(Thread.MIN_PRIORITY, Thread::getPriority)
 			.returns("vr-background", Thread::getName);
+	}
+
+	@Test
+	void slowQueriesDelayOnlyTheirOwnKind() throws InterruptedException {
+		BackgroundExecutor slow = this.background.forQueries();
+		Semaphore started = new Semaphore(0);
+		CountDownLatch gate = new CountDownLatch(1);
+		for (int i = 0; i <= slow.parallelism(); i++) {
+			slow.run(() -> {
+				started.release();
+				await(gate);
+				return "slow";
+			}, this.results::add, this.results::add);
+		}
+		started.acquire(slow.parallelism());
+		this.background.forQueries().run(() -> "quick", this.results::add, this.results::add);
+		Awaitility.await().atMost(Duration.ofSeconds(20)).until(() -> this.mailbox.size() == 1);
+		assertThat(started.availablePermits()).as("slow queries beyond the limit").isZero();
+		gate.countDown();
+		started.acquire();
 	}
 
 	@Test

@@ -166,7 +166,7 @@ final class SubProtocols implements Transitions.Listener {
 		this.requests = new ClientRequests(state, this.routes, this.applier, this.normalCase, this.sequencer,
 				leadershipTransfer::isInProgress, this.backpressure, this.releases);
 		this.clientReads = new ClientReads(state, this.applier, this.routes, this.requests, this.reads, this.releases,
-				background.forQueries());
+				background);
 
 		this.reconfigurationProgress = new ReconfigurationProgress(state, this);
 		OperatorReplies replies = new OperatorReplies(this.routes, this.reconfigurationProgress::current);

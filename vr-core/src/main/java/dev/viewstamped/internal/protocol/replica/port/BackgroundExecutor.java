@@ -51,7 +51,8 @@ public interface BackgroundExecutor {
 	}
 
 	/**
-	 * Return the executor for queries, which run concurrently and in any order.
+	 * Return an executor for one kind of query. Its tasks run concurrently and in any
+	 * order, and do not wait for those of other kinds.
 	 */
 	default BackgroundExecutor forQueries() {
 		return forShortWork();

@@ -102,7 +102,7 @@ public final class ClientReads {
 
 	private SlowQueries queueFor(QueryRequest request) {
 		return this.slowQueries.computeIfAbsent(this.applier.calls().nameOf(request.payload()),
-				(kind) -> new SlowQueries(this.state, this.routes, this.background));
+				(kind) -> new SlowQueries(this.state, this.routes, this.background.forQueries()));
 	}
 
 	private void reply(long origin, QueryRequest request, long epoch, long view, long opNumber, byte[] result) {
