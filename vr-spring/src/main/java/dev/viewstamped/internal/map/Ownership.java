@@ -50,7 +50,12 @@ public record Ownership(Tree slots, Tree locked) {
 		if (stored != null) {
 			return Math.max(0, ByteBuffer.wrap(stored).getLong());
 		}
-		return this.slots.contains(KeyRange.MIN_KEY) ? 0 : FIRST_VERSION;
+		return ownsGlobalState() ? FIRST_VERSION : 0;
+	}
+
+	/** Return whether this is group 0, which has the maps that are not partitioned. */
+	public boolean ownsGlobalState() {
+		return !this.slots.contains(KeyRange.MIN_KEY);
 	}
 
 	public long[] versions() {

@@ -61,7 +61,7 @@ public final class MapQueries {
 			return null;
 		}
 		if (query.key() != null) {
-			checkKeyType(query.map(), state);
+			checkLookup(query.map(), query.key(), state);
 		}
 		// A page cursor normally contains the last key. If the caller may not see keys,
 		// use a numeric offset instead
@@ -90,13 +90,24 @@ public final class MapQueries {
 		return (from != null && !from.isEmpty()) ? Long.parseLong(from) : 0;
 	}
 
-	/** Reject a lookup that would miss the stored keys. They can still be listed. */
-	private void checkKeyType(String name, StateView state) {
+	/** Reject a lookup that would miss its entry, which would look like lost data. */
+	private void checkLookup(String name, byte[] key, StateView state) {
 		TypedMap<?, ?> map = this.maps.find(name);
-		String problem = (map != null) ? map.keyProblem(state) : null;
+		String problem = (map != null) ? whyMissed(map, key, state) : null;
 		if (problem != null) {
 			throw new HandlerRefusal(problem, CommandRejectedException.Reason.OTHER);
 		}
+	}
+
+	private static @Nullable String whyMissed(TypedMap<?, ?> map, byte[] key, StateView state) {
+		if (state.ownership().isForeign(map.partitionAt(key))) {
+			return "Another group has this key. Ask a member of the group that /actuator/vr/groups/%s/{partition key} names"
+				.formatted(map.name());
+		}
+		if (!map.isPartitioned() && !state.ownership().ownsGlobalState()) {
+			return "The map '%s' is not partitioned. Ask a member of group 0".formatted(map.name());
+		}
+		return map.keyProblem(state);
 	}
 
 	private ListedEntry describe(ListEntries query, byte[] key, byte[] value, long expiryNanos) {

@@ -16,6 +16,9 @@ import dev.viewstamped.internal.feature.maintenance.MapQueries.ListedEntry;
 import dev.viewstamped.internal.feature.maintenance.MapQueries.TakeInventory;
 import dev.viewstamped.internal.handler.execution.ServiceReplica;
 import dev.viewstamped.internal.map.ExpiryTimes;
+import dev.viewstamped.internal.map.Ownership;
+import dev.viewstamped.internal.map.key.KeyCodec;
+import dev.viewstamped.internal.map.key.KeyRange;
 import dev.viewstamped.internal.support.Listing;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -126,6 +129,25 @@ class MapQueriesTests {
 		assertThatExceptionOfType(CommandRejectedException.class)
 			.isThrownBy(() -> this.service.replica().query(new ListEntries("m", null, 1, true, new byte[16])))
 			.withMessageContaining("stored as String");
+	}
+
+	@Test
+	void lookupOfAKeyOfAnotherGroupIsRejected() {
+		this.service.deploy((state) -> state.partitionedMap("m", String.class, String.class));
+		ListEntries lookup = new ListEntries("m", null, 1, true, KeyCodec.partitioned(String.class).encode("a"));
+		assertThat(this.service.replica().query(lookup).items()).isEmpty();
+		this.service.command(() -> this.service.replica()
+			.maps()
+			.handlers()
+			.forWriting("m")
+			.trees()
+			.tree(Ownership.SLOTS)
+			.change(KeyRange.MIN_KEY, null, new byte[0]));
+		assertThatExceptionOfType(CommandRejectedException.class).isThrownBy(() -> this.service.replica().query(lookup))
+			.withMessageContaining("/actuator/vr/groups/m/");
+		this.service.deploy(MapQueriesTests::declare);
+		assertThatExceptionOfType(CommandRejectedException.class).isThrownBy(() -> this.service.replica().query(lookup))
+			.withMessageContaining("group 0");
 	}
 
 	@Test
