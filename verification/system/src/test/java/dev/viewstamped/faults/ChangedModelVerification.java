@@ -100,6 +100,8 @@ class ChangedModelVerification {
 		rollOut("recipe");
 		await(() -> assertThat(log(0, "recipe")).content()
 			.contains("'to-uuid' of 'members' waits for level 1", "/actuator/vr/upgrade"));
+		await(() -> assertThat(GroupDriver.describe(0, "/migrations").at("/migrations/0/waitingFor").asString(""))
+			.contains("level 1, which waits for", "min to pass", "POST /actuator/vr/upgrade"));
 		assertThat(get(0, "/add?from=0").status()).isEqualTo(200);
 		HttpClient http = HttpClient.newHttpClient();
 		HttpRequest upgrade = HttpRequest.newBuilder(LocalGroup.uri(0, "/actuator/vr/upgrade"))

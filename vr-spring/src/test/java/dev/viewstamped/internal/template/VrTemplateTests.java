@@ -136,6 +136,14 @@ class VrTemplateTests {
 	}
 
 	@Test
+	void queryThatTimesOutIsNamed() {
+		this.client.queryReplies.add(CompletableFuture.failedFuture(new ReplicaUnavailableException("Timed out")));
+		assertThatExceptionOfType(ReplicaUnavailableException.class)
+			.isThrownBy(() -> this.template.query(new Find("a")))
+			.withMessage("Timed out (query 'Find')");
+	}
+
+	@Test
 	void cancelDoesNotCancelTheCommand() {
 		CompletableFuture<Reply> reply = new CompletableFuture<>();
 		this.client.replies.add(reply);

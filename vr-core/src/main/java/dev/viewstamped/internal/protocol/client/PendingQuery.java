@@ -45,10 +45,6 @@ final class PendingQuery extends PendingOperation<QueryReply> {
 				remainingMillis(now), this.payload);
 	}
 
-	byte[] payload() {
-		return this.payload;
-	}
-
 	/**
 	 * Return whether the query must go to the primary, which needs a quorum to confirm
 	 * its leadership.

@@ -60,7 +60,8 @@ class QueryTableTests {
 		assertThat(again.query().queryNumber()).isEqualTo(sent.query().queryNumber());
 		client.advance(5000);
 		assertThat(outcome.failure(ReplicaUnavailableException.class)).hasMessageContaining("5000 ms")
-			.hasMessageContaining("LINEARIZABLE");
+			.hasMessageContainingAll("LINEARIZABLE", "too slow for its timeout")
+			.hasMessageNotContaining("quorum");
 	}
 
 	@Test
