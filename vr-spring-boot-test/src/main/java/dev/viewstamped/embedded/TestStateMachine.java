@@ -211,6 +211,11 @@ final class TestStateMachine implements StateMachine, CallClassifier {
 	}
 
 	@Override
+	public boolean canUseState() {
+		return this.service.calls().canUseState();
+	}
+
+	@Override
 	public boolean canDecodeFully(byte[] command) {
 		return Arrays.equals(command, CLEAR) || this.service.calls().canDecodeFully(command);
 	}

@@ -24,6 +24,8 @@ final class KeyGuard {
 	/** Whether the applied state is known to match, so that calls need no check. */
 	private volatile boolean verified;
 
+	private volatile @Nullable String appliedProblem;
+
 	KeyGuard(TypedMap<?, ?> map) {
 		this.map = map;
 		this.declared = map.keyCodec().schema();
@@ -37,7 +39,13 @@ final class KeyGuard {
 	boolean differsFrom(StateView applied) {
 		boolean known = this.map.status(applied).keys() != null || hasEntries(applied);
 		this.verified = known && findsKeys(applied);
+		this.appliedProblem = this.verified ? null : problem(applied);
 		return known && !this.verified;
+	}
+
+	/** Return why the last comparison has refused the map, if it has. */
+	@Nullable String appliedProblem() {
+		return this.appliedProblem;
 	}
 
 	/** Refuse a call on the replica's state, or on locked partitions of another group. */
@@ -80,7 +88,7 @@ final class KeyGuard {
 		return stored.type() + (this.declared.finds(stored) ? ", with names that no enum constant has" : "");
 	}
 
-	/** Store the declared key type, for a command that adds entries. */
+	/** Store the declared key type, for a command that adds or updates entries. */
 	void record(StateView view, Supplier<PendingTrees> trees) {
 		if (!this.map.isOfLibrary() && !this.declared.equals(this.map.status(view).keys())) {
 			trees.get().updateStatus(this.map.name(), (status) -> status.withKeys(this.declared));

@@ -54,7 +54,7 @@ public final class KeyWatch {
 	public void check(StateView applied) {
 		this.due = this.due.stream().filter((guard) -> guard.differsFrom(applied)).toList();
 		String found = this.due.stream()
-			.map((guard) -> guard.problem(applied))
+			.map(KeyGuard::appliedProblem)
 			.filter(Objects::nonNull)
 			.findFirst()
 			.orElse(null);

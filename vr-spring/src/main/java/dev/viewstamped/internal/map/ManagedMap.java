@@ -231,7 +231,7 @@ final class ManagedMap<V> {
 					(key) -> this.values.containsKey(key) || !this.expiry.isExpired(key))
 				.run();
 		}
-		if (this.size > this.stored.size()) {
+		if (record.changes() > changesBefore && this.size >= this.stored.size()) {
 			this.map.keyGuard().record(this.view, trees);
 		}
 		if (this.stored.size() == 0 && record.changes() > changesBefore) {

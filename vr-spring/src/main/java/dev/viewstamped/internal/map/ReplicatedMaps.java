@@ -251,8 +251,7 @@ public final class ReplicatedMaps implements ReplicatedState {
 		Objects.requireNonNull(initial, () -> "'initial' of value '%s' must not be null".formatted(name));
 		ValueCodec<V> values = create(name, "type", type, () -> ValueCodec.of(type, this.mapper.json(name)));
 		byte[] encoded = create(name, "initial", type, () -> values.encode(initial));
-		TypedMap<String, V> map = new TypedMap<>(name, new KeyCodec<>(String.class), values, this.handlers,
-				this.declarations);
+		TypedMap<String, V> map = new TypedMap<>(name, KeyCodec.ofValue(), values, this.handlers, this.declarations);
 		return new TypedValue<>(register(map, String.class, type), encoded);
 	}
 

@@ -153,6 +153,11 @@ public sealed class TypedMap<K, V> implements ReplicatedMap<K, V> permits TypedP
 		return this.keyGuard.problem(view);
 	}
 
+	/** Return whether the keys of the applied state have another type. */
+	public boolean isRefused() {
+		return this.keyGuard.appliedProblem() != null;
+	}
+
 	KeyGuard keyGuard() {
 		return this.keyGuard;
 	}

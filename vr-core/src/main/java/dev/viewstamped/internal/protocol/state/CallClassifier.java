@@ -23,6 +23,14 @@ public interface CallClassifier {
 	}
 
 	/**
+	 * Return whether this release can use the applied state.
+	 * @return {@code false} if it rejects calls that another release may serve
+	 */
+	default boolean canUseState() {
+		return true;
+	}
+
+	/**
 	 * Return whether the service can decode every part of a command that it has a handler
 	 * for.
 	 * @return {@code false} if the command has properties or constants that a later

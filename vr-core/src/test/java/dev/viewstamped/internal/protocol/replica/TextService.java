@@ -30,6 +30,8 @@ public class TextService implements StateMachine, CallClassifier {
 
 	private int restored;
 
+	private boolean usable = true;
+
 	TextService() {
 		this("");
 	}
@@ -66,6 +68,15 @@ public class TextService implements StateMachine, CallClassifier {
 	@Override
 	public boolean hasCommandHandler(byte[] command) {
 		return this.release.equals(NEW_RELEASE) || !text(command).startsWith(NEW);
+	}
+
+	void makeUnusable() {
+		this.usable = false;
+	}
+
+	@Override
+	public boolean canUseState() {
+		return this.usable;
 	}
 
 	@Override

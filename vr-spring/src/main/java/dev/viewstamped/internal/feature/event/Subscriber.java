@@ -222,6 +222,9 @@ final class Subscriber implements Runnable {
 	}
 
 	private void deliver(ChangeRecord changeRecord) {
+		if (changeRecord.change().hasForeignKeyType()) {
+			return;
+		}
 		String map = changeRecord.map();
 		if (!map.equals(this.lastMap)) {
 			// Cache the lookup, because this is a hot path and consecutive changes

@@ -127,6 +127,13 @@ public interface ChangeListener<K, V> {
 		}
 
 		/**
+		 * Return whether this release would misread the key, because its type differs.
+		 */
+		public boolean hasForeignKeyType() {
+			return this.map.isRefused();
+		}
+
+		/**
 		 * Return whether the key was removed, without decoding a value.
 		 */
 		public boolean isRemoval() {

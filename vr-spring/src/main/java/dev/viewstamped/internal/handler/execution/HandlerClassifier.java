@@ -55,6 +55,11 @@ record HandlerClassifier(HandlerRegistry registry, PayloadMapper mapper, Plugins
 		return this.queries.hasHandler(query);
 	}
 
+	@Override
+	public boolean canUseState() {
+		return this.queries.maps().keyWatch().problem() == null;
+	}
+
 	boolean isPluggedIn(@Nullable String name) {
 		return this.plugins.isTrigger(name) || this.plugins.transactions().handles(name);
 	}

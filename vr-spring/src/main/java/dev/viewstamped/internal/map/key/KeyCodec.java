@@ -29,17 +29,20 @@ public final class KeyCodec<K> implements RangeDecoder<K> {
 	/** The stored form of a partitioned map's keys, or {@code null} for any other map. */
 	private final @Nullable PartitionedKeys partitioned;
 
+	private final boolean ofValue;
+
 	/**
 	 * Create a new codec.
 	 * @throws IllegalArgumentException if keys of the type have no defined order; the
 	 * message names the component and suggests a fix
 	 */
 	public KeyCodec(Class<K> type) {
-		this(type, null);
+		this(type, null, false);
 	}
 
 	@SuppressWarnings("unchecked")
-	private KeyCodec(Class<K> type, @Nullable PartitionedKeys partitioned) {
+	private KeyCodec(Class<K> type, @Nullable PartitionedKeys partitioned, boolean ofValue) {
+		this.ofValue = ofValue;
 		this.partitioned = partitioned;
 		this.type = (Class<K>) ClassUtils.resolvePrimitiveIfNecessary(type);
 		this.format = (KeyFormat<K>) KeyFormat.of(type, List.of());
@@ -50,7 +53,12 @@ public final class KeyCodec<K> implements RangeDecoder<K> {
 	 * @throws IllegalArgumentException if the type is not supported
 	 */
 	public static <K> KeyCodec<K> partitioned(Class<K> type) {
-		return new KeyCodec<>(type, PartitionedKeys.of(type));
+		return new KeyCodec<>(type, PartitionedKeys.of(type), false);
+	}
+
+	/** Create the codec for the map behind a replicated value, whose one key is empty. */
+	public static KeyCodec<String> ofValue() {
+		return new KeyCodec<>(String.class, null, true);
 	}
 
 	/**
@@ -89,7 +97,7 @@ public final class KeyCodec<K> implements RangeDecoder<K> {
 	}
 
 	public KeySchema schema() {
-		return KeySchema.of(this.type);
+		return this.ofValue ? KeySchema.VALUE : KeySchema.of(this.type);
 	}
 
 	/** Return whether a lookup of the decoded key would find a stored key. */

@@ -24,6 +24,8 @@ import org.springframework.util.ClassUtils;
  */
 public record KeySchema(String type, String encoding, List<String> components, List<List<String>> constants) {
 
+	static final KeySchema VALUE = new KeySchema("the one key of a ReplicatedValue", "value", List.of(), List.of());
+
 	private static final Set<Class<?>> INTEGERS = Set.of(Byte.class, Short.class, Integer.class, Long.class,
 			BigInteger.class);
 

@@ -2,18 +2,20 @@ package dev.viewstamped.internal.feature.event;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.atomic.LongAdder;
 
+import dev.viewstamped.Command;
 import dev.viewstamped.EventsMissed;
 import dev.viewstamped.MapChange;
+import dev.viewstamped.ReplicatedCommand;
 import dev.viewstamped.ReplicatedEventListener;
 import dev.viewstamped.ReplicatedMap;
 import dev.viewstamped.internal.handler.BeanMethod;
-import dev.viewstamped.internal.handler.PayloadMapper;
 import dev.viewstamped.internal.handler.execution.ChangeListener.Change;
 import dev.viewstamped.internal.handler.execution.EncodedChange;
 import dev.viewstamped.internal.handler.execution.ServiceReplica;
-import dev.viewstamped.internal.map.ReplicatedMaps;
 import dev.viewstamped.internal.spi.CandidateBean;
 import org.junit.jupiter.api.Test;
 
@@ -24,10 +26,14 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 class SubscriberTests {
 
-	private final ServiceReplica replica = ServiceReplica.of((state) -> List.of());
+	private final AtomicReference<ReplicatedMap<String, Integer>> declared = new AtomicReference<>();
 
-	private final ReplicatedMap<String, Integer> stock = new ReplicatedMaps(new PayloadMapper()).map("stock",
-			String.class, Integer.class);
+	private final ServiceReplica replica = ServiceReplica.of((state) -> {
+		this.declared.set(state.map("stock", String.class, Integer.class));
+		return List.of();
+	});
+
+	private final ReplicatedMap<String, Integer> stock = Objects.requireNonNull(this.declared.get());
 
 	private final ChangeRings rings = new ChangeRings(0, 1000);
 
@@ -89,6 +95,15 @@ class SubscriberTests {
 		assertThat(this.rings.of(1).droppedNumber()).isEqualTo(8);
 	}
 
+	@Test
+	void changesOfAMapWithAnotherKeyTypeAreNotDelivered() {
+		ServiceReplica old = new ServiceReplica((state) -> new OldStock(state.map("stock", Long.class, Integer.class)));
+		old.apply(1, old.execute(1, new Restock()));
+		this.replica.service().restore(1, old.service().snapshot());
+		change(0, 2);
+		assertThat(deliver()).isEmpty();
+	}
+
 	private void change(int group, long opNumber) {
 		this.rings.of(group)
 			.add(Change.of(this.stock, group, new EncodedChange("stock", opNumber, new byte[100], null, null)));
@@ -99,6 +114,18 @@ class SubscriberTests {
 		assertThat(this.subscriber.isDue()).isTrue();
 		this.subscriber.run();
 		return this.received;
+	}
+
+	record Restock() implements Command<Void> {
+	}
+
+	record OldStock(ReplicatedMap<Long, Integer> stock) {
+
+		@ReplicatedCommand
+		void restock(Restock command) {
+			this.stock.put(1L, 1);
+		}
+
 	}
 
 	record Recorder(List<String> received) {

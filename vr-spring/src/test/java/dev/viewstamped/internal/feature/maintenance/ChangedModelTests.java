@@ -2,6 +2,7 @@ package dev.viewstamped.internal.feature.maintenance;
 
 import java.math.BigInteger;
 import java.time.DayOfWeek;
+import java.time.Duration;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Locale;
@@ -18,16 +19,21 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import dev.viewstamped.CommandRejectedException;
 import dev.viewstamped.ReplicatedMap;
+import dev.viewstamped.ReplicatedValue;
 import dev.viewstamped.internal.map.EntryCheck;
 import dev.viewstamped.internal.map.MapStatus;
 import dev.viewstamped.internal.map.StateView;
 import dev.viewstamped.internal.map.TypedMap;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
+
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
@@ -58,6 +64,7 @@ class ChangedModelTests {
 		ReplicatedMap<Object, Object> changed = deploy(after, String.class);
 		assertThat(problem()).contains("'m'", before.getClass().getSimpleName(), after.getClass().getSimpleName(),
 				"migrate()");
+		assertThat(this.service.replica().service().calls().canUseState()).isFalse();
 		assertThatExceptionOfType(CommandRejectedException.class)
 			.isThrownBy(() -> this.service.command(() -> changed.put(after, "second")));
 		assertThatExceptionOfType(RuntimeException.class)
@@ -85,6 +92,23 @@ class ChangedModelTests {
 		this.service.command(() -> IntStream.range(0, 100).forEach((i) -> map.put(new Ticket(i, Status.CANCELED), "")));
 		deploy(new RenamedTicket(50, RenamedStatus.ACTIVE), String.class);
 		assertThat(problem()).contains("[OPEN]", "@JsonProperty");
+	}
+
+	@Test
+	void constantMayBeAddedOnceAWriteHasRecordedThatAnotherWasRemoved() {
+		store(Status.CANCELED, "first");
+		store(ShorterStatus.CANCELED, "kept");
+		assertFinds(RenamedStatus.CANCELED);
+	}
+
+	@Test
+	void mapThatBecomesAValueIsRefused() {
+		store("a", "kept");
+		ReplicatedValue<String> value = this.service.deploy((state) -> state.value("m", String.class, "initial"));
+		assertThat(problem()).contains("ReplicatedValue", "stored as String");
+		assertThatExceptionOfType(CommandRejectedException.class)
+			.isThrownBy(() -> this.service.command(() -> value.set("second")));
+		assertFinds("a");
 	}
 
 	@Test
@@ -125,6 +149,19 @@ class ChangedModelTests {
 		assertThat(problem()).contains("stored as another type");
 		store(1001L, "new");
 		assertThat(this.service.status("m").keys()).isNotNull();
+	}
+
+	@Test
+	@ExtendWith(OutputCaptureExtension.class)
+	void buildOfANewIndexIsLogged(CapturedOutput output) {
+		ReplicatedMap<Object, Object> map = store(0, "0");
+		this.service.command(() -> IntStream.range(0, 100).forEach((i) -> map.put(i, String.valueOf(i))));
+		this.service.nanosPerEntry = TimeUnit.MILLISECONDS.toNanos(1);
+		deployIndex("mail", (mail) -> mail);
+		this.service.runBatch();
+		this.service.advance(Duration.ofSeconds(5));
+		this.service.settle();
+		assertThat(output).containsSubsequence("build of the index 'mail' of 'm' starts", "continues", "has ended");
 	}
 
 	@Test
@@ -334,6 +371,12 @@ class ChangedModelTests {
 
 		@JsonProperty("CANCELED")
 		CANCELLED
+
+	}
+
+	enum ShorterStatus {
+
+		CANCELED
 
 	}
 

@@ -19,6 +19,7 @@ import dev.viewstamped.internal.protocol.replica.normal.ClientRequests;
 import dev.viewstamped.internal.protocol.replica.port.BackgroundExecutor;
 import dev.viewstamped.internal.protocol.replica.port.Network;
 import dev.viewstamped.internal.protocol.replica.report.QueueReport;
+import dev.viewstamped.internal.protocol.state.CallClassifier;
 import dev.viewstamped.internal.protocol.state.ChangeSignal;
 import dev.viewstamped.internal.protocol.state.HandlerResult;
 
@@ -165,8 +166,7 @@ public final class ClientReads {
 
 		@Override
 		public void answer() {
-			if (!ClientReads.this.applier.calls().hasQueryHandler(this.request.payload())
-					&& ClientReads.this.releases.mayBeNewerElsewhere()) {
+			if (needsAnotherRelease()) {
 				refuse(Reason.NO_PRIMARY);
 				return;
 			}
@@ -196,6 +196,18 @@ public final class ClientReads {
 						(to, result) -> reply(to, this.request, epoch, view, opNumber, result),
 						(to, reason) -> ClientReads.this.refuse(to, this.request, reason));
 			}
+		}
+
+		/**
+		 * Return whether the client should retry at another replica, because this one
+		 * lacks the handler, or has a release that the group keeps out of service.
+		 */
+		private boolean needsAnotherRelease() {
+			CallClassifier calls = ClientReads.this.applier.calls();
+			if (!calls.canUseState() && this.origin != Network.LOCAL_ORIGIN && !ClientReads.this.state.isPrimary()) {
+				return true;
+			}
+			return !calls.hasQueryHandler(this.request.payload()) && ClientReads.this.releases.mayBeNewerElsewhere();
 		}
 
 		/**
