@@ -20,9 +20,9 @@ final class PeerConnectors {
 
 	/**
 	 * The maximum number of connections to replicas outside the known configuration. A
-	 * few suffice, since any of them can tell this replica about a newer configuration.
+	 * forced recovery needs one to each replica that has missed its removal.
 	 */
-	private static final int MAX_UNKNOWN_PEERS = 8;
+	private static final int MAX_UNKNOWN_PEERS = 64;
 
 	private static final long UNKNOWN_PEER_TTL_NANOS = Duration.ofSeconds(12).toNanos();
 

@@ -5,9 +5,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
+import java.util.stream.IntStream;
 
 import dev.viewstamped.internal.protocol.handshake.Identity;
 import dev.viewstamped.internal.protocol.model.Member;
+import dev.viewstamped.internal.protocol.model.Membership;
 import dev.viewstamped.internal.protocol.replica.Entries;
 import dev.viewstamped.internal.protocol.replica.options.PolicySettings;
 import org.awaitility.Awaitility;
@@ -120,6 +122,25 @@ class ChangingPeersTests {
 			.allMatch((unknownPeer) -> unknownPeer.transport.connections()
 				.stream()
 				.noneMatch(ConnectionReport::connected)));
+	}
+
+	/**
+	 * A forced recovery needs the votes of all standbys that have missed their removal.
+	 */
+	@Test
+	@Tag("thorough")
+	void messagesFromAllRemovedStandbysAreReceived() {
+		TransportNode first = member(0, new Ports(1));
+		List<TransportNode> removed = IntStream.rangeClosed(1, Membership.MAX_STANDBYS)
+			.mapToObj(this::newcomer)
+			.toList();
+		eventually().until(() -> {
+			for (TransportNode standby : removed) {
+				first.transport.listenTo(standby.member());
+				standby.send(0, 1);
+			}
+			return removed.stream().allMatch((standby) -> first.hasReceived(standby.member().memberId(), 1));
+		});
 	}
 
 	@Test

@@ -1,8 +1,11 @@
 package dev.viewstamped.simulator.autopilot;
 
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
 
 import dev.viewstamped.internal.node.NodeState;
+import dev.viewstamped.internal.protocol.message.PeerMessage;
 import dev.viewstamped.internal.protocol.replica.options.PolicySettings.Bootstrap;
 import dev.viewstamped.internal.protocol.replica.options.PolicySettings.OnStateLoss;
 import dev.viewstamped.internal.protocol.replica.options.PolicySettings.Peers;
@@ -128,6 +131,131 @@ class AutopilotSettingsTests extends DefaultSettingsStories {
 			fleet.apiServer(Template.INSTALLATION).setDown(false);
 			fleet.settle();
 		});
+	}
+
+	@Test
+	void standbysThatHaveMissedTheirRemovalConsent() {
+		useProof();
+		this.fleet.run(5, (fleet) -> {
+			fleet.settle();
+			cutOffUntilRemoved(fleet.member(3), fleet.member(4));
+			List.of(fleet.member(0), fleet.member(2)).forEach(this::crashAndRestart);
+			fleet.later(40);
+			expect(!hasContinued(), "the survivor waits while the standbys are cut off");
+			healAndExpectRecovery();
+		});
+	}
+
+	@Test
+	void removedStandbyThatIsOnlyProbedIsWaitedFor() {
+		useProof();
+		this.fleet.run(4, (fleet) -> {
+			fleet.settle();
+			Instance removed = fleet.member(3);
+			cutOffUntilRemoved(removed);
+			List.of(fleet.member(0), fleet.member(2)).forEach(Instance::kill);
+			drop((packet) -> packet.from() == removed.host());
+			fleet.heal();
+			fleet.later(40);
+			expect(!hasContinued(), "an answer to a probe is no consent");
+			fleet.packets().setFilter(null);
+			healAndExpectRecovery();
+		});
+	}
+
+	@Test
+	void memberThatWasReplacedLongAgoConsentsToASurvivorThatItDoesNotKnow() {
+		useProof();
+		this.fleet.run(3, (fleet) -> {
+			fleet.settle();
+			fleet.isolate(fleet.member(2));
+			Instance survivor = fleet.startReady();
+			fleet.until("the vote has moved", () -> membership().configuration().contains(survivor.memberId()));
+			Instance latest = fleet.startReady();
+			stop(fleet.member(1));
+			fleet.later(20);
+			List.of(fleet.member(0), latest).forEach(Instance::kill);
+			healAndExpectRecovery();
+		});
+	}
+
+	@Test
+	void removedStandbyWithoutStateGivesUpAnIdThatOnlyAnOutdatedReplicaLists() {
+		useProof();
+		this.fleet.run(3, (fleet) -> {
+			fleet.settle();
+			Instance outdated = fleet.startReady();
+			Instance survivor = fleet.startReady();
+			Instance empty = fleet.start();
+			drop((packet) -> packet.to() == empty.host() && packet.message() instanceof PeerMessage);
+			fleet.until("it is admitted", () -> empty.memberId() >= 0);
+			fleet.later(1);
+			cutOffUntilRemoved(outdated, empty);
+			List.of(fleet.member(0), fleet.member(1), fleet.member(2)).forEach(Instance::kill);
+			expect(outdated.address().compareTo(survivor.address()) < 0, "the outdated answer comes first");
+			fleet.packets().setFilter(null);
+			healAndExpectRecovery();
+		});
+	}
+
+	@Test
+	void processGivesUpTheIdThatAnOutdatedMemberHasGivenIt() {
+		useProof();
+		this.fleet.run(3, (fleet) -> {
+			fleet.settle();
+			Instance outdated = fleet.member(0);
+			Instance former = fleet.member(1);
+			fleet.isolate(outdated);
+			Instance survivor = fleet.startReady();
+			fleet.until("the vote has moved", () -> membership().configuration().contains(survivor.memberId()));
+			List<Instance> later = List.of(fleet.startReady(), fleet.startReady());
+			stop(former);
+			stop(fleet.member(2));
+			fleet.later(20);
+			later.forEach(Instance::kill);
+			fleet.heal();
+			fleet.isolate(survivor);
+			Instance restarted = fleet.startAt(former.host());
+			fleet.until("it has the former member's ID", () -> restarted.memberId() == 1);
+			healAndExpectRecovery();
+		});
+	}
+
+	@Test
+	void stoppedReplicaOfAReplacedGroupDoesNotBlockTheNextRecovery() {
+		useProof();
+		this.fleet.run(3, (fleet) -> {
+			fleet.settle();
+			Instance survivor = fleet.member(0);
+			Instance replaced = fleet.member(2);
+			fleet.isolate(replaced);
+			fleet.member(1).kill();
+			fleet.later(5);
+			survivor.recover(Set.of(1, 2));
+			List<Instance> later = List.of(fleet.startReady(), fleet.startReady());
+			fleet.later(10);
+			later.forEach(Instance::kill);
+			fleet.later(5);
+			fleet.heal();
+			fleet.until("the survivor serves again", () -> fleet.groups().size() == 3 && survivor.isReady());
+			new ServiceRule(fleet).awaitService();
+		});
+	}
+
+	private void cutOffUntilRemoved(Instance... standbys) {
+		this.fleet.isolate(standbys);
+		this.fleet.until("the standbys are removed",
+				() -> Stream.of(standbys).allMatch((it) -> membership().standby(it.memberId()) == null));
+		this.fleet.later(1);
+	}
+
+	private void healAndExpectRecovery() {
+		this.fleet.later(5);
+		this.fleet.heal();
+		new ServiceRule(this.fleet).awaitService();
+		this.fleet.settle();
+		expect(hasContinued() && !this.fleet.seen().contains("OPERATOR_NEEDED"), "the group continues by itself");
+		expect(!this.fleet.continuity().hasLostWrites(), "no write is lost");
 	}
 
 	@Test

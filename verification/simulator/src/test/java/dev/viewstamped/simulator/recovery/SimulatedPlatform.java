@@ -26,14 +26,15 @@ final class SimulatedPlatform implements InstanceInventory {
 	 * List a pod that does not answer.
 	 */
 	void addSilent(int id) {
-		this.pods.put(RecoveryOptions.address(id), new Instance(RecoveryOptions.address(id), null));
+		this.pods.put(RecoveryOptions.address(id), new Instance(RecoveryOptions.address(id), null, null));
 	}
 
 	/**
 	 * List a pod whose new process waits to join.
 	 */
 	void addWaiting(int id) {
-		this.pods.put(RecoveryOptions.address(id), new Instance(RecoveryOptions.address(id), this.world.randomId()));
+		this.pods.put(RecoveryOptions.address(id),
+				new Instance(RecoveryOptions.address(id), this.world.randomId(), null));
 	}
 
 	void delete(int id) {
@@ -50,7 +51,7 @@ final class SimulatedPlatform implements InstanceInventory {
 		this.world.running()
 			.stream()
 			.map((machine) -> RecoveryOptions.address(machine.memberId()))
-			.forEach((address) -> all.put(address, new Instance(address, null)));
+			.forEach((address) -> all.put(address, new Instance(address, null, null)));
 		this.afterInventory.run();
 		return Set.copyOf(all.values());
 	}

@@ -211,7 +211,8 @@ public record GroupSummary(GroupFacts facts, GroupAncestry ancestry, long epoch,
 		Comparator<GroupSummary> order = Comparator.comparing((GroupSummary it) -> !it.stopped())
 			.thenComparing(GroupSummary::hasQuorum)
 			.thenComparingLong(GroupSummary::epoch)
-			.thenComparing(GroupSummary::checked);
+			.thenComparing(GroupSummary::checked)
+			.thenComparing(GroupSummary::logPosition);
 		return (order.compare(other, this) > 0) ? other : this;
 	}
 

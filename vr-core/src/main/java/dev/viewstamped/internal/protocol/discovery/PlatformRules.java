@@ -8,6 +8,8 @@ import java.util.Set;
 
 import dev.viewstamped.internal.protocol.replica.options.PolicySettings;
 import dev.viewstamped.internal.protocol.replica.port.InstanceInventory;
+import dev.viewstamped.internal.protocol.replica.port.InstanceInventory.ListedReplica;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The rules for a platform, such as Kubernetes, that lists all instances and records in a
@@ -81,9 +83,16 @@ public final class PlatformRules {
 	 */
 	public static Set<InstanceInventory.Instance> inventory(Map<String, ProbeResult> results) {
 		Set<InstanceInventory.Instance> instances = new HashSet<>();
-		results.forEach((address, result) -> instances.add(new InstanceInventory.Instance(address,
-				(result instanceof ProbeResult.NoGroup it && !it.hasMemberId()) ? it.processId() : null)));
+		results.forEach((address,
+				result) -> instances.add(new InstanceInventory.Instance(address,
+						(result instanceof ProbeResult.NoGroup it && !it.hasMemberId()) ? it.processId() : null,
+						replicaOf(result))));
 		return instances;
+	}
+
+	private static @Nullable ListedReplica replicaOf(ProbeResult result) {
+		return (result instanceof ProbeResult.InGroup it)
+				? new ListedReplica(it.group().id(), it.memberId(), it.group().stopped()) : null;
 	}
 
 }

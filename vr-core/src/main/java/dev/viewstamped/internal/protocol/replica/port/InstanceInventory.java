@@ -26,8 +26,17 @@ public interface InstanceInventory {
 	 * @param waitingProcess the ID of its process if that process has just reported that
 	 * it has neither state nor a member ID. A forced recovery need not ask such an
 	 * instance
+	 * @param replica its replica, if it has just reported one with state
 	 */
-	record Instance(String address, @Nullable UUID waitingProcess) {
+	record Instance(String address, @Nullable UUID waitingProcess, @Nullable ListedReplica replica) {
+	}
+
+	/**
+	 * A replica with state, which the survivor's log need not name.
+	 *
+	 * @param stopped whether it only keeps its state, and so cannot vote
+	 */
+	record ListedReplica(UUID groupId, int memberId, boolean stopped) {
 	}
 
 }

@@ -6,6 +6,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
+import dev.viewstamped.internal.protocol.model.Member;
 import dev.viewstamped.internal.protocol.replica.checkpoint.SurvivingState;
 import dev.viewstamped.internal.protocol.replica.core.ReplicaState;
 import dev.viewstamped.internal.protocol.replica.options.AutopilotOptions;
@@ -129,8 +130,16 @@ final class RecoveryAttempt {
 			election.voters()
 				.stream()
 				.filter((other) -> other.memberId() != this.state.self())
-				.forEach((other) -> this.state.send(other.memberId(), election.proposal()));
+				.forEach((other) -> ask(other, election));
 		}
+	}
+
+	private void ask(Member other, SuccessorElection election) {
+		if (!this.state.participants().isKnown(other.memberId())) {
+			// A voter that lacks a quorum connects back, and then receives the proposal
+			this.state.network().listenTo(other);
+		}
+		this.state.send(other.memberId(), election.proposal());
 	}
 
 	private void claim(SuccessorElection election) {

@@ -2,6 +2,7 @@ package dev.viewstamped.internal.protocol.replica.successor;
 
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -25,6 +26,7 @@ import dev.viewstamped.internal.protocol.model.Membership;
 import dev.viewstamped.internal.protocol.model.Standby;
 import dev.viewstamped.internal.protocol.replica.core.Quorums;
 import dev.viewstamped.internal.protocol.replica.port.InstanceInventory;
+import dev.viewstamped.internal.protocol.replica.port.InstanceInventory.ListedReplica;
 import dev.viewstamped.internal.protocol.replica.report.RecoveryOutcome.Reason;
 import dev.viewstamped.internal.protocol.replica.report.RecoveryOutcome.Refused;
 import org.jspecify.annotations.Nullable;
@@ -90,12 +92,12 @@ final class SuccessorElection {
 		this.gone = gone;
 		this.instances = instances;
 		this.promotable = promotable.stream().map(Member::memberId).toList();
+		this.ancestry = last.ancestry();
 		this.occupied = (instances != null) ? instances.stream()
-			.filter((instance) -> instance.waitingProcess() == null)
+			.filter((instance) -> instance.waitingProcess() == null && !hasStoppedForGood(instance.replica()))
 			.map(InstanceInventory.Instance::address)
 			.sorted()
 			.toList() : null;
-		this.ancestry = last.ancestry();
 		this.ancestry.absent().forEach((member) -> this.voters.put(member.memberId(), member));
 		promotable.forEach((standby) -> this.voters.put(standby.memberId(), standby));
 		last.standbys()
@@ -113,7 +115,32 @@ final class SuccessorElection {
 				.filter((member) -> unknownAddresses().contains(member.address()))
 				.forEach((member) -> this.voters.put(member.memberId(), member));
 		}
+		if (instances != null) {
+			instances.stream()
+				.sorted(Comparator.comparing(InstanceInventory.Instance::address))
+				.forEach(this::addVoterAt);
+		}
 		this.votes.put(self(), own);
+	}
+
+	/**
+	 * Return whether a replica has stopped in a group that an earlier recovery replaced.
+	 * Such a group never serves again.
+	 */
+	private boolean hasStoppedForGood(@Nullable ListedReplica replica) {
+		return replica != null && replica.stopped() && this.ancestry.predecessors().contains(replica.groupId());
+	}
+
+	/**
+	 * Ask a replica of the old group even if the survivor's log does not name it. A
+	 * replica that has missed its removal keeps its state until a group serves again.
+	 */
+	private void addVoterAt(InstanceInventory.Instance instance) {
+		ListedReplica replica = instance.replica();
+		if (replica != null && replica.groupId().equals(this.groupId)
+				&& unknownAddresses().contains(instance.address())) {
+			this.voters.putIfAbsent(replica.memberId(), new Member(replica.memberId(), instance.address()));
+		}
 	}
 
 	ProposeSuccessor proposal() {

@@ -112,7 +112,7 @@ class ForcedRecoveryTests {
 				new SuccessorVote(new Header(id, 0, 0, 0, 0), id, VoterState.ACTIVE, LATER, 0), automatic, id,
 				List.of(members), Membership.first(members), Set.of(new Member(3, "standby")),
 				(known != null) ? Map.of(voter, known) : Map.of(),
-				(listed != null) ? Set.of(new InstanceInventory.Instance(listed, null)) : null);
+				(listed != null) ? Set.of(new InstanceInventory.Instance(listed, null, null)) : null);
 		assertThat(election.excuse(new Member(voter, "voter"))).isEqualTo(Optional.ofNullable(excuse));
 	}
 
@@ -205,7 +205,7 @@ class ForcedRecoveryTests {
 		}
 
 		Script lists(String address) {
-			this.instances.add(new InstanceInventory.Instance(address, null));
+			this.instances.add(new InstanceInventory.Instance(address, null, null));
 			return this;
 		}
 
