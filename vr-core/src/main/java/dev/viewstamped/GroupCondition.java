@@ -56,10 +56,16 @@ public record GroupCondition(Code code, List<String> unreachable, String message
 		STORAGE_ERROR,
 
 		/**
-		 * The disk takes more than a second to answer. The replica keeps serving, and
-		 * resumes by itself.
+		 * The disk takes more than a second to answer, or more than the view-change
+		 * timeout if that is shorter. The replica keeps serving, and resumes by itself.
 		 */
 		SLOW_DISK,
+
+		/**
+		 * The replica waits for a checkpoint or its temporary disk to free memory. It
+		 * keeps serving, and resumes by itself.
+		 */
+		BACKPRESSURE,
 
 		/**
 		 * The process often stalls, because it is throttled or collects garbage. It still

@@ -303,9 +303,9 @@ public record VrProperties(@DefaultValue("true") boolean enabled, @DefaultValue(
 	/**
 	 * Limits on the requests that the primary has in flight.
 	 *
-	 * @param maxRequests Maximum number of uncommitted requests. At this limit, the
-	 * primary responds to further requests that it is busy. Also limits the pending
-	 * queries of an instance, where stale reads may use twice this number.
+	 * @param maxRequests Maximum number of uncommitted requests. At this limit, further
+	 * requests wait in a queue of the same size. Also limits the pending queries of an
+	 * instance, where stale reads may use twice this number.
 	 * @param maxBatch Maximum number of requests to batch into one Prepare message.
 	 */
 	public record Pipeline(@DefaultValue("8192") int maxRequests, @DefaultValue("512") int maxBatch) {

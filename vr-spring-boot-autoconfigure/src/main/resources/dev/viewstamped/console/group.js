@@ -15,6 +15,8 @@ const STATES = {
 	'view-change': { label: 'View change', tone: 'warn' },
 	disk: { label: 'Disk problem', tone: 'danger' },
 	'state-transfer': { label: 'Catching up', tone: 'warn' },
+	checkpoint: { label: 'Log full', tone: 'warn' },
+	sweep: { label: 'Freeing memory', tone: 'warn' },
 	'no-primary': { label: 'Cut off', tone: 'warn' },
 	recovering: { label: 'Recovering', tone: 'warn' },
 	transitioning: { label: 'Transitioning', tone: 'warn' },

@@ -13,6 +13,7 @@ import dev.viewstamped.internal.protocol.state.CheckpointAssembly;
 import dev.viewstamped.internal.protocol.state.Cursor;
 import dev.viewstamped.internal.protocol.state.HandlerResult;
 import dev.viewstamped.internal.protocol.state.Invocation;
+import dev.viewstamped.internal.protocol.state.OldPages;
 import dev.viewstamped.internal.protocol.state.Snapshot;
 import dev.viewstamped.internal.protocol.state.StateLayout;
 import dev.viewstamped.internal.protocol.state.StateMachine;
@@ -183,6 +184,16 @@ final class TestStateMachine implements StateMachine, CallClassifier {
 	@Override
 	public Snapshot snapshot() {
 		return this.service.snapshot();
+	}
+
+	@Override
+	public OldPages oldPages() {
+		return this.service.oldPages();
+	}
+
+	@Override
+	public void prepareFor(byte[] payload) {
+		this.service.prepareFor(payload);
 	}
 
 	@Override

@@ -335,6 +335,11 @@ public record SimulatorOptions(long seed, int replicas, int clients, boolean loc
 		return random(this.seed, 33).nextInt(4) == 0;
 	}
 
+	/** Return whether sweeps of old pages are sometimes slow, or hang. */
+	public boolean hasSlowSweeps() {
+		return random(this.seed, 130).nextInt(3) == 0;
+	}
+
 	/**
 	 * Return whether some commands run off the event loop.
 	 */

@@ -15,7 +15,6 @@ import java.util.Objects;
 import java.util.Queue;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -53,7 +52,7 @@ class DiskFaultVerification extends AbstractRegisterVerification {
 
 	private volatile boolean writing;
 
-	private Future<?> writer = CompletableFuture.completedFuture(null);
+	private final List<Future<?>> writers = new ArrayList<>();
 
 	private String groupId = "";
 
@@ -107,6 +106,46 @@ class DiskFaultVerification extends AbstractRegisterVerification {
 		}
 		System.out.println("Writes resumed after " + awaitWrites().toMillis() + " ms");
 		assertNothingIsLost();
+	}
+
+	@Test
+	void viewStaysAndReadsAreAnsweredWhileDisksHang() throws Exception {
+		int primary = primary();
+		long view = GroupDriver.describe(primary, "").path("view").asLong();
+		IntStream.range(0, 4 * MEMBERS).forEach((writer) -> startWriting(writer % MEMBERS));
+		for (int hanging : List.of(MEMBERS, MEMBERS - 1)) {
+			awaitWrites();
+			// The primary's disk is the last to hang, if it does
+			for (int i = 1; i <= hanging; i++) {
+				this.disks.get((primary + i) % MEMBERS).hang();
+			}
+			readAtEachMemberFor(Duration.ofSeconds(10));
+			assertThat(GroupDriver.describe(primary, "").at("/writeLimit/cause").asString()).isEqualTo("disk");
+			for (FaultyDisk disk : this.disks) {
+				disk.heal();
+			}
+			await("all members are healthy", () -> toleratesNow(primary) == 1);
+			awaitWrites();
+			assertThat(GroupDriver.describe(primary, "").path("view").asLong()).isEqualTo(view);
+		}
+		assertThat(log(primary)).contains("holds writes back (disk)");
+		assertNothingIsLost();
+	}
+
+	/** Send linearizable reads without retries. Each must see all acknowledged writes. */
+	private void readAtEachMemberFor(Duration time) {
+		long endNanos = System.nanoTime() + time.toNanos();
+		long longestNanos = 0;
+		int reads = 0;
+		for (long startNanos = System.nanoTime(); startNanos < endNanos; startNanos = System.nanoTime()) {
+			int expected = this.acknowledged.size();
+			Browser.Response response = new Browser().get(reads++ % MEMBERS,
+					"/entries?from=%d&to=%d".formatted(FIRST_KEY, this.nextKey.get()));
+			assertThat(response.status()).as(response.body()).isEqualTo(200);
+			assertThat(Integer.parseInt(response.body())).isGreaterThanOrEqualTo(expected);
+			longestNanos = Math.max(longestNanos, System.nanoTime() - startNanos);
+		}
+		System.out.printf("%d reads were answered, the slowest in %d ms%n", reads, longestNanos / 1_000_000);
 	}
 
 	@Test
@@ -229,7 +268,7 @@ class DiskFaultVerification extends AbstractRegisterVerification {
 
 	private void startWriting(int id) {
 		this.writing = true;
-		this.writer = this.threads.submit(() -> {
+		this.writers.add(this.threads.submit(() -> {
 			while (this.writing) {
 				int key = this.nextKey.getAndIncrement();
 				if (send(id, "/entries?from=%d&to=%d".formatted(key, key + 1)).status() == 200) {
@@ -238,12 +277,14 @@ class DiskFaultVerification extends AbstractRegisterVerification {
 				Thread.sleep(10);
 			}
 			return null;
-		});
+		}));
 	}
 
 	private void stopWriting() throws Exception {
 		this.writing = false;
-		this.writer.get();
+		for (Future<?> writer : this.writers) {
+			writer.get();
+		}
 	}
 
 	private Duration awaitWrites() {

@@ -57,7 +57,7 @@ public final class ConditionGuide {
 		boolean onlyMember = replica != null && replica.configuration().size() == 1
 				&& replica.configuration().contains(replica.memberId());
 		return switch (condition.code()) {
-			case NO_QUORUM, STATE_TRANSFER, SLOW_PROCESS, UNAUTHORIZED -> NO_RISK;
+			case NO_QUORUM, STATE_TRANSFER, BACKPRESSURE, SLOW_PROCESS, UNAUTHORIZED -> NO_RISK;
 			case RECOVERING -> "This instance does not protect the data yet"
 					+ (durable ? ". Keep its directory, which the group may need" : "");
 			case STATE_LOST, UNDER_REPLICATED, MISSING_ENTRIES, GROUP_REPLACED -> AT_RISK;
@@ -87,7 +87,7 @@ public final class ConditionGuide {
 			case DIVERGED, STORAGE_ERROR, SLOW_DISK, FILES_LOST -> "operations/storage";
 			case UNDER_REPLICATED, MISSING_ENTRIES -> "operations/witnesses";
 			case UNAUTHORIZED -> "operations/security";
-			case SLOW_PROCESS -> "operations/load";
+			case BACKPRESSURE, SLOW_PROCESS -> "operations/load";
 			case OUTDATED -> "operations/upgrades";
 			case GROUP_REPLACED -> "operations/groups";
 			case NO_QUORUM, RECOVERING, STATE_TRANSFER, GROUP_MISMATCH, SUPERSEDED, HANDLER_ERROR ->

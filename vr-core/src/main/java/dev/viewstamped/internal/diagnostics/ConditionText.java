@@ -42,6 +42,7 @@ public final class ConditionText {
 			case STATE_LOST, RETIRED -> outOfService(condition);
 			case UNDER_REPLICATED -> underReplicated((Condition.UnderReplicated) condition);
 			case SLOW_PROCESS -> slowProcess((Condition.SlowProcess) condition);
+			case BACKPRESSURE -> WriteLimitText.of("This replica", ((Condition.AwaitingMemory) condition).awaited());
 			case MISSING_ENTRIES -> missingEntries((Condition.MissingEntries) condition);
 			case GROUP_REPLACED -> ((Condition.GroupReplaced) condition).reason();
 			default -> fault(condition);
@@ -154,6 +155,12 @@ public final class ConditionText {
 	}
 
 	private static String progress(Condition.Fetching fetching) {
+		return position(fetching) + (fetching.outrun()
+				? ". Writes outran this transfer even while they were paced, so they now run at full speed, and pacing is tried again later. Give this replica a faster network or more CPU, or write less"
+				: "");
+	}
+
+	private static String position(Condition.Fetching fetching) {
 		TransferReport checkpoint = fetching.checkpoint();
 		if (checkpoint == null) {
 			return "Fetching the log: op " + fetching.opNumber() + " of " + fetching.targetOpNumber()
@@ -374,9 +381,9 @@ public final class ConditionText {
 				.formatted(it.agreed(), it.supported());
 		}
 		if (condition instanceof Condition.SlowDisk it) {
-			return ("The disk of vr.storage.directory has taken more than %s s to %s. This member counts as unavailable, "
+			return ("The disk of vr.storage.directory has taken more than %s ms to %s. This member counts as unavailable, "
 					+ "and resumes by itself when the disk keeps up. Check the disk, and do not stop another member")
-				.formatted(it.seconds(), it.wholeState() ? "write the state" : "answer");
+				.formatted(it.millis(), it.wholeState() ? "write the state" : "answer");
 		}
 		if (condition instanceof Condition.FilesLost it) {
 			return it.problem()
@@ -395,6 +402,7 @@ public final class ConditionText {
 			case EXECUTE_COMMAND -> stopped.formatted("it could not execute a command", cause, restart);
 			case RUN_QUERY -> stopped.formatted("it could not read the state for a query", cause, restart);
 			case APPLY_ENTRY -> stopped.formatted("it could not apply committed " + op, cause, restart);
+			case SEND_CHECKPOINT -> stopped.formatted("it could not read the checkpoint of " + op, cause, restart);
 			case TAKE_CHECKPOINT -> stopped.formatted("it could not take the checkpoint of " + op, cause,
 					"If it ran out of memory, increase the heap. Then restart the application");
 			case INSTALL_CHECKPOINT -> stopped.formatted("it could not install the checkpoint of " + op, cause,

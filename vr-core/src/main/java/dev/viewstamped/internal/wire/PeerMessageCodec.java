@@ -223,7 +223,8 @@ public final class PeerMessageCodec {
 				type(22, ConfirmViewOk.class, (out, ok) -> {
 					out.writeNumber(ok.round());
 					out.writeBoolean(ok.granted());
-				}, (in) -> new ConfirmViewOk(readHeader(in), in.readNumber(), in.readBoolean())),
+					out.writeNumber(ok.maxCommitNumber());
+				}, (in) -> new ConfirmViewOk(readHeader(in), in.readNumber(), in.readBoolean(), in.readNumber())),
 				type(23, Forward.class, (out, forward) -> {
 					ClientMessageCodec.write(out, forward.message());
 					out.writeBoolean(forward.senderReplies());

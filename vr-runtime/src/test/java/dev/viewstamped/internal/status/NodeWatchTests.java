@@ -1,6 +1,7 @@
 package dev.viewstamped.internal.status;
 
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 
@@ -15,6 +16,7 @@ import dev.viewstamped.internal.protocol.replica.report.ReplicaReport;
 import dev.viewstamped.internal.protocol.replica.report.ReplicaStatistics;
 import dev.viewstamped.internal.protocol.replica.report.Role;
 import dev.viewstamped.internal.protocol.replica.report.Status;
+import dev.viewstamped.internal.protocol.replica.report.WriteLimit;
 import dev.viewstamped.internal.storage.StorageReport;
 import dev.viewstamped.internal.transport.ConnectionReport;
 import dev.viewstamped.internal.transport.TransportCounters;
@@ -103,6 +105,19 @@ class NodeWatchTests {
 			overload.accept("Member 0", new QueueReport(9, SECOND, 10L * second), second * SECOND);
 		}
 		assertThat(lines(output, "is overloaded")).hasSize(2).last().asString().contains("refused 600 requests");
+	}
+
+	@Test
+	void heldWritesAreLoggedOnceAMinuteWithCauseMemberAndRemedy(CapturedOutput output) {
+		OverloadWatch overload = new OverloadWatch(LogFactory.getLog(getClass()));
+		WriteLimit limit = new WriteLimit(WriteLimit.Cause.CHECKPOINT, 2, 0);
+		for (int second = 0; second < 100; second++) {
+			overload.accept("Member 0",
+					new QueueReport(9, SECOND, second, limit, Map.of(limit.cause(), second * SECOND)), second * SECOND);
+		}
+		assertThat(lines(output, "holds writes back (checkpoint)")).hasSize(2);
+		assertThat(lines(output, "Member 0")).hasSize(4)
+			.allSatisfy((line) -> assertThat(line).contains("Member 2 has a full log", "more CPU"));
 	}
 
 	@Test

@@ -69,6 +69,9 @@ public final class FaultInjector {
 		if (options.throttles()) {
 			repeat(4 * options.viewChangeTimeoutNanos(), this::throttle);
 		}
+		if (options.hasSlowSweeps()) {
+			repeat(6 * options.viewChangeTimeoutNanos(), this::slowDownSweeps);
+		}
 		if (options.stepsClocks()) {
 			new ClockSteps(this, this.cluster).start();
 		}
@@ -295,6 +298,17 @@ public final class FaultInjector {
 		}
 	}
 
+	/** Slow down the sweeps of about half of the replicas, or let them hang. */
+	private void slowDownSweeps() {
+		long periodNanos = this.random.nextLong(4 * this.cluster.options().viewChangeTimeoutNanos());
+		for (SimulatedReplica replica : up()) {
+			if (this.random.nextBoolean()) {
+				count(Kind.SLOW_SWEEPS);
+				replica.stateMachine().sweeper().slowDown(periodNanos >> this.random.nextInt(6), periodNanos);
+			}
+		}
+	}
+
 	private void partition() {
 		List<Integer> ids = this.cluster.present().stream().map(SimulatedReplica::memberId).toList();
 		int members = ids.size();
@@ -432,8 +446,8 @@ public final class FaultInjector {
 	public enum Kind {
 
 		CRASH, KILL, POWER_LOSS, LOST_DISK, CORRUPT_SECTOR, SYNC_ERROR, FULL_DISK, READ_ERROR, HANGING_DISK,
-		DELETED_FILES, PAUSE, THROTTLING, OVERLOAD, LINK, ONE_WAY_LINK, ISOLATION, ONE_WAY_ISOLATION, HALVES,
-		ONE_WAY_HALVES, RANDOM, ONE_WAY_RANDOM, BRIDGE, ONE_WAY_BRIDGE, RING, ONE_WAY_RING, CLOGGED_LINK,
+		DELETED_FILES, PAUSE, THROTTLING, SLOW_SWEEPS, OVERLOAD, LINK, ONE_WAY_LINK, ISOLATION, ONE_WAY_ISOLATION,
+		HALVES, ONE_WAY_HALVES, RANDOM, ONE_WAY_RANDOM, BRIDGE, ONE_WAY_BRIDGE, RING, ONE_WAY_RING, CLOGGED_LINK,
 		BROKEN_CONNECTION, CLIENT_ISOLATION, CLIENT_CRASH, CLOCK_STEP_FORWARD, CLOCK_STEP_BACK, CLOCKS_STEP_BY_MINUTES,
 		CLOCKS_STEP_BY_DAYS, WRONG_CLOCK_RATE, NEWER_RELEASE, OLDER_RELEASE, SESSION_EVICTION, REPEATED_REQUEST,
 		LEFT_CRASHED, LEFT_PAUSED, LEFT_ISOLATED, LEFT_DEAF, LEFT_MUTE, LEFT_WITH_ONE_LINK;

@@ -8,6 +8,7 @@ import dev.viewstamped.internal.protocol.state.CallClassifier;
 import dev.viewstamped.internal.protocol.state.CheckpointAssembly;
 import dev.viewstamped.internal.protocol.state.HandlerResult;
 import dev.viewstamped.internal.protocol.state.Invocation;
+import dev.viewstamped.internal.protocol.state.OldPages;
 import dev.viewstamped.internal.protocol.state.Snapshot;
 import dev.viewstamped.internal.protocol.state.StateLayout;
 import dev.viewstamped.internal.protocol.state.StateMachine;
@@ -104,6 +105,16 @@ record ObservedService(ServiceStateMachine service, SimulatedMember member,
 	@Override
 	public Snapshot snapshot() {
 		return this.service.snapshot();
+	}
+
+	@Override
+	public OldPages oldPages() {
+		return this.service.oldPages();
+	}
+
+	@Override
+	public void prepareFor(byte[] payload) {
+		this.service.prepareFor(payload);
 	}
 
 	@Override

@@ -140,6 +140,7 @@ public final class SimulatedReplica {
 		this.stateMachine = new RecordingStateMachine(this.cluster.options().ballast(), this.cluster.options().leases(),
 				this.cluster.options().commandsOffTheLoop(),
 				new SplittableRandom(this.cluster.options().seed() * 41 + this.memberId * 1000L + this.incarnation));
+		this.stateMachine.sweeper().runOn(this.cluster.events());
 		GroupLocation located = options.start().located();
 		this.memberState.setNeedsRecovery((located != null) ? !this.memberState.isOfIncarnationIn(located)
 				&& located.membership().configuration().contains(this.memberId) : this.incarnation > 1);

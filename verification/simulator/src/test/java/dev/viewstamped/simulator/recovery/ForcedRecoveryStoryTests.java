@@ -628,7 +628,7 @@ class ForcedRecoveryStoryTests {
 			world.later(1);
 			world.wipe(A, B, C);
 			world.later(3);
-			world.drop(E, D, Rejoin.class);
+			List.of(A, B, C, D).forEach((primary) -> world.drop(E, primary, Rejoin.class));
 			assertRecovered(world.recover(D));
 			world.converge(A, B, C, D);
 			world.wipe(B, C, D);

@@ -152,7 +152,7 @@ class ForwardedCommandReplyTests {
 	@Test
 	@Tag("mutation")
 	void readThatIgnoresEarlyCommitsIsCaught() {
-		NaiveRule.replace("this.inheritedNumber), announced)", "this.inheritedNumber), 0)")
+		NaiveRule.replace("Math.max(minReadIndex(), announced)", "minReadIndex()")
 			.isCaughtBy(getClass(), "backupRepliesBeforePrimaryLearnsOfCommit", "LINEARIZABLE-READ");
 	}
 

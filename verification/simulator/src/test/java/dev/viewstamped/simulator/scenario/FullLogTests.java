@@ -44,7 +44,7 @@ class FullLogTests {
 	@Test
 	@Tag("mutation")
 	void waitingWithoutACheckpointIsCaught() {
-		NaiveRule.replace("isInProgress() && logExceeds(fraction)", "logExceeds(fraction)")
+		NaiveRule.replace("if (isInProgress()) { return maxBytes;", "if (true) { return maxBytes;")
 			.isCaughtBy(getClass(), "commandsWaitOnlyWhileCheckpointIsInProgress", "should be [OK]");
 	}
 

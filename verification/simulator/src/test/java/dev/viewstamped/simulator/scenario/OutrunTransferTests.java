@@ -1,11 +1,19 @@
 package dev.viewstamped.simulator.scenario;
 
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
+import java.util.stream.IntStream;
 
 import dev.viewstamped.internal.protocol.message.NewCheckpoint;
 import dev.viewstamped.internal.protocol.message.NewPages;
+import dev.viewstamped.internal.protocol.message.NewState;
+import dev.viewstamped.internal.protocol.message.Prepare;
 import dev.viewstamped.internal.protocol.model.CheckpointId;
+import dev.viewstamped.internal.protocol.replica.report.Condition;
+import dev.viewstamped.internal.protocol.replica.report.WriteLimit;
 import dev.viewstamped.simulator.history.Invocation;
 import dev.viewstamped.simulator.history.Invocation.Outcome;
 import dev.viewstamped.simulator.naive.NaiveRule;
@@ -15,22 +23,26 @@ import dev.viewstamped.simulator.story.Story;
 import dev.viewstamped.simulator.workload.Ballast;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import static dev.viewstamped.simulator.scenario.Members.A;
 import static dev.viewstamped.simulator.scenario.Members.B;
 import static dev.viewstamped.simulator.scenario.Members.C;
+import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * While a replica fetches a checkpoint, or waits for its source to hash one, commands
  * change every page, and write more than the log retains. Each attempt ends as far behind
  * as it began.
  * <p>
- * Our rule: once an attempt has failed, the replica asks the primary to slow down.
+ * Our rule: once an attempt has failed, the replica asks the primary to slow down. If
+ * that does not help, it stops asking for a while.
  */
 @Tag("thorough")
 class OutrunTransferTests {
 
-	private static final long NANOS_PER_RESPONSE = 50_000_000;
+	private static final int STANDBY = 3;
 
 	private static final long SLOW_HASHING_NANOS = 8_000_000_000L;
 
@@ -43,6 +55,8 @@ class OutrunTransferTests {
 	private Story story = storyWithTimeout(1000);
 
 	private final Set<CheckpointId> fetched = new HashSet<>();
+
+	private long nanosPerResponse = 50_000_000;
 
 	private boolean losesOffers;
 
@@ -74,9 +88,75 @@ class OutrunTransferTests {
 	void replicaRecoversIfHashingIsSlowAndFailoverIsFast() {
 		this.story = storyWithTimeout(200);
 		this.story.crash(C).writes(15).happens(this::slowDownHashing).happens(this::slowDownTransfers).restart(C);
-		// The simulated request timeout shrinks to 1 s too, so some calls are refused
-		// early
+		// The simulated request timeout shrinks to 1 s too, which is less than some
+		// pauses
 		writeUntilCaughtUp(5 * TIMEOUTS_BETWEEN_WRITES, Outcome.OK, Outcome.DID_NOT_HAPPEN);
+	}
+
+	@Test
+	void replicaCatchesUpWithEntriesOfAMegabyte() {
+		this.story = Story.withManyPages(new Ballast(300, 300, 240_000), 32 << 20, 1000);
+		this.nanosPerResponse /= 4;
+		replicaCatchesUpUnderSustainedWrites();
+	}
+
+	/** The standby gets checkpoints, but never the entries that follow them. */
+	@ParameterizedTest
+	@ValueSource(longs = { 500, 10_000 })
+	void standbyThatCannotCatchUpLeavesWritesMostlyUnpaced(long millisPerCheckpoint) {
+		this.story = Story.withManyPages(new Ballast(30, 30, 4000), 1 << 20, 1000).writes(30).join(STANDBY);
+		this.story.happens((cluster) -> {
+			cluster.replica(STANDBY).slowDownBackground(millisPerCheckpoint * 1_000_000 / 6);
+			cluster.packets()
+				.setFilter((packet) -> (packet.to() == STANDBY
+						&& (packet.message() instanceof Prepare || packet.message() instanceof NewState)) ? Verdict.DROP
+								: Verdict.PASS);
+		});
+		List<Boolean> paced = new ArrayList<>();
+		Set<Boolean> outrun = new HashSet<>();
+		for (int second = 0; second < 30 * 60; second++) {
+			IntStream.range(0, 5).forEach((i) -> this.story.write().later(0.2));
+			this.story.inspect(A, (report) -> paced.add(report.statistics().queue().limit() != null))
+				.inspect(STANDBY, (report) -> outrun.add(report.condition() instanceof Condition.Standby it
+						&& it.progress() != null && it.progress().outrun()));
+		}
+		assertThat(Collections.frequency(paced, true)).as("paced seconds").isLessThan(paced.size() / 4);
+		assertThat(paced.subList(200, paced.size())).as("later attempts").contains(true);
+		assertThat(outrun).contains(true);
+	}
+
+	@Test
+	@Tag("mutation")
+	void pacingForeverIsCaught() {
+		NaiveRule.replace("|| isResting())", ")").isCaughtBy(getClass(), "slowStandbyCannotCatchUp", "paced seconds");
+	}
+
+	void slowStandbyCannotCatchUp() {
+		standbyThatCannotCatchUpLeavesWritesMostlyUnpaced(10_000);
+	}
+
+	@Test
+	void pacingNamesTheReplica() {
+		getStuckAfterFirstAttempt();
+		this.story.later(10)
+			.inspect(A,
+					(report) -> assertThat(report.statistics().queue().limit())
+						.extracting(WriteLimit::cause, WriteLimit::memberId)
+						.containsExactly(WriteLimit.Cause.CATCH_UP, C));
+	}
+
+	/** The pauses must not count as the cost of the handler. Calls have a second. */
+	@Test
+	void loneCallAfterPacedOnesIsNotShed() {
+		this.story = storyWithTimeout(200);
+		this.story.crash(C).writes(15).happens(this::slowDownHashing).happens(this::slowDownTransfers).restart(C);
+		boolean[] paced = { false };
+		while (!paced[0]) {
+			this.story.write().later(0.3).inspect(A, (report) -> paced[0] = report.statistics().queue().size() > 0);
+		}
+		for (int round = 0; round < 4; round++) {
+			this.story.later(15).write().succeeds().write().later(5);
+		}
 	}
 
 	@Test
@@ -106,13 +186,13 @@ class OutrunTransferTests {
 			this.story.submitAt(A, 0, "import");
 		}
 		Invocation renewal = this.story.later(0.5).submitAt(B, 0, "renew");
-		this.story.later(1.5).now("the renewal has succeeded", (cluster) -> renewal.outcome() == Outcome.OK);
+		this.story.later(0.05).now("the renewal has succeeded", (cluster) -> renewal.outcome() == Outcome.OK);
 	}
 
 	@Test
 	@Tag("mutation")
 	void neverSlowingDownIsCaught() {
-		NaiveRule.replace("|| this.pacing.isPausing()", "")
+		NaiveRule.replace("log, unapplied, this.catchUp)", "log, unapplied, null)")
 			.isCaughtBy(getClass(), "replicaCatchesUpUnderSustainedWrites", "C has caught up");
 	}
 
@@ -125,20 +205,6 @@ class OutrunTransferTests {
 
 	@Test
 	@Tag("mutation")
-	void pausingTooBrieflyIsCaught() {
-		NaiveRule.replace("Math.min(MAX_PAUSE_NANOS,", "Math.min(MAX_PAUSE_NANOS / 5,")
-			.isCaughtBy(getClass(), "replicaRecoversIfHashingIsSlow", "C has caught up");
-	}
-
-	@Test
-	@Tag("mutation")
-	void pausingMoreBrieflyWithFastFailoverIsCaught() {
-		NaiveRule.replace("Math.min(MAX_PAUSE_NANOS,", "Math.min(this.state.timing().viewChangeTimeoutNanos() / 2,")
-			.isCaughtBy(getClass(), "replicaRecoversIfHashingIsSlowAndFailoverIsFast", "C has caught up");
-	}
-
-	@Test
-	@Tag("mutation")
 	void slowingDownForRetainedEntriesIsCaught() {
 		NaiveRule.replace("request.neededOpNumber() >= this.state.log().firstOpNumber()", "false")
 			.isCaughtBy(getClass(), "successfulFirstAttemptSlowsNothingDown", "commands are paced: false");
@@ -146,8 +212,10 @@ class OutrunTransferTests {
 
 	@Test
 	@Tag("mutation")
-	void notChargingPausesIsCaught() {
-		NaiveRule.replace("+ this.pacing.pauseNanos(payloadBytes)", "")
+	void holdingAllKindsForTheDebtOfOneIsCaught() {
+		NaiveRule
+			.replace("this.debtBytes.getOrDefault(commandName, 0.0)",
+					"this.debtBytes.values().stream().reduce(0.0, Double::sum)")
 			.isCaughtBy(getClass(), "rareCommandOvertakesPacedOnes", "the renewal has succeeded");
 	}
 
@@ -198,7 +266,7 @@ class OutrunTransferTests {
 			}
 			this.fetched.add(pages.checkpoint());
 			long nowNanos = cluster.events().nowNanos();
-			this.linkFreeNanos = Math.max(this.linkFreeNanos, nowNanos) + NANOS_PER_RESPONSE;
+			this.linkFreeNanos = Math.max(this.linkFreeNanos, nowNanos) + this.nanosPerResponse;
 			cluster.events().after(this.linkFreeNanos - nowNanos, () -> cluster.packets().release(packet::equals));
 			return Verdict.HOLD;
 		});

@@ -93,7 +93,7 @@ class PassingDiskFaultTests {
 	@Test
 	@Tag("mutation")
 	void transferringLeadershipToAHangingDiskIsCaught() {
-		NaiveRule.replace("this.failureDetector.obstacleOf(other) != Obstacle.DISK", "true")
+		NaiveRule.replace("!BLOCKING.contains(this.failureDetector.obstacleOf(other))", "true")
 			.isCaughtBy(getClass(), "hangingDiskOfAnIdleBackupCountsAsUnavailable", "LIVENESS");
 	}
 

@@ -17,8 +17,8 @@ import static org.assertj.core.api.Assertions.assertThat;
  * The primary's process is throttled, or collects garbage most of the time. It still
  * sends enough heartbeats, so in the paper it keeps its role, and every call is slow.
  * <p>
- * Our rule: it transfers leadership to a member that is not slow, and waits twice as long
- * each time.
+ * Our rule: it transfers leadership to a member that is not slow, and the whole group
+ * then waits minutes before the next transfer.
  */
 class SlowPrimaryTests {
 
@@ -46,7 +46,7 @@ class SlowPrimaryTests {
 	@Test
 	@Tag("mutation")
 	void keepingTheRoleIsCaught() {
-		NaiveRule.replace("this.state.isPrimary() && this.state.stalls().isSlow(now)", "false")
+		NaiveRule.replace("slowSweeps || this.state.stalls().isSlow(now)", "slowSweeps")
 			.isCaughtBy(getClass(), "throttledPrimaryHandsOverAndSaysWhy", "role");
 	}
 
@@ -137,7 +137,7 @@ class SlowPrimaryTests {
 	@Test
 	void leadershipDoesNotCircleIfItIsWhatMakesAMemberSlow() {
 		Story story = Story.withWindow(16);
-		int[] transfers = { 0, 0 };
+		int transfers = 0;
 		int[] primary = { A };
 		for (int second = 0; second < 200; second++) {
 			int before = primary[0];
@@ -146,16 +146,16 @@ class SlowPrimaryTests {
 				.resume(before)
 				.later(0.1)
 				.inspect(C, (report) -> primary[0] = Math.max(0, report.primary()));
-			transfers[second / 100] += (primary[0] != before) ? 1 : 0;
+			transfers += (primary[0] != before) ? 1 : 0;
 		}
-		assertThat(transfers[1]).as("late transfers").isLessThan(4).isLessThan(transfers[0]);
+		assertThat(transfers).as("transfers").isOne();
 	}
 
 	@Test
 	@Tag("mutation")
-	void constantWaitsAreCaught() {
-		NaiveRule.replace("1L << Math.min(this.transfers, MAX_DOUBLINGS)", "1L")
-			.isCaughtBy(getClass(), "leadershipDoesNotCircleIfItIsWhatMakesAMemberSlow", "late transfers");
+	void transferringWithoutBackoffIsCaught() {
+		NaiveRule.replace("!slow || backsOff", "!slow")
+			.isCaughtBy(getClass(), "leadershipDoesNotCircleIfItIsWhatMakesAMemberSlow", "transfers");
 	}
 
 	private static void assertSlow(ReplicaReport report) {

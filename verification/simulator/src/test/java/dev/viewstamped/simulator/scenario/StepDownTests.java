@@ -104,9 +104,7 @@ class StepDownTests {
 	@Test
 	@Tag("mutation")
 	void waitingForeverForConfirmationsIsCaught() {
-		NaiveRule
-			.replace("Math.max(this.normalCase.stalledNanos(), this.reads.stalledNanos())",
-					"this.normalCase.stalledNanos()")
+		NaiveRule.replace("Math.max(unexcusedNanos, this.reads.stalledNanos())", "unexcusedNanos")
 			.isCaughtBy(getClass(), "primaryThatCannotConfirmItsViewStepsDown", "LIVENESS");
 	}
 
@@ -132,7 +130,9 @@ class StepDownTests {
 	@Test
 	@Tag("mutation")
 	void leadingWithADiskThatHangsIsCaught() {
-		NaiveRule.replace("Math.max(responsesNanos, this.state.durability().stalledNanos())", "responsesNanos")
+		NaiveRule
+			.replace("Math.max(this.normalCase.stalledNanos(), this.state.durability().stalledNanos())",
+					"this.normalCase.stalledNanos()")
 			.isCaughtBy(getClass(), "primaryWhoseDiskHangsStepsDown", "LIVENESS");
 	}
 

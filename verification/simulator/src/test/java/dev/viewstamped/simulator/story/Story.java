@@ -105,6 +105,11 @@ public final class Story extends ChangeStory<Story> {
 		return start(replicas).eventuallyBootstrapped(replicas);
 	}
 
+	/** Start a story with a bootstrapped group that has the given options. */
+	public static Story bootstrapped(SimulatorOptions options) {
+		return new Story(options).eventuallyBootstrapped(options.replicas());
+	}
+
 	/**
 	 * Start a story with a bootstrapped group whose primary holds a lease. Any lease that
 	 * an earlier incarnation may have granted has expired.

@@ -11,6 +11,7 @@ import dev.viewstamped.internal.protocol.state.CallClassifier;
 import dev.viewstamped.internal.protocol.state.CheckpointAssembly;
 import dev.viewstamped.internal.protocol.state.HandlerResult;
 import dev.viewstamped.internal.protocol.state.Invocation;
+import dev.viewstamped.internal.protocol.state.OldPages;
 import dev.viewstamped.internal.protocol.state.Snapshot;
 import dev.viewstamped.internal.protocol.state.SnapshotParts;
 import dev.viewstamped.internal.protocol.state.StateLayout;
@@ -176,6 +177,16 @@ public final class MixedStateMachine implements StateMachine, CallClassifier {
 	public void reached(long timestampNanos, Versions versions) {
 		this.recorder.reached(timestampNanos, versions);
 		this.service.reached(timestampNanos, versions);
+	}
+
+	@Override
+	public OldPages oldPages() {
+		return this.recorder.oldPages();
+	}
+
+	@Override
+	public void prepareFor(byte[] payload) {
+		serviceForEntry(payload).prepareFor(payload);
 	}
 
 	@Override

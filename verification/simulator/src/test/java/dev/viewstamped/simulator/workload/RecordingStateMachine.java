@@ -21,6 +21,7 @@ import dev.viewstamped.internal.protocol.state.CheckpointAssembly;
 import dev.viewstamped.internal.protocol.state.Cursor;
 import dev.viewstamped.internal.protocol.state.HandlerResult;
 import dev.viewstamped.internal.protocol.state.Invocation;
+import dev.viewstamped.internal.protocol.state.OldPages;
 import dev.viewstamped.internal.protocol.state.PageTree;
 import dev.viewstamped.internal.protocol.state.ReadSnapshot;
 import dev.viewstamped.internal.protocol.state.Snapshot;
@@ -58,7 +59,9 @@ public final class RecordingStateMachine implements StateMachine, CallClassifier
 
 	static final String SLOW = "ms-";
 
-	private final StateMaps maps = new StateMaps(StateLayout.UNDIVIDED, SimulatedOverflow.oldPages());
+	private final SimulatedSweeper sweeper = new SimulatedSweeper();
+
+	private final StateMaps maps = new StateMaps(StateLayout.UNDIVIDED, this.sweeper.oldPages());
 
 	private final SpeculativeState speculativeState = new SpeculativeState(this.maps);
 
@@ -179,6 +182,20 @@ public final class RecordingStateMachine implements StateMachine, CallClassifier
 		return this.maps.snapshot();
 	}
 
+	public SimulatedSweeper sweeper() {
+		return this.sweeper;
+	}
+
+	@Override
+	public OldPages oldPages() {
+		return this.maps.oldPages();
+	}
+
+	@Override
+	public void prepareFor(byte[] payload) {
+		this.maps.prepareFor(payload);
+	}
+
 	@Override
 	public void fetched(@Nullable CheckpointAssembly assembly) {
 		this.maps.onFetched(assembly);
@@ -285,6 +302,11 @@ public final class RecordingStateMachine implements StateMachine, CallClassifier
 	@Override
 	public String nameOf(byte[] call) {
 		return kind(call);
+	}
+
+	@Override
+	public boolean isEssential(String kind) {
+		return kind.equals("essential");
 	}
 
 	@Override

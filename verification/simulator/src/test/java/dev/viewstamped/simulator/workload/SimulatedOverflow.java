@@ -1,6 +1,7 @@
 package dev.viewstamped.simulator.workload;
 
 import java.util.List;
+import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 
 import dev.viewstamped.internal.protocol.state.OldPages;
@@ -18,7 +19,11 @@ public final class SimulatedOverflow implements PageOverflow {
 	private int writes;
 
 	public static OldPages oldPages() {
-		return new OldPages(new OldPages.Limits(0, STEP_BYTES, 0), new SimulatedOverflow(), Runnable::run);
+		return oldPages(Runnable::run);
+	}
+
+	static OldPages oldPages(Executor sweeper) {
+		return new OldPages(new OldPages.Limits(0, STEP_BYTES, 0), new SimulatedOverflow(), sweeper);
 	}
 
 	@Override

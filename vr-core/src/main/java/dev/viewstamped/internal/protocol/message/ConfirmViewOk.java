@@ -7,8 +7,9 @@ package dev.viewstamped.internal.protocol.message;
  * @param header the backup
  * @param round the round of the request
  * @param granted whether the backup refrains from a view change for the requested time
+ * @param maxCommitNumber the highest op-number that the backup may have committed
  */
-public record ConfirmViewOk(Header header, long round, boolean granted) implements PeerMessage {
+public record ConfirmViewOk(Header header, long round, boolean granted, long maxCommitNumber) implements PeerMessage {
 
 	@Override
 	public Kind kind() {

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param location the sender's failure domains, or an empty string
  * @param voters how many voters the sender is configured for, or 0 without discovery
  * @param obstacle why the sender does not acknowledge entries
- * @param stalling whether the sender's process has often been paused recently
+ * @param stalling whether the sender's process or sweeps have often stalled recently
  * @param build the software that the sender runs
  * @param stateQuotaBytes the maximum state size that the sender can hold, or
  * {@link Long#MAX_VALUE} if its release has no quota

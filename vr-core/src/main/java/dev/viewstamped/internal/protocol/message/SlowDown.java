@@ -15,6 +15,9 @@ public record SlowDown(Header header, long neededOpNumber, long attemptNanos) im
 	/** The needed op-number while pages are being fetched, which precedes every log. */
 	public static final long FETCHING_CHECKPOINT = 0;
 
+	/** For how many view-change timeouts a request holds. */
+	public static final int VALID_TIMEOUTS = 3;
+
 	@Override
 	public Kind kind() {
 		return Kind.OTHER;

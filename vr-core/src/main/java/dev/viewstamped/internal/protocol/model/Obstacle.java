@@ -16,6 +16,17 @@ public enum Obstacle {
 	STATE_TRANSFER,
 
 	/** The member is not following the current primary. */
-	NO_PRIMARY
+	NO_PRIMARY,
+
+	/** The member's log is full until it has finished a checkpoint. */
+	CHECKPOINT,
+
+	/** The member waits until old pages have been moved to its temporary disk. */
+	SWEEP;
+
+	/** Return whether the member waits for something that no view change speeds up. */
+	public boolean isWait() {
+		return this != NONE && this != NO_PRIMARY;
+	}
 
 }

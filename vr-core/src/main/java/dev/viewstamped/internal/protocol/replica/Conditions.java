@@ -88,6 +88,7 @@ final class Conditions {
 		}
 		boolean fetching = this.protocols.stateTransfer.isActive() || this.protocols.stateTransfer.report() != null;
 		Condition condition = fetching ? progress(Code.STATE_TRANSFER) : this.state.witnesses().warning();
+		condition = (condition != null) ? condition : this.state.memory().condition();
 		return (condition == null && this.state.stalls().isSlow(this.state.nowNanos()))
 				? new Condition.SlowProcess(this.state.isPrimary()) : condition;
 	}
@@ -270,7 +271,8 @@ final class Conditions {
 		LogTarget target = this.protocols.stateTransfer.target();
 		return new Condition.Fetching(code, this.protocols.stateTransfer.report(),
 				this.protocols.stateTransfer.reachedOpNumber(),
-				(target != null) ? target.history().opNumber() : this.state.log().opNumber());
+				(target != null) ? target.history().opNumber() : this.state.log().opNumber(),
+				this.protocols.stateTransfer.isOutrun());
 	}
 
 }

@@ -300,7 +300,8 @@ public final class Replica {
 				&& (isGroupSteady()
 						|| (ticked && this.state.log().opNumber() == this.protocols.applier.appliedNumber()))
 				&& !this.protocols.backpressure.mustQueueClients() && !this.protocols.stateTransfer.isActive()
-				&& !this.protocols.stateTransfer.checkpoint().isActive();
+				&& !this.protocols.stateTransfer.checkpoint().isActive() && !this.protocols.checkpoints.isMakingRoom()
+				&& this.protocols.applier.appliedNumber() == this.state.commitNumber();
 		if (!idle) {
 			return 0;
 		}

@@ -161,7 +161,7 @@ final class RoutingTable {
 
 		// Checkpoints and state transfer (§5.1, §5.2). A request for state changes nothing, so any replica may send one.
 		row(CheckpointTaken.class,     ACTIVE,     FOLLOWERS,    CONTACT,  null,                   ANY_VIEW,     (p, m) -> p.checkpoints.on(m)),
-		row(SlowDown.class,            WITH_STATE, NOT_LATER,    NOTHING,  null,                   ANY_VIEW,     (p, m) -> p.backpressure.on(m)),
+		row(SlowDown.class,            WITH_STATE, NOT_LATER,    NOTHING,  null,                   ANY_VIEW,     (p, m) -> p.writeGate.on(m)),
 		row(GetState.class,            WITH_STATE, NOT_LATER,    NOTHING,  null,                   ANY_VIEW,     (p, m) -> p.stateServer.on(m)),
 		row(GetPages.class,            WITH_STATE, NOT_LATER,    NOTHING,  null,                   ANY_VIEW,     (p, m) -> p.stateServer.on(m)),
 		row(NewState.class,            NORMAL,     SOURCES,      CONTACT,  null,                   FROM_PRIMARY, (p, m) -> p.normalCase.on(m)),

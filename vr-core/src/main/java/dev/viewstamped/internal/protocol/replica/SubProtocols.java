@@ -28,6 +28,7 @@ import dev.viewstamped.internal.protocol.replica.normal.Backpressure;
 import dev.viewstamped.internal.protocol.replica.normal.ClientRequests;
 import dev.viewstamped.internal.protocol.replica.normal.CommandSequencer;
 import dev.viewstamped.internal.protocol.replica.normal.NormalCase;
+import dev.viewstamped.internal.protocol.replica.normal.WriteGate;
 import dev.viewstamped.internal.protocol.replica.port.BackgroundExecutor;
 import dev.viewstamped.internal.protocol.replica.read.ClientReads;
 import dev.viewstamped.internal.protocol.replica.read.LeaseGrant;
@@ -79,6 +80,8 @@ final class SubProtocols implements Transitions.Listener {
 	final StateServer stateServer;
 
 	final NormalCase normalCase;
+
+	final WriteGate writeGate;
 
 	final Backpressure backpressure;
 
@@ -146,10 +149,10 @@ final class SubProtocols implements Transitions.Listener {
 		this.checkpoints = new Checkpoints(state, stateMachine, background, this.applier, fetching);
 		this.stateTransfer = new StateTransfer(state, this.checkpoints,
 				new TransferSources(state, this.failureDetector), background.forShortWork(), this.transitions);
-		this.stateServer = new StateServer(state, this.checkpoints, fetching);
+		this.stateServer = new StateServer(state, this.checkpoints, fetching, background.forQueries());
 		this.normalCase = new NormalCase(state, this.stateTransfer, this.applier, this.checkpoints);
-		this.backpressure = new Backpressure(state, this.applier, this.normalCase, this.checkpoints,
-				this.failureDetector, this::isSequencerBlocked);
+		this.writeGate = new WriteGate(state, this.applier, this.normalCase, this.checkpoints, this.failureDetector);
+		this.backpressure = new Backpressure(state, this.applier, this.writeGate, this::isSequencerBlocked);
 		this.sequencer = new CommandSequencer(state, stateMachine, this.applier, this.normalCase, this.releases,
 				this.backpressure, background.forCommands());
 		this.grant = new LeaseGrant(state);
@@ -162,7 +165,7 @@ final class SubProtocols implements Transitions.Listener {
 				this.normalCase, this.sequencer, this.viewChange);
 		this.succession = new UpgradeSuccession(state, this.releases, leadershipTransfer);
 		this.ineligiblePrimary = new IneligiblePrimary(state, this.failureDetector, leadershipTransfer);
-		this.slowPrimary = new SlowPrimary(state, leadershipTransfer);
+		this.slowPrimary = new SlowPrimary(state, this.failureDetector, leadershipTransfer);
 		this.requests = new ClientRequests(state, this.routes, this.applier, this.normalCase, this.sequencer,
 				leadershipTransfer::isInProgress, this.backpressure, this.releases);
 		this.clientReads = new ClientReads(state, this.applier, this.routes, this.requests, this.reads, this.releases,
@@ -217,7 +220,7 @@ final class SubProtocols implements Transitions.Listener {
 		if (this.stateTransfer.report() != null || warmingUp) {
 			return Obstacle.STATE_TRANSFER;
 		}
-		return this.primaryLink.isBroken() ? Obstacle.NO_PRIMARY : Obstacle.NONE;
+		return this.primaryLink.isBroken() ? Obstacle.NO_PRIMARY : this.state.memory().obstacle();
 	}
 
 	private void onApplied(Entry entry) {

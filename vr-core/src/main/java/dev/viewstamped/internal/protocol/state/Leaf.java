@@ -31,6 +31,9 @@ final class Leaf extends Page {
 	/** Whether no other page shares the bytes, so that the owner may overwrite them. */
 	private boolean exclusive;
 
+	/** Reads a copy in the overflow, which was made before this leaf is replaced. */
+	private volatile @Nullable Supplier<byte[]> copy;
+
 	Leaf(byte[] bytes, @Nullable Digest digest, @Nullable PageOwner owner) {
 		super(digest, owner);
 		this.content = inHeap(bytes);
@@ -60,6 +63,10 @@ final class Leaf extends Page {
 		this.content = new Indirect(reader, width(), length(), true);
 	}
 
+	void setCopy(Supplier<byte[]> reader) {
+		this.copy = reader;
+	}
+
 	/** Bring the bytes back from the overflow. */
 	void load() {
 		this.content = inHeap(bytes());
@@ -69,6 +76,11 @@ final class Leaf extends Page {
 	private void onChange(PageOwner owner) {
 		if (!belongsTo(owner)) {
 			owner.replaced(length());
+			Supplier<byte[]> reader = this.copy;
+			if (reader != null) {
+				this.copy = null;
+				owner.afterChange(() -> moveTo(reader));
+			}
 		}
 	}
 

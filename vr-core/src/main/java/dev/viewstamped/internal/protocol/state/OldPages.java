@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 
 import org.jspecify.annotations.Nullable;
 
@@ -18,13 +19,17 @@ import org.jspecify.annotations.Nullable;
  * <p>
  * This class tracks who holds such pages, and starts a {@link PageSweep} in the
  * background when they may have outgrown their room. If the state changes faster than the
- * sweep frees memory, the thread that changes it waits. Only that thread may call the
- * methods, unless they say otherwise.
+ * sweep frees memory, the sweep {@linkplain #isBehind() is behind}, and the replica
+ * pauses between entries. No method blocks. Only the thread that changes the state may
+ * call the methods, unless they say otherwise.
  */
 public final class OldPages {
 
 	/** The steps by which the old pages can grow before a sweep has caught up. */
 	private static final int MARGIN_STEPS = 4;
+
+	/** The most bytes of ordinary pages that one byte of a log entry can replace. */
+	private static final int MAX_AMPLIFICATION = 512;
 
 	private final Limits limits;
 
@@ -52,19 +57,20 @@ public final class OldPages {
 
 	private volatile long residentBytes;
 
-	/** Whether the latest sweep has left current pages in the overflow. */
-	private volatile boolean loadPending;
+	/** The position at which the pages of the next entry were copied to the overflow. */
+	private long copiedPosition = -1;
 
-	/** Whether the thread that changes the state is waiting for a sweep. */
-	private volatile boolean waiting;
+	private int startedSweeps;
 
-	private int sweeps;
+	private volatile int finishedSweeps;
 
-	/** The number of sweeps that have not finished. Guarded by {@code this}. */
-	private int unfinished;
+	/** The number of the latest sweep that must finish before the state may change. */
+	private int awaitedSweep;
 
-	/** The bytes that the unfinished sweeps have moved. Guarded by {@code this}. */
-	private long movedBytes;
+	/** The bytes that the running sweep has moved out of the heap. */
+	private final AtomicLong movedBytes = new AtomicLong();
+
+	private final AtomicLong progress = new AtomicLong();
 
 	/**
 	 * Create an instance for one {@link StateMaps}.
@@ -95,6 +101,43 @@ public final class OldPages {
 	/** Return how many snapshots of reads were revoked. Any thread may ask. */
 	public long endedReads() {
 		return this.endedReads.get();
+	}
+
+	public boolean isSweeping() {
+		return this.finishedSweeps < this.startedSweeps;
+	}
+
+	/** Return a number that rises whenever a sweep makes progress. */
+	public long progress() {
+		return this.progress.get();
+	}
+
+	/**
+	 * Return whether the replica must neither apply entries nor fetch pages. That is so
+	 * while the changes since the start of a running sweep exceed a step plus a quarter
+	 * of what it has moved, so that each sweep gains on the changes.
+	 */
+	public boolean isBehind() {
+		return isSweeping() && (this.finishedSweeps < this.awaitedSweep
+				|| this.position - this.sweptPosition > this.limits.stepBytes() + this.movedBytes.get() / 4);
+	}
+
+	/**
+	 * Prepare for a log entry that would replace more pages than the margin holds. The
+	 * replica cannot pause within an entry, so a sweep first copies those pages to the
+	 * overflow. Each then leaves the heap as soon as it is replaced.
+	 */
+	void prepareFor(byte[] writeSet, StateMaps state) {
+		if (writeSet.length < this.limits.stepBytes() / MAX_AMPLIFICATION || this.copiedPosition == this.position
+				|| (this.reads.isEmpty() && heldBytes() <= targetBytes(state))) {
+			return;
+		}
+		List<Leaf> leaves = WriteSet.decode(writeSet).changedLeaves(state);
+		long bytes = leaves.stream().mapToLong(Leaf::length).sum();
+		if (bytes / (MARGIN_STEPS / 2) > this.limits.stepBytes() && maxResidentBytes() + bytes > roomBytes(state)) {
+			this.copiedPosition = this.position;
+			this.awaitedSweep = sweep(state, (sweep) -> sweep.copyOut(leaves));
+		}
 	}
 
 	/**
@@ -139,15 +182,15 @@ public final class OldPages {
 
 	/**
 	 * Handle the replacement of the whole state. The sweep brings those of its pages back
-	 * that overflowed while they were being fetched.
+	 * that overflowed while they were being fetched, before any entry needs them.
 	 */
 	void onRestored(Snapshot snapshot, long replacedBytes, StateMaps state) {
 		this.assembly = null;
 		this.fetchedBytes = 0;
 		hold(snapshot);
-		if (this.sweeps > 0) {
+		if (this.startedSweeps > 0) {
 			this.position += replacedBytes;
-			sweep(state);
+			this.awaitedSweep = sweep(state, PageSweep::loadCurrentPages);
 		}
 		else {
 			onGrowth(replacedBytes, state);
@@ -156,23 +199,28 @@ public final class OldPages {
 
 	void onGrowth(long bytes, StateMaps state) {
 		this.position += bytes;
-		if (this.position - this.checkedPosition < this.limits.stepBytes()) {
+		if (this.position - this.checkedPosition < this.limits.stepBytes() || isSweeping()) {
 			return;
 		}
 		this.checkedPosition = this.position;
 		this.reads.removeIf((read) -> read.refersTo(null));
-		if (!keepPaceWithSweep() && (this.loadPending || mayExceed(targetBytes(state)))) {
-			sweep(state);
+		long targetBytes = targetBytes(state);
+		if (maxResidentBytes() > targetBytes && (this.assembly != null || heldBytes() > targetBytes)) {
+			sweep(state, (sweep) -> {
+			});
 		}
 	}
 
 	/** Estimate the old pages from above, without visiting any. */
-	private boolean mayExceed(long targetBytes) {
+	private long maxResidentBytes() {
+		return this.residentBytes + this.position - this.sweptPosition;
+	}
+
+	/** Return the total size of the snapshots, including the pages that they share. */
+	private long heldBytes() {
 		this.held.removeIf(HeldTree::isGarbage);
-		long heldBytes = this.held.stream().mapToLong(HeldTree::bytes).sum()
+		return this.held.stream().mapToLong(HeldTree::bytes).sum()
 				+ slowReads().stream().mapToLong(ReadSnapshot::sizeBytes).sum();
-		return this.residentBytes + this.position - this.sweptPosition > targetBytes
-				&& (this.assembly != null || heldBytes > targetBytes);
 	}
 
 	/** Return the size at which old pages start to leave the heap. */
@@ -199,28 +247,12 @@ public final class OldPages {
 	}
 
 	/**
-	 * Wait while the changes since the start of a running sweep exceed a step plus a
-	 * quarter of what it has moved. Each sweep thus gains on the changes.
-	 * @return whether a sweep is still running
+	 * Start a sweep, and return its number.
+	 * @param lastPhase what the sweep does once the old pages fit
 	 */
-	private synchronized boolean keepPaceWithSweep() {
-		try {
-			while (this.unfinished > 0
-					&& this.position - this.sweptPosition > this.limits.stepBytes() + this.movedBytes / 4) {
-				this.waiting = true;
-				wait();
-			}
-		}
-		catch (InterruptedException ex) {
-			Thread.currentThread().interrupt();
-		}
-		this.waiting = false;
-		return this.unfinished > 0;
-	}
-
-	private void sweep(StateMaps state) {
-		PageSweep sweep = new PageSweep(++this.sweeps, state.forReads().roots(), slowReads(), this.overflow,
-				this::onMoved);
+	private int sweep(StateMaps state, Consumer<PageSweep> lastPhase) {
+		int number = ++this.startedSweeps;
+		PageSweep sweep = new PageSweep(number, state.forReads().roots(), slowReads(), this.overflow, this::onProgress);
 		for (HeldTree tree : this.held) {
 			Page root = tree.isGarbage() ? null : tree.root().get();
 			if (root != null) {
@@ -233,32 +265,24 @@ public final class OldPages {
 		long targetBytes = targetBytes(state);
 		long roomBytes = roomBytes(state);
 		this.sweptPosition = this.position;
-		countUnfinished(1);
 		this.executor.execute(() -> {
 			try {
 				this.endedReads.addAndGet(sweep.shrinkTo(targetBytes, roomBytes));
 				this.residentBytes = sweep.residentBytes();
-				// Loading uses up the memory that was freed. If the state keeps changing,
-				// the next sweep continues, and skips the pages that are old by then
-				countUnfinished(0);
-				this.loadPending = sweep.loadCurrentPages((bytes) -> this.waiting && bytes >= this.limits.stepBytes());
+				lastPhase.accept(sweep);
 			}
 			finally {
-				countUnfinished(-1);
+				this.movedBytes.set(0);
+				this.progress.incrementAndGet();
+				this.finishedSweeps = number;
 			}
 		});
+		return number;
 	}
 
-	private synchronized void onMoved(long bytes) {
-		this.movedBytes += bytes;
-		notifyAll();
-	}
-
-	/** Change the number of unfinished sweeps, and forget what they have moved. */
-	private synchronized void countUnfinished(int change) {
-		this.unfinished += change;
-		this.movedBytes = 0;
-		notifyAll();
+	private void onProgress(long freedBytes) {
+		this.movedBytes.addAndGet(freedBytes);
+		this.progress.incrementAndGet();
 	}
 
 	/**

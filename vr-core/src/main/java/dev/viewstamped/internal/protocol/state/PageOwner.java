@@ -1,5 +1,8 @@
 package dev.viewstamped.internal.protocol.state;
 
+import java.util.ArrayList;
+import java.util.List;
+
 /**
  * Ownership token for copy-on-write. Marks the pages that a map has created since it last
  * shared its entries, and that it may therefore still modify in place.
@@ -11,6 +14,8 @@ final class PageOwner {
 	private long bytes;
 
 	private long growthBytes;
+
+	private final List<Runnable> afterChange = new ArrayList<>();
 
 	PageOwner(long size, long bytes) {
 		this.size = size;
@@ -41,11 +46,19 @@ final class PageOwner {
 		this.growthBytes += pageBytes;
 	}
 
+	/** Run an action once the current put or removal no longer reads the old pages. */
+	void afterChange(Runnable action) {
+		this.afterChange.add(action);
+	}
+
 	/**
-	 * Return by how much the current and old pages may have grown since the last call:
-	 * the added bytes, plus the shared leaves that were replaced.
+	 * Finish a put or removal.
+	 * @return by how much the current and old pages may have grown: the added bytes, plus
+	 * the shared leaves that were replaced
 	 */
-	long pollGrowthBytes() {
+	long finishChange() {
+		this.afterChange.forEach(Runnable::run);
+		this.afterChange.clear();
 		long growth = this.growthBytes;
 		this.growthBytes = 0;
 		return growth;

@@ -1,10 +1,13 @@
 package dev.viewstamped.internal.protocol.state;
 
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
+import java.util.Iterator;
 import java.util.List;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
-import java.util.function.LongPredicate;
 import java.util.function.Supplier;
 
 /**
@@ -35,7 +38,7 @@ final class PageSweep {
 
 	private final PageOverflow overflow;
 
-	private final LongConsumer onMoved;
+	private final LongConsumer onProgress;
 
 	private final List<Leaf> currentInOverflow = new ArrayList<>();
 
@@ -46,14 +49,15 @@ final class PageSweep {
 	 * @param number differs from that of all earlier sweeps
 	 * @param current the roots of the current state
 	 * @param reads the snapshots of the reads, newest first
-	 * @param onMoved receives the size of the pages that have left the heap
+	 * @param onProgress receives the heap that each access to the overflow has freed
 	 */
-	PageSweep(int number, List<Page> current, List<ReadSnapshot> reads, PageOverflow overflow, LongConsumer onMoved) {
+	PageSweep(int number, List<Page> current, List<ReadSnapshot> reads, PageOverflow overflow,
+			LongConsumer onProgress) {
 		this.number = number;
 		this.current = current;
 		this.reads = reads;
 		this.overflow = overflow;
-		this.onMoved = onMoved;
+		this.onProgress = onProgress;
 	}
 
 	/** Add the roots of a holder that cannot be revoked. Add the oldest first. */
@@ -96,22 +100,21 @@ final class PageSweep {
 		return this.residentBytes;
 	}
 
-	/**
-	 * Bring the pages of the current state back into the heap.
-	 * @param enough receives the size loaded so far, and may end the loading
-	 * @return whether pages remain outside
-	 */
-	boolean loadCurrentPages(LongPredicate enough) {
+	/** Bring the pages of the current state back into the heap. */
+	void loadCurrentPages() {
 		this.holders.clear();
-		long loadedBytes = 0;
 		for (Leaf leaf : this.currentInOverflow) {
-			if (enough.test(loadedBytes)) {
-				return true;
-			}
 			leaf.load();
-			loadedBytes += leaf.length();
+			this.onProgress.accept(0);
 		}
-		return false;
+	}
+
+	/** Copy leaves of the current state to the overflow, as far as it has room. */
+	void copyOut(List<Leaf> leaves) {
+		Deque<Leaf> remaining = new ArrayDeque<>(leaves);
+		while (!remaining.isEmpty() && storeBatch(remaining, false, Leaf::setCopy) > 0) {
+			this.onProgress.accept(0);
+		}
 	}
 
 	private Share shareOf(List<Page> roots) {
@@ -133,33 +136,39 @@ final class PageSweep {
 	}
 
 	private void moveOut(Share share, long targetBytes, boolean forRead) {
-		int next = 0;
-		while (next < share.leaves.size() && this.residentBytes > targetBytes) {
-			List<byte[]> batch = new ArrayList<>();
-			long bytes = 0;
-			for (int i = next; i < share.leaves.size() && bytes < BATCH_BYTES; i++) {
-				byte[] page = share.leaves.get(i).pack();
-				batch.add(page);
-				bytes += page.length;
-			}
-			List<Supplier<byte[]>> readers = this.overflow.store(batch, forRead);
-			if (readers.isEmpty()) {
+		while (!share.leaves.isEmpty() && this.residentBytes > targetBytes) {
+			long bytes = storeBatch(share.leaves, forRead, Leaf::moveTo);
+			if (bytes == 0) {
 				return;
-			}
-			for (Supplier<byte[]> reader : readers) {
-				share.leaves.get(next++).moveTo(reader);
 			}
 			share.residentBytes -= bytes;
 			this.residentBytes -= bytes;
-			this.onMoved.accept(bytes);
+			this.onProgress.accept(bytes);
 		}
+	}
+
+	/**
+	 * Write the first leaves of a queue to the overflow, and remove them from the queue.
+	 * @return their size, or 0 if the overflow has refused them
+	 */
+	private long storeBatch(Deque<Leaf> leaves, boolean forRead, BiConsumer<Leaf, Supplier<byte[]>> onStored) {
+		List<byte[]> batch = new ArrayList<>();
+		long bytes = 0;
+		for (Iterator<Leaf> each = leaves.iterator(); each.hasNext() && bytes < BATCH_BYTES;) {
+			byte[] page = each.next().pack();
+			batch.add(page);
+			bytes += page.length;
+		}
+		List<Supplier<byte[]>> readers = this.overflow.store(batch, forRead);
+		readers.forEach((reader) -> onStored.accept(leaves.remove(), reader));
+		return readers.isEmpty() ? 0 : bytes;
 	}
 
 	/** The pages of a holder that no earlier holder has. */
 	private static final class Share {
 
 		/** The leaves that can be moved out of the heap. */
-		private final List<Leaf> leaves = new ArrayList<>();
+		private final Deque<Leaf> leaves = new ArrayDeque<>();
 
 		private long residentBytes;
 

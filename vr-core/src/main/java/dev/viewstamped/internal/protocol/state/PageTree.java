@@ -78,7 +78,7 @@ public final class PageTree implements Tree {
 		return entryBytes + entries * (StateSize.ENTRY_OVERHEAD_BYTES - PageBytes.ENTRY_LENGTH);
 	}
 
-	private Leaf leafFor(byte[] key) {
+	Leaf leafFor(byte[] key) {
 		Page page = root();
 		while (page instanceof Branch branch) {
 			page = branch.child(branch.childFor(key));

@@ -71,6 +71,21 @@ public interface StateMachine {
 	}
 
 	/**
+	 * Return the old pages of the state. No entry is applied while their sweep
+	 * {@linkplain OldPages#isBehind() is behind}.
+	 */
+	default OldPages oldPages() {
+		return OldPages.unbounded();
+	}
+
+	/**
+	 * Called at least once before {@link #apply}, with the same payload. It may start a
+	 * sweep for which the entry then waits.
+	 */
+	default void prepareFor(byte[] payload) {
+	}
+
+	/**
 	 * Apply a committed entry. The same calls in the same order must produce the same
 	 * state and results on every replica. An exception from this method stops the
 	 * replica.

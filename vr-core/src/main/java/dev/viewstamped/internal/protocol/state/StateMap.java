@@ -102,7 +102,7 @@ public final class StateMap {
 		}
 		this.root = page;
 		this.shared = null;
-		long growthBytes = this.owner.pollGrowthBytes();
+		long growthBytes = this.owner.finishChange();
 		if (growthBytes > 0) {
 			this.onGrowth.accept(growthBytes);
 		}

@@ -117,6 +117,14 @@ public final class StateMaps {
 	}
 
 	/**
+	 * Make room for the pages that an encoded {@link WriteSet} will replace.
+	 * @see StateMachine#prepareFor
+	 */
+	public void prepareFor(byte[] writeSet) {
+		this.oldPages.prepareFor(writeSet, this);
+	}
+
+	/**
 	 * Count the pages of a state transfer as old pages.
 	 * @see StateMachine#fetched
 	 */

@@ -3,7 +3,9 @@ package dev.viewstamped.internal.protocol.state;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
@@ -115,7 +117,25 @@ public final class WriteSet {
 		}
 	}
 
-	private List<Change> read(Function<String, Tree> maps, Consumer<Change> consumer) throws MalformedDataException {
+	/** Return the non-empty leaves that hold the changed keys, or would hold them. */
+	List<Leaf> changedLeaves(StateMaps maps) {
+		Set<Leaf> leaves = new LinkedHashSet<>();
+		try {
+			read(null, (change) -> leaves.add(maps.entries(change.map).leafFor(change.key)));
+		}
+		catch (MalformedDataException ex) {
+			throw malformed(ex);
+		}
+		return leaves.stream().filter((leaf) -> !leaf.isEmpty()).toList();
+	}
+
+	/**
+	 * Decode the changes.
+	 * @param maps looks up the previous values, or {@code null} to leave all deltas as
+	 * they are
+	 */
+	private List<Change> read(@Nullable Function<String, Tree> maps, Consumer<Change> consumer)
+			throws MalformedDataException {
 		ByteReader in = new ByteReader(this.payload, this.payload.length - this.changesLength, this.changesLength);
 		List<Change> read = new ArrayList<>(1);
 		String map = null;
@@ -134,14 +154,15 @@ public final class WriteSet {
 		return read;
 	}
 
-	private Change readChange(ByteReader in, String map, Function<String, Tree> maps) throws MalformedDataException {
+	private Change readChange(ByteReader in, String map, @Nullable Function<String, Tree> maps)
+			throws MalformedDataException {
 		byte[] key = in.readBytes();
 		return switch (in.readNumber(Integer.MAX_VALUE)) {
 			case WriteSetWriter.REMOVED -> new Change(map, key, null, null, null);
 			case WriteSetWriter.VALUE -> new Change(map, key, in.readBytes(), null, null);
 			case WriteSetWriter.DELTA -> {
 				ValueDelta delta = readDelta(in);
-				if (delta.length() > Page.MAX_LENGTH) {
+				if (maps == null || delta.length() > Page.MAX_LENGTH) {
 					yield new Change(map, key, null, delta, null);
 				}
 				// Compute a small value from its delta right away, so that the primary

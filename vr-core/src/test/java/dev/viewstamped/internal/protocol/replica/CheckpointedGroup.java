@@ -9,7 +9,6 @@ import java.util.stream.IntStream;
 import dev.viewstamped.Viewstamp;
 import dev.viewstamped.internal.protocol.message.GetPages;
 import dev.viewstamped.internal.protocol.message.NewPages;
-import dev.viewstamped.internal.protocol.message.Refused;
 import dev.viewstamped.internal.protocol.message.Reply;
 import dev.viewstamped.internal.protocol.message.Request;
 import dev.viewstamped.internal.protocol.model.CheckpointId;
@@ -21,7 +20,6 @@ import dev.viewstamped.internal.protocol.replica.options.ReplicaLimits;
 import dev.viewstamped.internal.protocol.replica.options.ReplicaOptions;
 import dev.viewstamped.internal.protocol.replica.options.ReplicaTiming;
 import dev.viewstamped.internal.protocol.replica.report.CheckpointReport;
-import org.jspecify.annotations.Nullable;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -98,32 +96,6 @@ public final class CheckpointedGroup extends TickedProcesses {
 		String command = "k" + (i % keys) + "=" + "x".repeat(100) + this.requestNumber;
 		send(new Request(report(primary()).groupId(), CLIENT, this.session, this.requestNumber, this.requestNumber - 1,
 				1, Operation.COMMAND, command.getBytes(StandardCharsets.UTF_8)));
-	}
-
-	/**
-	 * Send a command of the given size to the primary, and wait for its response.
-	 * @return {@code false} if it was refused
-	 */
-	boolean tryWrite(int bytes) {
-		submit(bytes);
-		runUntil(() -> lastRefusal() != null || hasReply());
-		return lastRefusal() == null;
-	}
-
-	/**
-	 * Send a command of the given size to the primary, without waiting.
-	 */
-	void submit(int bytes) {
-		this.requestNumber++;
-		send(new Request(report(primary()).groupId(), CLIENT, this.session, this.requestNumber, this.requestNumber - 1,
-				1, Operation.COMMAND, ("k=" + "x".repeat(bytes - 2)).getBytes(StandardCharsets.UTF_8)));
-	}
-
-	/**
-	 * Return the refusal of the last submitted command, if any.
-	 */
-	@Nullable Refused lastRefusal() {
-		return latest(Refused.class);
 	}
 
 	private void sendAndAwait(Request request) {

@@ -23,6 +23,7 @@ import dev.viewstamped.internal.protocol.replica.normal.Backpressure;
 import dev.viewstamped.internal.protocol.replica.normal.ClientRequests;
 import dev.viewstamped.internal.protocol.replica.normal.CommandSequencer;
 import dev.viewstamped.internal.protocol.replica.normal.NormalCase;
+import dev.viewstamped.internal.protocol.replica.normal.WriteGate;
 import dev.viewstamped.internal.protocol.replica.options.ReplicaOptions;
 import dev.viewstamped.internal.protocol.replica.port.BackgroundExecutor;
 import dev.viewstamped.internal.protocol.replica.port.Network;
@@ -106,8 +107,9 @@ public final class LoneReplica implements Network, Time, StateMachine {
 		ViewChange viewChange = new ViewChange(this.state, this.transitions, failureDetector, this.normalCase,
 				this.stateTransfer, reads, grant);
 		Releases releases = new Releases(this.state, failureDetector);
-		Backpressure backpressure = new Backpressure(this.state, this.applier, this.normalCase, this.checkpoints,
-				failureDetector, () -> false);
+		Backpressure backpressure = new Backpressure(this.state, this.applier,
+				new WriteGate(this.state, this.applier, this.normalCase, this.checkpoints, failureDetector),
+				() -> false);
 		CommandSequencer sequencer = new CommandSequencer(this.state, this, this.applier, this.normalCase, releases,
 				backpressure, background);
 		this.requests = new ClientRequests(

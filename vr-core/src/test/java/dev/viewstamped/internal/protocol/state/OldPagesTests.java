@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -32,9 +31,7 @@ class OldPagesTests {
 	/** The room, plus the steps between two checks. */
 	private static final long BOUND_BYTES = MEGABYTE + 3 * LIMITS.stepBytes();
 
-	private final Thread testThread = Thread.currentThread();
-
-	private long loadedBeforeWriterResumed;
+	private long loadedBytes;
 
 	private long storedBytes;
 
@@ -178,50 +175,60 @@ class OldPagesTests {
 		assertThat(fetched.stream().mapToLong((it) -> residentBytes(it.root())).sum()).isLessThan(LIMITS.heapBytes());
 	}
 
-	/**
-	 * Loading takes memory, so it must not earn the writer the room that moving out does.
-	 */
 	@Test
-	void writerWaitsWhileAnInstalledStateIsLoaded() throws InterruptedException {
+	void sweepIsBehindUntilAnInstalledStateIsLoaded() {
 		write(this.state, 0);
 		Snapshot installed = this.state.snapshot();
 		write(this.state, 1);
-		List<Runnable> queued = new ArrayList<>();
-		this.executor = queued::add;
+		List<Runnable> queued = holdSweeps();
 		this.state.restore(installed);
-		this.executor = Runnable::run;
-		Thread writer = startWriterUntilItWaits(2);
-		queued.get(0).run();
-		writer.join();
-		assertThat(residentBytes(installed.map("m").root())).isLessThan(BOUND_BYTES);
-		assertThat(this.loadedBeforeWriterResumed).isLessThan(2 * LIMITS.stepBytes());
-	}
-
-	private Thread startWriterUntilItWaits(int round) throws InterruptedException {
-		Thread writer = new Thread(() -> write(this.state, round));
-		writer.start();
-		while (writer.isAlive()
-				&& Stream.of(writer.getStackTrace()).noneMatch((frame) -> frame.getMethodName().equals("wait"))) {
-			Thread.sleep(1);
-		}
-		assertThat(writer.isAlive()).isTrue();
-		return writer;
+		assertThat(this.oldPages.isBehind()).isTrue();
+		queued.remove(0).run();
+		assertThat(this.oldPages.isBehind()).isFalse();
+		this.loadedBytes = 0;
+		write(this.state, 2);
+		assertThat(this.loadedBytes).as("bytes that the writer read from the disk").isZero();
 	}
 
 	@Test
-	void writerWaitsForASweepThatIsBehind() throws InterruptedException {
-		CompletableFuture<Runnable> firstSweep = new CompletableFuture<>();
-		this.executor = (sweep) -> {
-			if (!firstSweep.complete(sweep)) {
-				sweep.run();
-			}
-		};
+	void writerThatPausesWhileTheSweepIsBehindKeepsTheBound() {
 		write(this.state, 0);
 		Snapshot snapshot = this.state.snapshot();
-		Thread writer = startWriterUntilItWaits(1);
-		firstSweep.join().run();
-		writer.join();
+		List<Runnable> queued = holdSweeps();
+		for (int i = 0; i < ENTRIES; i++) {
+			this.state.map("m").put(Entries.key(i), new byte[1000]);
+			if (this.oldPages.isBehind()) {
+				queued.remove(0).run();
+			}
+		}
 		assertThat(residentBytes(snapshot.map("m").root())).isLessThan(BOUND_BYTES);
+	}
+
+	@Test
+	void smallEntryThatReplacesEveryPageKeepsTheBoundWithoutPausing() {
+		write(this.state, 1);
+		Snapshot snapshot = this.state.snapshot();
+		WriteSetWriter removals = new WriteSetWriter("purge", new byte[0]);
+		for (int i = 0; i < ENTRIES; i += 3) {
+			removals.remove("m", Entries.key(i), snapshot.map("m").get(Entries.key(i)));
+		}
+		List<Runnable> queued = holdSweeps();
+		this.state.prepareFor(removals.toByteArray());
+		assertThat(this.oldPages.isBehind()).isTrue();
+		queued.remove(0).run();
+		this.state.prepareFor(removals.toByteArray());
+		assertThat(this.oldPages.isBehind()).isFalse();
+		WriteSet.decode(removals.toByteArray()).applyTo(this.state);
+		assertThat(residentBytes(snapshot.map("m").root())).isLessThan(BOUND_BYTES);
+		write(this.state, 2);
+		assertThat(this.loadedBytes).as("bytes that the writer read from the disk").isZero();
+		assertThat(snapshot.map("m").get(Entries.key(0))).containsOnly(1);
+	}
+
+	private List<Runnable> holdSweeps() {
+		List<Runnable> queued = new ArrayList<>();
+		this.executor = queued::add;
+		return queued;
 	}
 
 	private ReadSnapshot openRead() {
@@ -234,9 +241,7 @@ class OldPagesTests {
 		this.storedBytes += pages.stream().mapToLong((page) -> page.length).sum();
 		return (this.storedBytes > this.maxStoredBytes) ? List.of()
 				: pages.stream().<Supplier<byte[]>>map((page) -> () -> {
-					if (Thread.currentThread().equals(this.testThread)) {
-						this.loadedBeforeWriterResumed += page.length;
-					}
+					this.loadedBytes += page.length;
 					return page.clone();
 				}).toList();
 	}

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 
+import dev.viewstamped.internal.diagnostics.WriteLimitText;
 import dev.viewstamped.internal.protocol.message.Header;
 import dev.viewstamped.internal.protocol.model.Build;
 import dev.viewstamped.internal.protocol.model.Configuration;
@@ -25,6 +26,7 @@ import dev.viewstamped.internal.protocol.replica.report.ReplicaReport;
 import dev.viewstamped.internal.protocol.replica.report.Status;
 import dev.viewstamped.internal.protocol.replica.report.TransferReport;
 import dev.viewstamped.internal.protocol.replica.report.UpgradeReport;
+import dev.viewstamped.internal.protocol.replica.report.WriteLimit;
 import dev.viewstamped.internal.protocol.state.StateArea;
 import dev.viewstamped.internal.protocol.state.StateQuota;
 import dev.viewstamped.internal.spi.actuate.JsonObject;
@@ -124,6 +126,8 @@ public final class NodeDescription {
 			.with("upgrade", member, (it) -> upgrade(it.membership().upgrade()))
 			.with("condition", this.report.condition(),
 					(it) -> new JsonObject().with("code", it.code().label()).with("message", it.message()))
+			.with("writeLimit", (member != null) ? member.statistics().queue().limit() : null,
+					NodeDescription::writeLimit)
 			.with("configuration", member, (it) -> members(it.configuration()))
 			.with("standbys", member, (it) -> standbys(it.membership().standbys()))
 			.with("autopilot", (member != null) ? member.membership().autopilot() : null, NodeDescription::autopilot)
@@ -278,6 +282,13 @@ public final class NodeDescription {
 			.with("percent", Math.floor(transfer.progress() * 1000) / 10)
 			.with("bytes", transfer.bytes())
 			.with("from", transfer.source()) : null;
+	}
+
+	private static JsonObject writeLimit(WriteLimit limit) {
+		return new JsonObject().with("cause", limit.cause().label())
+			.with("memberId", limit.memberId())
+			.with("bytesPerSecond", limit.bytesPerSecond())
+			.with("message", WriteLimitText.of(limit));
 	}
 
 	private static @Nullable String obstacle(Obstacle obstacle) {

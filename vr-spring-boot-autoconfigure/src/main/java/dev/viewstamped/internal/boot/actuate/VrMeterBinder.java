@@ -11,6 +11,7 @@ import dev.viewstamped.internal.protocol.replica.report.AutopilotReport;
 import dev.viewstamped.internal.protocol.replica.report.Condition;
 import dev.viewstamped.internal.protocol.replica.report.ReplicaReport;
 import dev.viewstamped.internal.protocol.replica.report.Status;
+import dev.viewstamped.internal.protocol.replica.report.WriteLimit;
 import dev.viewstamped.internal.protocol.state.StateArea;
 import dev.viewstamped.internal.protocol.state.StateLayout;
 import dev.viewstamped.internal.runtime.VrNode;
@@ -194,6 +195,13 @@ public class VrMeterBinder implements MeterBinder {
 	}
 
 	private void bindLog(Meters meters) {
+		for (WriteLimit.Cause cause : WriteLimit.Cause.values()) {
+			meters.in(SECONDS)
+				.tagged("cause", cause.label())
+				.counter("vr.writes.held", "Time for which this replica, as the primary, has paced or stopped commands",
+						this.node, (node) -> replica(node,
+								(it) -> seconds(it.statistics().queue().heldNanos().getOrDefault(cause, 0L))));
+		}
 		gauge(meters, "vr.log.entries", "Retained log entries",
 				(replica) -> Math.max(0, replica.opNumber() - replica.statistics().firstOpNumber() + 1));
 		gauge(meters.in(BaseUnits.BYTES), "vr.log.size", "Memory used by the log",

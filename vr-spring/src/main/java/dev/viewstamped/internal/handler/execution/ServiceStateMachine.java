@@ -251,6 +251,12 @@ public final class ServiceStateMachine implements StateMachine {
 		this.applied.onFetched(assembly);
 	}
 
+	@Override
+	public void prepareFor(byte[] payload) {
+		this.applied.prepareFor(payload);
+	}
+
+	@Override
 	public OldPages oldPages() {
 		return this.applied.oldPages();
 	}

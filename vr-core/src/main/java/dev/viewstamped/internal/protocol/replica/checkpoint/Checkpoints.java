@@ -129,6 +129,7 @@ public final class Checkpoints {
 	 * the replica is idle and due to compare its digest with other members.
 	 */
 	public void tick() {
+		this.state.memory().observe(this.applier.oldPages(), awaitsCheckpoint(), this.state.nowNanos());
 		if (this.applier.hasCaughtUp()) {
 			this.state.durability().onCaughtUp(() -> this.applier.quota(Long.MAX_VALUE).used().totalBytes());
 		}
@@ -160,21 +161,21 @@ public final class Checkpoints {
 	}
 
 	/**
-	 * Return whether the log must stop growing until part of it can be truncated. This is
-	 * the case when the log is large and either a checkpoint is in progress or entries
-	 * have yet to be applied.
+	 * Return the size at which the primary's log must stop growing. There is a limit only
+	 * while a checkpoint is in progress or entries have yet to be applied, because only
+	 * then can waiting make room.
 	 */
-	public boolean isLogFull() {
-		return isLogFull(1);
+	public double logLimitBytes() {
+		double maxBytes = this.state.options().checkpoints().maxLogBytes();
+		if (isInProgress()) {
+			return maxBytes;
+		}
+		return (this.applier.appliedNumber() < this.state.log().opNumber()) ? maxBytes * 4 / 3
+				: Double.POSITIVE_INFINITY;
 	}
 
-	/**
-	 * Return whether the log would be full if its memory limit were multiplied by the
-	 * given fraction.
-	 */
-	public boolean isLogFull(double fraction) {
-		boolean fullyApplied = this.applier.appliedNumber() == this.state.log().opNumber();
-		return (isInProgress() && logExceeds(fraction)) || (!fullyApplied && logExceeds(fraction * 4 / 3));
+	public boolean isLogFull() {
+		return this.state.log().bytes() > logLimitBytes();
 	}
 
 	/**
@@ -188,9 +189,25 @@ public final class Checkpoints {
 			long maxBytes = this.state.options().checkpoints().maxLogBytes();
 			return this.state.log().bytes() + this.state.durability().waitingBytes() > maxBytes + maxBytes / 3;
 		}
-		// During a checkpoint, allow more than the primary does, so that it stops first
-		return (this.applier.appliedNumber() < this.state.commitNumber() && logExceeds(1))
-				|| (isInProgress() && logExceeds(4.0 / 3));
+		return (this.applier.appliedNumber() < this.state.commitNumber() && logExceeds(1)) || awaitsCheckpoint();
+	}
+
+	/**
+	 * Return whether the log has no room until the checkpoint is finished. A backup
+	 * allows more than the primary does, so that the primary stops first.
+	 */
+	private boolean awaitsCheckpoint() {
+		return isInProgress() && logExceeds(4.0 / 3);
+	}
+
+	/** Return whether a state transfer may fetch more pages now. */
+	public boolean hasRoomForPages() {
+		return !this.applier.oldPages().isBehind();
+	}
+
+	/** Return whether background work may soon make room, which only a tick notices. */
+	public boolean isMakingRoom() {
+		return this.applier.oldPages().isSweeping() || awaitsCheckpoint();
 	}
 
 	private boolean logExceeds(double fraction) {
@@ -373,7 +390,7 @@ public final class Checkpoints {
 		return this.policy.isStateSmall();
 	}
 
-	private boolean isInProgress() {
+	public boolean isInProgress() {
 		return this.startedOpNumber != NONE;
 	}
 

@@ -16,6 +16,9 @@ import dev.viewstamped.internal.protocol.model.Entry;
 import dev.viewstamped.internal.protocol.model.PageRange;
 import dev.viewstamped.internal.protocol.replica.core.ReplicaState;
 import dev.viewstamped.internal.protocol.replica.log.Log;
+import dev.viewstamped.internal.protocol.replica.port.BackgroundExecutor;
+import dev.viewstamped.internal.protocol.replica.report.Condition;
+import dev.viewstamped.internal.protocol.replica.report.Condition.Failed.Activity;
 import dev.viewstamped.internal.protocol.replica.report.Status;
 import dev.viewstamped.internal.protocol.state.Checkpoint;
 import org.jspecify.annotations.Nullable;
@@ -23,12 +26,15 @@ import org.jspecify.annotations.Nullable;
 /**
  * The serving side of state transfer. It sends entries to members that lack them (§5.2),
  * or pages of a checkpoint if those entries have been truncated (§5.1), one size-limited
- * message at a time. Pages are held in their wire format, so a response costs no more
- * than sending it.
+ * message at a time. Pages are held in their wire format, but may have left the heap, so
+ * another thread reads them.
  */
 public final class StateServer {
 
 	private static final int MAX_ENTRIES = 4096;
+
+	/** Bounds the requests that pile up while the temporary disk hangs. */
+	private static final int MAX_PENDING_RESPONSES = 48;
 
 	private final ReplicaState state;
 
@@ -36,7 +42,13 @@ public final class StateServer {
 
 	private final FetchingMembers fetching;
 
-	public StateServer(ReplicaState state, Checkpoints checkpoints, FetchingMembers fetching) {
+	private final BackgroundExecutor background;
+
+	private int pendingResponses;
+
+	public StateServer(ReplicaState state, Checkpoints checkpoints, FetchingMembers fetching,
+			BackgroundExecutor background) {
+		this.background = background;
 		this.state = state;
 		this.checkpoints = checkpoints;
 		this.fetching = fetching;
@@ -109,12 +121,25 @@ public final class StateServer {
 			return;
 		}
 		this.fetching.onRequest(message, checkpoint);
-		NewPages response = response(checkpoint, message);
-		if (response.pages().isEmpty()) {
-			this.state.network().ignored(message, "the checkpoint does not contain the requested pages");
+		if (this.pendingResponses == MAX_PENDING_RESPONSES) {
+			this.state.network().ignored(message, "too many earlier requests wait for their pages");
+			return;
 		}
-		else {
-			this.state.send(from, response);
+		this.pendingResponses++;
+		Header header = this.state.header();
+		int maxBytes = this.state.options().checkpoints().maxPageBytes();
+		this.background.run(() -> response(header, checkpoint, message, maxBytes),
+				(response) -> send(message, response),
+				(ex) -> this.state.stop(new Condition.Failed(Activity.SEND_CHECKPOINT, checkpoint.opNumber(), ex)));
+	}
+
+	private void send(GetPages request, NewPages response) {
+		this.pendingResponses--;
+		if (response.pages().isEmpty()) {
+			this.state.network().ignored(request, "the checkpoint does not contain the requested pages");
+		}
+		else if (this.state.status() != Status.STOPPED && response.header().equals(this.state.header())) {
+			this.state.send(request.header().from(), response);
 		}
 	}
 
@@ -131,9 +156,8 @@ public final class StateServer {
 	 * Build a response with as many of the requested pages as fit into one message, in
 	 * order. A page that is larger than a message is sent in parts.
 	 */
-	private NewPages response(Checkpoint checkpoint, GetPages request) {
+	private static NewPages response(Header header, Checkpoint checkpoint, GetPages request, int maxBytes) {
 		List<byte[]> pages = new ArrayList<>();
-		int maxBytes = this.state.options().checkpoints().maxPageBytes();
 		int capacity = maxBytes;
 		int remainingBytes = 0;
 		for (PageRange range : request.pages()) {
@@ -151,7 +175,7 @@ public final class StateServer {
 				}
 			}
 		}
-		return new NewPages(this.state.header(), request.checkpoint(), request.requestNumber(), pages, remainingBytes);
+		return new NewPages(header, request.checkpoint(), request.requestNumber(), pages, remainingBytes);
 	}
 
 	private void offerLatest(int memberId) {

@@ -10,11 +10,12 @@ import org.jspecify.annotations.Nullable;
  */
 final class DiskWatch {
 
-	private static final long SECOND_NANOS = 1_000_000_000L;
+	private static final long MAX_THRESHOLD_NANOS = 1_000_000_000L;
 
-	private static final long SLOW_NANOS = SECOND_NANOS;
+	private static final int LINGER_THRESHOLDS = 3;
 
-	private static final long LINGER_NANOS = 3 * SECOND_NANOS;
+	/** At most a view-change timeout, so that the primary knows before it steps down. */
+	private final long thresholdNanos;
 
 	private Condition.@Nullable SlowDisk slow;
 
@@ -23,7 +24,8 @@ final class DiskWatch {
 	/** When the replica started, or continued after a pause. */
 	private long runningSinceNanos;
 
-	DiskWatch(long nowNanos) {
+	DiskWatch(long viewChangeTimeoutNanos, long nowNanos) {
+		this.thresholdNanos = Math.min(MAX_THRESHOLD_NANOS, viewChangeTimeoutNanos);
 		this.runningSinceNanos = nowNanos;
 	}
 
@@ -40,16 +42,16 @@ final class DiskWatch {
 	 */
 	void observe(long waitedNanos, boolean wholeState, long nowNanos) {
 		long nanos = Math.min(waitedNanos, nowNanos - this.runningSinceNanos);
-		if (nanos > SLOW_NANOS) {
+		if (nanos > this.thresholdNanos) {
 			// Round down to a power of two, so that the reported delay rarely changes.
 			// Each change produces a log message
-			long seconds = Long.highestOneBit(nanos / SECOND_NANOS);
-			if (this.slow == null || seconds > this.slow.seconds()) {
-				this.slow = new Condition.SlowDisk(seconds, wholeState);
+			long millis = Long.highestOneBit(nanos / this.thresholdNanos) * this.thresholdNanos / 1_000_000;
+			if (this.slow == null || millis > this.slow.millis()) {
+				this.slow = new Condition.SlowDisk(millis, wholeState);
 			}
 			this.slowNanos = nowNanos;
 		}
-		else if (nowNanos - this.slowNanos > LINGER_NANOS) {
+		else if (nowNanos - this.slowNanos > LINGER_THRESHOLDS * this.thresholdNanos) {
 			this.slow = null;
 		}
 	}

@@ -111,7 +111,7 @@ public final class Durability {
 		this.durable = storage.isDurable();
 
 		this.pending = new PendingFlushes(state, network);
-		this.watch = new DiskWatch(state.nowNanos());
+		this.watch = new DiskWatch(state.timing().viewChangeTimeoutNanos(), state.nowNanos());
 	}
 
 	/**
@@ -222,6 +222,16 @@ public final class Durability {
 	 */
 	public long durableOpNumber() {
 		return (this.durable) ? this.durableOpNumber : this.state.log().opNumber();
+	}
+
+	/**
+	 * Return the highest op-number that this backup, or an earlier process of its member,
+	 * may have committed without the primary's knowledge. While a new log is being
+	 * stored, the disk says nothing about what the member had before.
+	 */
+	public long maxCommitNumber() {
+		return (durableOpNumber() > 0) ? Math.max(durableOpNumber(), this.state.commitNumber())
+				: this.state.log().opNumber();
 	}
 
 	/**

@@ -55,6 +55,8 @@ public final class FailureDetector {
 
 	private long pingedOpNumber;
 
+	private long sharedWaitNanos = NEVER;
+
 	public FailureDetector(ReplicaState state) {
 		this.state = state;
 	}
@@ -207,16 +209,24 @@ public final class FailureDetector {
 	}
 
 	/**
-	 * Record why this replica does not acknowledge entries, for its next pings.
+	 * Record why this replica does not acknowledge entries, and report a change at the
+	 * next tick.
 	 */
 	public void obstructedBy(Obstacle obstacle) {
+		if (obstacle != this.ownObstacle) {
+			this.lastPingNanos = NEVER;
+		}
 		this.ownObstacle = obstacle;
 	}
 
 	/**
-	 * Return why another member that is in contact does not acknowledge entries.
+	 * Return why this replica, or another that is in contact, does not acknowledge
+	 * entries.
 	 */
 	public Obstacle obstacleOf(int memberId) {
+		if (memberId == this.state.self()) {
+			return this.ownObstacle;
+		}
 		Peer peer = peer(memberId);
 		if (!isInContact(memberId)) {
 			return Obstacle.NONE;
@@ -225,8 +235,39 @@ public final class FailureDetector {
 		return (peer.obstacle == Obstacle.NONE && outsideView) ? Obstacle.NO_PRIMARY : peer.obstacle;
 	}
 
+	/**
+	 * Return the time since this replica, as the primary, last saw a
+	 * {@linkplain #isWaitShared() shared wait}. Its stalls until then were not its own
+	 * fault.
+	 */
+	public long nanosSinceSharedWait() {
+		return (this.sharedWaitNanos != NEVER) ? this.state.nowNanos() - this.sharedWaitNanos : Long.MAX_VALUE;
+	}
+
+	/**
+	 * Return whether so many members wait for a disk, memory or state that no primary
+	 * could start a view and commit in it. A silent member is assumed to work, because
+	 * this replica may be the one that is cut off.
+	 */
+	private boolean isWaitShared() {
+		List<Integer> working = this.state.configuration()
+			.members()
+			.stream()
+			.map(Member::memberId)
+			.filter((id) -> !obstacleOf(id).isWait())
+			.toList();
+		Quorums quorums = this.state.quorums();
+		// This replica is of no use to a view whose other members it cannot hear
+		boolean hearsAny = working.stream().anyMatch((id) -> id != this.state.self() && isInContact(id));
+		long usable = working.stream().filter((id) -> id != this.state.self() || hearsAny).count();
+		return working.size() < quorums.size() && usable < Math.max(quorums.replication(), quorums.viewChange());
+	}
+
+	/** Return whether a replica's process or sweeps have often stalled recently. */
 	public boolean isStalling(int memberId) {
-		return peer(memberId).stalling;
+		long now = this.state.nowNanos();
+		return (memberId != this.state.self()) ? peer(memberId).stalling
+				: this.state.stalls().isStalling(now) || this.state.memory().sweepWaits().isStalling(now);
 	}
 
 	/**
@@ -291,6 +332,9 @@ public final class FailureDetector {
 	}
 
 	public void tick() {
+		if (this.state.isPrimary() && isWaitShared()) {
+			this.sharedWaitNanos = this.state.nowNanos();
+		}
 		this.state.heartbeats().tick(isHealthy());
 		boolean hasState = this.state.status() != Status.RECOVERING;
 		if (hasState && !mustRecover() && (this.lastPingNanos == NEVER || nanosUntilPing() <= 0)) {
@@ -305,8 +349,8 @@ public final class FailureDetector {
 		long quotaBytes = this.state.kind().keepsState() ? settings.ownQuotaBytes() : Long.MAX_VALUE;
 		return new Ping(this.state.header(), this.state.isNormal(), this.ownLifecycle,
 				settings.location(this.state.self()), settings.ownVoters(), this.ownObstacle,
-				this.state.stalls().isStalling(this.state.nowNanos()), this.state.options().upgrades().build(),
-				quotaBytes, this.state.nowNanos(), this.state.witnesses().own(), settings.ownArbiterCheck());
+				isStalling(this.state.self()), this.state.options().upgrades().build(), quotaBytes,
+				this.state.nowNanos(), this.state.witnesses().own(), settings.ownArbiterCheck());
 	}
 
 	private long nanosUntilPing() {

@@ -21,6 +21,7 @@ import dev.viewstamped.internal.protocol.replica.session.ClientTableEntry;
 import dev.viewstamped.internal.protocol.replica.session.ClientTableSnapshot;
 import dev.viewstamped.internal.protocol.state.CallClassifier;
 import dev.viewstamped.internal.protocol.state.HandlerResult;
+import dev.viewstamped.internal.protocol.state.OldPages;
 import dev.viewstamped.internal.protocol.state.StateMachine;
 import dev.viewstamped.internal.protocol.state.StateQuota;
 import org.jspecify.annotations.Nullable;
@@ -42,6 +43,8 @@ public final class LogApplier {
 
 	private final StateMachine stateMachine;
 
+	private final OldPages oldPages;
+
 	private final ReplyRoutes routes;
 
 	private final ClientTable clientTable;
@@ -59,6 +62,7 @@ public final class LogApplier {
 	public LogApplier(ReplicaState state, StateMachine stateMachine, ReplyRoutes routes, Consumer<Entry> onApplied) {
 		this.state = state;
 		this.stateMachine = stateMachine;
+		this.oldPages = stateMachine.oldPages();
 		this.routes = routes;
 		this.onApplied = onApplied;
 		this.inFlight = new InFlightRequests();
@@ -91,6 +95,10 @@ public final class LogApplier {
 	 */
 	public long firstCommitNumber() {
 		return this.firstCommitNumber;
+	}
+
+	public OldPages oldPages() {
+		return this.oldPages;
 	}
 
 	public ClientTable clientTable() {
@@ -134,7 +142,7 @@ public final class LogApplier {
 	/**
 	 * Apply committed entries, stopping early if the event loop needs to do other work.
 	 * @param budget the maximum number of entries to apply
-	 * @return whether committed entries remain
+	 * @return whether committed entries remain, and need not wait for a sweep
 	 */
 	public boolean applyCommitted(int budget) {
 		if (this.state.commitNumber() > this.appliedNumber) {
@@ -152,6 +160,9 @@ public final class LogApplier {
 				this.state.participants().applied(appliedMembership());
 			}
 			Entry entry = this.state.log().get(this.appliedNumber + 1);
+			if (!makeRoomFor(entry)) {
+				return false;
+			}
 			applyCommitted(entry);
 			if (this.state.status() != Status.STOPPED) {
 				this.appliedNumber++;
@@ -161,6 +172,27 @@ public final class LogApplier {
 			}
 		}
 		return false;
+	}
+
+	/**
+	 * Make room for the pages that an entry replaces.
+	 * @return whether the entry can be applied now
+	 */
+	private boolean makeRoomFor(Entry entry) {
+		if (entry.operation() != Operation.COMMAND) {
+			return true;
+		}
+		if (this.oldPages.isBehind()) {
+			return false;
+		}
+		try {
+			this.stateMachine.prepareFor(entry.payload());
+		}
+		catch (IllegalArgumentException ex) {
+			this.state.stop(new Condition.Failed(Activity.APPLY_ENTRY, entry.opNumber(), ex));
+			return false;
+		}
+		return !this.oldPages.isBehind();
 	}
 
 	/**

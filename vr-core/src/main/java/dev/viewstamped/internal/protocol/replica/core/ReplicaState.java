@@ -51,6 +51,8 @@ public final class ReplicaState {
 
 	private final StallWatch stalls = new StallWatch();
 
+	private final MemoryWatch memory;
+
 	private final HeartbeatSchedule heartbeats = new HeartbeatSchedule(this);
 
 	private final Witnesses witnesses = new Witnesses(this);
@@ -97,6 +99,7 @@ public final class ReplicaState {
 
 	public ReplicaState(ReplicaOptions options, Network network, Time time, RandomGenerator random, Storage storage) {
 		this.options = options;
+		this.memory = new MemoryWatch(options.timing().viewChangeTimeoutNanos());
 		this.network = network;
 		this.time = time;
 		this.random = random;
@@ -178,6 +181,10 @@ public final class ReplicaState {
 
 	public BootstrapConsent bootstrapConsent() {
 		return this.bootstrapConsent;
+	}
+
+	public MemoryWatch memory() {
+		return this.memory;
 	}
 
 	public StallWatch stalls() {

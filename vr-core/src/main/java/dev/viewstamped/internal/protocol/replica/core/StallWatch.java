@@ -17,7 +17,8 @@ public final class StallWatch {
 
 	private static final int WEIGHT = 4;
 
-	private static final long SLOW_NANOS = 8 * SECOND_NANOS;
+	/** The size of the bucket, and so the longest time for which a stall counts. */
+	public static final long SLOW_NANOS = 8 * SECOND_NANOS;
 
 	private long levelNanos;
 

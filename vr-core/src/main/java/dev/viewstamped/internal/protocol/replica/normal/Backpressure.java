@@ -6,13 +6,9 @@ import java.util.function.Consumer;
 
 import dev.viewstamped.internal.protocol.message.Refused.Reason;
 import dev.viewstamped.internal.protocol.message.Request;
-import dev.viewstamped.internal.protocol.message.SlowDown;
 import dev.viewstamped.internal.protocol.model.Entry;
 import dev.viewstamped.internal.protocol.model.HeapSize;
-import dev.viewstamped.internal.protocol.model.Member;
 import dev.viewstamped.internal.protocol.model.Operation;
-import dev.viewstamped.internal.protocol.replica.checkpoint.Checkpoints;
-import dev.viewstamped.internal.protocol.replica.core.FailureDetector;
 import dev.viewstamped.internal.protocol.replica.core.LogApplier;
 import dev.viewstamped.internal.protocol.replica.core.ReplicaState;
 import dev.viewstamped.internal.protocol.replica.report.QueueReport;
@@ -20,33 +16,22 @@ import dev.viewstamped.internal.protocol.state.ChangeSignal;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides whether the primary runs a request now, queues it, or refuses it as busy, and
- * holds the requests that wait. Not in the paper, whose primary accepts any number of
- * requests.
+ * Decides whether the primary runs a request now or queues it, and holds the requests
+ * that wait. Not in the paper, whose primary accepts any number of requests.
  * <p>
- * A request is refused if the log or the uncommitted entries are at their limit. Close to
- * a limit, large commands and the most frequent command are refused first, which leaves
- * capacity for logins and lock renewals. A request is queued while no command can execute
- * or other requests wait. The {@link CommandQueue} then orders and sheds the requests.
+ * A request is queued while no command can execute, other requests wait, or the
+ * {@link WriteGate} limits commands. The {@link CommandQueue} orders the requests, and it
+ * alone refuses them.
  */
 public final class Backpressure {
 
 	private static final long NANOS_PER_MILLI = 1_000_000;
 
 	/**
-	 * The maximum backlog of committed but unapplied entries at which a command may
-	 * execute.
+	 * The kind of the requests to join the group. The gate never holds them, because it
+	 * may be waiting for their senders.
 	 */
-	private static final int MAX_APPLY_LAG = 10_000;
-
-	/** The minimum size of a large command. */
-	private static final int LARGE_COMMAND_BYTES = 64 * 1024;
-
-	/** The fraction of each byte limit that large commands may use. */
-	private static final double LARGE_COMMANDS_FRACTION = 0.8;
-
-	/** The period of the {@link CatchUpThrottle}, in view-change timeouts. */
-	private static final int THROTTLE_TIMEOUTS = 10;
+	private static final String JOIN = "(join)";
 
 	/**
 	 * A command that is still waiting, for example for a lock, is woken at most this long
@@ -58,17 +43,9 @@ public final class Backpressure {
 
 	private final LogApplier applier;
 
-	private final NormalCase normalCase;
-
-	private final Checkpoints checkpoints;
-
-	private final FailureDetector failureDetector;
-
 	private final BooleanSupplier sequencerBlocked;
 
-	private final CatchUpThrottle throttle;
-
-	private final CatchUpPacing pacing;
+	private final WriteGate gate;
 
 	private final CommandQueue queue;
 
@@ -83,113 +60,48 @@ public final class Backpressure {
 	/** When the first command in the event loop's current batch of input arrived. */
 	private long executingSinceNanos;
 
-	/** The name of the command that sends most bytes while the log is nearly full. */
-	private String floodCommand = "";
-
-	/** By how many bytes {@link #floodCommand} leads all other commands together. */
-	private long floodBytes;
-
 	/**
 	 * Create an instance with an empty queue.
 	 * @param sequencerBlocked whether the {@link CommandSequencer} cannot execute a
 	 * command now
 	 */
-	public Backpressure(ReplicaState state, LogApplier applier, NormalCase normalCase, Checkpoints checkpoints,
-			FailureDetector failureDetector, BooleanSupplier sequencerBlocked) {
+	public Backpressure(ReplicaState state, LogApplier applier, WriteGate gate, BooleanSupplier sequencerBlocked) {
 		this.state = state;
 		this.applier = applier;
-		this.normalCase = normalCase;
-		this.checkpoints = checkpoints;
-		this.failureDetector = failureDetector;
+		this.gate = gate;
 		this.sequencerBlocked = sequencerBlocked;
 		this.parked = new ParkedRequests(state.limits().maxRequestsInFlight(), state.options().maxUncommittedBytes());
-		this.queue = new CommandQueue(state.limits().maxRequestsInFlight(), state.options().maxUncommittedBytes(),
-				this.parked::count, state.nowNanos());
-		this.pacing = new CatchUpPacing(state);
-		this.throttle = new CatchUpThrottle(state.options().maxUncommittedBytes(),
-				THROTTLE_TIMEOUTS * state.timing().viewChangeTimeoutNanos());
+		long maxQueuedBytes = Math.max(state.options().maxUncommittedBytes(),
+				HeapSize.ofArray(state.limits().maxCommandBytes()));
+		this.queue = new CommandQueue(state.limits().maxRequestsInFlight(), maxQueuedBytes, this.parked::count,
+				this::isHeld, state.nowNanos());
 	}
 
 	/**
-	 * Decide what happens to a client's request that is not yet in the log.
+	 * Return whether a client's request that is not yet in the log runs now. One that
+	 * comes from the queue has just passed the gate.
 	 */
-	Verdict decide(Arrival arrival) {
-		int bytes = heapBytes(arrival.request());
-		if (isFull() || refusesLarge(arrival, bytes) || refusesFlood(arrival.request(), bytes)) {
-			return Verdict.REFUSE;
+	boolean mayRun() {
+		if (this.resuming) {
+			return !mustQueue();
 		}
-		return mustQueueClients() ? Verdict.QUEUE : Verdict.RUN;
+		this.gate.update();
+		return !mustQueueClients();
 	}
 
-	public void on(SlowDown request) {
-		this.pacing.on(request);
+	private boolean isHeld(String commandName) {
+		return this.gate.isLimiting() && !commandName.equals(JOIN)
+				&& this.gate.holds(commandName, isEssential(commandName));
 	}
 
-	void onAppended(Entry entry) {
-		this.pacing.onAppended(entry);
+	private boolean isEssential(String commandName) {
+		return commandName.isEmpty() || this.applier.calls().isEssential(commandName);
 	}
 
-	private boolean isFull() {
-		long maxUncommittedBytes = Math.min(this.state.options().maxUncommittedBytes(),
-				this.state.witnesses().maxUncommittedBytes());
-		return !this.normalCase.hasCapacity() || this.checkpoints.isLogFull()
-				|| this.applier.inFlight().payloadBytes() > maxUncommittedBytes;
-	}
-
-	private boolean isNearlyFull() {
-		return this.checkpoints.isLogFull(LARGE_COMMANDS_FRACTION)
-				|| this.applier.inFlight().payloadBytes() > maxLargeBytes();
-	}
-
-	private double maxLargeBytes() {
-		return LARGE_COMMANDS_FRACTION * this.state.options().maxUncommittedBytes();
-	}
-
-	/**
-	 * Return whether to refuse a command because it is large. Large commands are refused
-	 * when the log or the queue is nearly full, and are rate-limited while a member needs
-	 * a checkpoint to catch up.
-	 */
-	private boolean refusesLarge(Arrival arrival, int bytes) {
-		if (bytes < LARGE_COMMAND_BYTES || this.queue.contains(arrival.key())) {
-			return false;
+	void onAppended(Request request, Entry entry) {
+		if (this.gate.isLimiting()) {
+			this.gate.charge(commandName(request), entry);
 		}
-		if (isNearlyFull()) {
-			return true;
-		}
-		return mustQueue() ? this.queue.bytes() + bytes > maxLargeBytes()
-				: !this.throttle.admits(bytes, isMemberCatchingUp(), this.state.nowNanos());
-	}
-
-	private boolean isMemberCatchingUp() {
-		long loggedEntries = this.state.log().opNumber() - this.state.log().base().opNumber();
-		for (Member member : this.state.configuration().members()) {
-			int id = member.memberId();
-			if (id != this.state.self() && this.normalCase.lag(id) > loggedEntries
-					&& (this.failureDetector.isInContact(id) || this.failureDetector.isRecovering(id))) {
-				return true;
-			}
-		}
-		return false;
-	}
-
-	/**
-	 * Return whether commands with this request's name have added most of the bytes since
-	 * the log came near a limit. The remaining capacity is reserved for other commands.
-	 */
-	private boolean refusesFlood(Request request, int bytes) {
-		if (!isNearlyFull() || request.operation() != Operation.COMMAND) {
-			this.floodBytes = 0;
-			return false;
-		}
-		// Find the dominant command with the Boyer-Moore majority vote, weighted by bytes
-		String name = commandName(request);
-		this.floodBytes += name.equals(this.floodCommand) ? bytes : -bytes;
-		if (this.floodBytes < 0) {
-			this.floodCommand = name;
-			this.floodBytes = 0;
-		}
-		return this.floodBytes > bytes && name.equals(this.floodCommand) && !this.applier.calls().isEssential(name);
 	}
 
 	/**
@@ -198,30 +110,21 @@ public final class Backpressure {
 	 * slice. The last case lets the loop send messages during a flood of fast commands.
 	 */
 	public boolean mustQueue() {
-		return isBlocked() || (!this.resuming && (hasQueued()
+		return this.sequencerBlocked.getAsBoolean() || (!this.resuming && (hasQueued()
 				|| (this.executing && this.state.nowNanos() - this.executingSinceNanos > LogApplier.MAX_NANOS)));
 	}
 
 	/**
 	 * Return whether a client's request must be queued. In addition to the cases of
-	 * {@link #mustQueue()}, it is queued while other commands are parked, for example on
-	 * a lock that this request may need too.
+	 * {@link #mustQueue()}, it is queued while the gate limits commands, and while other
+	 * commands are parked, for example on a lock that this request may need too.
 	 */
 	public boolean mustQueueClients() {
-		return mustQueue() || (!this.resuming && !this.parked.isEmpty());
+		return mustQueue() || this.gate.isLimiting() || !this.parked.isEmpty();
 	}
 
 	private boolean hasQueued() {
 		return !this.queue.isEmpty() || this.parked.hasSignalled();
-	}
-
-	/**
-	 * Return whether no command can execute now, because the sequencer is blocked,
-	 * commands are being paced, or too many committed entries have yet to be applied.
-	 */
-	private boolean isBlocked() {
-		return this.sequencerBlocked.getAsBoolean() || this.pacing.isPausing()
-				|| this.state.commitNumber() - this.applier.appliedNumber() > MAX_APPLY_LAG;
 	}
 
 	/**
@@ -231,7 +134,7 @@ public final class Backpressure {
 	 * @param retry processes the request again when its turn comes
 	 */
 	public void enqueue(Object key, Runnable retry) {
-		this.queue.add(new QueuedRequest(key, 0, "", 0, 0, retry, (reason) -> {
+		this.queue.add(new QueuedRequest(key, 0, JOIN, 0, 0, retry, (reason) -> {
 		}), this.state.nowNanos());
 	}
 
@@ -257,7 +160,7 @@ public final class Backpressure {
 	private QueuedRequest queued(Arrival arrival, Consumer<Arrival> retry, BiConsumer<Arrival, Reason> refuse) {
 		Request request = arrival.request();
 		String name = commandName(request);
-		long timeoutNanos = (name.isEmpty() || this.applier.calls().isEssential(name)) ? 0 : timeoutNanos(request);
+		long timeoutNanos = isEssential(name) ? 0 : timeoutNanos(request);
 		return new QueuedRequest(arrival.key(), request.attempt(), name, heapBytes(request), timeoutNanos,
 				() -> retry.accept(arrival), (reason) -> refuse.accept(arrival, reason));
 	}
@@ -307,7 +210,11 @@ public final class Backpressure {
 	}
 
 	public boolean canResume() {
-		return hasQueued() && !isBlocked();
+		if (!hasQueued() || this.sequencerBlocked.getAsBoolean()) {
+			return false;
+		}
+		this.gate.update();
+		return this.queue.hasNext() || this.parked.hasSignalled();
 	}
 
 	/**
@@ -324,9 +231,9 @@ public final class Backpressure {
 		return this.resuming ? this.state.time().monotonicNanos() : this.state.nowNanos();
 	}
 
-	void onExecutedInline(Request command, long startNanos, int payloadBytes) {
+	void onExecutedInline(Request command, long startNanos) {
 		if (this.resuming) {
-			charge(command, startNanos, payloadBytes);
+			charge(command, startNanos);
 		}
 	}
 
@@ -335,14 +242,11 @@ public final class Backpressure {
 	}
 
 	/**
-	 * Count a command's execution time against its fair share of the primary's time. The
-	 * pause after a paced command counts too, so that lock renewals overtake such
-	 * commands.
-	 * @param payloadBytes the size of the command's changes and reply
+	 * Count a command's execution time against its fair share of the primary's time.
 	 */
-	void charge(Request command, long startNanos, int payloadBytes) {
+	void charge(Request command, long startNanos) {
 		long now = this.state.time().monotonicNanos();
-		this.queue.executed(commandName(command), now - startNanos + this.pacing.pauseNanos(payloadBytes), now);
+		this.queue.executed(commandName(command), now - startNanos, now);
 	}
 
 	void enteredView() {
@@ -350,12 +254,14 @@ public final class Backpressure {
 	}
 
 	public void tick() {
+		this.gate.tick();
 		this.queue.tick(this.state.nowNanos());
 		this.parked.tick(this.state.nowNanos());
 	}
 
 	QueueReport report(long refusals) {
-		return new QueueReport(this.queue.size(), this.queue.delayNanos(this.state.nowNanos()), refusals);
+		return new QueueReport(this.queue.size(), this.queue.delayNanos(this.state.nowNanos()), refusals,
+				this.gate.recentLimit(), this.gate.heldNanos());
 	}
 
 	/**
@@ -371,15 +277,6 @@ public final class Backpressure {
 
 	private static long timeoutNanos(Request request) {
 		return NANOS_PER_MILLI * Math.min(request.timeoutMillis(), Integer.MAX_VALUE);
-	}
-
-	/**
-	 * What the primary does with a new request.
-	 */
-	enum Verdict {
-
-		RUN, QUEUE, REFUSE
-
 	}
 
 }

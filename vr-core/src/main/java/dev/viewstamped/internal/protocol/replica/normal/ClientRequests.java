@@ -113,7 +113,7 @@ public final class ClientRequests {
 	 */
 	private boolean keepsUp() {
 		long behind = this.state.commitNumber() - this.applier.appliedNumber() + this.normalCase.ownLag();
-		return this.state.isBackup() && behind <= this.state.limits().maxBatch();
+		return this.state.isBackup() && behind <= this.state.limits().maxBatch() && !this.applier.oldPages().isBehind();
 	}
 
 	/**
@@ -242,11 +242,8 @@ public final class ClientRequests {
 		if (!acceptsEntries()) {
 			return Reason.NO_PRIMARY;
 		}
-		return switch (this.backpressure.decide(arrival)) {
-			case RUN -> run(arrival);
-			case QUEUE -> this.backpressure.enqueue(arrival, this::on, this::refuseQueued);
-			case REFUSE -> Reason.BUSY;
-		};
+		return this.backpressure.mayRun() ? run(arrival)
+				: this.backpressure.enqueue(arrival, this::on, this::refuseQueued);
 	}
 
 	private @Nullable Reason run(Arrival arrival) {

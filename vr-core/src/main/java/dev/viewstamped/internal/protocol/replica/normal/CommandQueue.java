@@ -5,9 +5,9 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.PriorityQueue;
 import java.util.Queue;
+import java.util.function.Predicate;
 import java.util.function.ToIntFunction;
 
 import dev.viewstamped.internal.protocol.message.Refused.Reason;
@@ -44,6 +44,12 @@ final class CommandQueue {
 
 	private static final int REPLY_DIVISOR = 8;
 
+	/**
+	 * A command that is held is shed once its timeout divided by this number remains,
+	 * because commits are slow under backpressure.
+	 */
+	private static final int HELD_REPLY_DIVISOR = 10;
+
 	private static final long REVIEW_NANOS = 100_000_000;
 
 	/** The factor by which rare or essential commands may exceed the queue's limits. */
@@ -60,6 +66,8 @@ final class CommandQueue {
 	private final long maxBytes;
 
 	private final ToIntFunction<String> parked;
+
+	private final Predicate<String> held;
 
 	private final Map<String, Lane> lanes = new HashMap<>();
 
@@ -86,11 +94,13 @@ final class CommandQueue {
 	 * Create an empty queue.
 	 * @param parked returns how many commands of a kind are parked outside the queue, and
 	 * will re-enter it
+	 * @param held whether a kind of command must not run now
 	 */
-	CommandQueue(int maxRequests, long maxBytes, ToIntFunction<String> parked, long now) {
+	CommandQueue(int maxRequests, long maxBytes, ToIntFunction<String> parked, Predicate<String> held, long now) {
 		this.maxRequests = maxRequests;
 		this.maxBytes = maxBytes;
 		this.parked = parked;
+		this.held = held;
 		this.busyUntilNanos = now;
 		this.reviewNanos = now;
 	}
@@ -101,14 +111,6 @@ final class CommandQueue {
 
 	int size() {
 		return this.slots.size();
-	}
-
-	long bytes() {
-		return this.bytes;
-	}
-
-	boolean contains(Object key) {
-		return this.slots.containsKey(key);
 	}
 
 	long delayNanos(long now) {
@@ -219,12 +221,29 @@ final class CommandQueue {
 		}
 	}
 
+	/** Return whether a queued request is not held. */
+	boolean hasNext() {
+		for (Lane lane : this.active) {
+			if (!isHeld(lane)) {
+				return true;
+			}
+		}
+		return false;
+	}
+
+	private boolean isHeld(Lane lane) {
+		return this.held.test(lane.commandName);
+	}
+
 	/**
-	 * Process the next request, or refuse it if it would finish too late. The queue must
-	 * not be empty.
+	 * Process the next request that is not held, or refuse it if it would finish too
+	 * late.
 	 */
 	void processNext(long now) {
 		Lane lane = next(now);
+		if (lane == null) {
+			return;
+		}
 		Slot slot = (lane.resumed.isEmpty() ? lane.waiting : lane.resumed).remove();
 		left(lane, slot);
 		if (slot.isLate(lane.cost, 0, now)) {
@@ -240,20 +259,20 @@ final class CommandQueue {
 	 * Choose the lane (kind of command) to serve next: among those that have not exceeded
 	 * their fair share of time, the one with the oldest request.
 	 */
-	private Lane next(long now) {
+	private @Nullable Lane next(long now) {
 		long leastNanos = Long.MAX_VALUE;
 		for (Lane lane : this.active) {
-			leastNanos = Math.min(leastNanos, lane.finishNanos());
+			leastNanos = isHeld(lane) ? leastNanos : Math.min(leastNanos, lane.finishNanos());
 		}
 		boolean fair = delayNanos(now) > IN_ORDER_NANOS;
 		Lane next = null;
 		for (Lane lane : this.active) {
 			boolean overtaken = fair && lane.finishNanos() - leastNanos > TOLERANCE_NANOS / this.active.size();
-			if (!overtaken && (next == null || lane.head().arrival < next.head().arrival)) {
+			if (!overtaken && !isHeld(lane) && (next == null || lane.head().arrival < next.head().arrival)) {
 				next = lane;
 			}
 		}
-		return Objects.requireNonNull(next);
+		return next;
 	}
 
 	void started(String commandName, long now) {
@@ -292,7 +311,8 @@ final class CommandQueue {
 			int position = 0;
 			for (int left = lane.waiting.size(); left > 0; left--) {
 				Slot slot = lane.waiting.remove();
-				if (slot.isLate(lane.cost, finishesInNanos(lane, position, now), now)) {
+				long marginNanos = isHeld(lane) ? slot.timeoutNanos / HELD_REPLY_DIVISOR : 0;
+				if (slot.isLate(lane.cost, finishesInNanos(lane, position, now) + marginNanos, now)) {
 					lane.shed(slot);
 					left(lane, slot);
 					slot.request.refuse().accept(Reason.OVERLOADED);

@@ -175,7 +175,7 @@ public final class CommandSequencer {
 		Supplier<byte[]> work = handlerResult.work();
 		if (payload != null) {
 			append(arrival, timestampNanos, payload);
-			this.backpressure.onExecutedInline(request, startNanos, payload.length);
+			this.backpressure.onExecutedInline(request, startNanos);
 		}
 		else if (work != null) {
 			Running started = new Running(arrival, timestampNanos, this.state.epoch(), this.state.view(),
@@ -205,7 +205,7 @@ public final class CommandSequencer {
 	private void completed(Running completed, byte[] payload) {
 		if (this.running == completed) {
 			this.running = null;
-			this.backpressure.charge(completed.arrival.request(), completed.startNanos, payload.length);
+			this.backpressure.charge(completed.arrival.request(), completed.startNanos);
 			if (isCurrent(completed)) {
 				append(completed.arrival, completed.timestampNanos, payload);
 			}
@@ -229,7 +229,7 @@ public final class CommandSequencer {
 		}
 		this.state.durability().append(entry);
 		this.applier.inFlight().add(entry);
-		this.backpressure.onAppended(entry);
+		this.backpressure.onAppended(request, entry);
 		if (arrival.backupReplies()) {
 			this.applier.inFlight().delegateReply(entry.session(), entry.requestNumber(), entry.acknowledged());
 			this.normalCase.announcements().recordWaiting(ReplyRoutes.member(arrival.origin()), entry.opNumber());
@@ -280,7 +280,7 @@ public final class CommandSequencer {
 		}
 		else if (this.runningNanos > timeoutNanos) {
 			this.running = null;
-			this.backpressure.charge(current.arrival.request(), current.startNanos, 0);
+			this.backpressure.charge(current.arrival.request(), current.startNanos);
 			append(current.arrival, current.timestampNanos, this.stateMachine.abort());
 		}
 	}

@@ -89,7 +89,12 @@ public final class CommitAnnouncements {
 	 */
 	public long readIndex() {
 		long announced = Math.max(this.announcedNumber, this.syncedNumber);
-		return Math.max(Math.max(this.state.commitNumber(), this.inheritedNumber), announced);
+		return Math.max(minReadIndex(), announced);
+	}
+
+	/** Return the read index that holds if no backup has committed an entry early. */
+	public long minReadIndex() {
+		return Math.max(this.state.commitNumber(), this.inheritedNumber);
 	}
 
 	/**

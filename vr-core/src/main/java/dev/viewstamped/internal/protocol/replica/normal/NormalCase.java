@@ -416,9 +416,7 @@ public final class NormalCase {
 		List<Member> members = this.state.configuration().members();
 		long[] reached = new long[members.size()];
 		for (int i = 0; i < reached.length; i++) {
-			int memberId = members.get(i).memberId();
-			reached[i] = (memberId == this.state.self()) ? this.state.durability().durableOpNumber()
-					: acknowledged(memberId);
+			reached[i] = storedBy(members.get(i).memberId());
 		}
 		long committed = this.state.quorums().reachedByReplicationQuorum(reached);
 		this.state.check(committed <= this.state.log().opNumber(), "a quorum acknowledges only entries of this log");
@@ -437,6 +435,11 @@ public final class NormalCase {
 				&& this.state.nowNanos() - this.acknowledgedNanos < this.state.timing().heartbeatIntervalNanos()
 				&& this.state.log().opNumber() - this.acknowledgedNumber < this.state.limits().maxRequestsInFlight()
 						/ 4;
+	}
+
+	/** Return the op-number up to which a member counts towards this primary's quorum. */
+	long storedBy(int memberId) {
+		return (memberId == this.state.self()) ? this.state.durability().durableOpNumber() : acknowledged(memberId);
 	}
 
 	private long acknowledged(int memberId) {

@@ -12,9 +12,9 @@ package dev.viewstamped.internal.protocol.replica.options;
  * @param retainedEntries the number of entries to retain beyond the last complete
  * interval
  * @param retainedBytes the maximum memory for those extra entries
- * @param maxLogBytes the maximum memory for the whole log. At the limit, commands are
- * refused while a checkpoint is being taken. A witness that keeps only the log drops
- * committed entries at this limit.
+ * @param maxLogBytes the maximum memory for the whole log. At the limit, commands wait
+ * while a checkpoint is being taken. A witness that keeps only the log drops committed
+ * entries at this limit.
  * @param maxPageBytes the maximum number of page bytes in one message
  * @param smallStateBytes the size up to which a state gets a checkpoint after each
  * interval

@@ -3,8 +3,8 @@ package dev.viewstamped.internal.protocol.replica.options;
 /**
  * A replica's limits on requests, batches, sessions and results.
  *
- * @param maxRequestsInFlight the number of uncommitted entries at which the primary
- * reports that it is busy
+ * @param maxRequestsInFlight the number of uncommitted entries at which the primary holds
+ * commands back
  * @param maxBatch the maximum number of entries in one Prepare
  * @param maxBatchBytes the maximum payload size of a Prepare or NewState that has more
  * than one entry

@@ -5,7 +5,6 @@ import java.util.Deque;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.function.Consumer;
 
 import dev.viewstamped.internal.protocol.message.ConfirmView;
@@ -24,6 +23,10 @@ import org.jspecify.annotations.Nullable;
  * primary knows that op-number as long as its view is current, which a quorum must
  * confirm after the request arrived. A round of ConfirmView serves the requests that
  * arrived before it started, and also requests a lease (§6.3.1).
+ * <p>
+ * The index covers entries that a backup may have committed early. If their commit
+ * stalls, as when the backups' disks hang, reads would stall too. A round then waits for
+ * all members, whose replies show which of those entries any of them has committed.
  */
 final class ReadIndexes {
 
@@ -125,7 +128,7 @@ final class ReadIndexes {
 		else if (request.advanceTime()) {
 			this.awaitingTime.put(from, request);
 		}
-		else if (isQuorum || (request.onLease() && this.lease.isHeld())) {
+		else if ((isQuorum && !isStalled(current())) || (request.onLease() && this.lease.isHeld())) {
 			respond(request, current());
 		}
 		else if (this.inFlight.stream().noneMatch((each) -> request.equals(each.requests().get(from)))) {
@@ -173,7 +176,7 @@ final class ReadIndexes {
 		for (Round each : this.inFlight) {
 			// A confirmation also counts for earlier rounds, which started before it
 			if (each.number() <= answered.number()) {
-				each.confirmedBy().add(from);
+				each.confirmedBy().putIfAbsent(from, message.maxCommitNumber());
 			}
 		}
 		checkQuorum();
@@ -189,7 +192,10 @@ final class ReadIndexes {
 	}
 
 	long stalledNanos() {
-		Round oldest = this.inFlight.peekFirst();
+		Round oldest = this.inFlight.stream()
+			.filter((each) -> !isQuorum(each.confirmedBy().keySet()))
+			.findFirst()
+			.orElse(null);
 		return (oldest != null)
 				? this.state.nowNanos() - Math.max(oldest.startedNanos(), this.normalCase.lastProgressNanos()) : 0;
 	}
@@ -211,6 +217,7 @@ final class ReadIndexes {
 			return;
 		}
 		this.lease.tick();
+		checkQuorum();
 		if (!this.inFlight.isEmpty()) {
 			// The members that were skipped are asked at once if the others are late
 			boolean skipped = this.sentNanos != this.broadcastNanos;
@@ -235,7 +242,7 @@ final class ReadIndexes {
 
 	private void startRound() {
 		this.latest = new Round(++this.round, current(), this.state.nowNanos(), new TreeMap<>(this.arrived),
-				new TreeSet<>(), this.lease.request());
+				new TreeMap<>(), this.lease.request());
 		this.inFlight.add(this.latest);
 		this.arrived.clear();
 		send();
@@ -262,12 +269,37 @@ final class ReadIndexes {
 	}
 
 	private void checkQuorum() {
-		while (!this.inFlight.isEmpty() && isQuorum(this.inFlight.getFirst().confirmedBy())) {
+		while (!this.inFlight.isEmpty() && isComplete(this.inFlight.getFirst())) {
 			Round confirmed = this.inFlight.removeFirst();
-			this.fastest = confirmed.confirmedBy();
+			this.fastest = confirmed.confirmedBy().keySet();
 			this.pacing.completed(this.state.nowNanos() - confirmed.startedNanos());
-			confirmed.requests().values().forEach((request) -> respond(request, confirmed.readIndex()));
+			long readIndex = readIndexOf(confirmed);
+			confirmed.requests().values().forEach((request) -> respond(request, readIndex));
 		}
+	}
+
+	private boolean isComplete(Round round) {
+		return isStalled(round.readIndex()) ? isUnanimous(round) : isQuorum(round.confirmedBy().keySet());
+	}
+
+	private long readIndexOf(Round round) {
+		if (!isUnanimous(round)) {
+			return round.readIndex();
+		}
+		return Math.min(round.readIndex(), round.confirmedBy().values().stream().reduce(lowest(), Math::max));
+	}
+
+	/** Return whether an index waits for entries that no backup acknowledges. */
+	private boolean isStalled(long readIndex) {
+		return readIndex > lowest() && this.normalCase.stalledNanos() > this.state.timing().heartbeatIntervalNanos();
+	}
+
+	private long lowest() {
+		return Math.max(this.announcements.minReadIndex(), this.minimum);
+	}
+
+	private boolean isUnanimous(Round round) {
+		return round.confirmedBy().size() + 1 == this.state.quorums().size();
 	}
 
 	private boolean isQuorum(Set<Integer> confirmedBy) {
@@ -279,9 +311,11 @@ final class ReadIndexes {
 	 *
 	 * @param readIndex the read index when the round started
 	 * @param requests the request from each member that the round serves
+	 * @param confirmedBy the backups that have replied, with the highest op-number that
+	 * each may have committed
 	 */
 	private record Round(long number, long readIndex, long startedNanos, Map<Integer, GetReadIndex> requests,
-			Set<Integer> confirmedBy, ReadLease.Request lease) {
+			Map<Integer, Long> confirmedBy, ReadLease.Request lease) {
 	}
 
 }

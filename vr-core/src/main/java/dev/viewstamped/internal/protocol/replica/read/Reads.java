@@ -10,6 +10,7 @@ import dev.viewstamped.internal.protocol.message.ConfirmViewOk;
 import dev.viewstamped.internal.protocol.message.GetReadIndex;
 import dev.viewstamped.internal.protocol.message.ReadIndex;
 import dev.viewstamped.internal.protocol.message.Refused.Reason;
+import dev.viewstamped.internal.protocol.model.Obstacle;
 import dev.viewstamped.internal.protocol.model.Versions;
 import dev.viewstamped.internal.protocol.replica.core.LogApplier;
 import dev.viewstamped.internal.protocol.replica.core.ReplicaState;
@@ -166,7 +167,8 @@ public final class Reads {
 			return this.indexes.isAvailable();
 		}
 		boolean soon = readIndex - this.applier.appliedNumber() <= this.state.limits().maxBatch();
-		return this.state.isBackup() && (soon || readIndex == UNKNOWN);
+		return this.state.isBackup() && (soon || readIndex == UNKNOWN)
+				&& this.state.memory().obstacle() == Obstacle.NONE;
 	}
 
 	/**
@@ -175,7 +177,8 @@ public final class Reads {
 	public void on(ConfirmView message) {
 		this.state.check(this.state.isBackup(), "only a normal backup confirms a view");
 		boolean granted = this.grant.grant(message);
-		this.state.send(message.header().from(), new ConfirmViewOk(this.state.header(), message.round(), granted));
+		this.state.send(message.header().from(), new ConfirmViewOk(this.state.header(), message.round(), granted,
+				this.state.durability().maxCommitNumber()));
 	}
 
 	public void on(ConfirmViewOk message) {

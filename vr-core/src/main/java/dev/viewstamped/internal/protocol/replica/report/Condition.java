@@ -299,9 +299,10 @@ public sealed interface Condition {
 	 * log entries
 	 * @param opNumber the last op-number that it has fetched
 	 * @param targetOpNumber the op-number that it must reach
+	 * @param outrun whether it has stopped asking for pacing, because that did not help
 	 */
-	record Fetching(Code code, @Nullable TransferReport checkpoint, long opNumber,
-			long targetOpNumber) implements Condition {
+	record Fetching(Code code, @Nullable TransferReport checkpoint, long opNumber, long targetOpNumber,
+			boolean outrun) implements Condition {
 	}
 
 	/**
@@ -486,10 +487,17 @@ public sealed interface Condition {
 	 * The disk takes too long to answer, or did so a moment ago. The replica keeps
 	 * running.
 	 *
-	 * @param seconds a lower bound of the longest wait, in seconds
+	 * @param millis a lower bound of the longest wait
 	 * @param wholeState whether the disk was writing a state that the replica has fetched
 	 */
-	record SlowDisk(long seconds, boolean wholeState) implements Condition {
+	record SlowDisk(long millis, boolean wholeState) implements Condition {
+	}
+
+	/**
+	 * The replica takes no entries until background work has freed memory, or has often
+	 * waited for that recently.
+	 */
+	record AwaitingMemory(WriteLimit.Cause awaited) implements Condition {
 	}
 
 	/**
@@ -530,7 +538,8 @@ public sealed interface Condition {
 
 		public enum Activity {
 
-			EXECUTE_COMMAND, RUN_QUERY, APPLY_ENTRY, TAKE_CHECKPOINT, INSTALL_CHECKPOINT, EVENT_LOOP, OTHER_THREAD
+			EXECUTE_COMMAND, RUN_QUERY, APPLY_ENTRY, TAKE_CHECKPOINT, SEND_CHECKPOINT, INSTALL_CHECKPOINT, EVENT_LOOP,
+			OTHER_THREAD
 
 		}
 

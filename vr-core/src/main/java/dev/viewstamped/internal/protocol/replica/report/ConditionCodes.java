@@ -32,6 +32,7 @@ final class ConditionCodes {
 		assign(Code.DIVERGED, Condition.DigestMismatch.class, Condition.LogMismatch.class);
 		assign(Code.OUTDATED, Condition.Outdated.class);
 		assign(Code.STORAGE_ERROR, Condition.DiskFailed.class);
+		assign(Code.BACKPRESSURE, Condition.AwaitingMemory.class);
 		assign(Code.SLOW_DISK, Condition.SlowDisk.class);
 		assign(Code.SLOW_PROCESS, Condition.SlowProcess.class);
 		assign(Code.FILES_LOST, Condition.FilesLost.class);

@@ -40,7 +40,8 @@ public record ReplicaStatistics(long viewChanges, long pendingRequests, int sess
 	public ReplicaStatistics asIdle() {
 		return new ReplicaStatistics(this.viewChanges, 0, this.sessions, this.firstOpNumber, this.logBytes,
 				this.checkpoints, null, this.transferredPages, this.transferredBytes, this.clock, this.quota,
-				new QueueReport(0, 0, this.queue.refusals()), this.latestViewChanges, this.lastWriteNanos);
+				new QueueReport(0, 0, this.queue.refusals(), null, this.queue.heldNanos()), this.latestViewChanges,
+				this.lastWriteNanos);
 	}
 
 }

@@ -66,6 +66,11 @@ public record ViewChangeReport(long epoch, long view, int primary, int previousP
 		/** The primary transferred leadership because its process was slow. */
 		SLOW_PROCESS,
 
+		/**
+		 * The primary transferred leadership because it waited for its temporary disk.
+		 */
+		SLOW_SWEEP,
+
 		/** This replica transferred leadership to a member that runs a newer release. */
 		UPGRADE,
 

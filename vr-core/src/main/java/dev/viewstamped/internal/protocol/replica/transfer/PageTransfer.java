@@ -164,10 +164,11 @@ final class PageTransfer {
 
 	/**
 	 * Return when the transfer last made progress, or the current time while this replica
-	 * itself is processing pages.
+	 * itself is processing pages or making room for them.
 	 */
 	long lastProgressNanos() {
-		return (this.active && this.tasks > 0) ? this.state.nowNanos() : this.lastProgressNanos;
+		boolean busy = this.tasks > 0 || !this.checkpoints.hasRoomForPages();
+		return (this.active && busy) ? this.state.nowNanos() : this.lastProgressNanos;
 	}
 
 	/**
@@ -348,6 +349,9 @@ final class PageTransfer {
 		if (this.fetched != null) {
 			this.active = false;
 			this.onComplete.accept(this.fetched);
+			return;
+		}
+		if (!this.checkpoints.hasRoomForPages()) {
 			return;
 		}
 		for (int left = this.ready.size(); left > 0 && this.inFlight.size() < this.window.requests(); left--) {

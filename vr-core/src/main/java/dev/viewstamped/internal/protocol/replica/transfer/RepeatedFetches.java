@@ -9,6 +9,10 @@ import dev.viewstamped.internal.protocol.replica.core.ReplicaState;
  * <p>
  * An attempt consists of waiting while the source hashes a checkpoint, and of fetching
  * its pages. The source must retain the entries of both phases.
+ * <p>
+ * Pacing is limited to a few attempts and minutes, and is followed by a much longer rest.
+ * That cannot stop the group: if a quorum needs this replica, nothing commits without it,
+ * and so nothing outruns it.
  */
 final class RepeatedFetches {
 
@@ -17,6 +21,20 @@ final class RepeatedFetches {
 	 * timeouts plus their duration. A stuck transfer then no longer slows the group down.
 	 */
 	private static final int REPETITION_TIMEOUTS = 30;
+
+	private static final int MAX_PACED_ATTEMPTS = 3;
+
+	/** The longest first period of pacing. It doubles after each rest. */
+	private static final long MAX_PACED_NANOS = 120_000_000_000L;
+
+	/**
+	 * How many times as long as the pacing the first rest is. That factor doubles too.
+	 */
+	private static final int REST_FACTOR = 8;
+
+	private static final long MAX_REST_NANOS = 3_600_000_000_000L;
+
+	private static final int MAX_DOUBLINGS = 3;
 
 	private final ReplicaState state;
 
@@ -36,11 +54,20 @@ final class RepeatedFetches {
 
 	private boolean fetching;
 
+	private int pacedAttempts;
+
+	private long pacedNanos;
+
+	private int rests;
+
+	private long restEndNanos;
+
 	RepeatedFetches(ReplicaState state) {
 		this.state = state;
 		this.lastActivityNanos = state.nowNanos();
 		this.lastPagesNanos = state.nowNanos();
 		this.sentNanos = state.nowNanos();
+		this.restEndNanos = state.nowNanos();
 	}
 
 	/**
@@ -66,6 +93,9 @@ final class RepeatedFetches {
 			this.attemptNanos = 0;
 		}
 		this.fetching = true;
+		if (this.pacedAttempts >= MAX_PACED_ATTEMPTS) {
+			rest();
+		}
 	}
 
 	void onPagesReceived() {
@@ -75,9 +105,22 @@ final class RepeatedFetches {
 	}
 
 	void onCompleted() {
+		this.pacedAttempts += (this.pacedNanos > 0) ? 1 : 0;
 		this.longestAttemptNanos = Math.max(this.longestAttemptNanos, this.attemptNanos);
 		this.attemptNanos = 0;
 		this.fetching = false;
+	}
+
+	boolean isResting() {
+		return this.state.nowNanos() - this.restEndNanos < 0;
+	}
+
+	private void rest() {
+		this.restEndNanos = this.state.nowNanos()
+				+ Math.min(MAX_REST_NANOS, (REST_FACTOR * this.pacedNanos) << this.rests);
+		this.rests = Math.min(this.rests + 1, MAX_DOUBLINGS);
+		this.pacedAttempts = 0;
+		this.pacedNanos = 0;
 	}
 
 	private void recordActivity() {
@@ -85,6 +128,9 @@ final class RepeatedFetches {
 		long timeoutNanos = this.state.timing().viewChangeTimeoutNanos();
 		if (nowNanos - this.lastPagesNanos > REPETITION_TIMEOUTS * timeoutNanos + this.longestAttemptNanos) {
 			this.longestAttemptNanos = 0;
+			this.pacedAttempts = 0;
+			this.pacedNanos = 0;
+			this.rests = isResting() ? this.rests : 0;
 		}
 		// A long interruption says nothing about the duration of the next attempt
 		this.attemptNanos += Math.min(nowNanos - this.lastActivityNanos, timeoutNanos);
@@ -94,10 +140,16 @@ final class RepeatedFetches {
 	/** All members are asked, because a recovering replica may not know the primary. */
 	private void askToSlowDown(long neededOpNumber) {
 		long heartbeatNanos = this.state.timing().heartbeatIntervalNanos();
-		if (this.longestAttemptNanos >= heartbeatNanos && this.state.nowNanos() - this.sentNanos >= heartbeatNanos) {
-			this.sentNanos = this.state.nowNanos();
-			long expectedNanos = Math.max(this.longestAttemptNanos, this.attemptNanos);
-			this.state.participants().broadcast(new SlowDown(this.state.header(), neededOpNumber, expectedNanos));
+		long sinceNanos = this.state.nowNanos() - this.sentNanos;
+		if (this.longestAttemptNanos < heartbeatNanos || sinceNanos < heartbeatNanos || isResting()) {
+			return;
+		}
+		this.sentNanos = this.state.nowNanos();
+		long expectedNanos = Math.max(this.longestAttemptNanos, this.attemptNanos);
+		this.state.participants().broadcast(new SlowDown(this.state.header(), neededOpNumber, expectedNanos));
+		this.pacedNanos += Math.min(sinceNanos, SlowDown.VALID_TIMEOUTS * this.state.timing().viewChangeTimeoutNanos());
+		if (this.pacedNanos > MAX_PACED_NANOS << this.rests) {
+			rest();
 		}
 	}
 

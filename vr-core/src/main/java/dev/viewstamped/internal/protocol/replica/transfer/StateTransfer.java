@@ -105,6 +105,11 @@ public final class StateTransfer {
 		return (current != null) ? start() + this.fetched.size() : this.state.log().opNumber();
 	}
 
+	/** Return whether this replica has given up asking for pacing, for a while. */
+	public boolean isOutrun() {
+		return this.repetitions.isResting();
+	}
+
 	public long lastProgressNanos() {
 		return Math.max(this.lastProgressNanos, this.checkpoint.lastProgressNanos());
 	}

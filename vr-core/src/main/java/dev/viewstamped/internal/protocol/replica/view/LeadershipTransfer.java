@@ -1,5 +1,7 @@
 package dev.viewstamped.internal.protocol.replica.view;
 
+import java.util.Set;
+
 import dev.viewstamped.internal.protocol.model.Lifecycle;
 import dev.viewstamped.internal.protocol.model.Member;
 import dev.viewstamped.internal.protocol.model.Obstacle;
@@ -24,6 +26,9 @@ import org.jspecify.annotations.Nullable;
 public final class LeadershipTransfer {
 
 	static final int NONE = -1;
+
+	/** The obstacles with which a member could not serve as the primary. */
+	private static final Set<Obstacle> BLOCKING = Set.of(Obstacle.DISK, Obstacle.CHECKPOINT, Obstacle.SWEEP);
 
 	private final ReplicaState state;
 
@@ -89,7 +94,7 @@ public final class LeadershipTransfer {
 		}
 		if (candidateOrFallback() == NONE) {
 			return "No backup is in contact with the primary, member " + this.state.self()
-					+ ", so none can take over. Check that another full member is running and reachable, that its disk works, and that its application has been ready.";
+					+ ", so none can take over. Check that another full member is running and reachable, that it reports no obstacle, and that its application has been ready.";
 		}
 		QuorumReport quorum = this.failureDetector.quorum();
 		if (!quorum.canChangeView()) {
@@ -149,9 +154,9 @@ public final class LeadershipTransfer {
 
 	/**
 	 * Return the best successor among the full members that are in contact, are eligible
-	 * and have a working disk, or {@link #NONE} if there is none. Backups that keep up
-	 * rank first, then those with the newest release, then those whose process does not
-	 * stall, then those that have acknowledged the most entries.
+	 * and wait for neither disk nor memory, or {@link #NONE} if there is none. Backups
+	 * that keep up rank first, then those with the newest release, then those whose
+	 * process does not stall, then those that have acknowledged the most entries.
 	 */
 	int candidate() {
 		return best(Lifecycle.ELIGIBLE);
@@ -185,7 +190,7 @@ public final class LeadershipTransfer {
 			if (other != this.state.self() && this.failureDetector.isInContact(other)
 					&& this.failureDetector.lifecycle(other) == lifecycle
 					&& !this.state.witnesses().kindOf(other).isWitness()
-					&& this.failureDetector.obstacleOf(other) != Obstacle.DISK
+					&& !BLOCKING.contains(this.failureDetector.obstacleOf(other))
 					&& (best == NONE || isBetter(other, best))) {
 				best = other;
 			}

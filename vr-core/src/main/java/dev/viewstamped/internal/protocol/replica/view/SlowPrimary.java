@@ -1,58 +1,105 @@
 package dev.viewstamped.internal.protocol.replica.view;
 
+import dev.viewstamped.internal.protocol.replica.core.FailureDetector;
 import dev.viewstamped.internal.protocol.replica.core.ReplicaState;
+import dev.viewstamped.internal.protocol.replica.core.StallWatch;
 import dev.viewstamped.internal.protocol.replica.report.ViewChangeReport.Reason;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Makes a primary whose process is slow transfer leadership to a member that is not. The
- * delay before each further transfer doubles, because the load of being the primary may
- * be the cause, and leadership would then move around constantly. Not in the paper, where
- * a primary stays for as long as it sends anything.
+ * Makes a primary that alone is held up, by its process or by its sweeps, transfer
+ * leadership. Not in the paper, where a primary stays for as long as it sends anything.
+ * <p>
+ * The load of being the primary may be the cause, and each successor then becomes as
+ * slow. So every member counts the slow primaries that the group has left, and each of
+ * them delays the next transfer.
  */
 public final class SlowPrimary {
 
-	private static final int WAIT_TIMEOUTS = 4;
+	/** The view-change timeouts between the first two transfers. It doubles each time. */
+	private static final long BACKOFF_TIMEOUTS = 300;
 
-	private static final int MAX_DOUBLINGS = 8;
+	/**
+	 * The view-change timeouts after which a primary that applies nothing at all hands
+	 * over despite the backoff. It quadruples each time.
+	 */
+	private static final long BLOCKED_TIMEOUTS = 2;
+
+	private static final int MAX_COUNTED_TRANSFERS = 4;
 
 	/** After this many view-change timeouts without a transfer, the backoff is reset. */
 	private static final int FORGET_TIMEOUTS = 4096;
 
 	private final ReplicaState state;
 
+	private final FailureDetector failureDetector;
+
 	private final LeadershipTransfer leadershipTransfer;
 
-	/** When this replica became a slow primary, or last started a transfer. */
-	private long sinceNanos;
+	private int lastPrimary = LeadershipTransfer.NONE;
 
 	private long transferredNanos;
 
 	private int transfers;
 
-	public SlowPrimary(ReplicaState state, LeadershipTransfer leadershipTransfer) {
-		this.state = state;
+	/** When this primary may start a transfer again, if its last one does not finish. */
+	private long retryNanos;
 
+	private int attempts;
+
+	public SlowPrimary(ReplicaState state, FailureDetector failureDetector, LeadershipTransfer leadershipTransfer) {
+		this.state = state;
+		this.failureDetector = failureDetector;
 		this.leadershipTransfer = leadershipTransfer;
+		this.retryNanos = state.nowNanos();
 	}
 
 	public void tick() {
 		long now = this.state.nowNanos();
-		long timeoutNanos = this.state.timing().viewChangeTimeoutNanos();
-		boolean slow = this.state.isPrimary() && this.state.stalls().isSlow(now);
-		if (!slow) {
-			this.sinceNanos = now;
-			return;
+		countTransfers(now);
+		Reason reason = (this.state.isPrimary() && now - this.retryNanos >= 0) ? reasonToTransfer(now) : null;
+		if (reason != null && this.leadershipTransfer.start(reason) == null) {
+			this.attempts = Math.min(this.attempts + 1, MAX_COUNTED_TRANSFERS);
+			this.retryNanos = now + timeouts(1L << (2 * this.attempts));
 		}
-		if (now - this.transferredNanos > FORGET_TIMEOUTS * timeoutNanos) {
+	}
+
+	private void countTransfers(long now) {
+		if (now - this.transferredNanos > timeouts(FORGET_TIMEOUTS)) {
 			this.transfers = 0;
 		}
-		long waitNanos = WAIT_TIMEOUTS * timeoutNanos * ((1L << Math.min(this.transfers, MAX_DOUBLINGS)) - 1);
-		if (now - this.sinceNanos >= waitNanos && this.leadershipTransfer.hasFasterCandidate()
-				&& this.leadershipTransfer.start(Reason.SLOW_PROCESS) == null) {
-			this.sinceNanos = now;
-			this.transferredNanos = now;
-			this.transfers++;
+		if (!this.state.isNormal() || this.state.primary() == this.lastPrimary) {
+			return;
 		}
+		int previous = this.lastPrimary;
+		if (previous != LeadershipTransfer.NONE && this.state.isMember(previous)
+				&& this.failureDetector.isStalling(previous)) {
+			this.transfers = Math.min(this.transfers + 1, MAX_COUNTED_TRANSFERS);
+			this.transferredNanos = now;
+		}
+		this.lastPrimary = this.state.primary();
+		this.attempts = 0;
+	}
+
+	private @Nullable Reason reasonToTransfer(long now) {
+		long aloneNanos = this.failureDetector.nanosSinceSharedWait();
+		if (Math.min(this.state.memory().blockedNanos(),
+				aloneNanos) > timeouts(BLOCKED_TIMEOUTS << (2 * this.transfers))) {
+			return Reason.SLOW_SWEEP;
+		}
+		boolean slowSweeps = this.state.memory().sweepWaits().isSlow(now);
+		// A replica still counts as slow for a while after a shared wait
+		boolean slow = (slowSweeps || this.state.stalls().isSlow(now)) && aloneNanos > StallWatch.SLOW_NANOS;
+		boolean backsOff = this.transfers > 0
+				&& now - this.transferredNanos < timeouts(BACKOFF_TIMEOUTS << (this.transfers - 1));
+		if (!slow || backsOff || !this.leadershipTransfer.hasFasterCandidate()) {
+			return null;
+		}
+		return slowSweeps ? Reason.SLOW_SWEEP : Reason.SLOW_PROCESS;
+	}
+
+	private long timeouts(long count) {
+		return count * this.state.timing().viewChangeTimeoutNanos();
 	}
 
 }

@@ -11,11 +11,13 @@ import dev.viewstamped.internal.protocol.replica.report.ViewChangeReport.Reason;
  * heartbeats and votes for a view change. It does so if it cannot commit, cannot get its
  * view confirmed, or hears from no quorum. Otherwise, the heartbeats of a primary that
  * can send but not receive would keep the backups from replacing it. It also steps down
- * if its disk hangs while the disks of other members work.
+ * if its disk hangs while the disks of other members work. It keeps its view, and so
+ * keeps serving reads, while too many members wait for any other primary to commit.
  * <p>
- * The primary resumes if it regains a lost quorum before the view has changed. It also
- * resumes if it reaches enough members to commit but too few for a view change, and none
- * has followed. Not in the paper, where only backups end a view.
+ * The primary resumes if it regains a lost quorum, or learns of such a shared wait,
+ * before the view has changed. It also resumes if it reaches enough members to commit but
+ * too few for a view change, and none has followed. Not in the paper, where only backups
+ * end a view.
  */
 final class StepDown {
 
@@ -73,9 +75,11 @@ final class StepDown {
 		if (this.state.durability().isInstallingState()) {
 			this.installingNanos = this.state.nowNanos();
 		}
+		boolean excused = this.failureDetector.nanosSinceSharedWait() < timeoutNanos
+				&& this.reads.stalledNanos() < timeoutNanos;
 		// A member counts as in contact until one timeout after its last message
 		boolean isolated = this.state.nowNanos() - this.quorumInContactNanos > timeoutNanos;
-		if (this.normalCase.isSilent() && (this.silentWithoutQuorum || waitsInVain()) && quorumInContact) {
+		if (this.normalCase.isSilent() && (this.silentWithoutQuorum || excused || waitsInVain()) && quorumInContact) {
 			this.votes.clear();
 			this.normalCase.resumeHeartbeats();
 			return false;
@@ -116,13 +120,16 @@ final class StepDown {
 	 * Return how long commits, view confirmations or the disk have been stalled. This is
 	 * 0 in a group of one, where no other member could take over. Time spent writing a
 	 * fetched checkpoint to disk does not count, because that can take arbitrarily long.
+	 * A shared wait excuses all but the confirmations, which need neither disk nor
+	 * memory.
 	 */
 	private long stalledNanos() {
 		if (this.state.quorums().size() == 1) {
 			return 0;
 		}
-		long responsesNanos = Math.max(this.normalCase.stalledNanos(), this.reads.stalledNanos());
-		long stalledNanos = Math.max(responsesNanos, this.state.durability().stalledNanos());
+		long writesNanos = Math.max(this.normalCase.stalledNanos(), this.state.durability().stalledNanos());
+		long unexcusedNanos = Math.min(writesNanos, this.failureDetector.nanosSinceSharedWait());
+		long stalledNanos = Math.max(unexcusedNanos, this.reads.stalledNanos());
 		return Math.min(stalledNanos, this.state.nowNanos() - this.installingNanos);
 	}
 

@@ -43,7 +43,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 class DurabilityTests {
 
-	private static final long SECOND_NANOS = 1_000_000_000L;
+	private static final long TIMEOUT_NANOS = DurableReplica.TIMEOUT_NANOS;
 
 	private static final Entry FIRST = DurableReplica.entry(0, 1);
 
@@ -262,34 +262,34 @@ class DurabilityTests {
 	void hungDiskIsReportedAndTheReplicaResumes() {
 		DurableReplica backup = DurableReplica.restarted(1, 3, 0, 0, 0);
 		backup.prepare(0, Viewstamp.ZERO, FIRST);
-		assertThat(conditionAfter(backup, SECOND_NANOS)).isNull();
-		assertThat(conditionAfter(backup, 3600 * SECOND_NANOS)).isNotNull().satisfies((condition) -> {
+		assertThat(conditionAfter(backup, TIMEOUT_NANOS)).isNull();
+		assertThat(conditionAfter(backup, 3_000_000 * TIMEOUT_NANOS)).isNotNull().satisfies((condition) -> {
 			assertThat(condition.code()).isEqualTo(Code.SLOW_DISK);
-			assertThat(ConditionMessages.of(condition)).contains("more than 2048 s", "resumes by itself");
+			assertThat(ConditionMessages.of(condition)).contains("more than 2097 ms", "resumes by itself");
 		});
 		assertThat(backup.report().quorum().obstacle()).isEqualTo(Obstacle.DISK);
 		backup.stored();
 		assertThat(backup.sent(PrepareOk.class)).extracting(PrepareOk::opNumber).containsExactly(1L);
-		assertThat(conditionAfter(backup, 4 * SECOND_NANOS)).isNull();
+		assertThat(conditionAfter(backup, 4 * TIMEOUT_NANOS)).isNull();
 	}
 
 	@Test
 	void diskThatNeedsSecondsForEachWriteCountsAsSlowInBetween() {
 		DurableReplica backup = DurableReplica.restarted(1, 3, 0, 0, 0);
 		backup.prepare(0, Viewstamp.ZERO, FIRST);
-		backup.advance(3 * SECOND_NANOS);
+		backup.advance(3000 * TIMEOUT_NANOS);
 		backup.stored();
 		backup.prepare(0, FIRST.viewstamp(), SECOND);
-		assertThat(conditionAfter(backup, SECOND_NANOS / 2)).isEqualTo(new Condition.SlowDisk(2, false));
+		assertThat(conditionAfter(backup, TIMEOUT_NANOS / 2)).isEqualTo(new Condition.SlowDisk(2, false));
 	}
 
 	@Test
 	void processPauseDoesNotMakeTheDiskSlow() {
 		DurableReplica backup = DurableReplica.restarted(1, 3, 0, 0, 0);
 		backup.prepare(0, Viewstamp.ZERO, FIRST);
-		backup.sleep(60 * SECOND_NANOS);
+		backup.sleep(60 * TIMEOUT_NANOS);
 		backup.replica.onLongPause();
-		assertThat(conditionAfter(backup, SECOND_NANOS)).isNull();
+		assertThat(conditionAfter(backup, TIMEOUT_NANOS)).isNull();
 	}
 
 	@Test

@@ -102,7 +102,7 @@ class ClientRequestsTests {
 		this.replica.request(A, 1, 1, 0, "xxxxx");
 		assertThat(this.replica.replies).isEmpty();
 		this.replica.request(A, 1, 2, 0, "x");
-		assertRefused(2, Reason.BUSY);
+		assertThat(this.replica.requests.report().size()).isOne();
 	}
 
 	@Test
@@ -134,7 +134,7 @@ class ClientRequestsTests {
 		assertThat(this.replica.onlyReply(Reply.class).requestNumber()).isEqualTo(1);
 		this.replica.replies.clear();
 		this.replica.request(A, 1, 9, 8, "x");
-		assertRefused(9, Reason.BUSY);
+		assertThat(this.replica.requests.report().size()).isOne();
 		assertThat(this.replica.state.log().opNumber()).isEqualTo(2 + Entries.MAX_IN_FLIGHT);
 	}
 

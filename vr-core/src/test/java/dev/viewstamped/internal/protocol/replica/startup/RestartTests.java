@@ -83,7 +83,7 @@ class RestartTests {
 		DurableReplica primary = DurableReplica.restarted(0, 3, 3, 3, 0);
 		primary.storedAll();
 		primary.prepareOk(3, 1, 0);
-		primary.receive(new ConfirmViewOk(DurableReplica.header(3, 1), 1, false));
+		primary.receive(new ConfirmViewOk(DurableReplica.header(3, 1), 1, false, 0));
 		primary.startViewChange(3, 1);
 		primary.register(new UUID(9, 9));
 		primary.advance(DurableReplica.TIMEOUT_NANOS / 2);

@@ -26,7 +26,7 @@ class CheckpointTransferTests {
 	private static final int KEYS = 1000;
 
 	/** The time to send a request, receive the response and verify its pages. */
-	private static final long ROUND_TRIP_NANOS = 15_000_000;
+	private static final long ROUND_TRIP_NANOS = 20_000_000;
 
 	private CheckpointedGroup group = new CheckpointedGroup(3, 4096).bootstrapped();
 

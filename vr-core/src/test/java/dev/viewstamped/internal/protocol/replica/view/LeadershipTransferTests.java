@@ -89,7 +89,7 @@ class LeadershipTransferTests {
 		OperatorReply reply = alone.command(0, OperatorCommand.TRANSFER_LEADERSHIP);
 		assertThat(reply.outcome()).isEqualTo(Outcome.INVALID);
 		assertThat(reply.message()).isEqualTo("No backup is in contact with the primary, member 0, so none can take "
-				+ "over. Check that another full member is running and reachable, that its disk works, and that its application has been ready.");
+				+ "over. Check that another full member is running and reachable, that it reports no obstacle, and that its application has been ready.");
 		alone.replica(0).transferLeadership();
 		alone.write(1);
 	}
