@@ -135,6 +135,18 @@ class OutrunTransferTests {
 		standbyThatCannotCatchUpLeavesWritesMostlyUnpaced(10_000);
 	}
 
+	/** Such commands carry the changes of a transaction to the other groups. */
+	@Test
+	void essentialCommandsArePacedToo() {
+		getStuckAfterFirstAttempt();
+		this.story.later(10);
+		List<Invocation> calls = IntStream.range(0, 16)
+			.mapToObj((i) -> this.story.submitAt(A, 0, "essential"))
+			.toList();
+		this.story.later(0.5);
+		assertThat(calls).anyMatch((call) -> call.outcome() == Outcome.PENDING);
+	}
+
 	@Test
 	void pacingNamesTheReplica() {
 		getStuckAfterFirstAttempt();

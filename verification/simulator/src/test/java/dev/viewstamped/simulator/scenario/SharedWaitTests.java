@@ -84,6 +84,41 @@ class SharedWaitTests {
 			.isCaughtBy(getClass(), "disksOfBothBackupsHang", "should be answered");
 	}
 
+	/** The next acknowledgement of C would cover the entry, but waits for its disk. */
+	@Test
+	void readsGoOnIfAStoredEntryWasNotAcknowledgedBeforeTheHang() {
+		this.story.happens(Disks.hang(B))
+			.drop(C, A, PrepareOk.class)
+			.writeAt(B)
+			.later(0.05)
+			.happens(Disks.hang(C))
+			.writeAt(B)
+			.later(0.05)
+			.pass()
+			.readAt(A, Consistency.LINEARIZABLE)
+			.later(1)
+			.hasSucceeded();
+	}
+
+	@Test
+	@Tag("mutation")
+	void holdingEveryAcknowledgementIsCaught() {
+		NaiveRule.replace("this.state.durability().acknowledgeStored();", "")
+			.isCaughtBy(getClass(), "readsGoOnIfAStoredEntryWasNotAcknowledgedBeforeTheHang", "should be answered");
+	}
+
+	@Test
+	void readsGoOnIfOneDiskHasHungForLong() {
+		this.story.happens(Disks.hang(B))
+			.writes(200)
+			.happens(Disks.hang(C))
+			.writeAt(C)
+			.later(0.05)
+			.readAt(A, Consistency.LINEARIZABLE)
+			.later(1)
+			.hasSucceeded();
+	}
+
 	/** B commits early and replies, but the primary does not learn of that. */
 	@Test
 	void readDuringAStallSeesWhatABackupHasCommitted() {

@@ -58,7 +58,7 @@ class WriteLimitTests {
 	@Test
 	@Tag("mutation")
 	void pacingEssentialCommandsIsCaught() {
-		NaiveRule.replace("this.limit == null || essential", "this.limit == null")
+		NaiveRule.replace("(essential && !this.limit.equals(this.catchUp))", "false")
 			.isCaughtBy(getClass(), "floodDelaysOnlyItselfAndLeavesRoomForEssentialCommands", "essential");
 	}
 

@@ -28,9 +28,6 @@ public final class OldPages {
 	/** The steps by which the old pages can grow before a sweep has caught up. */
 	private static final int MARGIN_STEPS = 4;
 
-	/** The most bytes of ordinary pages that one byte of a log entry can replace. */
-	private static final int MAX_AMPLIFICATION = 512;
-
 	private final Limits limits;
 
 	private final PageOverflow overflow;
@@ -64,8 +61,11 @@ public final class OldPages {
 
 	private volatile int finishedSweeps;
 
-	/** The number of the latest sweep that must finish before the state may change. */
-	private int awaitedSweep;
+	/** The number of the sweep that copies the pages of the next entry. */
+	private int copyingSweep;
+
+	/** The number of the sweep that loads the pages of an installed state. */
+	private int loadingSweep;
 
 	/** The bytes that the running sweep has moved out of the heap. */
 	private final AtomicLong movedBytes = new AtomicLong();
@@ -107,6 +107,11 @@ public final class OldPages {
 		return this.finishedSweeps < this.startedSweeps;
 	}
 
+	/** Return whether reading the current state may have to wait for the disk. */
+	public boolean isLoading() {
+		return this.finishedSweeps < this.loadingSweep;
+	}
+
 	/** Return a number that rises whenever a sweep makes progress. */
 	public long progress() {
 		return this.progress.get();
@@ -118,7 +123,7 @@ public final class OldPages {
 	 * of what it has moved, so that each sweep gains on the changes.
 	 */
 	public boolean isBehind() {
-		return isSweeping() && (this.finishedSweeps < this.awaitedSweep
+		return isSweeping() && (isLoading() || this.finishedSweeps < this.copyingSweep
 				|| this.position - this.sweptPosition > this.limits.stepBytes() + this.movedBytes.get() / 4);
 	}
 
@@ -127,17 +132,26 @@ public final class OldPages {
 	 * replica cannot pause within an entry, so a sweep first copies those pages to the
 	 * overflow. Each then leaves the heap as soon as it is replaced.
 	 */
-	void prepareFor(byte[] writeSet, StateMaps state) {
-		if (writeSet.length < this.limits.stepBytes() / MAX_AMPLIFICATION || this.copiedPosition == this.position
+	void prepareFor(byte[] payload, StateMaps state) {
+		if ((this.held.isEmpty() && this.reads.isEmpty()) || this.copiedPosition == this.position) {
+			return;
+		}
+		WriteSet writeSet = WriteSet.decode(payload);
+		if (fitsMargin(payload.length + writeSet.maxCopiedBytes())
 				|| (this.reads.isEmpty() && heldBytes() <= targetBytes(state))) {
 			return;
 		}
-		List<Leaf> leaves = WriteSet.decode(writeSet).changedLeaves(state);
+		List<Leaf> leaves = writeSet.changedLeaves(state);
 		long bytes = leaves.stream().mapToLong(Leaf::length).sum();
-		if (bytes / (MARGIN_STEPS / 2) > this.limits.stepBytes() && maxResidentBytes() + bytes > roomBytes(state)) {
+		if (!fitsMargin(bytes) && maxResidentBytes() + bytes > roomBytes(state)) {
 			this.copiedPosition = this.position;
-			this.awaitedSweep = sweep(state, (sweep) -> sweep.copyOut(leaves));
+			this.copyingSweep = sweep(state, (sweep) -> sweep.copyOut(leaves));
 		}
+	}
+
+	/** The other half of the margin is for the changes while a sweep runs. */
+	private boolean fitsMargin(long bytes) {
+		return bytes / (MARGIN_STEPS / 2) <= this.limits.stepBytes();
 	}
 
 	/**
@@ -190,7 +204,7 @@ public final class OldPages {
 		hold(snapshot);
 		if (this.startedSweeps > 0) {
 			this.position += replacedBytes;
-			this.awaitedSweep = sweep(state, PageSweep::loadCurrentPages);
+			this.loadingSweep = sweep(state, PageSweep::loadCurrentPages);
 		}
 		else {
 			onGrowth(replacedBytes, state);

@@ -49,7 +49,7 @@ final class PageSweep {
 	 * @param number differs from that of all earlier sweeps
 	 * @param current the roots of the current state
 	 * @param reads the snapshots of the reads, newest first
-	 * @param onProgress receives the heap that each access to the overflow has freed
+	 * @param onProgress is called after each step, with the heap that the step has freed
 	 */
 	PageSweep(int number, List<Page> current, List<ReadSnapshot> reads, PageOverflow overflow,
 			LongConsumer onProgress) {
@@ -128,6 +128,7 @@ final class PageSweep {
 		if (page.mark(this.number)) {
 			action.accept(page);
 			if (page instanceof Branch branch) {
+				this.onProgress.accept(0);
 				for (Page child : branch.children()) {
 					visit(child, action);
 				}

@@ -3,9 +3,7 @@ package dev.viewstamped.internal.protocol.state;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
@@ -119,14 +117,28 @@ public final class WriteSet {
 
 	/** Return the non-empty leaves that hold the changed keys, or would hold them. */
 	List<Leaf> changedLeaves(StateMaps maps) {
-		Set<Leaf> leaves = new LinkedHashSet<>();
+		return unresolvedChanges().stream()
+			.map((change) -> maps.entries(change.map).leafFor(change.key))
+			.distinct()
+			.filter((leaf) -> !leaf.isEmpty())
+			.toList();
+	}
+
+	/** Estimate how many bytes the changes copy from the pages that they replace. */
+	long maxCopiedBytes() {
+		return unresolvedChanges().stream()
+			.mapToLong((change) -> Math.max(Page.MAX_LENGTH, (change.delta != null) ? change.delta.length() : 0))
+			.sum();
+	}
+
+	private List<Change> unresolvedChanges() {
 		try {
-			read(null, (change) -> leaves.add(maps.entries(change.map).leafFor(change.key)));
+			return read(null, (change) -> {
+			});
 		}
 		catch (MalformedDataException ex) {
 			throw malformed(ex);
 		}
-		return leaves.stream().filter((leaf) -> !leaf.isEmpty()).toList();
 	}
 
 	/**

@@ -225,6 +225,22 @@ class OldPagesTests {
 		assertThat(snapshot.map("m").get(Entries.key(0))).containsOnly(1);
 	}
 
+	@Test
+	void tinyEntryThatChangesLargeValuesWaitsForTheirCopies() {
+		write(this.state, 0, 10, 300_000);
+		Snapshot snapshot = this.state.snapshot();
+		byte[] changed = new byte[300_000];
+		changed[0] = 1;
+		WriteSetWriter deltas = new WriteSetWriter("touch", new byte[0]);
+		for (int i = 0; i < 5; i++) {
+			deltas.put("m", Entries.key(i), changed, new byte[300_000]);
+		}
+		holdSweeps();
+		this.state.prepareFor(deltas.toByteArray());
+		assertThat(this.oldPages.isBehind()).isTrue();
+		assertThat(snapshot.map("m").size()).isEqualTo(10);
+	}
+
 	private List<Runnable> holdSweeps() {
 		List<Runnable> queued = new ArrayList<>();
 		this.executor = queued::add;

@@ -6,6 +6,7 @@ import java.util.Objects;
 import java.util.function.LongSupplier;
 
 import dev.viewstamped.internal.protocol.message.PeerMessage;
+import dev.viewstamped.internal.protocol.message.PrepareOk;
 import dev.viewstamped.internal.protocol.model.Entry;
 import dev.viewstamped.internal.protocol.model.Operation;
 import dev.viewstamped.internal.protocol.model.Versions;
@@ -91,6 +92,12 @@ public final class Durability {
 	private long viewSequence;
 
 	private long durableOpNumber;
+
+	/**
+	 * The {@link #maxCommitNumber()} before the log in memory was handed to the disk
+	 * again.
+	 */
+	private long unstoredMaxCommitNumber = Long.MAX_VALUE;
 
 	private long writtenCommitNumber;
 
@@ -206,7 +213,9 @@ public final class Durability {
 		}
 		this.storage.rewrite(this.base, suffix, last.withCommitNumber(this.state.commitNumber()));
 		this.needsRewrite = false;
+		long before = maxCommitNumber();
 		newLog(false);
+		this.unstoredMaxCommitNumber = before;
 	}
 
 	/**
@@ -230,8 +239,20 @@ public final class Durability {
 	 * stored, the disk says nothing about what the member had before.
 	 */
 	public long maxCommitNumber() {
-		return (durableOpNumber() > 0) ? Math.max(durableOpNumber(), this.state.commitNumber())
-				: this.state.log().opNumber();
+		long stored = (durableOpNumber() > 0) ? durableOpNumber()
+				: Math.min(this.unstoredMaxCommitNumber, this.state.log().opNumber());
+		return Math.max(stored, this.state.commitNumber());
+	}
+
+	/**
+	 * While the disk stalls, acknowledge the entries that it has stored. Their own
+	 * acknowledgement may have been lost or deferred, and later ones wait for the disk.
+	 */
+	public void acknowledgeStored() {
+		if (stalledNanos() > this.state.timing().heartbeatIntervalNanos() && this.durableOpNumber > 0
+				&& this.viewSequence <= this.storedSequence) {
+			this.network.send(this.state.primary(), new PrepareOk(this.state.header(), this.durableOpNumber));
+		}
 	}
 
 	/**
@@ -416,6 +437,7 @@ public final class Durability {
 		this.unflushed = true;
 		this.pending.replaced(wholeState);
 		this.durableOpNumber = 0;
+		this.unstoredMaxCommitNumber = Long.MAX_VALUE;
 	}
 
 	/**

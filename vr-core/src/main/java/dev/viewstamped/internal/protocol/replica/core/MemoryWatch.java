@@ -25,8 +25,6 @@ public final class MemoryWatch {
 
 	private long sweepProgress;
 
-	private boolean behind;
-
 	MemoryWatch(long viewChangeTimeoutNanos) {
 		this.timeoutNanos = viewChangeTimeoutNanos;
 	}
@@ -39,13 +37,13 @@ public final class MemoryWatch {
 		// A longer gap is a pause of the process, which has paused the sweep too
 		long nanos = Math.min(nowNanos - this.observedNanos, StallWatch.MIN_STALL_NANOS);
 		this.observedNanos = nowNanos;
-		this.behind = oldPages.isBehind();
-		if (this.behind) {
+		boolean behind = oldPages.isBehind();
+		if (behind) {
 			this.sweepWaits.record(nanos, nowNanos);
 		}
 		boolean hangs = oldPages.isSweeping() && oldPages.progress() == this.sweepProgress;
 		this.sweepProgress = oldPages.progress();
-		this.awaited = (this.behind || hangs) ? Obstacle.SWEEP : awaitsCheckpoint ? Obstacle.CHECKPOINT : Obstacle.NONE;
+		this.awaited = (behind || hangs) ? Obstacle.SWEEP : awaitsCheckpoint ? Obstacle.CHECKPOINT : Obstacle.NONE;
 		this.waitedNanos = (this.awaited != Obstacle.NONE) ? this.waitedNanos + nanos : 0;
 	}
 
@@ -56,7 +54,7 @@ public final class MemoryWatch {
 
 	/** Return for how long the current wait for a sweep has lasted, or 0. */
 	public long blockedNanos() {
-		return this.behind ? this.waitedNanos : 0;
+		return (this.awaited == Obstacle.SWEEP) ? this.waitedNanos : 0;
 	}
 
 	/** Return the times in which a sweep was behind. */

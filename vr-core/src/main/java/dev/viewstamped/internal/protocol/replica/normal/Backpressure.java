@@ -89,9 +89,9 @@ public final class Backpressure {
 		return !mustQueueClients();
 	}
 
-	private boolean isHeld(String commandName) {
+	private boolean isHeld(String commandName, boolean mayHoldLocks) {
 		return this.gate.isLimiting() && !commandName.equals(JOIN)
-				&& this.gate.holds(commandName, isEssential(commandName));
+				&& this.gate.holds(commandName, mayHoldLocks || isEssential(commandName));
 	}
 
 	private boolean isEssential(String commandName) {

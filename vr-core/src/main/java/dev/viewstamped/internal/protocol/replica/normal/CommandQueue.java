@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.PriorityQueue;
 import java.util.Queue;
-import java.util.function.Predicate;
+import java.util.function.BiPredicate;
 import java.util.function.ToIntFunction;
 
 import dev.viewstamped.internal.protocol.message.Refused.Reason;
@@ -67,7 +67,7 @@ final class CommandQueue {
 
 	private final ToIntFunction<String> parked;
 
-	private final Predicate<String> held;
+	private final BiPredicate<String, Boolean> held;
 
 	private final Map<String, Lane> lanes = new HashMap<>();
 
@@ -94,9 +94,11 @@ final class CommandQueue {
 	 * Create an empty queue.
 	 * @param parked returns how many commands of a kind are parked outside the queue, and
 	 * will re-enter it
-	 * @param held whether a kind of command must not run now
+	 * @param held whether a kind of command must not run now, given whether its next
+	 * request may hold locks
 	 */
-	CommandQueue(int maxRequests, long maxBytes, ToIntFunction<String> parked, Predicate<String> held, long now) {
+	CommandQueue(int maxRequests, long maxBytes, ToIntFunction<String> parked, BiPredicate<String, Boolean> held,
+			long now) {
 		this.maxRequests = maxRequests;
 		this.maxBytes = maxBytes;
 		this.parked = parked;
@@ -232,7 +234,7 @@ final class CommandQueue {
 	}
 
 	private boolean isHeld(Lane lane) {
-		return this.held.test(lane.commandName);
+		return this.held.test(lane.commandName, !lane.resumed.isEmpty());
 	}
 
 	/**

@@ -399,6 +399,7 @@ public final class NormalCase {
 			this.acknowledgedNanos = this.state.nowNanos();
 			this.acknowledgedNumber = this.state.log().opNumber();
 			this.state.send(this.state.primary(), new PrepareOk(this.state.header(), this.state.log().opNumber()));
+			this.state.durability().acknowledgeStored();
 		}
 	}
 

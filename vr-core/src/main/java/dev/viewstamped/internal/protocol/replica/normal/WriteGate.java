@@ -198,10 +198,11 @@ public final class WriteGate {
 	}
 
 	/**
-	 * Return whether a kind of command must wait, as of the last {@link #update()}.
+	 * Return whether a kind of command must wait, as of the last {@link #update()}. An
+	 * essential one is paced only for a fetching replica, which any entries can outrun.
 	 */
 	boolean holds(String commandName, boolean essential) {
-		if (this.limit == null || essential) {
+		if (this.limit == null || (essential && !this.limit.equals(this.catchUp))) {
 			return this.full;
 		}
 		return this.debtBytes.getOrDefault(commandName, 0.0) >= BURST_SECONDS * this.limit.bytesPerSecond();

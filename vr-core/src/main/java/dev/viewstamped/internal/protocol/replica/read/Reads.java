@@ -154,8 +154,10 @@ public final class Reads {
 		this.indexes.advanceTime();
 	}
 
+	/** Return whether the state has reached an index, and is in the heap. */
 	private boolean isApplied(long readIndex) {
-		return Math.max(readIndex, this.indexes.minimum()) <= this.applier.appliedNumber();
+		return Math.max(readIndex, this.indexes.minimum()) <= this.applier.appliedNumber()
+				&& !this.applier.oldPages().isLoading();
 	}
 
 	/**

@@ -130,7 +130,11 @@ final class RepeatedFetches {
 			this.longestAttemptNanos = 0;
 			this.pacedAttempts = 0;
 			this.pacedNanos = 0;
-			this.rests = isResting() ? this.rests : 0;
+		}
+		if (nowNanos - this.lastActivityNanos > REPETITION_TIMEOUTS * timeoutNanos + this.longestAttemptNanos) {
+			// The replica has kept up with the log since its last transfer
+			this.rests = 0;
+			this.restEndNanos = nowNanos;
 		}
 		// A long interruption says nothing about the duration of the next attempt
 		this.attemptNanos += Math.min(nowNanos - this.lastActivityNanos, timeoutNanos);
@@ -148,7 +152,9 @@ final class RepeatedFetches {
 		long expectedNanos = Math.max(this.longestAttemptNanos, this.attemptNanos);
 		this.state.participants().broadcast(new SlowDown(this.state.header(), neededOpNumber, expectedNanos));
 		this.pacedNanos += Math.min(sinceNanos, SlowDown.VALID_TIMEOUTS * this.state.timing().viewChangeTimeoutNanos());
-		if (this.pacedNanos > MAX_PACED_NANOS << this.rests) {
+		// The group tolerates fewer failures without a member, so it gets a whole attempt
+		long minNanos = this.state.isMember() ? 2 * this.longestAttemptNanos : 0;
+		if (this.pacedNanos > Math.max(minNanos, MAX_PACED_NANOS << this.rests)) {
 			rest();
 		}
 	}

@@ -25,6 +25,8 @@ public final class SlowPrimary {
 	 */
 	private static final long BLOCKED_TIMEOUTS = 2;
 
+	private static final long MAX_BLOCKED_TIMEOUTS = 32;
+
 	private static final int MAX_COUNTED_TRANSFERS = 4;
 
 	/** After this many view-change timeouts without a transfer, the backoff is reset. */
@@ -72,8 +74,7 @@ public final class SlowPrimary {
 			return;
 		}
 		int previous = this.lastPrimary;
-		if (previous != LeadershipTransfer.NONE && this.state.isMember(previous)
-				&& this.failureDetector.isStalling(previous)) {
+		if (previous != LeadershipTransfer.NONE && isRunningSlowly(previous)) {
 			this.transfers = Math.min(this.transfers + 1, MAX_COUNTED_TRANSFERS);
 			this.transferredNanos = now;
 		}
@@ -81,10 +82,16 @@ public final class SlowPrimary {
 		this.attempts = 0;
 	}
 
+	private boolean isRunningSlowly(int memberId) {
+		return this.state.isMember(memberId) && this.failureDetector.isStalling(memberId)
+				&& (memberId == this.state.self() || (this.failureDetector.isInContact(memberId)
+						&& !this.failureDetector.hasProbablyExited(memberId)));
+	}
+
 	private @Nullable Reason reasonToTransfer(long now) {
+		long blockedTimeouts = Math.min(BLOCKED_TIMEOUTS << (2 * this.transfers), MAX_BLOCKED_TIMEOUTS);
 		long aloneNanos = this.failureDetector.nanosSinceSharedWait();
-		if (Math.min(this.state.memory().blockedNanos(),
-				aloneNanos) > timeouts(BLOCKED_TIMEOUTS << (2 * this.transfers))) {
+		if (Math.min(this.state.memory().blockedNanos(), aloneNanos) > timeouts(blockedTimeouts)) {
 			return Reason.SLOW_SWEEP;
 		}
 		boolean slowSweeps = this.state.memory().sweepWaits().isSlow(now);

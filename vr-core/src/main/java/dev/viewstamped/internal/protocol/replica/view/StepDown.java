@@ -128,6 +128,10 @@ final class StepDown {
 			return 0;
 		}
 		long writesNanos = Math.max(this.normalCase.stalledNanos(), this.state.durability().stalledNanos());
+		if (this.state.participants().endsEpoch()) {
+			// No leadership transfer can relieve a primary whose sweep hangs now
+			writesNanos = Math.max(writesNanos, this.state.memory().blockedNanos());
+		}
 		long unexcusedNanos = Math.min(writesNanos, this.failureDetector.nanosSinceSharedWait());
 		long stalledNanos = Math.max(unexcusedNanos, this.reads.stalledNanos());
 		return Math.min(stalledNanos, this.state.nowNanos() - this.installingNanos);
