@@ -105,6 +105,7 @@ nav:
       - Handle trouble:
           - operations/quota.md
           - operations/load.md
+          - operations/stalls.md
           - operations/clocks.md
           - operations/lost-majority.md
       - Experimental:

@@ -211,6 +211,14 @@ tests:
   promql_expr_test:
   - {expr: *firing, eval_time: 19m}
   - {expr: *firing, eval_time: 45m, exp_samples: [{labels: '{alertname="VrSlowProcess"}', value: 1}]}
+- name: VrHandlerStalled
+  interval: 1m
+  input_series:
+  - series: vr_command_aborted{job="vr", instance="vr-0"}
+    values: 0x19 4x40
+  promql_expr_test:
+  - {expr: *firing, eval_time: 19m}
+  - {expr: *firing, eval_time: 45m, exp_samples: [{labels: '{alertname="VrHandlerStalled"}', value: 1}]}
 - name: VrCertificateExpiring
   interval: 1m
   input_series:

@@ -155,6 +155,14 @@ spec:
       annotations:
         summary: A replica is throttled, or collects garbage much of the time.
         runbook: docs/operations/load.md#a-slow-process
+    - alert: VrHandlerStalled
+      expr: vr_command_aborted > 0
+      for: 5m
+      labels:
+        severity: warning
+      annotations:
+        summary: Aborted runs of a handler do not return, so its commands may be refused.
+        runbook: docs/operations/stalls.md#a-handler-that-does-not-return
     - alert: VrCertificateExpiring
       expr: vr_certificate_expiring == 1
       for: 5m

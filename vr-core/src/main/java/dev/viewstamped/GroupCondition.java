@@ -101,7 +101,13 @@ public record GroupCondition(Code code, List<String> unreachable, String message
 		 * The other groups of the application know a different group under this group's
 		 * number. Either the number is used twice, or the group has lost its state.
 		 */
-		GROUP_REPLACED;
+		GROUP_REPLACED,
+
+		/**
+		 * The event loop is blocked, for example by a handler. The replica does not
+		 * serve, and resumes by itself when the wait ends.
+		 */
+		STUCK_LOOP;
 
 		/**
 		 * Return the code as it appears in logs and in the Actuator endpoint.

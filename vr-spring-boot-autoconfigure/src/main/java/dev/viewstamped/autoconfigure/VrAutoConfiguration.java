@@ -197,7 +197,8 @@ public final class VrAutoConfiguration {
 			.observers(observers.orderedStream().toList())
 			.jsonCustomizers(this.context.getBeanProvider(VrJsonMapperCustomizer.class)
 				.orderedStream().<Consumer<JsonMapper.Builder>>map((customizer) -> customizer::customize).toList())
-			.onFatalError(liveness::report);
+			.onFatalError(liveness::report)
+			.onStuckLoop(liveness::reportStuckLoop);
 		departure.ifAvailable(builder::departure);
 		this.context.getBeanProvider(OperatorCommands.class).ifAvailable(builder::operatorCommands);
 		this.context.getBeanProvider(CallValidator.Factory.class).ifAvailable(builder::validator);

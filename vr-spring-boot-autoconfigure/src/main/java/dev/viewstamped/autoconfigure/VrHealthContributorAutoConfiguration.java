@@ -65,6 +65,7 @@ public final class VrHealthContributorAutoConfiguration {
 		MapWarnings maps = (group != null && group.hasFullReplica()) ? new MapWarnings(group) : null;
 		return new VrHealthIndicator(node, guards.orderedStream().toList(), () -> obstacle(node, maps, ready),
 				(group != null && maps != null) ? List.of(new Backlog(group)::warnings, maps,
+						group.service().stalledHandlers()::warnings,
 						() -> group.extension(BackupExtension.class).map(BackupExtension::warnings).orElse(Map.of()))
 						: List.of());
 	}

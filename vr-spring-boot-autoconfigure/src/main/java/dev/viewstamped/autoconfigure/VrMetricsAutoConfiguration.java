@@ -67,6 +67,8 @@ public final class VrMetricsAutoConfiguration {
 				.counter("vr.command.time", "Time for which this replica has executed the command as the primary",
 						service, (it) -> it.registry().executedNanos(command) / 1e9);
 		}
+		meters.gauge("vr.command.aborted", "Aborted runs of handlers that have not returned", service,
+				(it) -> it.stalledHandlers().abortedRuns());
 		meters.counter("vr.state.refusals", "Commands that the state quota rejected while this replica was the primary",
 				service, ServiceStateMachine::quotaRefusals);
 		OldPages pages = service.oldPages();

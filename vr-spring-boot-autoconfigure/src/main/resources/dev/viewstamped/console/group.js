@@ -17,6 +17,7 @@ const STATES = {
 	'state-transfer': { label: 'Catching up', tone: 'warn' },
 	checkpoint: { label: 'Log full', tone: 'warn' },
 	sweep: { label: 'Freeing memory', tone: 'warn' },
+	stuck: { label: 'Stuck', tone: 'danger' },
 	'no-primary': { label: 'Cut off', tone: 'warn' },
 	recovering: { label: 'Recovering', tone: 'warn' },
 	transitioning: { label: 'Transitioning', tone: 'warn' },
@@ -56,7 +57,7 @@ function describe(node, member, standby) {
 	const { status = 'normal', obstacle: reported, build, clock } = self ? node : peer;
 	// A sole survivor has no primary either, but its vote is not what the group lacks
 	const alone = self && !node.peers?.some((it) => it.reachable && it.connected);
-	const obstacle = (alone && reported === 'no-primary') ? undefined : reported;
+	const obstacle = (self && node.condition?.code === 'stuck-loop') ? 'stuck' : (alone && reported === 'no-primary') ? undefined : reported;
 	const reachable = self || Boolean(peer.reachable && peer.connected);
 	// A retired replica does not learn which member is the primary
 	const role = (node.status === 'retired') ? 'member' : member.witness ? 'witness'
@@ -107,6 +108,9 @@ export function healthOf(node) {
 	}
 	if (node.status === 'stopped') {
 		return health('danger', 'Stopped: this replica does not serve', 'The console of another member shows the state of the group.');
+	}
+	if (node.condition?.code === 'stuck-loop') {
+		return health('danger', 'Stuck: this replica does not serve', 'Its view of the group is outdated. The console of another member shows the current state.');
 	}
 	if (node.status === 'retired') {
 		return health('warn', 'Retired: this replica has left the group', 'The console of a current member shows the state of the group.');

@@ -66,9 +66,9 @@ public final class ConditionGuide {
 			case GROUP_MISMATCH -> "Writes that only this instance has are lost if you "
 					+ (durable ? "delete its directory" : "restart or repair it");
 			case RETIRED -> "The data is safe once the new members have it";
-			case SUPERSEDED, DIVERGED, OUTDATED, HANDLER_ERROR, STORAGE_ERROR, SLOW_DISK, FILES_LOST -> onlyMember
-					? "The data may be at risk, because no other member has a copy"
-					: "This instance cannot tell whether the data is safe. Check that the other members serve before you give up its state";
+			case SUPERSEDED, DIVERGED, OUTDATED, HANDLER_ERROR, STORAGE_ERROR, SLOW_DISK, FILES_LOST, STUCK_LOOP ->
+				onlyMember ? "The data may be at risk, because no other member has a copy"
+						: "This instance cannot tell whether the data is safe. Check that the other members serve before you give up its state";
 		};
 	}
 
@@ -88,6 +88,7 @@ public final class ConditionGuide {
 			case UNDER_REPLICATED, MISSING_ENTRIES -> "operations/witnesses";
 			case UNAUTHORIZED -> "operations/security";
 			case BACKPRESSURE, SLOW_PROCESS -> "operations/load";
+			case STUCK_LOOP -> "operations/stalls";
 			case OUTDATED -> "operations/upgrades";
 			case GROUP_REPLACED -> "operations/groups";
 			case NO_QUORUM, RECOVERING, STATE_TRANSFER, GROUP_MISMATCH, SUPERSEDED, HANDLER_ERROR ->

@@ -43,6 +43,8 @@ public final class ConditionText {
 			case UNDER_REPLICATED -> underReplicated((Condition.UnderReplicated) condition);
 			case SLOW_PROCESS -> slowProcess((Condition.SlowProcess) condition);
 			case BACKPRESSURE -> WriteLimitText.of("This replica", ((Condition.AwaitingMemory) condition).awaited());
+			case STUCK_LOOP -> "The event loop is stuck at " + ((Condition.StuckLoop) condition).where()
+					+ ". Check what it waits for. This replica resumes by itself when the wait ends";
 			case MISSING_ENTRIES -> missingEntries((Condition.MissingEntries) condition);
 			case GROUP_REPLACED -> ((Condition.GroupReplaced) condition).reason();
 			default -> fault(condition);

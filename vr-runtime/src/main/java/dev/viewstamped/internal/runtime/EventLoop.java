@@ -2,6 +2,7 @@ package dev.viewstamped.internal.runtime;
 
 import java.time.Duration;
 import java.util.Objects;
+import java.util.concurrent.atomic.AtomicLong;
 
 import dev.viewstamped.internal.protocol.replica.core.StallWatch;
 import dev.viewstamped.internal.protocol.replica.port.Time;
@@ -54,6 +55,9 @@ final class EventLoop {
 
 	private volatile boolean running = true;
 
+	/** Counts the events and rounds, for the {@link LoopWatchdog}. */
+	private final AtomicLong steps = new AtomicLong();
+
 	/** The time of the latest tick. */
 	private long lastTickNanos;
 
@@ -99,6 +103,18 @@ final class EventLoop {
 
 	boolean isRunning() {
 		return this.running && this.thread.getState() != Thread.State.NEW;
+	}
+
+	/**
+	 * Return a number that rises while the loop works or is idle. It is 0 before the
+	 * first round and once the loop is to stop.
+	 */
+	long progress() {
+		return this.running ? this.steps.get() : 0;
+	}
+
+	StackTraceElement[] stackTrace() {
+		return this.thread.getStackTrace();
 	}
 
 	void wake() {
@@ -224,6 +240,7 @@ final class EventLoop {
 	 * @return {@code false} after a long pause, which may have dropped queued events
 	 */
 	private boolean readClock() {
+		this.steps.setOpaque(this.steps.getPlain() + 1);
 		long lastNanos = this.time.inputNanos();
 		long sinceNanos = this.time.readClock() - lastNanos;
 		long stalledNanos = sinceNanos - this.plannedSleepNanos;

@@ -7,7 +7,9 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
@@ -90,6 +92,8 @@ public final class ReplicaRuntime implements NodeRuntime, AutoCloseable {
 
 	private final StatusPublisher status;
 
+	private final LoopWatchdog watchdog;
+
 	private final Timeline timeline;
 
 	private final @Nullable Discovery discovery;
@@ -155,6 +159,8 @@ public final class ReplicaRuntime implements NodeRuntime, AutoCloseable {
 		this.status = new StatusPublisher(new NodeReport(transportSettings.group(), initial, initial.primary(),
 				new Diagnosis(ReplicaReports.NOT_STARTED), List.of(), new TransportCounters(0, 0, 0, 0),
 				this.disk.report()), (task) -> threads.newThread("status", task).start());
+		this.watchdog = new LoopWatchdog(this.status.report(), this.viewChangeTimeoutNanos,
+				this.outage.andThen(this.status::publish));
 		this.publisher = new NodePublisher(transportSettings.group(), this.transport, this.disk, time,
 				options.timing().viewChangeTimeoutNanos(), options.advice().commands(), initial, this::publish);
 		EventLoop.CachedTime loopTime = new EventLoop.CachedTime(time);
@@ -163,7 +169,7 @@ public final class ReplicaRuntime implements NodeRuntime, AutoCloseable {
 				this::requestStop, () -> this.tickListener, () -> this.awaitsReadiness, threads);
 		this.discovery = (discoverySettings != null)
 				? new Discovery(discoverySettings, options.policy(), Objects.requireNonNull(discoveryState),
-						this.transport, this.status::report, events, this.timeline, time, threads)
+						this.transport, this.watchdog::lastOfLoop, events, this.timeline, time, threads)
 				: null;
 		MemberAddresses seeds = (join != null) ? join.seeds() : addresses;
 		Discovery found = this.discovery;
@@ -205,12 +211,27 @@ public final class ReplicaRuntime implements NodeRuntime, AutoCloseable {
 
 	private void publish(NodeReport report) {
 		this.timeline.accept(report);
-		this.outage.accept(report);
-		this.status.publish(report);
+		this.watchdog.publish(report);
 		ReplicaReport replica = report.replica();
 		if (replica != null && ReplicaReports.needsRestart(replica, report.storage() != null)) {
 			this.onFatalError.run();
 		}
+	}
+
+	/**
+	 * Watch for a stuck loop until the given threads are closed.
+	 * @param listener learns when the process starts and ceases to need a restart for
+	 * that reason. It has a thread of its own, because it may block like the loop
+	 */
+	public void watchLoop(GroupThreads threads, Consumer<Boolean> listener) {
+		Executor executor = threads.singleThread("liveness", Thread.NORM_PRIORITY);
+		AtomicBoolean reported = new AtomicBoolean();
+		threads.repeat(this.watchdog.interval(), () -> {
+			boolean needsRestart = this.watchdog.check(this.loop.progress(), this.loop::stackTrace);
+			if (reported.getAndSet(needsRestart) != needsRestart) {
+				executor.execute(() -> listener.accept(needsRestart));
+			}
+		});
 	}
 
 	private void requestStop() {
@@ -394,7 +415,8 @@ public final class ReplicaRuntime implements NodeRuntime, AutoCloseable {
 		// The report of a steady group can be a second old
 		currentReport();
 		DrainRule rule = new DrainRule(this.viewChangeTimeoutNanos, departure::isExpected);
-		Drain drain = new Drain(this::report, this::transferLeadership, rule, this.loop::isRunning, this.nanoTime);
+		Drain drain = new Drain(this.watchdog::lastOfLoop, this::transferLeadership, rule, this.loop::isRunning,
+				this.nanoTime);
 		return !waits || drain.await(timeout);
 	}
 

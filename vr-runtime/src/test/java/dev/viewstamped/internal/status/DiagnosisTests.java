@@ -297,27 +297,26 @@ public class DiagnosisTests {
 		Configuration members = new Configuration(1, List.of(new Member(0, "a:1")));
 		Condition.Fetching fetching = new Condition.Fetching(Code.STATE_TRANSFER, null, 1, 2, true);
 		Digest digest = new Digest(1, 2, 3, 4);
-		List<Condition> conditions = new ArrayList<>(List
-			.of(new Condition.NoQuorum(1, 3), new Condition.NoPrimary(0), new Condition.PrimaryUnreachable(0),
-					new Condition.Joining("b:1", members), fetching, new Condition.EnteringEpoch(2, fetching),
-					new Condition.Standby(3, 1, 0, null), new Condition.StateLost(List.of(1), 2, -1, false),
-					new Condition.CannotRecover(2, 3), new Condition.BootstrapRefused(List.of(1), 3, null),
-					new Condition.RestoreBlocked(List.of(1), Map.of(), Map.of(), List.of(2)),
-					new Condition.Retired(members, 0, 1, false), new Condition.NotAMember("b:1", members),
-					new Condition.Superseded(0), REFUSAL, new Condition.OtherGroup(new UUID(0, 1), 1, new UUID(0, 2)),
-					new Condition.Succeeded(new UUID(0, 1), new UUID(0, 2)),
-					new Condition.OtherMembers(List.of(0), List.of(1)),
-					new Condition.DigestMismatch(new CheckpointId(new Viewstamp(0, 0, 1), digest), digest,
-							List.of(1, 2)),
-					new Condition.LogMismatch(1, 2), new Condition.Outdated(Versions.FIRST, Versions.FIRST),
-					new Condition.SlowDisk(1000, false), new Condition.AwaitingMemory(WriteLimit.Cause.SWEEP),
-					new Condition.SlowProcess(true), new Condition.SlowProcess(false),
-					new Condition.FilesLost("The directory has lost files"),
-					new Condition.DiskFailed("The disk is full", null),
-					new Condition.UnderReplicated(2, 9, 5, List.of(1)), new Condition.MissingEntries(6, 9, List.of(0)),
-					new Condition.SeveralWitnesses(List.of(1, 2)), new Condition.OtherKind(true),
-					new Condition.OtherKind(false), new Condition.GroupReplaced("The number is taken"),
-					new Condition.GroupFull(3, 16), new Condition.Fenced("A copy")));
+		List<Condition> conditions = new ArrayList<>(List.of(new Condition.NoQuorum(1, 3), new Condition.NoPrimary(0),
+				new Condition.PrimaryUnreachable(0), new Condition.Joining("b:1", members), fetching,
+				new Condition.EnteringEpoch(2, fetching), new Condition.Standby(3, 1, 0, null),
+				new Condition.StateLost(List.of(1), 2, -1, false), new Condition.CannotRecover(2, 3),
+				new Condition.BootstrapRefused(List.of(1), 3, null),
+				new Condition.RestoreBlocked(List.of(1), Map.of(), Map.of(), List.of(2)),
+				new Condition.Retired(members, 0, 1, false), new Condition.NotAMember("b:1", members),
+				new Condition.Superseded(0), REFUSAL, new Condition.OtherGroup(new UUID(0, 1), 1, new UUID(0, 2)),
+				new Condition.Succeeded(new UUID(0, 1), new UUID(0, 2)),
+				new Condition.OtherMembers(List.of(0), List.of(1)),
+				new Condition.DigestMismatch(new CheckpointId(new Viewstamp(0, 0, 1), digest), digest, List.of(1, 2)),
+				new Condition.LogMismatch(1, 2), new Condition.Outdated(Versions.FIRST, Versions.FIRST),
+				new Condition.SlowDisk(1000, false), new Condition.AwaitingMemory(WriteLimit.Cause.SWEEP),
+				new Condition.SlowProcess(true), new Condition.SlowProcess(false),
+				new Condition.FilesLost("The directory has lost files"),
+				new Condition.DiskFailed("The disk is full", null), new Condition.UnderReplicated(2, 9, 5, List.of(1)),
+				new Condition.MissingEntries(6, 9, List.of(0)), new Condition.SeveralWitnesses(List.of(1, 2)),
+				new Condition.OtherKind(true), new Condition.OtherKind(false),
+				new Condition.GroupReplaced("The number is taken"), new Condition.GroupFull(3, 16),
+				new Condition.StuckLoop("a socket"), new Condition.Fenced("A copy")));
 		Stream.of(Phase.values()).forEach((phase) -> conditions.add(new Condition.Recovering(phase)));
 		Stream.of(Condition.Failed.Activity.values())
 			.forEach((activity) -> conditions.add(new Condition.Failed(activity, 1, new IllegalStateException())));

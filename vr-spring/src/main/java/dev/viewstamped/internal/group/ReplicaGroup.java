@@ -21,7 +21,9 @@ import dev.viewstamped.internal.handler.PayloadMapper;
 import dev.viewstamped.internal.handler.execution.CommandWatchdog;
 import dev.viewstamped.internal.handler.execution.LocalSnapshots;
 import dev.viewstamped.internal.handler.execution.ServiceStateMachine;
+import dev.viewstamped.internal.handler.execution.StalledHandlers;
 import dev.viewstamped.internal.map.ReplicatedMaps;
+import dev.viewstamped.internal.protocol.message.OperatorCommand;
 import dev.viewstamped.internal.protocol.replica.options.ReplicaOptions;
 import dev.viewstamped.internal.protocol.replica.port.Time;
 import dev.viewstamped.internal.protocol.state.OldPages;
@@ -304,6 +306,15 @@ public final class ReplicaGroup implements GroupContext, AutoCloseable {
 					/ CommandWatchdog.CHECKS_PER_TIME_LIMIT;
 			this.service.watchdog()
 				.start((check) -> this.threads.scheduler().schedule(check, intervalNanos, TimeUnit.NANOSECONDS));
+			this.threads.repeat(StalledHandlers.CHECK_INTERVAL, this::watchStalledHandlers);
+		}
+	}
+
+	private void watchStalledHandlers() {
+		if (this.service.stalledHandlers().watch(monitor().status().isPrimary())) {
+			this.runtime.operate(OperatorCommand.TRANSFER_LEADERSHIP, 0, List.of(), this.settings.requestTimeout())
+				.whenComplete((reply, failure) -> logger.warn("Asked for another primary because of a stalled handler. "
+						+ ((failure != null) ? failure.getMessage() : reply.message())));
 		}
 	}
 

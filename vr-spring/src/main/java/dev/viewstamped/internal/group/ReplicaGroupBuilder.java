@@ -43,6 +43,9 @@ public final class ReplicaGroupBuilder {
 	private Runnable onFatalError = () -> {
 	};
 
+	private Consumer<Boolean> onStuckLoop = (needsRestart) -> {
+	};
+
 	private TimeShift timeShift = TimeShift.NONE;
 
 	private OperatorCommands commands = OperatorCommands.GENERIC;
@@ -133,6 +136,14 @@ public final class ReplicaGroupBuilder {
 	}
 
 	/**
+	 * Set the callback that learns whether a stuck event loop calls for a restart.
+	 */
+	public ReplicaGroupBuilder onStuckLoop(Consumer<Boolean> callback) {
+		this.onStuckLoop = callback;
+		return this;
+	}
+
+	/**
 	 * Set the shell commands that the replica's condition messages suggest to operators.
 	 */
 	public ReplicaGroupBuilder operatorCommands(OperatorCommands commands) {
@@ -152,6 +163,9 @@ public final class ReplicaGroupBuilder {
 				this.observer, this.departure, this.timeShift, this.onFatalError);
 		try {
 			this.extensions.forEach(group::add);
+			if (group.hasReplica()) {
+				group.replica().watchLoop(group.threads(), this.onStuckLoop);
+			}
 			return group;
 		}
 		catch (RuntimeException | Error ex) {

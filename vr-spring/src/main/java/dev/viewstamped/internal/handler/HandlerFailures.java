@@ -41,7 +41,7 @@ public final class HandlerFailures {
 		this.onFatalError = onFatalError;
 	}
 
-	public void reportFatalError() {
+	private void reportFatalError() {
 		try {
 			this.onFatalError.run();
 		}

@@ -94,6 +94,8 @@ public final class RecordingStateMachine implements StateMachine, CallClassifier
 
 	private boolean broken;
 
+	private boolean mayBlockLoop;
+
 	private long largestQuotaBytes = Long.MAX_VALUE;
 
 	/** The size of the applied state, counted independently of the pages. */
@@ -268,6 +270,7 @@ public final class RecordingStateMachine implements StateMachine, CallClassifier
 	public HandlerResult execute(Invocation invocation, byte[] command) {
 		checkSpeculativeState();
 		this.levels.accept(invocation.versions().level());
+		this.mayBlockLoop = invocation.mayBlockLoop();
 		Function<String, Tree> state = this.speculativeState.snapshot();
 		SimulatedHandler handler = new SimulatedHandler(state, invocation, this.writes, this.tokens.nextLong(1L << 40),
 				this.speculativeState.size());
@@ -279,6 +282,13 @@ public final class RecordingStateMachine implements StateMachine, CallClassifier
 		this.counter.accept(Progress.Kind.COMMAND_OFF_THE_LOOP);
 		this.running = new Running(handler, text);
 		return HandlerResult.deferred(new SimulatedBackground.Slow<>(slowNanos, () -> handler.execute(text)));
+	}
+
+	/**
+	 * Return whether the handler of the latest command was allowed on the event loop.
+	 */
+	public boolean mayBlockLoop() {
+		return this.mayBlockLoop;
 	}
 
 	/**
@@ -449,7 +459,7 @@ public final class RecordingStateMachine implements StateMachine, CallClassifier
 		long opNumber = viewstamp.opNumber();
 		Invocation invocation = new Invocation(opNumber, timestampNanos,
 				new Invocation.Request(new UUID(0, 1), 1, opNumber, false, false),
-				new Versions(Versions.OLDEST_PROTOCOL, 0), Long.MAX_VALUE, false);
+				new Versions(Versions.OLDEST_PROTOCOL, 0), Long.MAX_VALUE, false, true);
 		byte[] payload = Objects.requireNonNull(execute(invocation, bytes(command)).result());
 		appended(opNumber, payload);
 		return SimulatedHandler.withoutToken(text(apply(viewstamp, timestampNanos, payload)));

@@ -154,7 +154,7 @@ final class SubProtocols implements Transitions.Listener {
 		this.writeGate = new WriteGate(state, this.applier, this.normalCase, this.checkpoints, this.failureDetector);
 		this.backpressure = new Backpressure(state, this.applier, this.writeGate, this::isSequencerBlocked);
 		this.sequencer = new CommandSequencer(state, stateMachine, this.applier, this.normalCase, this.releases,
-				this.backpressure, background.forCommands());
+				this.failureDetector, this.backpressure, background.forCommands());
 		this.grant = new LeaseGrant(state);
 		ReadLease lease = new ReadLease(state);
 		this.reads = new Reads(state, this.applier, this.normalCase, lease, this.grant);

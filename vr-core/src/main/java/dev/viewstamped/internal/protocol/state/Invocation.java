@@ -17,9 +17,10 @@ import dev.viewstamped.internal.protocol.model.Versions;
  * @param stateQuotaBytes the smallest state quota among the members
  * @param newerElsewhere whether another member runs a newer release of the service and is
  * about to become the primary
+ * @param mayBlockLoop whether the handler may run on the event loop, which it could block
  */
 public record Invocation(long opNumber, long timestampNanos, Request request, Versions versions, long stateQuotaBytes,
-		boolean newerElsewhere) {
+		boolean newerElsewhere, boolean mayBlockLoop) {
 
 	/**
 	 * The request that carried a command.

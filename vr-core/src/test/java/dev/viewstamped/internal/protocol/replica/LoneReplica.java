@@ -111,7 +111,7 @@ public final class LoneReplica implements Network, Time, StateMachine {
 				new WriteGate(this.state, this.applier, this.normalCase, this.checkpoints, failureDetector),
 				() -> false);
 		CommandSequencer sequencer = new CommandSequencer(this.state, this, this.applier, this.normalCase, releases,
-				backpressure, background);
+				failureDetector, backpressure, background);
 		this.requests = new ClientRequests(
 				this.state, this.routes, this.applier, this.normalCase, sequencer, new LeadershipTransfer(this.state,
 						failureDetector, releases, this.normalCase, sequencer, viewChange)::isInProgress,

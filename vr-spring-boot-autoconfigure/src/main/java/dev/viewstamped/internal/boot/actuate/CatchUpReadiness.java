@@ -41,7 +41,7 @@ public final class CatchUpReadiness extends ReadinessStateHealthIndicator {
 
 	@Override
 	protected AvailabilityState getState(ApplicationAvailability availability) {
-		if (super.getState(availability) != ReadinessState.ACCEPTING_TRAFFIC) {
+		if (super.getState(availability) != ReadinessState.ACCEPTING_TRAFFIC || isLoopStuck()) {
 			return ReadinessState.REFUSING_TRAFFIC;
 		}
 		if (isStoppedOrCannotJoin() || this.group.maps().keyWatch().problem() != null) {
@@ -63,6 +63,11 @@ public final class CatchUpReadiness extends ReadinessStateHealthIndicator {
 		return replica != null
 				&& (replica.status() == Status.STOPPED || replica.condition() instanceof Condition.GroupFull
 						|| (VoterWarnings.hasLostClaim(replica) && !replica.available()));
+	}
+
+	private boolean isLoopStuck() {
+		ReplicaReport replica = this.group.node().report().replica();
+		return replica != null && replica.condition() instanceof Condition.StuckLoop;
 	}
 
 	private boolean hasNothingToFetch() {

@@ -1,5 +1,6 @@
 package dev.viewstamped.internal.boot.context;
 
+import org.springframework.boot.availability.ApplicationAvailability;
 import org.springframework.boot.availability.AvailabilityChangeEvent;
 import org.springframework.boot.availability.LivenessState;
 import org.springframework.boot.context.event.ApplicationReadyEvent;
@@ -17,6 +18,8 @@ public final class LivenessReporter implements ApplicationListener<ApplicationRe
 
 	private volatile boolean broken;
 
+	private volatile boolean stuck;
+
 	public LivenessReporter(ApplicationContext context) {
 		this.context = context;
 	}
@@ -30,6 +33,25 @@ public final class LivenessReporter implements ApplicationListener<ApplicationRe
 	}
 
 	/**
+	 * Report whether a stuck event loop calls for a restart. A state that is broken for
+	 * another reason stays broken.
+	 */
+	public void reportStuckLoop(boolean needsRestart) {
+		this.stuck = needsRestart;
+		this.context.getBeanProvider(ApplicationAvailability.class).ifUnique((availability) -> {
+			AvailabilityChangeEvent<LivenessState> last = availability.getLastChangeEvent(LivenessState.class);
+			if (last != null && (last.getState() == LivenessState.CORRECT || last.getSource() == this)) {
+				AvailabilityChangeEvent.publish(this.context, this,
+						needsRestart ? LivenessState.BROKEN : LivenessState.CORRECT);
+			}
+		});
+		// A fatal error may have been reported at the same time
+		if (this.broken) {
+			report();
+		}
+	}
+
+	/**
 	 * Set the liveness state to {@code BROKEN} again if it was set during startup,
 	 * because Spring Boot sets it to {@code CORRECT} once the application has started.
 	 */
@@ -37,6 +59,9 @@ public final class LivenessReporter implements ApplicationListener<ApplicationRe
 	public void onApplicationEvent(ApplicationReadyEvent event) {
 		if (this.broken) {
 			report();
+		}
+		else if (this.stuck) {
+			reportStuckLoop(true);
 		}
 	}
 

@@ -5,6 +5,7 @@ import org.junit.jupiter.api.Test;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.availability.ApplicationAvailability;
 import org.springframework.boot.availability.ApplicationAvailabilityBean;
+import org.springframework.boot.availability.AvailabilityChangeEvent;
 import org.springframework.boot.availability.LivenessState;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.context.ApplicationContext;
@@ -33,6 +34,31 @@ class LivenessReporterTests {
 	@Test
 	void livenessStaysBrokenWhenReplicaStopsDuringStartup() {
 		try (ConfigurableApplicationContext context = run("start")) {
+			assertThat(liveness(context)).isEqualTo(LivenessState.BROKEN);
+		}
+	}
+
+	@Test
+	void stuckLoopBreaksLivenessOnlyWhileItLasts() {
+		try (ConfigurableApplicationContext context = run("never")) {
+			LivenessReporter reporter = context.getBean(LivenessReporter.class);
+			reporter.reportStuckLoop(true);
+			assertThat(liveness(context)).isEqualTo(LivenessState.BROKEN);
+			reporter.reportStuckLoop(false);
+			assertThat(liveness(context)).isEqualTo(LivenessState.CORRECT);
+			reporter.reportStuckLoop(true);
+			reporter.report();
+			reporter.reportStuckLoop(false);
+			assertThat(liveness(context)).as("after a fatal error").isEqualTo(LivenessState.BROKEN);
+		}
+	}
+
+	@Test
+	void livenessThatTheApplicationHasBrokenOutlastsAStuckLoop() {
+		try (ConfigurableApplicationContext context = run("never")) {
+			AvailabilityChangeEvent.publish(context, LivenessState.BROKEN);
+			context.getBean(LivenessReporter.class).reportStuckLoop(true);
+			context.getBean(LivenessReporter.class).reportStuckLoop(false);
 			assertThat(liveness(context)).isEqualTo(LivenessState.BROKEN);
 		}
 	}

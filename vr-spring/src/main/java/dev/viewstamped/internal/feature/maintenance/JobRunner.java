@@ -147,7 +147,8 @@ final class JobRunner {
 						"The %s has stopped, and its last batch changed nothing. %s".formatted(job, ex.getMessage()));
 			}
 			recordFailure(job, ex);
-			known.stopped = job.kind() == Job.Kind.MIGRATION;
+			// A migration that timed out may only have waited for something
+			known.stopped = job.kind() == Job.Kind.MIGRATION && !"timeout".equals(ex.getCode());
 			// Back off, because each attempt is logged and may hold up other commands
 			known.backoffNanos = Math.min(MAX_RETRY_NANOS, Math.max(RETRY_NANOS, 2 * known.backoffNanos));
 			return known.stopped ? RETRY_NANOS : known.backoffNanos;

@@ -181,6 +181,11 @@ final class TimerSelector {
 			return null;
 		}
 		Handler handler = this.registry.command(PayloadMapper.nameIn(command));
+		if (handler != null && this.service.stalledHandlers().refuses(handler)) {
+			this.waiting.remove(id);
+			skipUntil(key, nowNanos);
+			return null;
+		}
 		if (handler != null && this.mapper.canDecode(command, handler.type())) {
 			if (this.waiting.queue(id, owner, () -> partitionsOf(handler, command))) {
 				pass(key);

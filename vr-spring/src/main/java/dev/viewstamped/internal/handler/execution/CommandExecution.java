@@ -5,6 +5,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
 import dev.viewstamped.CommandRejectedException.Reason;
+import dev.viewstamped.internal.diagnostics.StackText;
 import dev.viewstamped.internal.handler.FailedCall;
 import dev.viewstamped.internal.handler.Handler;
 import dev.viewstamped.internal.handler.HandlerFailures;
@@ -83,8 +84,8 @@ final class CommandExecution {
 		this.transaction = transaction;
 		this.environment = environment;
 		this.failures = environment.failures();
-		this.inline = environment.mayRunInline(this.handler) && !origin.mayHaveCrashedPrimary()
-				&& (transaction == null || !transaction.mayFetch());
+		this.inline = environment.mayRunInline(this.handler) && invocation.mayBlockLoop()
+				&& !origin.mayHaveCrashedPrimary() && (transaction == null || !transaction.mayFetch());
 		this.snapshot = this.inline ? null : head.snapshot();
 		UnitOfWork work = new UnitOfWork((this.snapshot != null) ? this.snapshot : head::entries,
 				invocation.timestampNanos(), invocation.versions());
@@ -106,6 +107,18 @@ final class CommandExecution {
 	 */
 	boolean isInline() {
 		return this.inline;
+	}
+
+	Handler handler() {
+		return this.handler;
+	}
+
+	/**
+	 * Return whether the handler of an appended command has run to its end in time.
+	 */
+	boolean hasFinishedInTime() {
+		return !this.aborted && !this.context.isReplayed() && this.outcome.handlerRefusal() == null
+				&& !this.outcome.deferred();
 	}
 
 	boolean isTransaction() {
@@ -169,9 +182,22 @@ final class CommandExecution {
 			return failureRecord(this.failures.of(failedCall(), failure), failure);
 		}
 		finally {
-			detachThread();
-			recordDuration(nanoTime.getAsLong() - startNanos);
+			finish(scope, nanoTime.getAsLong() - startNanos);
+		}
+	}
+
+	/**
+	 * End the run. Closing the scope is part of it, because that calls the application's
+	 * observation handlers, which can block too.
+	 */
+	private void finish(CallScope scope, long nanos) {
+		try {
+			Thread.interrupted();
+			recordDuration(nanos);
 			scope.close();
+		}
+		finally {
+			detachThread();
 		}
 	}
 
@@ -237,7 +263,7 @@ final class CommandExecution {
 	}
 
 	private synchronized boolean attachThread() {
-		this.thread = Thread.currentThread();
+		this.thread = this.aborted ? null : Thread.currentThread();
 		return !this.aborted;
 	}
 
@@ -246,6 +272,13 @@ final class CommandExecution {
 		// Clear any leftover interrupt, so that it does not affect this thread's next
 		// task
 		Thread.interrupted();
+	}
+
+	/**
+	 * Return the payload for the log entry of a command whose handler must not run.
+	 */
+	byte[] refuse(HandlerRefusal refusal) {
+		return failureRecord(this.failures.of(failedCall(), refusal), refusal);
 	}
 
 	private byte[] refuse(QuotaRefusal refused) {
@@ -321,13 +354,19 @@ final class CommandExecution {
 		return this.thread != null;
 	}
 
+	synchronized String where() {
+		return (this.thread != null) ? StackText.of(this.thread.getStackTrace()) : "its end";
+	}
+
 	/**
-	 * Interrupt the handler and log its stack trace. Called from another thread.
+	 * Interrupt the handler, and log its stack trace once. Called from another thread.
 	 */
 	synchronized void interrupt() {
 		Thread running = this.thread;
 		if (running != null) {
-			this.failures.logInterrupt(failedCall(), running.getStackTrace());
+			if (!this.interrupted) {
+				this.failures.logInterrupt(failedCall(), running.getStackTrace());
+			}
 			this.handler.cost().markSlow();
 			this.interrupted = true;
 			running.interrupt();

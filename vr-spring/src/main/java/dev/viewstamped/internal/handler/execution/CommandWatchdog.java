@@ -1,16 +1,12 @@
 package dev.viewstamped.internal.handler.execution;
 
-import java.util.ArrayList;
-import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 
-import dev.viewstamped.internal.handler.HandlerFailures;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Monitors commands that cannot be stopped: a command that runs on the event loop, and
- * aborted commands whose handlers keep running.
+ * Interrupts a command that exceeds its time limit on the event loop.
  */
 public final class CommandWatchdog {
 
@@ -18,17 +14,6 @@ public final class CommandWatchdog {
 	 * The number of times that {@link #watch()} must be called per command time limit.
 	 */
 	public static final int CHECKS_PER_TIME_LIMIT = 20;
-
-	/**
-	 * The maximum number of aborted commands that may still be running. Each one holds a
-	 * thread and the data that it has read.
-	 */
-	private static final int MAX_ABORTED = 4;
-
-	private final HandlerFailures failures;
-
-	/** Commands that were aborted but are still running. */
-	private final List<CommandExecution> aborted = new ArrayList<>();
 
 	/** The command that is running on the loop. */
 	private volatile @Nullable CommandExecution onLoop;
@@ -43,10 +28,6 @@ public final class CommandWatchdog {
 
 	private volatile Consumer<Runnable> timer = (check) -> {
 	};
-
-	CommandWatchdog(HandlerFailures failures) {
-		this.failures = failures;
-	}
 
 	byte[] runOnLoop(CommandExecution execution) {
 		this.onLoop = execution;
@@ -78,20 +59,8 @@ public final class CommandWatchdog {
 	}
 
 	/**
-	 * Track an aborted command while its handler runs. Must be called on the loop.
-	 */
-	void aborted(CommandExecution execution) {
-		this.aborted.removeIf((run) -> !run.isRunning());
-		this.aborted.add(execution);
-		if (this.aborted.size() > MAX_ABORTED) {
-			this.failures.reportFatalError();
-		}
-	}
-
-	/**
 	 * Enforce the time limit of a command that runs on the loop, where it cannot be
-	 * aborted. The command is interrupted when it exceeds the limit, and the process is
-	 * reported as broken when it exceeds twice the limit.
+	 * aborted. The command is interrupted each time that the limit passes.
 	 * <p>
 	 * Call this method from a single thread other than the loop,
 	 * {@value #CHECKS_PER_TIME_LIMIT} times per time limit with a fixed delay. Time is
@@ -106,9 +75,6 @@ public final class CommandWatchdog {
 		}
 		else if (++this.checks % CHECKS_PER_TIME_LIMIT == 0) {
 			current.interrupt();
-			if (this.checks > CHECKS_PER_TIME_LIMIT) {
-				this.failures.reportFatalError();
-			}
 		}
 	}
 

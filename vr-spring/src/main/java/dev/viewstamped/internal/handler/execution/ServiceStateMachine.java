@@ -7,6 +7,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
+import dev.viewstamped.CommandRejectedException.Reason;
 import dev.viewstamped.Viewstamp;
 import dev.viewstamped.internal.handler.CallEnvelope;
 import dev.viewstamped.internal.handler.Handler;
@@ -38,6 +39,7 @@ import dev.viewstamped.internal.protocol.state.StateQuota;
 import dev.viewstamped.internal.protocol.state.Tree;
 import dev.viewstamped.internal.protocol.state.WriteSet;
 import dev.viewstamped.internal.protocol.state.WriteSetWriter;
+import dev.viewstamped.internal.spi.HandlerRefusal;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -58,7 +60,9 @@ public final class ServiceStateMachine implements StateMachine {
 
 	private final HandlerEnvironment environment;
 
-	private final CommandWatchdog watchdog;
+	private final CommandWatchdog watchdog = new CommandWatchdog();
+
+	private final StalledHandlers stalled = new StalledHandlers();
 
 	private final Plugins plugins = new Plugins();
 
@@ -117,7 +121,6 @@ public final class ServiceStateMachine implements StateMachine {
 				() -> this.fatalErrorListeners.forEach(Runnable::run));
 		this.environment = new HandlerEnvironment(mapper, failures, maps.handlers(), this.propagation, this.plugins,
 				nanoTime, maxPayloadBytes, maxHeldBytes, inlineHandlers, groupNumber == 0);
-		this.watchdog = new CommandWatchdog(failures);
 		this.snapshots = new LocalSnapshots(this::view, maps.handlers());
 		this.queries = new QueryDispatcher(registry, maps, this.changes, this.snapshots, this::view, this.environment);
 		this.calls = new HandlerClassifier(registry, mapper, this.plugins, this.queries);
@@ -127,8 +130,7 @@ public final class ServiceStateMachine implements StateMachine {
 
 	/**
 	 * Add a listener that is called on any thread when the process should be restarted,
-	 * because a handler ran out of memory or because timed-out handlers ignore
-	 * interrupts.
+	 * because a handler ran out of memory.
 	 */
 	public void onFatalError(Runnable listener) {
 		this.fatalErrorListeners.add(listener);
@@ -172,6 +174,10 @@ public final class ServiceStateMachine implements StateMachine {
 
 	public CommandWatchdog watchdog() {
 		return this.watchdog;
+	}
+
+	public StalledHandlers stalledHandlers() {
+		return this.stalled;
 	}
 
 	public HandlerRegistry registry() {
@@ -307,7 +313,7 @@ public final class ServiceStateMachine implements StateMachine {
 	/**
 	 * {@inheritDoc} Command types that are known to be fast run on the calling thread,
 	 * and all others on another thread. So does every command that may have caused an
-	 * earlier primary to fail.
+	 * earlier primary to fail, or that the protocol keeps off the loop.
 	 */
 	@Override
 	public HandlerResult execute(Invocation invocation, byte[] command) {
@@ -344,6 +350,12 @@ public final class ServiceStateMachine implements StateMachine {
 		CommandExecution started = new CommandExecution(origin, call, invocation, admission.transaction(),
 				this.speculative, quota, this.environment);
 		this.execution = started;
+		if (this.stalled.refuses(origin.handler())) {
+			return HandlerResult.of(started.refuse(new HandlerRefusal(
+					"The command '%s' was not executed, because aborted runs of its handler have not returned. Try again later"
+						.formatted(origin.handler().name()),
+					Reason.BUSY)));
+		}
 		return started.isInline() ? HandlerResult.of(this.watchdog.runOnLoop(started))
 				: HandlerResult.deferred(started::run);
 	}
@@ -375,7 +387,7 @@ public final class ServiceStateMachine implements StateMachine {
 			throw new IllegalStateException("No command is running on another thread");
 		}
 		byte[] payload = running.abort();
-		this.watchdog.aborted(running);
+		this.stalled.onAborted(running);
 		return payload;
 	}
 
@@ -387,6 +399,9 @@ public final class ServiceStateMachine implements StateMachine {
 			return;
 		}
 		this.execution = null;
+		if (finished.hasFinishedInTime()) {
+			this.stalled.onFinishedInTime(finished.handler());
+		}
 		if (finished.isTransaction()) {
 			this.lastTransactionNumber = opNumber;
 		}

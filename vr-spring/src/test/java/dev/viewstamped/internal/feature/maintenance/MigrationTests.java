@@ -7,15 +7,18 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 
 import com.fasterxml.jackson.annotation.JsonAlias;
+import dev.viewstamped.CommandFailedException;
 import dev.viewstamped.CommandRejectedException;
 import dev.viewstamped.CommandRejectedException.Reason;
 import dev.viewstamped.ReplicatedIndex;
 import dev.viewstamped.ReplicatedMap;
 import dev.viewstamped.ReplicatedState;
+import dev.viewstamped.VrOperations;
 import dev.viewstamped.internal.map.MapStatus;
 import dev.viewstamped.internal.protocol.state.Cursor;
 import dev.viewstamped.internal.spi.HandlerRefusal;
@@ -26,6 +29,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.mockito.ArgumentMatchers.any;
+import static org.mockito.BDDMockito.given;
+import static org.mockito.Mockito.mock;
 
 /**
  * Tests for {@link ReplicatedMap#migrate}. The group of {@link ServiceReplica} has agreed
@@ -154,6 +160,23 @@ class MigrationTests {
 		this.service.settle();
 		assertThat(distinctValues(fixed)).containsExactly("a");
 		assertThat(status().failure()).isNull();
+	}
+
+	@Test
+	void migrationWhoseBatchesTimeOutIsTriedAgain() {
+		fill(3);
+		this.service.deploy((state) -> declare(state).migrate("a", 1, (key, value) -> value.substring(1)));
+		this.service.settle();
+		List<PendingJob> failed = this.service.jobs();
+		VrOperations stalled = mock(VrOperations.class);
+		given(stalled.execute(any(MaintenanceCommands.RunBatch.class)))
+			.willThrow(new CommandFailedException("timeout", "timeout"));
+		AtomicLong nowNanos = new AtomicLong();
+		JobRunner runner = new JobRunner(stalled, nowNanos::get);
+		for (int hour = 0; hour < 5; hour++) {
+			nowNanos.addAndGet(Duration.ofHours(1).toNanos());
+			assertThat(runner.runDue(failed)).isTrue();
+		}
 	}
 
 	@Test

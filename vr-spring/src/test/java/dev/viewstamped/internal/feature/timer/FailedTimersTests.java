@@ -147,7 +147,7 @@ class FailedTimersTests {
 		ServiceStateMachine service = this.replica.service();
 		long op = ++this.opNumber;
 		service.execute(new Invocation(op, op * 1000, new Invocation.Request(new UUID(1, 1), 1, op, false, false),
-				new Versions(Versions.NEWEST_PROTOCOL, 0), Long.MAX_VALUE, false), Timers.runCommand());
+				new Versions(Versions.NEWEST_PROTOCOL, 0), Long.MAX_VALUE, false, true), Timers.runCommand());
 		byte[] timedOut = service.abort();
 		service.appended(op, timedOut);
 		this.replica.apply(op, timedOut);

@@ -72,6 +72,9 @@ public final class ServiceReplica {
 	 */
 	public boolean newerElsewhere;
 
+	/** Whether the group could fail over without this replica. */
+	public boolean mayBlockLoop = true;
+
 	/** The state quota of the group. */
 	public long quotaBytes = Long.MAX_VALUE;
 
@@ -246,7 +249,7 @@ public final class ServiceReplica {
 	public byte[] execute(long opNumber, byte[] command) {
 		byte[] payload = result(this.service.execute(new Invocation(opNumber, opNumber * 1000 + this.clockOffsetNanos,
 				new Invocation.Request(CLIENT, 1, opNumber, false, false), new Versions(Versions.NEWEST_PROTOCOL, 3),
-				this.quotaBytes, this.newerElsewhere), command));
+				this.quotaBytes, this.newerElsewhere, this.mayBlockLoop), command));
 		this.service.appended(opNumber, payload);
 		return payload;
 	}
@@ -254,7 +257,7 @@ public final class ServiceReplica {
 	public static Invocation invocation(long opNumber, boolean repeated) {
 
 		return new Invocation(opNumber, opNumber * 1000, new Invocation.Request(CLIENT, 1, opNumber, repeated, false),
-				new Versions(Versions.NEWEST_PROTOCOL, 3), Long.MAX_VALUE, false);
+				new Versions(Versions.NEWEST_PROTOCOL, 3), Long.MAX_VALUE, false, true);
 	}
 
 	/**

@@ -7,7 +7,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.FutureTask;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 
 import dev.viewstamped.Command;
@@ -184,6 +183,20 @@ class ServiceStateMachineTests {
 		assertThat(answer(new Put("a", "1"), false).work()).as("after an abort").isNotNull();
 	}
 
+	@Test
+	void quickCommandLeavesEventLoopWhileTheGroupCannotFailOver() {
+		learnThatPutIsQuick();
+		List<Boolean> onLoop = new ArrayList<>();
+		this.store.duringPut = () -> {
+			this.replica.service().watchdog().interrupt();
+			onLoop.add(Thread.interrupted());
+		};
+		execute(new Put("a", "1"));
+		this.replica.mayBlockLoop = false;
+		execute(new Put("a", "1"));
+		assertThat(onLoop).containsExactly(true, false);
+	}
+
 	private void learnThatPutIsQuick() {
 		for (int i = 0; i < 100; i++) {
 			execute(new Put("a", "1"));
@@ -219,13 +232,11 @@ class ServiceStateMachineTests {
 	 */
 	@Test
 	void commandOnEventLoopIsInterruptedOnlyAfterAllWatchdogChecks() {
-		AtomicInteger fatalErrors = this.replica.fatalErrors;
 		List<Integer> interruptedAt = new ArrayList<>();
 
 		learnThatPutIsQuick();
 		this.store.duringPut = () -> {
 			for (int check = 0; check <= 40; check++) {
-				assertThat(fatalErrors).hasValue(0);
 				this.replica.service().watchdog().watch();
 				if (Thread.interrupted()) {
 					interruptedAt.add(check);
@@ -234,7 +245,7 @@ class ServiceStateMachineTests {
 		};
 		execute(new Put("a", "1"));
 		assertThat(interruptedAt).containsExactly(20, 40);
-		assertThat(fatalErrors).hasValue(1);
+		assertThat(this.replica.fatalErrors).hasValue(0);
 	}
 
 	private HandlerResult answer(Command<?> command, boolean repeated) {

@@ -34,7 +34,7 @@ class SweeperTests {
 		state.map("prices").put(key, new byte[] { 1 });
 		ShardCommand command = new ShardCommand("sweep",
 				new Invocation(1, 0, new Invocation.Request(null, 0, 0, false, false),
-						new Versions(Versions.NEWEST_PROTOCOL, 0), Long.MAX_VALUE, false),
+						new Versions(Versions.NEWEST_PROTOCOL, 0), Long.MAX_VALUE, false, true),
 				new ShardState(state::entries, 0, null, null), null);
 		Sweeper sweeper = new Sweeper(new ShardContext(ServiceReplica.of((maps) -> List.of()).service(), null, null,
 				null, null, null, null, null, null));

@@ -372,8 +372,7 @@ public final class FailureDetector {
 		}
 		for (Member member : this.state.configuration().members()) {
 			int id = member.memberId();
-			if (id != this.state.self()
-					&& (!isInContact(id) || peer(id).normalView != this.state.view() || hasProbablyExited(id))) {
+			if (id != this.state.self() && !followsView(id)) {
 				return false;
 			}
 		}
@@ -465,6 +464,28 @@ public final class FailureDetector {
 			}
 		}
 		return reachable;
+	}
+
+	/**
+	 * Return whether the other members could start a view and commit without this
+	 * replica. Only members that follow the current view count, because a former primary
+	 * still appears to be in contact for a while after its loop has blocked.
+	 */
+	public boolean canFailOver() {
+		int following = 0;
+		boolean hasSuccessor = false;
+		for (Member member : this.state.configuration().members()) {
+			int id = member.memberId();
+			if (id != this.state.self() && followsView(id) && peer(id).obstacle == Obstacle.NONE) {
+				following++;
+				hasSuccessor = hasSuccessor || !this.state.witnesses().kindOf(id).isWitness();
+			}
+		}
+		return hasSuccessor && following >= this.state.quorums().viewChange();
+	}
+
+	private boolean followsView(int memberId) {
+		return isInContact(memberId) && peer(memberId).normalView == this.state.view() && !hasProbablyExited(memberId);
 	}
 
 	/**

@@ -9,6 +9,7 @@ import dev.viewstamped.internal.protocol.message.Request;
 import dev.viewstamped.internal.protocol.model.Entry;
 import dev.viewstamped.internal.protocol.model.Operation;
 import dev.viewstamped.internal.protocol.model.Standby;
+import dev.viewstamped.internal.protocol.replica.core.FailureDetector;
 import dev.viewstamped.internal.protocol.replica.core.LogApplier;
 import dev.viewstamped.internal.protocol.replica.core.Releases;
 import dev.viewstamped.internal.protocol.replica.core.ReplicaState;
@@ -61,6 +62,8 @@ public final class CommandSequencer {
 
 	private final Releases releases;
 
+	private final FailureDetector failureDetector;
+
 	private final Backpressure backpressure;
 
 	private final BackgroundExecutor background;
@@ -79,12 +82,14 @@ public final class CommandSequencer {
 	private long awaitedNumber;
 
 	public CommandSequencer(ReplicaState state, StateMachine stateMachine, LogApplier applier, NormalCase normalCase,
-			Releases releases, Backpressure backpressure, BackgroundExecutor background) {
+			Releases releases, FailureDetector failureDetector, Backpressure backpressure,
+			BackgroundExecutor background) {
 		this.state = state;
 		this.stateMachine = stateMachine;
 		this.applier = applier;
 		this.normalCase = normalCase;
 		this.releases = releases;
+		this.failureDetector = failureDetector;
 		this.background = background;
 		this.backpressure = backpressure;
 	}
@@ -161,7 +166,7 @@ public final class CommandSequencer {
 				new Invocation.Request(request.client(), request.session(), request.requestNumber(),
 						request.attempt() > 1 && hasJustTakenOver(), this.backpressure.isLate(arrival)),
 				this.applier.appliedMembership().versions(), this.state.reported().stateQuotaBytes(),
-				this.releases.isNewerElsewhere());
+				this.releases.isNewerElsewhere(), mayBlockLoop());
 		long startNanos = this.backpressure.onExecuting();
 		HandlerResult handlerResult;
 		try {
@@ -191,6 +196,15 @@ public final class CommandSequencer {
 			});
 		}
 		return handlerResult.signal();
+	}
+
+	/**
+	 * Return whether a handler may run on the event loop. What blocks a handler here may
+	 * block it at each successor too, so the last possible primary keeps its loop free. A
+	 * group of fewer than three has no member to spare in any case.
+	 */
+	private boolean mayBlockLoop() {
+		return this.state.quorums().size() < 3 || this.failureDetector.canFailOver();
 	}
 
 	/**

@@ -510,6 +510,15 @@ public sealed interface Condition {
 	}
 
 	/**
+	 * The event loop makes no progress, although the rest of the process runs.
+	 *
+	 * @param where where its thread waits
+	 */
+	record StuckLoop(String where) implements Condition {
+
+	}
+
+	/**
 	 * Files of the storage were removed or replaced, and the replica is writing its state
 	 * again.
 	 *

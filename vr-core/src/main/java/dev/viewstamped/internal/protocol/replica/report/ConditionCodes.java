@@ -35,6 +35,7 @@ final class ConditionCodes {
 		assign(Code.BACKPRESSURE, Condition.AwaitingMemory.class);
 		assign(Code.SLOW_DISK, Condition.SlowDisk.class);
 		assign(Code.SLOW_PROCESS, Condition.SlowProcess.class);
+		assign(Code.STUCK_LOOP, Condition.StuckLoop.class);
 		assign(Code.FILES_LOST, Condition.FilesLost.class);
 		assign(Code.HANDLER_ERROR, Condition.Failed.class);
 	}

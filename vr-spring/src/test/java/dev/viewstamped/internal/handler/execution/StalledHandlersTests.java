@@ -1,0 +1,250 @@
+package dev.viewstamped.internal.handler.execution;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
+
+import dev.viewstamped.Command;
+import dev.viewstamped.CommandContext;
+import dev.viewstamped.CommandRejectedException;
+import dev.viewstamped.ReplicatedCommand;
+import dev.viewstamped.internal.handler.context.CallScope;
+import dev.viewstamped.internal.handler.context.CallTracer;
+import dev.viewstamped.internal.protocol.state.HandlerResult;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.mockito.ArgumentMatchers.any;
+import static org.mockito.BDDMockito.given;
+import static org.mockito.BDDMockito.willAnswer;
+import static org.mockito.Mockito.mock;
+
+/**
+ * Tests for {@link StalledHandlers}, with handlers that ignore interrupts.
+ */
+@Timeout(60)
+@ExtendWith(OutputCaptureExtension.class)
+class StalledHandlersTests {
+
+	private static final ThreadLocal<Semaphore> gate = new ThreadLocal<>();
+
+	private final Semaphore waiting = new Semaphore(0);
+
+	private final List<Run> runs = new ArrayList<>();
+
+	private final ServiceReplica replica = ServiceReplica.withPooledHandlers((state) -> new Handlers());
+
+	private final ServiceStateMachine service = this.replica.service();
+
+	private final StalledHandlers stalled = this.service.stalledHandlers();
+
+	private long opNumber;
+
+	private int fetches;
+
+	@AfterEach
+	void endAllRuns() throws InterruptedException {
+		for (Run run : this.runs) {
+			run.end();
+		}
+	}
+
+	@Test
+	void onlyTheStalledHandlerIsRefused(CapturedOutput output) {
+		stall();
+		assertRefused(new Fetch());
+		execute(new Other());
+		assertRefused(new Fetch());
+		assertThat(output).containsOnlyOnce("The command 'Fetch' is refused until");
+		assertThat(this.stalled.warnings().get("handlerWarning")).contains("'Fetch'", "waits at ")
+			.doesNotContain("Restart");
+	}
+
+	@Test
+	void eachFurtherHandlerAddsOneRun() {
+		stall();
+		hang(new Other());
+		assertRefused(new Other());
+		assertThat(this.stalled.abortedRuns()).isEqualTo(StalledHandlers.MAX_ABORTED + 1);
+		assertThat(this.replica.fatalErrors).hasValue(0);
+	}
+
+	@Test
+	void handlerGetsOneRunAtATimeUntilOneFinishesInTime() throws InterruptedException {
+		stall();
+		this.runs.get(1).end();
+		hang(new Fetch());
+		this.runs.get(0).end();
+		assertRefused(new Fetch());
+		endAllRuns();
+		hang(new Fetch());
+		assertRefused(new Fetch());
+		endAllRuns();
+		assertThat(this.stalled.warnings()).isEmpty();
+		execute(new Fetch());
+		hang(new Fetch());
+		execute(new Fetch());
+	}
+
+	@Test
+	void timersWaitWithoutUsingAnAttemptAndFireSoonAfterTheStall() throws InterruptedException {
+		stall();
+		execute(new Schedule());
+		IntStream.range(0, 40).forEach((second) -> runTimerASecondLater());
+		assertThat(this.fetches).isEqualTo(StalledHandlers.MAX_ABORTED);
+		endAllRuns();
+		runTimerASecondLater();
+		assertThat(this.fetches).isEqualTo(StalledHandlers.MAX_ABORTED + 1);
+		assertThat(this.replica.timers().failedAttempts()).isZero();
+	}
+
+	@Test
+	void primaryHandsOverOnceAfterFiveMinutesOfRefusals() {
+		stall();
+		assertThat(LongStream.range(0, 1000)
+			.filter((check) -> this.stalled.watch(true))
+			.mapToObj(StalledHandlers.CHECK_INTERVAL::multipliedBy)).containsExactly(Duration.ofMinutes(5));
+		assertThat(this.stalled.warnings().get("handlerWarning")).contains("Restart this instance");
+		assertThat(this.replica.fatalErrors).hasValue(0);
+	}
+
+	@Test
+	void backupHandsOverWhenItBecomesThePrimary() {
+		stall();
+		assertThat(IntStream.range(0, 1000)).noneMatch((check) -> this.stalled.watch(false));
+		assertThat(this.stalled.watch(true)).isTrue();
+	}
+
+	@Test
+	void timeWithoutRefusalsDoesNotCount() throws InterruptedException {
+		stall();
+		endAllRuns();
+		assertThat(IntStream.range(0, 1000)).noneMatch((check) -> this.stalled.watch(true));
+		hang(new Fetch());
+		assertThat(this.stalled.watch(true)).isFalse();
+	}
+
+	@Test
+	void runThatWasAbortedBeforeItStartedDoesNotRemain() {
+		HandlerResult result = start(new Fetch());
+		abort();
+		ServiceReplica.result(result);
+		assertThat(this.stalled.abortedRuns()).isZero();
+	}
+
+	@Test
+	void runThatWaitsAtTheEndOfItsObservationRemains() {
+		CallScope scope = mock(CallScope.class);
+		willAnswer((call) -> passGate()).given(scope).close();
+		CallTracer tracer = mock(CallTracer.class);
+		given(tracer.receive(any(), any(), any())).willReturn(scope);
+		this.service.propagation().configure(null, List.of(), tracer);
+		hang(new Schedule());
+		assertThat(this.stalled.abortedRuns()).isOne();
+	}
+
+	private void stall() {
+		IntStream.range(0, StalledHandlers.MAX_ABORTED).forEach((run) -> hang(new Fetch()));
+	}
+
+	private void hang(Command<?> command) {
+		HandlerResult result = start(command);
+		assertThat(result.work()).as("the run").isNotNull();
+		Semaphore closed = new Semaphore(0);
+		Thread thread = new Thread(() -> {
+			gate.set(closed);
+			ServiceReplica.result(result);
+		});
+		this.runs.add(new Run(thread, closed));
+		thread.start();
+		this.waiting.acquireUninterruptibly();
+		abort();
+	}
+
+	private HandlerResult start(Command<?> command) {
+		return this.service.execute(ServiceReplica.invocation(++this.opNumber, false), this.replica.payload(command));
+	}
+
+	private void abort() {
+		byte[] payload = this.service.abort();
+		this.service.appended(this.opNumber, payload);
+		this.replica.apply(this.opNumber, payload);
+	}
+
+	private void execute(Command<?> command) {
+		this.replica.run(++this.opNumber, command);
+	}
+
+	private void runTimerASecondLater() {
+		this.replica.clockOffsetNanos += TimeUnit.SECONDS.toNanos(1);
+		this.replica.runTimer(++this.opNumber);
+	}
+
+	private void assertRefused(Command<?> command) {
+		assertThatExceptionOfType(CommandRejectedException.class).isThrownBy(() -> execute(command))
+			.matches(CommandRejectedException::isRetryable);
+	}
+
+	private @Nullable Void passGate() {
+		Semaphore closed = gate.get();
+		if (closed != null) {
+			this.waiting.release();
+			closed.acquireUninterruptibly();
+		}
+		return null;
+	}
+
+	private record Run(Thread thread, Semaphore gate) {
+
+		void end() throws InterruptedException {
+			this.gate.release();
+			this.thread.join();
+		}
+
+	}
+
+	record Fetch() implements Command<Void> {
+
+	}
+
+	record Other() implements Command<Void> {
+
+	}
+
+	record Schedule() implements Command<Void> {
+
+	}
+
+	class Handlers {
+
+		@ReplicatedCommand
+		void fetch(Fetch command) {
+			StalledHandlersTests.this.fetches++;
+			passGate();
+		}
+
+		@ReplicatedCommand
+		void other(Other command) {
+			passGate();
+		}
+
+		@ReplicatedCommand
+		void schedule(Schedule command, CommandContext context) {
+			context.schedule(context.time(), new Fetch());
+		}
+
+	}
+
+}
