@@ -71,6 +71,7 @@ jobs:
           - { name: state, tests: 'QuotaVerification,TransferVerification,IdempotencyVerification,DeploymentVerification' }
           - { name: members, tests: 'BackupVerification,WitnessVerification,AutopilotVerification' }
           - { name: passing-faults, tests: 'BlockedLogVerification,BrokenLinkVerification,ClockStepVerification' }
+          - { name: stalls, tests: StalledHandlerVerification }
           - { name: sessions, tests: SessionCapacityVerification }
           - { name: models, tests: ChangedModelVerification }
           - { name: capacity, tests: CapacityVerification }

@@ -1,5 +1,8 @@
 package dev.viewstamped.faults;
 
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.Socket;
 import java.time.Duration;
 
 import dev.viewstamped.Command;
@@ -21,8 +24,8 @@ import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
 /**
- * The {@link RegisterApplication} with commands that show the group's time, set timers
- * and write to the application's log.
+ * The {@link RegisterApplication} with commands that show the group's time, set timers,
+ * wait on a socket and write to the application's log.
  */
 @Configuration(proxyBeanMethods = false)
 @Import({ RegisterApplication.class, ProbeApplication.Probes.class, ProbeApplication.ProbeController.class })
@@ -33,7 +36,16 @@ class ProbeApplication {
 	/**
 	 * Returns the group's time in milliseconds.
 	 */
-	record ReadTime(boolean logs) implements Command<Long> {
+	record ReadTime() implements Command<Long> {
+
+	}
+
+	/**
+	 * Logs if asked to, waits for a byte from a port unless that is 0, and returns the
+	 * name of its thread.
+	 */
+	record Work(boolean logs, int port) implements Command<String> {
+
 	}
 
 	record SetTimer(Duration delay) implements Command<Long> {
@@ -55,10 +67,20 @@ class ProbeApplication {
 
 		@ReplicatedCommand("probe.time")
 		long time(ReadTime command, CommandContext context) {
-			if (command.logs()) {
-				logger.info("A handler logs on " + Thread.currentThread().getName());
-			}
 			return context.time().toEpochMilli();
+		}
+
+		@ReplicatedCommand("probe.work")
+		String work(Work command) throws IOException {
+			if (command.logs()) {
+				logger.info("A handler logs");
+			}
+			if (command.port() != 0) {
+				try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), command.port())) {
+					socket.getInputStream().read();
+				}
+			}
+			return Thread.currentThread().getName();
 		}
 
 		@ReplicatedCommand("probe.timer")
@@ -89,8 +111,13 @@ class ProbeApplication {
 		}
 
 		@PostMapping("/time")
-		long time(@RequestParam(defaultValue = "false") boolean logs) {
-			return this.vr.execute(new ReadTime(logs));
+		long time() {
+			return this.vr.execute(new ReadTime());
+		}
+
+		@PostMapping("/work")
+		String work(@RequestParam(defaultValue = "false") boolean logs, @RequestParam(defaultValue = "0") int port) {
+			return this.vr.execute(new Work(logs, port));
 		}
 
 		@PostMapping("/timers")
