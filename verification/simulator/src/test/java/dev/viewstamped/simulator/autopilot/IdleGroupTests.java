@@ -158,7 +158,7 @@ class IdleGroupTests extends DefaultSettingsStories {
 	@Test
 	@Tag("mutation")
 	void idlePeriodThatOutlastsAConnectionIsCaught() {
-		NaiveRule.replace("state.view() || hasProbablyExited(id)", "state.view() || isStopping(id)")
+		NaiveRule.replace("view() && !hasProbablyExited(memberId)", "view() && !isStopping(memberId)")
 			.isCaughtBy(getClass(), "closedConnectionEndsTheIdlePeriod", "STORY");
 	}
 
