@@ -208,7 +208,7 @@ final class ReplicaLoop implements EventLoop.Handler, NodeHost {
 		if (!isDiscovering()) {
 			logger.warn(this.publisher.name() + " was paused for at least " + TimeUnit.NANOSECONDS.toMillis(nanos)
 					+ " ms" + (reconnects ? " and is reopening its connections" : "")
-					+ ". If this happens repeatedly, check for long garbage collections, a CPU limit or a stalling machine");
+					+ ". If this happens repeatedly, check for a blocking handler, long garbage collections, a CPU limit or a stalling machine");
 		}
 		if (reconnects) {
 			if (this.joining != null) {

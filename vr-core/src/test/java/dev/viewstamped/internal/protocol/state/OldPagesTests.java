@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -210,7 +211,7 @@ class OldPagesTests {
 		Snapshot snapshot = this.state.snapshot();
 		WriteSetWriter removals = new WriteSetWriter("purge", new byte[0]);
 		for (int i = 0; i < ENTRIES; i += 3) {
-			removals.remove("m", Entries.key(i), snapshot.map("m").get(Entries.key(i)));
+			removals.remove("m", Entries.key(i), Objects.requireNonNull(snapshot.map("m").get(Entries.key(i))));
 		}
 		List<Runnable> queued = holdSweeps();
 		this.state.prepareFor(removals.toByteArray());
