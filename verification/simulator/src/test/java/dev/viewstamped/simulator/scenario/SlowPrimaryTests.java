@@ -46,7 +46,7 @@ class SlowPrimaryTests {
 	@Test
 	@Tag("mutation")
 	void keepingTheRoleIsCaught() {
-		NaiveRule.replace("slowSweeps || this.state.stalls().isSlow(now)", "slowSweeps")
+		NaiveRule.replace("slowSweeps || this.state.stalls().isStillSlow(now)", "slowSweeps")
 			.isCaughtBy(getClass(), "throttledPrimaryHandsOverAndSaysWhy", "role");
 	}
 
@@ -91,6 +91,11 @@ class SlowPrimaryTests {
 	void handingOverToASlowMemberIsCaught() {
 		NaiveRule.replace("&& !this.failureDetector.isStalling(successor)", "")
 			.isCaughtBy(getClass(), "primaryStaysIfAllAreSlow", "view");
+	}
+
+	@Test
+	void primaryStaysAfterAllWereSlow() {
+		Story.withWindow(16).throttle(10, A, B, C).later(30).inspect(A, (report) -> assertThat(report.view()).isZero());
 	}
 
 	@Test

@@ -45,6 +45,11 @@ public final class StallWatch {
 		return this.slow && levelNanos(now) > 0;
 	}
 
+	/** Return whether the process is slow, and has not begun to recover. */
+	public boolean isStillSlow(long now) {
+		return this.slow && levelNanos(now) > SLOW_NANOS - SECOND_NANOS;
+	}
+
 	/**
 	 * Return whether the process has stalled so much that it should not take over from a
 	 * slow primary.

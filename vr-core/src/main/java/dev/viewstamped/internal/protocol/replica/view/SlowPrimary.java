@@ -94,9 +94,9 @@ public final class SlowPrimary {
 		if (Math.min(this.state.memory().blockedNanos(), aloneNanos) > timeouts(blockedTimeouts)) {
 			return Reason.SLOW_SWEEP;
 		}
-		boolean slowSweeps = this.state.memory().sweepWaits().isSlow(now);
+		boolean slowSweeps = this.state.memory().sweepWaits().isStillSlow(now);
 		// A replica still counts as slow for a while after a shared wait
-		boolean slow = (slowSweeps || this.state.stalls().isSlow(now)) && aloneNanos > StallWatch.SLOW_NANOS;
+		boolean slow = (slowSweeps || this.state.stalls().isStillSlow(now)) && aloneNanos > StallWatch.SLOW_NANOS;
 		boolean backsOff = this.transfers > 0
 				&& now - this.transferredNanos < timeouts(BACKOFF_TIMEOUTS << (this.transfers - 1));
 		if (!slow || backsOff || !this.leadershipTransfer.hasFasterCandidate()) {
