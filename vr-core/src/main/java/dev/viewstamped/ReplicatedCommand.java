@@ -57,9 +57,10 @@ public @interface ReplicatedCommand {
 	 * How often the command is attempted when it runs as a
 	 * {@linkplain CommandContext#schedule timer}. After the last failed attempt, the
 	 * timer is parked until an operator retries or discards it. Regardless of this value,
-	 * a timer has at most one more attempt after it has exceeded
-	 * {@code vr.limits.command-time}, and none after an {@link Error}. A command that a
-	 * caller sends is never retried after a failure.
+	 * a timer is not retried after an {@link Error}. Attempts that exceed
+	 * {@code vr.limits.command-time} count separately: such a timer is retried six times,
+	 * over at least five minutes. A command that a caller sends is never retried after a
+	 * failure.
 	 * @return the number of attempts, including the first; at least 1
 	 */
 	int timerAttempts() default 1;

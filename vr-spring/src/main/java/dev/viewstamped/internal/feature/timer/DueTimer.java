@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param stored the encoded form of that value
  * @param handler the handler for the command
  * @param loss describes the command's JSON properties that this release does not know, or
- * {@code null} if there are none
+ * {@code null} if there are none, or if the event loop has not decoded the command
  * @param sinceNanos the timer's priority for partition locks; the oldest time wins
  * @param suspicious whether the command may have caused an earlier primary to fail
  * @param history what the state says about earlier failures

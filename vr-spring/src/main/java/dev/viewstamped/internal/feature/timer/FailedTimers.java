@@ -118,9 +118,11 @@ final class FailedTimers {
 		History history = timer.history();
 		TimerFailure earlier = history.failure();
 		int attempts = (earlier != null) ? earlier.attempts() + 1 : 1;
-		TimerRetries retries = TimerRetries.of(timer.handler());
-		boolean retry = attempts < retries.attempts() && cause != FailureCause.ERROR && timer.loss() == null
-				&& (earlier == null || !earlier.timedOut());
+		boolean timedOut = cause == FailureCause.TIMEOUT;
+		int timeouts = ((earlier != null) ? earlier.timeouts() : 0) + (timedOut ? 1 : 0);
+		TimerRetries retries = timedOut ? TimerRetries.AFTER_TIMEOUTS : TimerRetries.of(timer.handler());
+		int used = timedOut ? timeouts : attempts - timeouts;
+		boolean retry = used < retries.attempts() && cause != FailureCause.ERROR && timer.loss() == null;
 		if (retry ? isTooLarge(timer) : !canPark(timer)) {
 			this.owners.remove(timer.owner(), timer.id(), record);
 			if (history.stored() != null) {
@@ -129,15 +131,14 @@ final class FailedTimers {
 			return;
 		}
 		Instant now = Instant.ofEpochSecond(0, invocation.timestampNanos());
-		UUID position = retry ? TimerQueue.position(now.plus(retries.delayAfter(attempts)), timer.id()) : null;
+		UUID position = retry ? TimerQueue.position(now.plus(retries.delayAfter(used)), timer.id()) : null;
 		if (position != null) {
 			record.put(this.queue.name(), this.queue.keyCodec().encode(position), timer.stored(), null);
 		}
 		else {
 			record.put(this.parked.name(), this.parked.keyCodec().encode(timer.id()), timer.stored(), null);
 		}
-		TimerFailure failure = new TimerFailure(timer.id(), position, attempts, describe(reply, now, quota),
-				cause == FailureCause.TIMEOUT);
+		TimerFailure failure = new TimerFailure(timer.id(), position, attempts, describe(reply, now, quota), timeouts);
 		record.put(this.failures.name(), failureKey(timer.id()), this.failures.valueCodec().encode(failure),
 				history.stored());
 	}
@@ -186,8 +187,10 @@ final class FailedTimers {
 		}
 		else {
 			consequence = "will be retried at " + TimerQueue.due(position);
-			advice = "This was attempt %s of at most %s".formatted(kept.attempts(),
-					TimerRetries.of(timer.handler()).attempts());
+			advice = (kept.timeouts() > 0)
+					? "This was attempt %s, and %s have timed out".formatted(kept.attempts(), kept.timeouts())
+					: "This was attempt %s of at most %s".formatted(kept.attempts(),
+							TimerRetries.of(timer.handler()).attempts());
 		}
 		logger.warn("Timer %s failed at op-number %s and %s: command '%s', reason %s (%s). %s".formatted(timer.id(),
 				opNumber, consequence, timer.handler().name(), failure.getCode(), failure.getMessage(), advice));
@@ -231,8 +234,7 @@ final class FailedTimers {
 	void retry(TimerFailure failure, Instant now) {
 		UUID position = TimerQueue.position(now, failure.id());
 		this.queue.put(position, take(failure));
-		this.failures.put(TimerQueue.serial(position),
-				new TimerFailure(failure.id(), position, 0, failure.last(), false));
+		this.failures.put(TimerQueue.serial(position), new TimerFailure(failure.id(), position, 0, failure.last(), 0));
 	}
 
 	/**

@@ -14,8 +14,8 @@ import org.jspecify.annotations.Nullable;
  * @param attempts the number of failed attempts since the timer was scheduled, or since
  * an operator retried it
  * @param last the latest failure
- * @param timedOut whether the latest of these attempts timed out
+ * @param timeouts how many of these attempts timed out
  */
-record TimerFailure(UUID id, @Nullable UUID position, int attempts, FailedAttempt last, boolean timedOut) {
+record TimerFailure(UUID id, @Nullable UUID position, int attempts, FailedAttempt last, int timeouts) {
 
 }

@@ -17,6 +17,12 @@ import org.springframework.format.datetime.standard.DurationFormatterUtils;
  */
 record TimerRetries(int attempts, Duration backoff) {
 
+	/**
+	 * The attempts that may time out, besides those of the handler's annotation. They
+	 * span five minutes, so that a passing stall parks no timer.
+	 */
+	static final TimerRetries AFTER_TIMEOUTS = new TimerRetries(7, Duration.ofSeconds(5));
+
 	private static final TimerRetries NONE = new TimerRetries(1, Duration.ZERO);
 
 	private static final Duration MIN_BACKOFF = Duration.ofMillis(1);

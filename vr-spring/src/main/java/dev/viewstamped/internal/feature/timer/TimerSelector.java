@@ -20,6 +20,7 @@ import dev.viewstamped.internal.handler.execution.Deferral;
 import dev.viewstamped.internal.handler.execution.OutboxShare;
 import dev.viewstamped.internal.handler.execution.QuotaRefusal;
 import dev.viewstamped.internal.handler.execution.ServiceStateMachine;
+import dev.viewstamped.internal.handler.execution.StalledHandlers;
 import dev.viewstamped.internal.map.Ownership;
 import dev.viewstamped.internal.map.TypedMap;
 import dev.viewstamped.internal.map.key.KeyRange;
@@ -181,20 +182,23 @@ final class TimerSelector {
 			return null;
 		}
 		Handler handler = this.registry.command(PayloadMapper.nameIn(command));
-		if (handler != null && this.service.stalledHandlers().refuses(handler)) {
+		FailedTimers.History history = this.failed.historyOf(id, this.service::headTree);
+		if (handler != null && awaitsAbortedRun(handler, history.failure())) {
 			this.waiting.remove(id);
 			skipUntil(key, nowNanos);
 			return null;
 		}
-		if (handler != null && this.mapper.canDecode(command, handler.type())) {
+		// Decoding calls constructors of the application, which may block like a handler
+		boolean decodes = invocation.mayBlockLoop();
+		if (handler != null && (!decodes || this.mapper.canDecode(command, handler.type()))) {
 			if (this.waiting.queue(id, owner, () -> partitionsOf(handler, command))) {
 				pass(key);
 				this.onNextChanged.run();
 				return null;
 			}
 			DueTimer timer = new DueTimer(id, scheduled, stored, handler,
-					this.mapper.lossInCommand(command, handler.type()), this.waiting.sinceNanos(id, nowNanos),
-					TimerQueue.dueNanos(id) <= this.viewStartNanos, this.failed.historyOf(id, this.service::headTree));
+					decodes ? this.mapper.lossInCommand(command, handler.type()) : null,
+					this.waiting.sinceNanos(id, nowNanos), TimerQueue.dueNanos(id) <= this.viewStartNanos, history);
 			// If this release cannot read all of the command, running the timer makes it
 			// fail. Allow that only if it can be parked and no member runs a newer
 			// release
@@ -208,6 +212,15 @@ final class TimerSelector {
 		this.waiting.remove(id);
 		skip(key, PayloadMapper.nameIn(command));
 		return null;
+	}
+
+	/**
+	 * Return whether the handler is refused, or the timer's last run has not returned.
+	 * One timer that never returns thus takes one thread, and does not stall its handler.
+	 */
+	private boolean awaitsAbortedRun(Handler handler, @Nullable TimerFailure failure) {
+		StalledHandlers stalled = this.service.stalledHandlers();
+		return stalled.refuses(handler) || (failure != null && stalled.isStillRunning(failure.id()));
 	}
 
 	private Set<Partition> partitionsOf(Handler handler, byte[] command) {

@@ -7,6 +7,7 @@ import java.util.UUID;
 import java.util.function.LongConsumer;
 
 import dev.viewstamped.Command;
+import dev.viewstamped.CommandRejectedException;
 import dev.viewstamped.internal.group.FeatureLayout.Maps;
 import dev.viewstamped.internal.handler.CallEnvelope;
 import dev.viewstamped.internal.handler.CallRouting;
@@ -28,6 +29,7 @@ import dev.viewstamped.internal.protocol.state.StateArea.Reserve;
 import dev.viewstamped.internal.protocol.state.StateQuota;
 import dev.viewstamped.internal.protocol.state.WriteSet;
 import dev.viewstamped.internal.protocol.state.WriteSetWriter;
+import dev.viewstamped.internal.spi.HandlerRefusal;
 import dev.viewstamped.internal.spi.StartupException;
 import org.jspecify.annotations.Nullable;
 
@@ -243,7 +245,20 @@ public final class Timers implements CommandScheduler {
 			if (loss != null) {
 				throw new UnreadableJsonException(loss);
 			}
+			if (!this.invocation.mayBlockLoop()) {
+				checkReadable();
+			}
 			Timers.this.queue.remove(this.timer.id(), this.timer.owner());
+		}
+
+		/** Make the check that the {@link TimerSelector} has left to this thread. */
+		private void checkReadable() {
+			PayloadMapper mapper = Timers.this.service.mapper();
+			if (!mapper.canDecode(payload(), handler().type())
+					|| mapper.lossInCommand(payload(), handler().type()) != null) {
+				throw new HandlerRefusal("This release of the application cannot read the command completely",
+						CommandRejectedException.Reason.BUSY);
+			}
 		}
 
 		@Override

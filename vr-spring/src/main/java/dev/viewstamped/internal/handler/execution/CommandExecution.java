@@ -1,6 +1,7 @@
 package dev.viewstamped.internal.handler.execution;
 
 import java.util.Objects;
+import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
@@ -107,6 +108,10 @@ final class CommandExecution {
 	 */
 	boolean isInline() {
 		return this.inline;
+	}
+
+	UUID callId() {
+		return this.context.id();
 	}
 
 	Handler handler() {

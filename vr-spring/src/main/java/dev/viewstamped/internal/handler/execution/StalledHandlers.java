@@ -3,6 +3,7 @@ package dev.viewstamped.internal.handler.execution;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 
@@ -14,10 +15,10 @@ import org.apache.commons.logging.Log;
  * A circuit breaker for each handler whose runs do not return when they are aborted, as
  * when they wait on a socket. Each such run holds a thread and the data that it has read.
  * <p>
- * A handler stalls if aborting it leaves too many such runs in this process, and its
- * commands are then refused. Once one of its runs returns, it gets one run at a time
- * until one finishes in time. Beyond the limit, each handler thus adds at most one run.
- * Thread-safe.
+ * A handler stalls if aborting it leaves too many such runs in this process, more than
+ * one of them its own. Its commands are then refused. Once one of its runs returns, it
+ * gets one run at a time until one finishes in time. Beyond the limit, each handler thus
+ * adds at most two runs. Thread-safe.
  */
 public final class StalledHandlers {
 
@@ -37,13 +38,13 @@ public final class StalledHandlers {
 	synchronized void onAborted(CommandExecution run) {
 		forgetReturned();
 		this.aborted.add(run);
+		List<CommandExecution> own = this.aborted.stream().filter((it) -> it.handler() == run.handler()).toList();
 		Stall stall = this.stalls.get(run.handler());
 		if (stall != null) {
 			stall.awaited = List.of(run);
 		}
-		else if (this.aborted.size() >= MAX_ABORTED) {
-			this.stalls.put(run.handler(),
-					new Stall(this.aborted.stream().filter((it) -> it.handler() == run.handler()).toList()));
+		else if (this.aborted.size() >= MAX_ABORTED && own.size() > 1) {
+			this.stalls.put(run.handler(), new Stall(own));
 		}
 	}
 
@@ -101,6 +102,11 @@ public final class StalledHandlers {
 	public synchronized Map<String, String> warnings() {
 		List<String> refused = this.stalls.values().stream().filter(Stall::refuses).map(Stall::describe).toList();
 		return refused.isEmpty() ? Map.of() : Map.of("handlerWarning", String.join(". ", refused));
+	}
+
+	/** Return whether an aborted run of a call or timer has not returned. */
+	public boolean isStillRunning(UUID callId) {
+		return this.aborted.stream().anyMatch((run) -> run.isRunning() && run.callId().equals(callId));
 	}
 
 	/** Return how many aborted runs have not returned. */

@@ -3,9 +3,11 @@ package dev.viewstamped.internal.feature.timer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 import dev.viewstamped.Command;
@@ -142,8 +144,8 @@ class FailedTimersTests {
 	}
 
 	@Test
-	void timeoutLeavesOneMoreAttempt() {
-		schedule("thrice");
+	void timeoutUsesNoAttempt() {
+		schedule("once");
 		ServiceStateMachine service = this.replica.service();
 		long op = ++this.opNumber;
 		service.execute(new Invocation(op, op * 1000, new Invocation.Request(new UUID(1, 1), 1, op, false, false),
@@ -174,9 +176,31 @@ class FailedTimersTests {
 		};
 		schedule("thrice");
 		runAfter(Duration.ZERO);
-		runAfter(DAY);
-		assertThat(this.attempts).hasSize(2);
+		assertThat(this.attempts).hasSize(1);
+		this.behavior = () -> {
+			throw new IllegalStateException("failed");
+		};
+		IntStream.range(0, 5).forEach((day) -> runAfter(DAY));
+		assertThat(this.attempts).hasSize(4);
 		assertThat(counts()).isEqualTo(new TimerCounts(0, 1, null));
+	}
+
+	@Test
+	void timerThatKeepsTimingOutIsParkedAfterFiveMinutes() {
+		schedule("once");
+		ServiceStateMachine service = this.replica.service();
+		long seconds = 0;
+		while (list(true, false).isEmpty() && ++seconds < 1000) {
+			long op = ++this.opNumber;
+			Invocation invocation = new Invocation(op, Duration.ofSeconds(seconds).toNanos(),
+					new Invocation.Request(new UUID(1, 1), 1, op, false, false),
+					new Versions(Versions.NEWEST_PROTOCOL, 0), Long.MAX_VALUE, false, false);
+			byte[] payload = Objects.requireNonNullElseGet(service.execute(invocation, Timers.runCommand()).result(),
+					service::abort);
+			service.appended(op, payload);
+			this.replica.apply(op, payload);
+		}
+		assertThat(seconds).isBetween(300L, 330L);
 	}
 
 	@Test

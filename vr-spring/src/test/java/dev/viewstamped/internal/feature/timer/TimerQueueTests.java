@@ -95,7 +95,7 @@ class TimerQueueTests {
 		assertThat(output).contains("Timer " + timer + " failed", "reason timeout");
 		primary.runTimer(3);
 		Cancel cancel = new Cancel(timer);
-		assertThat(primary.decode(cancel, primary.apply(4, primary.execute(4, cancel)))).as("parked").isTrue();
+		assertThat(primary.decode(cancel, primary.apply(4, primary.execute(4, cancel)))).as("kept").isTrue();
 		assertThat(primary.query(new Show())).isEmpty();
 	}
 

@@ -12,9 +12,11 @@ import dev.viewstamped.Command;
 import dev.viewstamped.CommandContext;
 import dev.viewstamped.CommandRejectedException;
 import dev.viewstamped.ReplicatedCommand;
+import dev.viewstamped.internal.feature.timer.Timers;
 import dev.viewstamped.internal.handler.context.CallScope;
 import dev.viewstamped.internal.handler.context.CallTracer;
 import dev.viewstamped.internal.protocol.state.HandlerResult;
+import dev.viewstamped.internal.protocol.state.Invocation;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -39,6 +41,9 @@ import static org.mockito.Mockito.mock;
 class StalledHandlersTests {
 
 	private static final ThreadLocal<Semaphore> gate = new ThreadLocal<>();
+
+	/** How many {@link Fetch} commands the current thread has created or decoded. */
+	private static final ThreadLocal<Integer> constructed = ThreadLocal.withInitial(() -> 0);
 
 	private final Semaphore waiting = new Semaphore(0);
 
@@ -73,11 +78,13 @@ class StalledHandlersTests {
 	}
 
 	@Test
-	void eachFurtherHandlerAddsOneRun() {
+	void eachFurtherHandlerAddsTwoRuns() {
 		stall();
 		hang(new Other());
+		execute(new Other());
+		hang(new Other());
 		assertRefused(new Other());
-		assertThat(this.stalled.abortedRuns()).isEqualTo(StalledHandlers.MAX_ABORTED + 1);
+		assertThat(this.stalled.abortedRuns()).isEqualTo(StalledHandlers.MAX_ABORTED + 2);
 		assertThat(this.replica.fatalErrors).hasValue(0);
 	}
 
@@ -108,6 +115,29 @@ class StalledHandlersTests {
 		runTimerASecondLater();
 		assertThat(this.fetches).isEqualTo(StalledHandlers.MAX_ABORTED + 1);
 		assertThat(this.replica.timers().failedAttempts()).isZero();
+	}
+
+	@Test
+	void timerWhoseRunWasAbortedRunsAgainOnceThatHasReturned() throws InterruptedException {
+		execute(new Schedule());
+		hang(this.service.execute(ServiceReplica.invocation(++this.opNumber, false), Timers.runCommand()));
+		IntStream.range(0, 40).forEach((second) -> runTimerASecondLater());
+		assertThat(this.fetches).isOne();
+		endAllRuns();
+		runTimerASecondLater();
+		assertThat(this.fetches).isEqualTo(2);
+	}
+
+	@Test
+	void timerIsNotDecodedOnALoopThatMustNotBlock() {
+		execute(new Schedule());
+		Invocation usual = ServiceReplica.invocation(++this.opNumber, false);
+		int before = constructed.get();
+		HandlerResult result = this.service.execute(new Invocation(usual.opNumber(), usual.timestampNanos(),
+				usual.request(), usual.versions(), Long.MAX_VALUE, false, false), Timers.runCommand());
+		assertThat(constructed.get()).isEqualTo(before);
+		ServiceReplica.result(result);
+		assertThat(this.fetches).isOne();
 	}
 
 	@Test
@@ -160,7 +190,10 @@ class StalledHandlersTests {
 	}
 
 	private void hang(Command<?> command) {
-		HandlerResult result = start(command);
+		hang(start(command));
+	}
+
+	private void hang(HandlerResult result) {
 		assertThat(result.work()).as("the run").isNotNull();
 		Semaphore closed = new Semaphore(0);
 		Thread thread = new Thread(() -> {
@@ -216,6 +249,10 @@ class StalledHandlersTests {
 	}
 
 	record Fetch() implements Command<Void> {
+
+		Fetch {
+			constructed.set(constructed.get() + 1);
+		}
 
 	}
 
