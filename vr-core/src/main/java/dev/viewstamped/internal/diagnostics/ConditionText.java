@@ -44,7 +44,7 @@ public final class ConditionText {
 			case SLOW_PROCESS -> slowProcess((Condition.SlowProcess) condition);
 			case BACKPRESSURE -> WriteLimitText.of("This replica", ((Condition.AwaitingMemory) condition).awaited());
 			case STUCK_LOOP -> "The event loop is stuck at " + ((Condition.StuckLoop) condition).where()
-					+ ". Check what it waits for. This replica resumes by itself when the wait ends";
+					+ ". Check what it waits for. This replica resumes by itself when the wait ends. After five minutes, its liveness check fails, unless it is the only member in memory mode";
 			case MISSING_ENTRIES -> missingEntries((Condition.MissingEntries) condition);
 			case GROUP_REPLACED -> ((Condition.GroupReplaced) condition).reason();
 			default -> fault(condition);

@@ -40,6 +40,8 @@ final class LoopWatchdog {
 
 	private long checks;
 
+	private boolean reportedStuck;
+
 	LoopWatchdog(NodeReport first, long viewChangeTimeoutNanos, Consumer<NodeReport> publisher) {
 		this.lastOfLoop = first;
 		// An idle loop sleeps for up to a third of the view-change timeout
@@ -58,6 +60,10 @@ final class LoopWatchdog {
 	}
 
 	synchronized void publish(NodeReport report) {
+		if (this.reportedStuck) {
+			this.reportedStuck = false;
+			logger.info(NodeWatch.name(report) + ": 'stuck-loop' is resolved");
+		}
 		this.lastOfLoop = report;
 		this.checks = 0;
 		this.publisher.accept(report);
@@ -81,6 +87,7 @@ final class LoopWatchdog {
 			NodeReport stuck = new NodeReport(last.group(), replica.outOfGroup(replica.status(), 0, condition), -1,
 					new Diagnosis(condition), last.connections(), last.counters(), last.storage());
 			this.publisher.accept(stuck);
+			this.reportedStuck = true;
 			logger.warn("%s: %s: %s".formatted(NodeWatch.name(last), condition.code().label(),
 					Objects.requireNonNull(stuck.condition()).message()), where);
 		}

@@ -108,8 +108,9 @@ public final class Outage implements Consumer<NodeReport> {
 		}
 
 		private <T> CompletableFuture<T> refuse() {
-			return CompletableFuture.failedFuture(new ReplicaUnavailableException("The group has been unavailable for "
-					+ duration().toMillis() + " ms. The call was not sent and was not applied"));
+			return CompletableFuture
+				.failedFuture(new ReplicaUnavailableException("To this instance, the group has been unavailable for "
+						+ duration().toMillis() + " ms. The call was not sent and was not applied"));
 		}
 
 	}

@@ -62,6 +62,8 @@ final class CommandExecution {
 
 	private @Nullable Thread thread;
 
+	private long startNanos;
+
 	private volatile boolean aborted;
 
 	private volatile boolean interrupted;
@@ -135,11 +137,11 @@ final class CommandExecution {
 	 * @return the payload for the log entry, which must be ignored after {@link #abort}
 	 */
 	byte[] run() {
+		LongSupplier nanoTime = this.environment.nanoTime();
+		this.startNanos = nanoTime.getAsLong();
 		if (!attachThread()) {
 			return new byte[0];
 		}
-		LongSupplier nanoTime = this.environment.nanoTime();
-		long startNanos = nanoTime.getAsLong();
 		CallScope scope = CallScope.NONE;
 		try {
 			scope = this.origin.openScope(this.environment.propagation());
@@ -179,6 +181,11 @@ final class CommandExecution {
 		catch (Throwable ex) {
 			// Free the unit of work first, in case the failure was an OutOfMemoryError
 			this.work.clear();
+			if (this.aborted && !(ex instanceof Error)) {
+				// The abort has been reported, and has probably caused this exception
+				scope.failed(ex);
+				return new byte[0];
+			}
 			if (isDeferred()) {
 				return defer();
 			}
@@ -187,7 +194,7 @@ final class CommandExecution {
 			return failureRecord(this.failures.of(failedCall(), failure), failure);
 		}
 		finally {
-			finish(scope, nanoTime.getAsLong() - startNanos);
+			finish(scope, nanoTime.getAsLong() - this.startNanos);
 		}
 	}
 
@@ -330,6 +337,7 @@ final class CommandExecution {
 		}
 		synchronized (this) {
 			this.aborted = true;
+			this.handler.cost().addToTotal(isRunning() ? this.environment.nanoTime().getAsLong() - this.startNanos : 0);
 		}
 		interrupt();
 		return failureRecord(this.failures.timedOut(failedCall()), FailureCause.TIMEOUT);
@@ -385,6 +393,11 @@ final class CommandExecution {
 	}
 
 	private void recordDuration(long nanos) {
+		if (this.aborted) {
+			logger.info("An aborted run of the command '%s' has returned after %s ms".formatted(this.handler.name(),
+					TimeUnit.NANOSECONDS.toMillis(nanos)));
+			return;
+		}
 		this.handler.cost().addToTotal(nanos);
 		// Skip deduplicated calls, which would make a slow handler look fast
 		if (!this.context.isReplayed()) {

@@ -137,7 +137,7 @@ public final class StalledHandlers {
 			CommandExecution run = this.awaited.get(0);
 			return "The command '%s' is refused until an aborted run of its handler returns: %s waits at %s. %s"
 				.formatted(run.handler().name(), run.handler(), run.where(), (this.checks > CHECKS_UNTIL_LASTING)
-						? "This has lasted for five minutes. Restart this instance, once another member or a disk has its state"
+						? "This has lasted for five minutes. Restart this instance, once the group can do without it and its memory"
 						: "Check what it waits for, and give that call a timeout");
 		}
 

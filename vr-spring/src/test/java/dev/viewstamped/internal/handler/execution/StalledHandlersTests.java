@@ -141,6 +141,14 @@ class StalledHandlersTests {
 	}
 
 	@Test
+	void abortedRunThatReturnsIsNoFurtherFailure(CapturedOutput output) throws InterruptedException {
+		hang(new Fetch());
+		endAllRuns();
+		assertThat(output).contains("An aborted run of the command 'Fetch' has returned")
+			.doesNotContain("AbortedException");
+	}
+
+	@Test
 	void primaryHandsOverOnceAfterFiveMinutesOfRefusals() {
 		stall();
 		assertThat(LongStream.range(0, 1000)
