@@ -1,14 +1,19 @@
 package dev.viewstamped.simulator.check;
 
+import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 
 import dev.viewstamped.internal.protocol.message.Header;
+import dev.viewstamped.internal.protocol.model.Entry;
+import dev.viewstamped.internal.protocol.model.Operation;
 import dev.viewstamped.internal.protocol.replica.ReplicaInternals;
 import dev.viewstamped.internal.protocol.replica.report.ReplicaReport;
+import dev.viewstamped.internal.protocol.state.WriteSet;
 import dev.viewstamped.simulator.workload.Ballast;
+import dev.viewstamped.simulator.workload.MixedStateMachine;
 import dev.viewstamped.simulator.workload.SimulatedHandler;
 import org.jspecify.annotations.Nullable;
 
@@ -64,10 +69,12 @@ final class ExecutionChecker {
 	 * @param incarnation the process
 	 * @param report the replica's report
 	 * @param history everything that the process has applied
+	 * @param committed the entries that the group is known to have committed
 	 */
-	void observe(Incarnation incarnation, ReplicaReport report, AppliedHistory history) {
+	void observe(Incarnation incarnation, ReplicaReport report, AppliedHistory history, CommittedLog committed) {
 		Progress own = this.progress.computeIfAbsent(incarnation.memberId(), (id) -> new Progress());
 		if (history.restored().count() != own.restored) {
+			checkReplayed(report, history.restored().opNumber(), committed);
 			checkRestored(own, report, history.restored());
 		}
 		while (own.checked < history.applied().size()) {
@@ -81,6 +88,25 @@ final class ExecutionChecker {
 				own.tableChecked = report.appliedNumber();
 				checkClientTable(report, inside.clientTableDigest());
 			}
+		}
+	}
+
+	/**
+	 * Run the model on committed commands that no replica has applied. A restart can
+	 * replay them from the journal straight into a checkpoint.
+	 */
+	private void checkReplayed(ReplicaReport report, long opNumber, CommittedLog committed) {
+		CanonicalLog canon = canon(report.groupId());
+		List<Entry> entries = committed.entries()
+			.stream()
+			.map((each) -> each.entry())
+			.filter((entry) -> entry.operation() == Operation.COMMAND && entry.opNumber() > canon.maxAppliedNumber()
+					&& entry.opNumber() <= opNumber)
+			.toList();
+		for (Entry entry : MixedStateMachine.recorded(entries)) {
+			WriteSet call = WriteSet.decode(entry.payload());
+			checkNew(report.memberId(), report.groupId(), canon, new Applied(entry.viewstamp(), entry.timestampNanos(),
+					call.command(), new String(call.reply(), StandardCharsets.UTF_8)));
 		}
 	}
 

@@ -249,7 +249,7 @@ public final class StateChecker {
 		checkNumbers(report, incarnation);
 		checkBounds(report, incarnation.last());
 		if (report.membership().witness().kind().keepsState()) {
-			this.executions.observe(incarnation, report, history);
+			this.executions.observe(incarnation, report, history, this.commits.canon(report.groupId()));
 		}
 		this.views.observe(incarnation, report, this.incarnations.values());
 		this.logs.observe(incarnation, report);
