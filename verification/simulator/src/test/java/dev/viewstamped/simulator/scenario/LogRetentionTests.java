@@ -40,7 +40,8 @@ class LogRetentionTests {
 
 	@Test
 	void isolatedMemberCatchesUpFromTheLog() {
-		Story story = group(3).writes(2).later(1);
+		// Wait until C has reported every entry, including the last acknowledgement
+		Story story = group(3).writes(2).later(5);
 		assertCatchesUpFromLog(story, C, () -> story.separate(C, A, B).writes(5).later(3).pass());
 	}
 
