@@ -2,6 +2,7 @@ package dev.viewstamped.benchmark;
 
 import java.util.Arrays;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
 
 /**
@@ -27,19 +28,21 @@ interface Keys {
 
 		static final int COUNT = 16;
 
-		private final Operation[] operations = new Operation[COUNT];
+		private final Operation[] operations;
 
 		private final long[] puts = new long[COUNT];
 
 		private int index;
 
-		Few(String run, int lane, String value) {
-			Arrays.setAll(this.operations, (i) -> Operation.of(run, lane, i, value));
+		/** Each round over the keys writes the next of the values. */
+		Few(String run, int lane, List<String> values) {
+			this.operations = new Operation[COUNT * values.size()];
+			Arrays.setAll(this.operations, (i) -> Operation.of(run, lane, i % COUNT, values.get(i / COUNT)));
 		}
 
 		@Override
 		public Operation next() {
-			this.index = (this.index + 1) % COUNT;
+			this.index = (this.index + 1) % this.operations.length;
 			return this.operations[this.index];
 		}
 

@@ -29,6 +29,9 @@ public final class Settings {
 	 */
 	public static final String ROUND_TRIP = "bench.round-trip-us";
 
+	/** The system property with the number of characters in each value. */
+	public static final String VALUE_LENGTH = "bench.value-length";
+
 	private static final int RELAY_OFFSET = 100;
 
 	private Settings() {

@@ -18,7 +18,13 @@ final class Workload {
 
 	private static final long READY_NANOS = TimeUnit.SECONDS.toNanos(180);
 
-	private static final String VALUE = "v".repeat(128);
+	private static final String VALUE = "v".repeat(Integer.getInteger(Settings.VALUE_LENGTH, 128));
+
+	/**
+	 * Large values alternate, because an unchanged value would add nothing to the log.
+	 */
+	private static final List<String> VALUES = (VALUE.length() > 128) ? List.of(VALUE, VALUE.replace('v', 'w'))
+			: List.of(VALUE);
 
 	private static final int PROBE_LANE = 0xFFFF;
 
@@ -60,7 +66,7 @@ final class Workload {
 				.toList();
 		}
 		return IntStream.range(0, spec.lanes())
-			.mapToObj((lane) -> this.few.computeIfAbsent(lane, (absent) -> new Keys.Few(this.run, lane, VALUE)))
+			.mapToObj((lane) -> this.few.computeIfAbsent(lane, (absent) -> new Keys.Few(this.run, lane, VALUES)))
 			.toList();
 	}
 

@@ -13,6 +13,7 @@ import java.util.concurrent.Future;
 import java.util.function.Function;
 
 import dev.viewstamped.benchmark.LoadResult;
+import dev.viewstamped.benchmark.Settings;
 import dev.viewstamped.benchmark.run.LargeGroup.Taken;
 import dev.viewstamped.benchmark.run.Trial.Figures;
 import dev.viewstamped.benchmark.run.Turns.Turn;
@@ -48,6 +49,8 @@ final class Trials {
 				inTurns(row("at-backup", "compared.BackupKv", 3).arguments("--vr.storage.mode=durable")
 					.onDisk()
 					.slowed(1000, 2000), (options) -> List.of(1)));
+		this.trials.put("large",
+				inTurns(row("large", KV, 4).flags("-D" + Settings.VALUE_LENGTH + "=100000"), (options) -> List.of(32)));
 		this.trials.put("many-keys", inTurns(row("many-keys", KV, 2).keys(this.keys), (options) -> MANY_KEYS_CLIENTS));
 		this.trials.put("heap", Trial.ofEach(this::heap));
 		this.trials.put("restart", Trial.ofEach(this::restart));
@@ -94,7 +97,7 @@ final class Trials {
 		long fill = this.keys / ENTRIES_IN_SECOND;
 		return switch (name) {
 			case "commands", "durable" -> burnIn + options.turns() * options.clients().size() * load;
-			case "at-backup" -> burnIn + options.turns() * load;
+			case "at-backup", "large" -> burnIn + options.turns() * load;
 			case "many-keys" -> fill + burnIn + options.turns() * load;
 			case IdleCost.NAME -> 2 * START_SECONDS;
 			case "start" -> options.turns() * START_SECONDS / 2;
