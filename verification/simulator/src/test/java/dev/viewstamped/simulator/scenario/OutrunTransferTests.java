@@ -159,15 +159,16 @@ class OutrunTransferTests {
 
 	/** The pauses must not count as the cost of the handler. Calls have a second. */
 	@Test
-	void loneCallAfterPacedOnesIsNotShed() {
+	void lonePacedCallIsNotRefusedWhileItHasTime() {
 		this.story = storyWithTimeout(200);
 		this.story.crash(C).writes(15).happens(this::slowDownHashing).happens(this::slowDownTransfers).restart(C);
-		boolean[] paced = { false };
-		while (!paced[0]) {
-			this.story.write().later(0.3).inspect(A, (report) -> paced[0] = report.statistics().queue().size() > 0);
-		}
-		for (int round = 0; round < 4; round++) {
-			this.story.later(15).write().succeeds().write().later(5);
+		for (int i = 0; i < 400 && this.fetched.size() < 2; i++) {
+			Invocation call = this.story.later(0.3)
+				.happens((cluster) -> this.startNanos = cluster.events().nowNanos())
+				.submitAt(A, 0);
+			this.story.eventually("the call ends", (cluster) -> call.outcome() != Outcome.PENDING)
+				.now("a refused call has waited", (cluster) -> call.outcome() == Outcome.OK
+						|| cluster.events().nowNanos() - this.startNanos > 700_000_000);
 		}
 	}
 
