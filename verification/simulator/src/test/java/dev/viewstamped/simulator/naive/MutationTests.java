@@ -101,8 +101,8 @@ class MutationTests {
 					"NO-GAP", "AGREEMENT", "SAME-STATE", "RESULT", "HEAD")
 				.from(5),
 			Mutation.of("appends a result that arrives late", NaiveRule.replace(
-					"if (this.running == completed) { this.running = null; this.backpressure.charge(completed.arrival.request(), completed.startNanos, payload.length); if (isCurrent(completed)) {",
-					"if (this.state.isPrimary()) { this.running = null; this.backpressure.charge(completed.arrival.request(), completed.startNanos, payload.length); if (this.state.isPrimary()) {"),
+					"if (this.running == completed) { this.running = null; this.backpressure.charge(completed.arrival.request(), completed.startNanos); if (isCurrent(completed)) {",
+					"if (this.state.isPrimary()) { this.running = null; this.backpressure.charge(completed.arrival.request(), completed.startNanos); if (this.state.isPrimary()) {"),
 					"HEAD", "SAME-STATE", "EXACTLY-ONCE", "RESULT", "does not follow"),
 			Mutation.of("keeps the speculative state across a view change",
 					NaiveRule.replace("this.stateMachine.forgetAppended();", ""), "HEAD"),

@@ -542,9 +542,14 @@ class ForcedRecoveryStoryTests {
 			world.later(3);
 			world.commit(A);
 			world.wipe(A, C);
+			world.drop(A, B, Rejoin.class);
+			world.drop(C, B, Rejoin.class);
 			assertRecovered(world.recover(B));
+			world.commit(B);
+			world.heal();
 			world.converge(A, B, C);
 			world.commit(B);
+			world.later(3);
 			assertThat(Duration.ofNanos(world.machine(A).report().statistics().clock().aheadNanos())).as("STORY")
 				.isLessThan(Duration.ofMinutes(1));
 		});

@@ -73,7 +73,7 @@ final class Fingerprint {
 			"StandbyLifecycle", "LeadershipTransfer", "OperatorRequests", "Reconfiguration", "JoinRequests",
 			"PrimaryLink", "ForcedRecovery", "SuccessorVoter", "Readmission", "ReconfigurationProgress", "Restore",
 			"Upgrade", "UpgradeSuccession", "CheckpointPolicy", "IneligiblePrimary", "SlowPrimary", "StallWatch",
-			"MemoryWatch", "OldPages", "WriteGate", "CommandCost");
+			"RepeatedFetches", "MemoryWatch", "OldPages", "WriteGate", "CommandCost");
 
 	/** The classes that a replica no longer uses once it has state. */
 	private static final Set<String> WITHOUT_STATE = Set.of("Bootstrap", "CrashRecovery");
