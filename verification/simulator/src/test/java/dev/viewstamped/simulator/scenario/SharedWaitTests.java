@@ -248,6 +248,16 @@ class SharedWaitTests {
 	}
 
 	@Test
+	void backupThatLagsBehindShortSweepsForwardsItsQueries() {
+		this.story = inMemory(Long.MAX_VALUE);
+		slowDownSweeps(0.2, 30, C);
+		write(3);
+		this.story.happens((cluster) -> cluster.replica(C).stateMachine().sweeper().slowDown(0, 0)).later(0.5);
+		slowDownSweeps(0.3, 30, C);
+		this.story.writes(5).readAt(C, Consistency.LINEARIZABLE).later(0.05).hasSucceeded();
+	}
+
+	@Test
 	void eachPrimaryWhoseSweepAloneHangsHandsOver() {
 		this.story = inMemory(Long.MAX_VALUE);
 		for (int round = 0; round < 2; round++) {

@@ -168,6 +168,10 @@ public final class Reads {
 		if (this.state.isPrimary()) {
 			return this.indexes.isAvailable();
 		}
+		if (readIndex == UNKNOWN && this.state.memory().sweepWaits().isSlow(this.state.nowNanos())) {
+			// Even a few entries can take this backup seconds
+			return false;
+		}
 		boolean soon = readIndex - this.applier.appliedNumber() <= this.state.limits().maxBatch();
 		return this.state.isBackup() && (soon || readIndex == UNKNOWN)
 				&& this.state.memory().obstacle() == Obstacle.NONE;
