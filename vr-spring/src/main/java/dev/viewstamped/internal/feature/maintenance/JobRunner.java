@@ -14,6 +14,7 @@ import dev.viewstamped.VrException;
 import dev.viewstamped.VrOperations;
 import dev.viewstamped.internal.feature.maintenance.MaintenanceCommands.RecordFailure;
 import dev.viewstamped.internal.feature.maintenance.MaintenanceCommands.RunBatch;
+import dev.viewstamped.internal.handler.failure.FailureTranslator;
 import dev.viewstamped.internal.spi.log.NonBlockingLog;
 import org.apache.commons.logging.Log;
 import org.jspecify.annotations.Nullable;
@@ -44,7 +45,7 @@ final class JobRunner {
 	private static final long IDLE_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
 
 	/** The failure codes that a smaller batch may avoid. */
-	private static final Set<String> OVERSIZED = Set.of("timeout", "changes-too-large");
+	private static final Set<String> OVERSIZED = Set.of(FailureTranslator.CALLER_TIMEOUT, "changes-too-large");
 
 	private final VrOperations operations;
 
@@ -148,7 +149,7 @@ final class JobRunner {
 			}
 			recordFailure(job, ex);
 			// A migration that timed out may only have waited for something
-			known.stopped = job.kind() == Job.Kind.MIGRATION && !"timeout".equals(ex.getCode());
+			known.stopped = job.kind() == Job.Kind.MIGRATION && !FailureTranslator.CALLER_TIMEOUT.equals(ex.getCode());
 			// Back off, because each attempt is logged and may hold up other commands
 			known.backoffNanos = Math.min(MAX_RETRY_NANOS, Math.max(RETRY_NANOS, 2 * known.backoffNanos));
 			return known.stopped ? RETRY_NANOS : known.backoffNanos;

@@ -32,10 +32,12 @@ public final class FailureTranslator {
 	public static final String BACKLOG_FULL = "vr.backlog-full";
 
 	/**
-	 * The transmitted failure code of a command that ran for too long. Applications see
-	 * {@code timeout}, which is also the code of a handler's {@code TimeoutException}.
+	 * The transmitted failure code of a command that ran for too long.
 	 */
 	public static final String TIMEOUT = "vr.timeout";
+
+	/** What callers see for {@link #TIMEOUT}, and for a handler's own timeout. */
+	public static final String CALLER_TIMEOUT = "timeout";
 
 	/**
 	 * Precedes the reason in the transmitted failure code of a {@link HandlerRefusal}.
@@ -157,7 +159,7 @@ public final class FailureTranslator {
 						.findFirst()
 						.orElse(Reason.OTHER));
 		}
-		return new CommandFailedException(code.equals(TIMEOUT) ? "timeout" : code, failure.message(),
+		return new CommandFailedException(code.equals(TIMEOUT) ? CALLER_TIMEOUT : code, failure.message(),
 				(HttpError.WEB_PRESENT && failure.status() > 0) ? WebErrors.standIn(failure.status(), failure.message())
 						: null);
 	}
