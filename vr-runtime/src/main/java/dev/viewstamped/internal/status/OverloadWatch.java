@@ -12,8 +12,8 @@ import org.apache.commons.logging.Log;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Logs that a replica holds writes back or refuses requests as busy, each at most once a
- * minute.
+ * Logs that a replica holds writes back or refuses requests as busy, each at most once in
+ * a minute.
  */
 final class OverloadWatch {
 
@@ -31,11 +31,11 @@ final class OverloadWatch {
 	/** The limit that was in force at the latest refusal, which may be logged later. */
 	private @Nullable WriteLimit limitAtRefusal;
 
-	private long loggedRefusals;
+	private long unloggedRefusals;
 
-	private @Nullable Long loggedNanos;
+	private boolean hasLoggedRefusals;
 
-	/** The start of the minute in which the time of held writes is being added up. */
+	/** The start of the current minute. */
 	private @Nullable Long minuteNanos;
 
 	private Map<WriteLimit.Cause, Long> heldBeforeNanos = Map.of();
@@ -51,6 +51,7 @@ final class OverloadWatch {
 			this.minuteNanos = now;
 			this.heldBeforeNanos = queue.heldNanos();
 			this.loggedCauses.clear();
+			this.hasLoggedRefusals = false;
 		}
 		WriteLimit limit = queue.limit();
 		if (limit != null && heldNanos(queue, limit.cause()) >= MIN_HELD_NANOS
@@ -58,29 +59,27 @@ final class OverloadWatch {
 			this.log.warn("%s holds writes back (%s). %s. See docs/operations/load.md".formatted(node,
 					limit.cause().label(), WriteLimitText.of(limit)));
 		}
-		logRefusals(node, queue, now);
+		logRefusals(node, queue);
 	}
 
 	private long heldNanos(QueueReport queue, WriteLimit.Cause cause) {
 		return queue.heldNanos().getOrDefault(cause, 0L) - this.heldBeforeNanos.getOrDefault(cause, 0L);
 	}
 
-	private void logRefusals(String node, QueueReport queue, long now) {
+	private void logRefusals(String node, QueueReport queue) {
+		// The replica's counter falls when a new incarnation resets it
 		if (queue.refusals() > this.seenRefusals) {
+			this.unloggedRefusals += queue.refusals() - this.seenRefusals;
 			this.limitAtRefusal = queue.limit();
 		}
 		this.seenRefusals = queue.refusals();
-		// Lower the count of logged refusals if the replica's counter has been reset, as
-		// happens in a new incarnation
-		this.loggedRefusals = Math.min(this.loggedRefusals, queue.refusals());
-		if (queue.refusals() > this.loggedRefusals
-				&& (this.loggedNanos == null || now - this.loggedNanos >= INTERVAL_NANOS)) {
+		if (this.unloggedRefusals > 0 && !this.hasLoggedRefusals) {
 			String advice = (this.limitAtRefusal != null) ? WriteLimitText.of(this.limitAtRefusal)
 					: "The meter vr.command.time shows which commands take its time";
 			this.log.warn("%s is overloaded, and has refused %s requests as busy. %s".formatted(node,
-					queue.refusals() - this.loggedRefusals, advice));
-			this.loggedRefusals = queue.refusals();
-			this.loggedNanos = now;
+					this.unloggedRefusals, advice));
+			this.unloggedRefusals = 0;
+			this.hasLoggedRefusals = true;
 		}
 	}
 

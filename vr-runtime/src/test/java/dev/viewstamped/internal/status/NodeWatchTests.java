@@ -104,7 +104,7 @@ class NodeWatchTests {
 		for (int second = 0; second < 100; second++) {
 			overload.accept("Member 0", new QueueReport(9, SECOND, 10L * second), second * SECOND);
 		}
-		assertThat(lines(output, "is overloaded")).hasSize(2).last().asString().contains("refused 600 requests");
+		assertThat(lines(output, "is overloaded")).hasSize(2).last().asString().contains("refused 590 requests");
 	}
 
 	@Test
