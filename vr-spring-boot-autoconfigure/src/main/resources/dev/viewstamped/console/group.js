@@ -156,6 +156,9 @@ export function healthOf(node) {
 		return health('warn', `At risk: most voters are in “${node.autopilot.domainOfMajority}”`,
 			'Losing that failure domain would stop the group, and can lose acknowledged writes. Run instances in at least three failure domains.');
 	}
+	if (node.writeLimit) {
+		return health('warn', `Writes are held back: ${count}`, `${node.writeLimit.message}.`);
+	}
 	return health(tone, `${(available < size) ? 'Degraded' : 'Healthy'}: ${count}`,
 		`A write is acknowledged once ${formatCount(replication, 'member')} have it ${(node.storage === 'durable') ? 'on disk' : 'in memory'}.${
 			(spareBackups > spare) ? ` While the primary lives, the group can lose ${spareBackups} backups.` : ''}`);
