@@ -220,6 +220,11 @@ public final class ShardMember implements Transactions {
 	}
 
 	@Override
+	public boolean isAlone(Function<String, Tree> state) {
+		return stateOf(state).isAlone();
+	}
+
+	@Override
 	public Admission admit(Claim claim, SpeculativeState head) {
 		Deferral misdirected = checkRouting(claim.footprint(), claim.groupId());
 		if (misdirected != null || claim.footprint().partitions().isEmpty()) {

@@ -83,6 +83,15 @@ final class TimerSelector {
 	private long rescanNanos = Long.MAX_VALUE;
 
 	/**
+	 * When to check whether an aborted run has returned, if timers wait for that. A
+	 * rescan would cost a log entry for every {@link #MAX_SKIPPED} of them.
+	 */
+	private long stallCheckNanos = Long.MAX_VALUE;
+
+	/** How many aborted runs had returned at the latest such check. */
+	private long returnedRuns;
+
+	/**
 	 * The time of the first search for due timers in this view. A timer that was already
 	 * due then may have crashed the previous primary.
 	 */
@@ -125,6 +134,9 @@ final class TimerSelector {
 		long nowNanos = invocation.timestampNanos();
 		this.lastNanos = nowNanos;
 		this.viewStartNanos = Math.min(this.viewStartNanos, nowNanos);
+		if (nowNanos >= this.stallCheckNanos) {
+			checkStall();
+		}
 		Tree queue = this.service.headTree(this.timers.name());
 		if (nowNanos >= this.rescanNanos && isPassComplete(queue)) {
 			rewind();
@@ -185,7 +197,8 @@ final class TimerSelector {
 		FailedTimers.History history = this.failed.historyOf(id, this.service::headTree);
 		if (handler != null && awaitsAbortedRun(handler, history.failure())) {
 			this.waiting.remove(id);
-			skipUntil(key, nowNanos);
+			this.stallCheckNanos = Math.min(this.stallCheckNanos, nowNanos + RESCAN_NANOS);
+			skipUntil(key, Long.MAX_VALUE);
 			return null;
 		}
 		// Decoding calls constructors of the application, which may block like a handler
@@ -221,6 +234,16 @@ final class TimerSelector {
 	private boolean awaitsAbortedRun(Handler handler, @Nullable TimerFailure failure) {
 		StalledHandlers stalled = this.service.stalledHandlers();
 		return stalled.refuses(handler) || (failure != null && stalled.isStillRunning(failure.id()));
+	}
+
+	private void checkStall() {
+		long returned = this.service.stalledHandlers().returnedRuns();
+		if (returned != this.returnedRuns) {
+			this.returnedRuns = returned;
+			this.rescanNanos = this.lastNanos;
+		}
+		this.stallCheckNanos = this.lastNanos + RESCAN_NANOS;
+		this.onNextChanged.run();
 	}
 
 	private Set<Partition> partitionsOf(Handler handler, byte[] command) {
@@ -369,6 +392,7 @@ final class TimerSelector {
 		this.start = null;
 		this.rewoundNanos = this.lastNanos;
 		this.rescanNanos = Long.MAX_VALUE;
+		this.stallCheckNanos = Long.MAX_VALUE;
 		this.onNextChanged.run();
 	}
 
@@ -379,7 +403,8 @@ final class TimerSelector {
 	void listen(LongConsumer listener) {
 		this.onNextChanged = () -> {
 			UUID first = first(this.service.appliedTree(this.timers.name()));
-			this.nextNanos = Math.min((first != null) ? TimerQueue.dueNanos(first) : Long.MAX_VALUE, this.rescanNanos);
+			this.nextNanos = Math.min((first != null) ? TimerQueue.dueNanos(first) : Long.MAX_VALUE,
+					Math.min(this.rescanNanos, this.stallCheckNanos));
 			listener.accept(this.nextNanos);
 		};
 		this.service.changes().listen(this.timers, new ChangeListener<>() {

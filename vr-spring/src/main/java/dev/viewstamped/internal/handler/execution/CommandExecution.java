@@ -90,18 +90,14 @@ final class CommandExecution {
 		this.inline = environment.mayRunInline(this.handler) && invocation.mayBlockLoop()
 				&& !origin.mayHaveCrashedPrimary() && (transaction == null || !transaction.mayFetch());
 		this.snapshot = this.inline ? null : head.snapshot();
-		UnitOfWork work = new UnitOfWork((this.snapshot != null) ? this.snapshot : head::entries,
-				invocation.timestampNanos(), invocation.versions());
-		this.work = work;
-		work.held().limitTo(environment.maxHeldBytes());
-		this.context = new CallContext(origin, invocation, work, quota, transaction, environment);
+		this.work = new UnitOfWork((this.snapshot != null) ? this.snapshot : head::entries, invocation.timestampNanos(),
+				invocation.versions());
+		this.work.held().limitTo(environment.maxHeldBytes());
+		this.context = new CallContext(origin, invocation, this.work, quota, transaction, environment);
 		if (this.handler.type().kind() == HandlerKind.QUERY) {
-			work.makeReadOnly();
+			this.work.makeReadOnly();
 		}
-		work.calledBy(work.isReadOnly() ? origin.envelope() : this.context, this.handler.name());
-		work.restrictTo(
-				(transaction != null) ? Scope.of(call.footprint(), (partition) -> transaction.workOf(partition, work))
-						: Scope.of(call.footprint()));
+		this.work.calledBy(this.work.isReadOnly() ? origin.envelope() : this.context, this.handler.name());
 	}
 
 	/**
@@ -148,6 +144,7 @@ final class CommandExecution {
 			if (scope != CallScope.NONE) {
 				this.traceId = this.environment.propagation().traceId();
 			}
+			this.work.restrictTo(declaredScope());
 			byte[] reply = this.environment.handlers().run(this.work, this::invoke);
 			if (isDeferred()) {
 				return defer();
@@ -196,6 +193,12 @@ final class CommandExecution {
 		finally {
 			finish(scope, nanoTime.getAsLong() - this.startNanos);
 		}
+	}
+
+	private Scope declaredScope() {
+		Transaction locks = this.transaction;
+		return (locks != null) ? Scope.of(this.call.footprint(), (partition) -> locks.workOf(partition, this.work))
+				: Scope.of(this.call.footprint());
 	}
 
 	/**

@@ -1,14 +1,17 @@
 package dev.viewstamped.internal.handler.execution;
 
+import java.util.function.Function;
+
 import dev.viewstamped.internal.handler.Handler;
 import dev.viewstamped.internal.map.Footprint;
 import dev.viewstamped.internal.handler.PayloadMapper;
+import dev.viewstamped.internal.protocol.state.Tree;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A command or query that has arrived, with the state that it declares. A call with
- * partition keys is decoded on the event loop, because the keys decide whether it can
- * run. Any other call is decoded on the thread of its handler.
+ * A command or query that has arrived, with the state that it declares. It is decoded on
+ * the thread of its handler, because the application's constructors may block. Among
+ * several groups, however, the event loop needs the partition keys to admit it.
  */
 public final class DecodedCall {
 
@@ -18,7 +21,7 @@ public final class DecodedCall {
 
 	private final PayloadMapper mapper;
 
-	private Footprint footprint = Footprint.GLOBAL;
+	private @Nullable Footprint footprint;
 
 	private @Nullable Object message;
 
@@ -29,20 +32,16 @@ public final class DecodedCall {
 		this.handler = handler;
 		this.payload = payload;
 		this.mapper = mapper;
-		if (handler.type().partitions().hasKeys()) {
-			decode();
-		}
 	}
 
-	private void decode() {
+	private Footprint decodeKeys() {
 		try {
-			Object decoded = this.mapper.decode(this.payload, this.handler.type());
-			this.footprint = this.handler.type().partitions().footprintOf(this.handler.name(), decoded);
-			this.message = decoded;
+			this.message = this.mapper.decode(this.payload, this.handler.type());
+			return this.handler.type().partitions().footprintOf(this.handler.name(), this.message);
 		}
 		catch (RuntimeException | Error ex) {
 			this.failure = ex;
-			this.footprint = Footprint.NONE;
+			return Footprint.NONE;
 		}
 	}
 
@@ -51,13 +50,27 @@ public final class DecodedCall {
 	}
 
 	public Footprint footprint() {
+		if (this.footprint == null) {
+			this.footprint = this.handler.type().partitions().hasKeys() ? decodeKeys() : Footprint.GLOBAL;
+		}
 		return this.footprint;
+	}
+
+	/**
+	 * Return the footprint that decides whether the call can run. A group that is alone
+	 * has all partitions and locks none, so it treats each call like one without keys.
+	 */
+	Footprint footprintToAdmit(Transactions transactions, Function<String, Tree> state) {
+		return (this.handler.type().partitions().hasKeys() && !transactions.isAlone(state)) ? footprint()
+				: Footprint.GLOBAL;
 	}
 
 	/**
 	 * Return the command, the query, or the arguments of the method.
 	 */
 	Object message() throws Throwable {
+		// Invalid partition keys fail the call, even if nothing has needed them
+		footprint();
 		if (this.failure != null) {
 			throw this.failure;
 		}

@@ -66,9 +66,10 @@ record QueryDispatcher(HandlerRegistry registry, ReplicatedMaps maps, ChangeFeed
 		DecodedCall call = new DecodedCall(handler, query, this.environment.mapper());
 		BitSet slots = envelope.routing().slots();
 		StateView view = this.views.get();
-		Admission admission = this.environment.isUnrestricted(handler, call.footprint(), envelope) ? Admission.LOCAL
-				: transactions.admit((slots != null) ? Footprint.NONE : call.footprint(), envelope.routing().groupId(),
-						slots, view, sinceOpNumber);
+		Footprint declared = call.footprintToAdmit(transactions, view::tree);
+		Admission admission = this.environment.isUnrestricted(handler, declared, envelope) ? Admission.LOCAL
+				: transactions.admit((slots != null) ? Footprint.NONE : declared, envelope.routing().groupId(), slots,
+						view, sinceOpNumber);
 		Deferral deferral = admission.deferral();
 		if (deferral != null) {
 			ChangeSignal signal = admission.signal();
@@ -85,13 +86,17 @@ record QueryDispatcher(HandlerRegistry registry, ReplicatedMaps maps, ChangeFeed
 				return new PartialResult(read, checkSize(reader.runQuery(call), handler, page)).encode();
 			});
 		}
-		view.restrictTo(Scope.of(call.footprint()));
 		LongPoll<Object> poll = handler.isLongPoll() ? longPoll(handler, query) : null;
 		if (poll != null) {
+			view.restrictTo(Scope.of(call.footprint()));
 			return reader.runQuery(handler, poll, () -> signalFor(poll));
 		}
-		return (handler.isOwn() && this.environment.mayRunInline(handler)) ? HandlerResult.of(reader.runQuery(call))
-				: view.defer(() -> reader.runQuery(call));
+		Supplier<byte[]> run = () -> {
+			view.restrictTo(Scope.of(call.footprint()));
+			return reader.runQuery(call);
+		};
+		return (handler.isOwn() && this.environment.mayRunInline(handler)) ? HandlerResult.of(run.get())
+				: view.defer(run);
 	}
 
 	private byte[] checkSize(byte[] result, Handler handler, boolean page) {

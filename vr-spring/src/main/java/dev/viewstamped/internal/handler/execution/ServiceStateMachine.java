@@ -341,7 +341,8 @@ public final class ServiceStateMachine implements StateMachine {
 
 	private HandlerResult execute(CommandOrigin origin, Invocation invocation, StateQuota quota) {
 		DecodedCall call = new DecodedCall(origin.handler(), origin.payload(), this.mapper);
-		Admission admission = admit(origin, origin.footprint(call.footprint()), invocation);
+		Footprint declared = call.footprintToAdmit(this.plugins.transactions(), this.speculative::entries);
+		Admission admission = admit(origin, origin.footprint(declared), invocation);
 		if (!admission.isGranted()) {
 			return origin.defer(admission);
 		}
@@ -352,7 +353,7 @@ public final class ServiceStateMachine implements StateMachine {
 		this.execution = started;
 		if (this.stalled.refuses(origin.handler())) {
 			return HandlerResult.of(started.refuse(new HandlerRefusal(
-					"The command '%s' was not executed, because aborted runs of its handler have not returned. Try again later"
+					"This attempt of the command '%s' is refused, because aborted runs of its handler have not returned. Try again later"
 						.formatted(origin.handler().name()),
 					Reason.BUSY)));
 		}

@@ -35,8 +35,11 @@ public final class StalledHandlers {
 
 	private final Map<Handler, Stall> stalls = new ConcurrentHashMap<>();
 
+	private long aborts;
+
 	synchronized void onAborted(CommandExecution run) {
 		forgetReturned();
+		this.aborts++;
 		this.aborted.add(run);
 		List<CommandExecution> own = this.aborted.stream().filter((it) -> it.handler() == run.handler()).toList();
 		Stall stall = this.stalls.get(run.handler());
@@ -112,6 +115,11 @@ public final class StalledHandlers {
 	/** Return how many aborted runs have not returned. */
 	public long abortedRuns() {
 		return this.aborted.stream().filter(CommandExecution::isRunning).count();
+	}
+
+	/** Return how many aborted runs have returned. No refusal ends unless this rises. */
+	public synchronized long returnedRuns() {
+		return this.aborts - abortedRuns();
 	}
 
 	private static final class Stall {

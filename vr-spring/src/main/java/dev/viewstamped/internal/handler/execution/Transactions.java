@@ -48,6 +48,13 @@ public interface Transactions {
 	}
 
 	/**
+	 * Return whether a state is that of group 0, and no other group has ever registered.
+	 */
+	default boolean isAlone(Function<String, Tree> state) {
+		return true;
+	}
+
+	/**
 	 * Return whether a name is that of a command or query from another group.
 	 */
 	default boolean handles(@Nullable String name) {

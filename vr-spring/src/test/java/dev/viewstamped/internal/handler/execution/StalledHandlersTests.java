@@ -5,13 +5,18 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 
 import dev.viewstamped.Command;
 import dev.viewstamped.CommandContext;
 import dev.viewstamped.CommandRejectedException;
+import dev.viewstamped.PartitionKey;
+import dev.viewstamped.Query;
 import dev.viewstamped.ReplicatedCommand;
+import dev.viewstamped.ReplicatedQuery;
 import dev.viewstamped.internal.feature.timer.Timers;
 import dev.viewstamped.internal.handler.context.CallScope;
 import dev.viewstamped.internal.handler.context.CallTracer;
@@ -42,7 +47,7 @@ class StalledHandlersTests {
 
 	private static final ThreadLocal<Semaphore> gate = new ThreadLocal<>();
 
-	/** How many {@link Fetch} commands the current thread has created or decoded. */
+	/** How many calls the current thread has created or decoded. */
 	private static final ThreadLocal<Integer> constructed = ThreadLocal.withInitial(() -> 0);
 
 	private final Semaphore waiting = new Semaphore(0);
@@ -58,6 +63,8 @@ class StalledHandlersTests {
 	private long opNumber;
 
 	private int fetches;
+
+	private int keyedRuns;
 
 	@AfterEach
 	void endAllRuns() throws InterruptedException {
@@ -129,12 +136,78 @@ class StalledHandlersTests {
 	}
 
 	@Test
+	void waitingTimersCostOneLogEntryASecondAndLetOthersPass() throws InterruptedException {
+		AtomicLong dueNanos = new AtomicLong(Long.MAX_VALUE);
+		this.replica.timers().onChanged(dueNanos::set);
+		stall();
+		IntStream.range(0, 2000).forEach((timer) -> execute(new Schedule()));
+		triggerFor(2, dueNanos);
+		assertThat(triggerFor(30, dueNanos)).as("log entries").isLessThanOrEqualTo(30);
+		execute(new ScheduleKeyed("a"));
+		triggerFor(1, dueNanos);
+		assertThat(this.keyedRuns).isOne();
+		endAllRuns();
+		triggerFor(1, dueNanos);
+		assertThat(this.fetches).isEqualTo(StalledHandlers.MAX_ABORTED + 2000);
+		assertThat(dueNanos).hasValue(Long.MAX_VALUE);
+	}
+
+	/** Send a trigger whenever one is due, and return how many that took. */
+	private long triggerFor(int seconds, AtomicLong dueNanos) {
+		long before = this.opNumber;
+		for (int second = 0; second < seconds; second++) {
+			this.replica.clockOffsetNanos += TimeUnit.SECONDS.toNanos(1);
+			while (dueNanos.get() <= (this.opNumber + 1) * 1000 + this.replica.clockOffsetNanos) {
+				this.replica.runTimer(++this.opNumber);
+			}
+		}
+		return this.opNumber - before;
+	}
+
+	@Test
+	void refusalDoesNotDenyThatAnEarlierAttemptSucceeded() {
+		stall();
+		assertThatExceptionOfType(CommandRejectedException.class).isThrownBy(() -> execute(new Fetch()))
+			.withMessageStartingWith("This attempt of the command 'Fetch' is refused");
+	}
+
+	@Test
+	void singleGroupDoesNotDecodeACommandWithPartitionKeysOnTheLoop() {
+		byte[] command = this.replica.payload(new Keyed("a"));
+		assertDecodedOffTheLoop(() -> this.service.execute(keptOffTheLoop(), command));
+	}
+
+	@Test
+	void singleGroupDoesNotDecodeATimerWithPartitionKeysOnTheLoop() {
+		execute(new ScheduleKeyed("a"));
+		assertDecodedOffTheLoop(() -> this.service.execute(keptOffTheLoop(), Timers.runCommand()));
+	}
+
+	@Test
+	void singleGroupDoesNotDecodeAQueryWithPartitionKeysOnTheLoop() {
+		byte[] query = this.replica.payload(new FindKeyed("a"));
+		assertDecodedOffTheLoop(() -> this.service.answer(query));
+	}
+
+	private void assertDecodedOffTheLoop(Supplier<HandlerResult> onLoop) {
+		int before = constructed.get();
+		HandlerResult result = onLoop.get();
+		assertThat(constructed.get()).isEqualTo(before);
+		ServiceReplica.result(result);
+		assertThat(this.keyedRuns).isOne();
+	}
+
+	private Invocation keptOffTheLoop() {
+		Invocation usual = ServiceReplica.invocation(++this.opNumber, false);
+		return new Invocation(usual.opNumber(), usual.timestampNanos(), usual.request(), usual.versions(),
+				Long.MAX_VALUE, false, false);
+	}
+
+	@Test
 	void timerIsNotDecodedOnALoopThatMustNotBlock() {
 		execute(new Schedule());
-		Invocation usual = ServiceReplica.invocation(++this.opNumber, false);
 		int before = constructed.get();
-		HandlerResult result = this.service.execute(new Invocation(usual.opNumber(), usual.timestampNanos(),
-				usual.request(), usual.versions(), Long.MAX_VALUE, false, false), Timers.runCommand());
+		HandlerResult result = this.service.execute(keptOffTheLoop(), Timers.runCommand());
 		assertThat(constructed.get()).isEqualTo(before);
 		ServiceReplica.result(result);
 		assertThat(this.fetches).isOne();
@@ -272,7 +345,42 @@ class StalledHandlersTests {
 
 	}
 
+	record Keyed(@PartitionKey String key) implements Command<Void> {
+
+		Keyed {
+			constructed.set(constructed.get() + 1);
+		}
+
+	}
+
+	record FindKeyed(@PartitionKey String key) implements Query<Integer> {
+
+		FindKeyed {
+			constructed.set(constructed.get() + 1);
+		}
+
+	}
+
+	record ScheduleKeyed(@PartitionKey String key) implements Command<Void> {
+
+	}
+
 	class Handlers {
+
+		@ReplicatedCommand
+		void keyed(Keyed command) {
+			StalledHandlersTests.this.keyedRuns++;
+		}
+
+		@ReplicatedQuery
+		int findKeyed(FindKeyed query) {
+			return ++StalledHandlersTests.this.keyedRuns;
+		}
+
+		@ReplicatedCommand
+		void scheduleKeyed(ScheduleKeyed command, CommandContext context) {
+			context.schedule(context.time(), new Keyed(command.key()));
+		}
 
 		@ReplicatedCommand
 		void fetch(Fetch command) {
