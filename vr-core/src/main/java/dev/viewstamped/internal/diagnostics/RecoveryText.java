@@ -41,7 +41,7 @@ public final class RecoveryText {
 		// known, so add the time only if that entry is the committed one
 		String since = (it.lastOpNumber() - it.uncommitted())
 				+ ((it.uncommitted() == 0) ? " (" + Instant.EPOCH.plusNanos(it.lastTimestampNanos()) + ")" : "");
-		String lost = it.complete() ? "No acknowledged command is lost"
+		String lost = it.complete() ? "No acknowledged command is lost" + otherSuccessor(it)
 				: "Commands that members %s acknowledged after op %s may be lost. %s".formatted(it.lost(), since,
 						contact(it.succession()));
 		return kept + lost + ((it.uncommitted() > 0)
@@ -49,6 +49,12 @@ public final class RecoveryText {
 				+ tokens(it.tokensAheadNanos())
 				+ ". The new group starts with this member alone, and takes the others back "
 				+ (it.succession().takeover() ? "when they reach it" : "once they run without state");
+	}
+
+	/** Only the operator can know whether the members that are gone have continued. */
+	private static String otherSuccessor(RecoveryOutcome.Recovered it) {
+		return (it.automatic() || it.lost().isEmpty()) ? ""
+				: ", unless members %s have continued as a group of their own".formatted(it.lost());
 	}
 
 	/**

@@ -65,19 +65,22 @@ final class ContinuityChecker {
 	 * Record that the founders of a group have reported it as new and empty.
 	 */
 	void onFormed(GroupChecker group) {
-		this.origins.putIfAbsent(group, new Origin(null, true, false, false));
+		this.origins.putIfAbsent(group, new Origin(null, true, false, false, false));
 	}
 
 	/**
 	 * Record what a survivor reports about its recovery.
 	 */
 	void onRecovered(RecoveryOutcome.Recovered outcome) {
-		this.origins.put(this.fleet.group(outcome.groupId()), new Origin(this.fleet.group(outcome.predecessor()),
-				!outcome.complete(), !outcome.automatic(), outcome.succession().takeover()));
+		String text = RecoveryText.of(outcome);
+		this.origins.put(this.fleet.group(outcome.groupId()),
+				new Origin(this.fleet.group(outcome.predecessor()), !outcome.complete(),
+						text.contains("have continued as a group of their own"), !outcome.automatic(),
+						outcome.succession().takeover()));
 		if (!outcome.complete()) {
 			this.fleet.note("LOSS_REPORTED");
 		}
-		Matcher warning = LOWER_TOKENS.matcher(RecoveryText.of(outcome));
+		Matcher warning = LOWER_TOKENS.matcher(text);
 		if (warning.find()) {
 			this.warnedMicros = Math.max(this.warnedMicros, nowMicros() + Long.parseLong(warning.group(1)) * 1_000_000);
 		}
@@ -126,7 +129,7 @@ final class ContinuityChecker {
 			Applied kept = group.safety().canon(group.id()).get(write.opNumber());
 			if (kept == null || !kept.command().equals(write.subject())) {
 				this.hasLostWrites = true;
-				check(isReported(write.group(), group, Origin::reportsLoss), "S35-LOSS-REPORTED",
+				check(isLossReported(write.group(), group), "S35-LOSS-REPORTED",
 						"the group lacks '%s', and has reported no loss", write.subject());
 			}
 		}
@@ -141,9 +144,18 @@ final class ContinuityChecker {
 		}
 		for (Acknowledged login : this.logins) {
 			check(login.group() == group || features.hasSession(login.subject())
-					|| isReported(login.group(), group, Origin::reportsLoss), "S35-LOSS-REPORTED",
+					|| isLossReported(login.group(), group), "S35-LOSS-REPORTED",
 					"the group lacks session %s, and has reported no loss", login.subject());
 		}
+	}
+
+	/**
+	 * Return whether the operator was told that one group may lack the writes of another.
+	 * A warning about a second successor covers only that successor and its descendants.
+	 */
+	private boolean isLossReported(GroupChecker from, GroupChecker to) {
+		return isReported(from, to, (origin) -> origin.reportsLoss() || (origin.warnsOfSibling() && ancestry(from).stream()
+			.anyMatch((it) -> predecessor(it) == origin.predecessor() && !ancestry(to).contains(it))));
 	}
 
 	/**
@@ -255,10 +267,12 @@ final class ContinuityChecker {
 	 *
 	 * @param predecessor the group that it has replaced in a recovery, if any
 	 * @param reportsLoss whether it may lack acknowledged writes
+	 * @param warnsOfSibling whether it may lack those of its predecessor's other
+	 * successor
 	 * @param byOperator whether an operator has asked for it, and has been told so
 	 * @param takeover whether an arbiter has allowed it
 	 */
-	private record Origin(@Nullable GroupChecker predecessor, boolean reportsLoss, boolean byOperator,
+	private record Origin(@Nullable GroupChecker predecessor, boolean reportsLoss, boolean warnsOfSibling, boolean byOperator,
 			boolean takeover) {
 	}
 

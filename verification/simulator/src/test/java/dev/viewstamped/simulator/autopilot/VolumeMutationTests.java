@@ -52,6 +52,8 @@ class VolumeMutationTests {
 			new Mutation("restores only up to the commit-number", "List<Entry> entries = stored.entries();",
 					"List<Entry> entries = stored.entries().stream().filter((it) -> it.opNumber() <= persistent.commitNumber()).toList();",
 					"wholeLogOfADirectoryHasTheWriteFromJustBeforeAPowerFailure", "STORY"),
+			new Mutation("rules out a second successor", "+ otherSuccessor(it)", "",
+					"secondForcedRecoveryWarnsOfTheFirst", "S35-LOSS-REPORTED"),
 			new Mutation("waits for a first primary that has stopped", "|| hasAbsentFirstPrimary()", "",
 					"epochWhoseFirstPrimaryHasStoppedWaitsForNoTimeout", "L13-LIVENESS-SEAMLESS"),
 			new Mutation("resumes beside a larger group", "return this.own.isSmallerThan(other) ||", "return",

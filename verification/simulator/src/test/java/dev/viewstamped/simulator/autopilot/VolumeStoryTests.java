@@ -562,6 +562,31 @@ class VolumeStoryTests extends FleetStories {
 		});
 	}
 
+	/**
+	 * Each of two voters has every write of their group, and neither can know that the
+	 * other has continued (seed 27010964).
+	 */
+	@Test
+	void secondForcedRecoveryWarnsOfTheFirst() {
+		this.fleet.template().minInstances = 2;
+		this.fleet.run(2, (fleet) -> {
+			Volume second = takeVolume(fleet.member(1));
+			Instance first = fleet.member(0);
+			continueAlone(first, 1);
+			takeVolume(first);
+			continueAlone(fleet.resume(second), 0);
+			expect(fleet.continuity().hasLostWrites(), "the first successor's write is missing");
+		});
+	}
+
+	private void continueAlone(Instance survivor, int goneMemberId) {
+		this.fleet.later(15);
+		survivor.recover(Set.of(goneMemberId));
+		this.fleet.until("the successor serves", survivor::isReady);
+		this.fleet.callers().write(survivor);
+		this.fleet.awaitCalls();
+	}
+
 	@Test
 	void wholeLogOfADirectoryHasTheWriteFromJustBeforeAPowerFailure() {
 		this.fleet.run(0, (fleet) -> {
