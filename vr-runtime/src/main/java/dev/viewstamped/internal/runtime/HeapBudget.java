@@ -23,6 +23,8 @@ public record HeapBudget(long bytes) {
 
 	private static final int HEAP_PER_SWEEP_STEP = 64;
 
+	private static final long MIN_REVOKED_BYTES = 1 << 20;
+
 	private static final long MAX_RESULT_BYTES = 64L << 20;
 
 	/** What a small Spring Boot application needs for itself. */
@@ -86,7 +88,8 @@ public record HeapBudget(long bytes) {
 	}
 
 	public OldPages.Limits oldPages() {
-		return new OldPages.Limits(this.bytes / 2, this.bytes / HEAP_PER_SWEEP_STEP, this.bytes / HEAP_PER_SMALL_STATE);
+		return new OldPages.Limits(this.bytes / 2, this.bytes / HEAP_PER_SWEEP_STEP, this.bytes / HEAP_PER_SMALL_STATE,
+				MIN_REVOKED_BYTES);
 	}
 
 	/**

@@ -10,7 +10,8 @@ import dev.viewstamped.internal.protocol.state.PageOverflow;
 /**
  * Gives old pages almost no room, so that checkpoints, transfers and queries regularly
  * read theirs from an overflow. Every fifth write to it fails. Which pages move depends
- * on the garbage collector, but nothing that a run can observe does.
+ * on the garbage collector, but nothing that a run can observe does, because no read is
+ * ever ended.
  */
 public final class SimulatedOverflow implements PageOverflow {
 
@@ -23,7 +24,7 @@ public final class SimulatedOverflow implements PageOverflow {
 	}
 
 	static OldPages oldPages(Executor sweeper) {
-		return new OldPages(new OldPages.Limits(0, STEP_BYTES, 0), new SimulatedOverflow(), sweeper);
+		return new OldPages(new OldPages.Limits(0, STEP_BYTES, 0, Long.MAX_VALUE), new SimulatedOverflow(), sweeper);
 	}
 
 	@Override

@@ -84,8 +84,8 @@ public final class OldPages {
 
 	/** Return an instance that leaves all pages in the heap. */
 	public static OldPages unbounded() {
-		return new OldPages(new Limits(Long.MAX_VALUE, Long.MAX_VALUE, Long.MAX_VALUE), PageOverflow.NONE,
-				Runnable::run);
+		return new OldPages(new Limits(Long.MAX_VALUE, Long.MAX_VALUE, Long.MAX_VALUE, Long.MAX_VALUE),
+				PageOverflow.NONE, Runnable::run);
 	}
 
 	/** Return the heap that old pages had at the latest sweep. Any thread may ask. */
@@ -278,10 +278,12 @@ public final class OldPages {
 		}
 		long targetBytes = targetBytes(state);
 		long roomBytes = roomBytes(state);
+		// The other half may well belong to garbage that has not been collected yet
+		long sparedBytes = Math.max(this.limits.minRevokedBytes(), roomBytes / 2);
 		this.sweptPosition = this.position;
 		this.executor.execute(() -> {
 			try {
-				this.endedReads.addAndGet(sweep.shrinkTo(targetBytes, roomBytes));
+				this.endedReads.addAndGet(sweep.shrinkTo(targetBytes, roomBytes, sparedBytes));
 				this.residentBytes = sweep.residentBytes();
 				lastPhase.accept(sweep);
 			}
@@ -307,8 +309,9 @@ public final class OldPages {
 	 * old pages
 	 * @param minSnapshotBytes the size below which a snapshot that cannot be revoked is
 	 * not counted. The library holds only a few of those
+	 * @param minRevokedBytes the size up to which the reads together are never ended
 	 */
-	public record Limits(long heapBytes, long stepBytes, long minSnapshotBytes) {
+	public record Limits(long heapBytes, long stepBytes, long minSnapshotBytes, long minRevokedBytes) {
 	}
 
 	/**

@@ -22,12 +22,6 @@ final class PageSweep {
 
 	private static final int BATCH_BYTES = 256 * 1024;
 
-	/**
-	 * Reads that together hold less than this, or than half the room, are never ended.
-	 * The rest may well belong to garbage that has not been collected yet.
-	 */
-	private static final long MIN_REVOKED_BYTES = 1 << 20;
-
 	private final int number;
 
 	private final List<Page> current;
@@ -68,9 +62,10 @@ final class PageSweep {
 	/**
 	 * Reduce the heap of the old pages to the given size, as far as possible.
 	 * @param roomBytes the larger size beyond which reads are revoked
+	 * @param sparedBytes the size up to which the reads together are never revoked
 	 * @return the number of snapshots that were revoked
 	 */
-	int shrinkTo(long targetBytes, long roomBytes) {
+	int shrinkTo(long targetBytes, long roomBytes, long sparedBytes) {
 		this.current.forEach((root) -> visit(root, (page) -> {
 			if (page instanceof Leaf leaf && leaf.isInOverflow()) {
 				this.currentInOverflow.add(leaf);
@@ -86,8 +81,7 @@ final class PageSweep {
 		}
 		int revoked = 0;
 		long readBytes = read.stream().mapToLong((share) -> share.totalBytes).sum();
-		for (int i = read.size() - 1; this.residentBytes > roomBytes
-				&& readBytes > Math.max(MIN_REVOKED_BYTES, roomBytes / 2); i--) {
+		for (int i = read.size() - 1; this.residentBytes > roomBytes && readBytes > sparedBytes; i--) {
 			revoked += this.reads.get(i).roots().isEmpty() ? 0 : 1;
 			this.reads.get(i).revoke();
 			this.residentBytes -= read.get(i).residentBytes;

@@ -27,7 +27,7 @@ class OldPagesTests {
 
 	private static final long MEGABYTE = 1 << 20;
 
-	private static final OldPages.Limits LIMITS = new OldPages.Limits(4 * MEGABYTE, 64 * 1024, MEGABYTE);
+	private static final OldPages.Limits LIMITS = new OldPages.Limits(4 * MEGABYTE, 64 * 1024, MEGABYTE, MEGABYTE);
 
 	/** The room, plus the steps between two checks. */
 	private static final long BOUND_BYTES = MEGABYTE + 3 * LIMITS.stepBytes();
