@@ -189,7 +189,11 @@ public record SimulatorOptions(long seed, int replicas, int clients, boolean loc
 	 * commands write many pages.
 	 */
 	public static SimulatorOptions quietWith(Ballast ballast, long timeoutMillis) {
-		return quiet(1, 3, MAX_BATCH_BYTES, timeoutMillis * MILLI, 16, ballast);
+		return quietWith(3, ballast, timeoutMillis);
+	}
+
+	public static SimulatorOptions quietWith(int replicas, Ballast ballast, long timeoutMillis) {
+		return quiet(1, replicas, MAX_BATCH_BYTES, timeoutMillis * MILLI, 16, ballast);
 	}
 
 	private static SimulatorOptions quiet(long seed, int replicas, int maxBatchBytes, long timeoutNanos, int window,

@@ -154,8 +154,9 @@ final class ContinuityChecker {
 	 * A warning about a second successor covers only that successor and its descendants.
 	 */
 	private boolean isLossReported(GroupChecker from, GroupChecker to) {
-		return isReported(from, to, (origin) -> origin.reportsLoss() || (origin.warnsOfSibling() && ancestry(from).stream()
-			.anyMatch((it) -> predecessor(it) == origin.predecessor() && !ancestry(to).contains(it))));
+		return isReported(from, to,
+				(origin) -> origin.reportsLoss() || (origin.warnsOfSibling() && ancestry(from).stream()
+					.anyMatch((it) -> predecessor(it) == origin.predecessor() && !ancestry(to).contains(it))));
 	}
 
 	/**
@@ -272,8 +273,8 @@ final class ContinuityChecker {
 	 * @param byOperator whether an operator has asked for it, and has been told so
 	 * @param takeover whether an arbiter has allowed it
 	 */
-	private record Origin(@Nullable GroupChecker predecessor, boolean reportsLoss, boolean warnsOfSibling, boolean byOperator,
-			boolean takeover) {
+	private record Origin(@Nullable GroupChecker predecessor, boolean reportsLoss, boolean warnsOfSibling,
+			boolean byOperator, boolean takeover) {
 	}
 
 	/**

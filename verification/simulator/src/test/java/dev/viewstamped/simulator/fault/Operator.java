@@ -153,7 +153,15 @@ public final class Operator implements ClientEndpoint {
 			}
 			return;
 		}
-		send(new OperatorRequest(this.client, ++this.lastNumber, OperatorCommand.TRANSFER_LEADERSHIP, 0, List.of()));
+		send(nextTransfer());
+	}
+
+	public void requestTransfer(SimulatedReplica recipient) {
+		send(nextTransfer(), recipient);
+	}
+
+	private OperatorRequest nextTransfer() {
+		return new OperatorRequest(this.client, ++this.lastNumber, OperatorCommand.TRANSFER_LEADERSHIP, 0, List.of());
 	}
 
 	private void shutDownRetired() {

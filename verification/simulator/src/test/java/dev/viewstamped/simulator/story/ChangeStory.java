@@ -82,6 +82,13 @@ public abstract class ChangeStory<S extends ChangeStory<S>> extends FaultStory<S
 	}
 
 	/**
+	 * Send an operator's request for a leadership transfer to a member.
+	 */
+	public S requestTransfer(int via) {
+		return perform(() -> this.simulator.operator().requestTransfer(replica(via)));
+	}
+
+	/**
 	 * Stop the operator from retrying.
 	 */
 	public S operatorStopsRetrying() {

@@ -42,6 +42,9 @@ public final class FailureDetector {
 	/** After this many entries, a ping soon tells the others that they can drop them. */
 	private static final int ENTRIES_WORTH_A_PING = 64;
 
+	/** The view-change timeouts of a wait in which an exited member counts as absent. */
+	private static final int ABSENCE_TIMEOUTS = 15;
+
 	private final ReplicaState state;
 
 	private Lifecycle ownLifecycle = Lifecycle.ELIGIBLE;
@@ -56,6 +59,9 @@ public final class FailureDetector {
 	private long pingedOpNumber;
 
 	private long sharedWaitNanos = NEVER;
+
+	/** When this replica, as the primary, last saw no member wait. */
+	private long noWaitNanos = NEVER;
 
 	public FailureDetector(ReplicaState state) {
 		this.state = state;
@@ -245,22 +251,31 @@ public final class FailureDetector {
 	}
 
 	/**
-	 * Return whether so many members wait for a disk, memory or state that no primary
-	 * could start a view and commit in it. A silent member is assumed to work, because
-	 * this replica may be the one that is cut off.
+	 * Return whether so many members wait for a disk, memory or state, or have exited,
+	 * that no primary could start a view and commit in it. A silent member is assumed to
+	 * work, because this replica may be the one that is cut off.
 	 */
 	private boolean isWaitShared() {
-		List<Integer> working = this.state.configuration()
-			.members()
-			.stream()
-			.map(Member::memberId)
-			.filter((id) -> !obstacleOf(id).isWait())
-			.toList();
+		List<Integer> members = this.state.configuration().members().stream().map(Member::memberId).toList();
+		if (members.stream().noneMatch((id) -> obstacleOf(id).isWait())) {
+			this.noWaitNanos = this.state.nowNanos();
+			return false;
+		}
+		List<Integer> working = members.stream().filter((id) -> !obstacleOf(id).isWait() && !isAbsent(id)).toList();
 		Quorums quorums = this.state.quorums();
 		// This replica is of no use to a view whose other members it cannot hear
 		boolean hearsAny = working.stream().anyMatch((id) -> id != this.state.self() && isInContact(id));
 		long usable = working.stream().filter((id) -> id != this.state.self() || hearsAny).count();
 		return working.size() < quorums.size() && usable < Math.max(quorums.replication(), quorums.viewChange());
+	}
+
+	/**
+	 * Return whether another member is known to have no state. An exit is believed only
+	 * for a while, because the member may have returned behind a cut link.
+	 */
+	private boolean isAbsent(int memberId) {
+		return memberId != this.state.self() && (isAskingForState(memberId)
+				|| (peer(memberId).statelessNanos != NEVER && isRecent(this.noWaitNanos, ABSENCE_TIMEOUTS)));
 	}
 
 	/** Return whether a replica's process or sweeps have often stalled recently. */

@@ -244,11 +244,12 @@ public final class Reconfiguration {
 	/**
 	 * Return whether the reconfiguration can be appended now. It must wait while an
 	 * unapplied log entry changes the standbys, because the request was validated against
-	 * the applied ones.
+	 * the applied ones. It also waits while commits stall, because reads would stop too.
 	 */
 	private boolean mayAppend() {
 		return !this.normalCase.isSilent() && !this.leadershipTransfer.isInProgress() && !this.sequencer.isRunning()
 				&& !this.sequencer.awaitsUpgrade() && this.normalCase.hasCapacity()
+				&& this.normalCase.stalledNanos() <= this.state.timing().viewChangeTimeoutNanos()
 				&& this.applier.lastMembership().standbys().equals(this.state.participants().membership().standbys());
 	}
 

@@ -102,6 +102,16 @@ public final class LeadershipTransfer {
 					+ " members are reachable, but a new primary needs " + quorum.viewChange()
 					+ ". Bring back the missing members, or remove them from the group.";
 		}
+		long slowDisks = this.state.configuration()
+			.members()
+			.stream()
+			.filter((member) -> this.failureDetector.obstacleOf(member.memberId()) == Obstacle.DISK)
+			.count();
+		if (quorum.reachable() - slowDisks < quorum.viewChange() && reason != Reason.PRIMARY_STOPPING) {
+			return slowDisks + " of the " + quorum.reachable()
+					+ " reachable members wait for their disks, but a new primary needs " + quorum.viewChange()
+					+ " working ones. Check their volumes.";
+		}
 		if (!this.inProgress) {
 			this.inProgress = true;
 			this.successor = NONE;
