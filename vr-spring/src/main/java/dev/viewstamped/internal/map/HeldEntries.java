@@ -1,18 +1,27 @@
 package dev.viewstamped.internal.map;
 
 import dev.viewstamped.internal.json.ValueCodec;
+import dev.viewstamped.internal.protocol.state.WriteSetWriter;
 import dev.viewstamped.internal.support.OversizedChangesException;
 
 /**
- * Estimates and limits the heap that the entries of one command take. A command keeps
- * every entry that it gets or changes, and every streamed value that could change in
- * place. Without a limit, a command that scans a large map would exhaust the heap of one
- * primary after another.
+ * Estimates and limits the heap that one command takes. A command keeps every entry that
+ * it gets or changes, every streamed value that could change in place, its events, and
+ * the changes to indexes. Without a limit, a command that scans a large map would exhaust
+ * the heap of one primary after another.
  */
 public final class HeldEntries {
 
-	/** The objects that track one entry. */
-	private static final int ENTRY_BYTES = 128;
+	/**
+	 * The objects that track one entry, in the command or until its change is applied.
+	 */
+	private static final int ENTRY_BYTES = 192;
+
+	/** An event is a text, is encoded with the others, and is decoded as a check. */
+	private static final int COPIES_OF_EVENT = 4;
+
+	/** The buffer of a log record doubles as it grows, and is then copied. */
+	private static final int COPIES_OF_RECORD = 3;
 
 	/** The average object or field behind a property or element in JSON. */
 	private static final int ELEMENT_BYTES = 32;
@@ -42,12 +51,40 @@ public final class HeldEntries {
 	}
 
 	/**
-	 * Count an entry that the command changes without having read it.
+	 * Count an entry.
+	 * @param encodedBytes the size of its key, and of the values that it keeps as bytes
 	 * @throws OversizedChangesException if the command holds too much
 	 */
-	void add(byte[] key) {
+	void add(long encodedBytes) {
 		this.entries++;
-		this.bytes += (long) ENTRY_BYTES + key.length;
+		this.bytes += ENTRY_BYTES + encodedBytes;
+		check();
+	}
+
+	/**
+	 * Count an event that the command publishes.
+	 * @throws OversizedChangesException if the command holds too much
+	 */
+	public void addEvent(int characters) {
+		add((long) COPIES_OF_EVENT * characters);
+	}
+
+	/** Run an action whose entries count only while it runs. */
+	void temporarily(Runnable action) {
+		long bytesBefore = this.bytes;
+		long entriesBefore = this.entries;
+		action.run();
+		this.bytes = bytesBefore;
+		this.entries = entriesBefore;
+	}
+
+	/**
+	 * Check the exact size of the changes so far, of which the samples may have missed
+	 * much.
+	 * @throws OversizedChangesException if the command holds too much
+	 */
+	void checkEncoded(WriteSetWriter record) {
+		this.bytes = Math.max(this.bytes, (long) COPIES_OF_RECORD * record.length());
 		check();
 	}
 
@@ -92,7 +129,7 @@ public final class HeldEntries {
 		}
 		// Commas in a long text are no elements, but no value takes many times its JSON
 		this.bytes += 2L * json.length + Math.min(elements * ELEMENT_BYTES, ELEMENT_BYTES + 6L * json.length);
-		add(key);
+		add(key.length);
 	}
 
 	/**
@@ -103,9 +140,9 @@ public final class HeldEntries {
 	void check() {
 		if (this.bytes > this.maxBytes) {
 			throw new OversizedChangesException(("it holds %s entries in memory, which take more than the limit of "
-					+ "about %s MB, a fifth of the heap. A command keeps every entry that it gets or changes, and every "
-					+ "value from a stream that it could change in place. Find the keys with a query or an index, and "
-					+ "change them in several commands")
+					+ "about %s MB for this heap. A command keeps every entry that it gets or changes, every event, and "
+					+ "every value from a stream that it could change in place. Find the keys with a query or an index, "
+					+ "and change them in several commands")
 				.formatted(this.entries, this.maxBytes >> 20));
 		}
 	}

@@ -5,6 +5,7 @@ import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Predicate;
 
 import dev.viewstamped.internal.map.MapStatus.IndexStatus;
@@ -83,7 +84,7 @@ final class IndexUpdate<V> {
 			List<byte[]> updated = indexKeys;
 			// Check uniqueness if the index keys changed. Also check if the map entry had
 			// expired, because another entry may have taken its index keys since then
-			if ((tree.set(change.key(), updated) || change.before() == null) && index.isUnique()) {
+			if ((tree.set(change.key(), updated) || !change.existed()) && index.isUnique()) {
 				checks.add(() -> index.checkUnique(tree, change.key(), updated, this.isLive));
 			}
 		}
@@ -92,10 +93,11 @@ final class IndexUpdate<V> {
 
 	private boolean addsIndexKey(MapIndex<?, ?, V> index, Change<V> change) {
 		List<byte[]> after = index.indexKeys(change.key(), change.after());
-		if (after.isEmpty() || change.before() == null) {
+		if (after.isEmpty() || !change.existed()) {
 			return !after.isEmpty();
 		}
-		return retained(after, index.indexKeys(change.key(), StateView.decode(this.map, change.key(), change.before())))
+		byte[] before = Objects.requireNonNull(this.view.tree(this.map.name()).get(change.key()));
+		return retained(after, index.indexKeys(change.key(), StateView.decode(this.map, change.key(), before)))
 			.size() < after.size();
 	}
 
@@ -113,10 +115,10 @@ final class IndexUpdate<V> {
 	 * A changed entry.
 	 *
 	 * @param key the key
-	 * @param before the stored value, or {@code null} if there was none or it had expired
+	 * @param existed whether the key had a value that had not expired
 	 * @param after the new value, or {@code null} if the entry was removed
 	 */
-	record Change<V>(byte[] key, byte @Nullable [] before, @Nullable V after) {
+	record Change<V>(byte[] key, boolean existed, @Nullable V after) {
 	}
 
 }

@@ -26,6 +26,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class ManagedMap<V> {
 
+	/** Stands for the value of a removed entry, which is read when the command ends. */
+	private static final byte[] NOT_COPIED = {};
+
 	private final TypedMap<?, V> map;
 
 	private final UnitOfWork view;
@@ -112,7 +115,8 @@ final class ManagedMap<V> {
 	ManagedValue<V> put(byte[] key, V value, byte @Nullable [] origin) {
 		// Load the old value only if an index update needs it, because loading may mean a
 		// request to another group
-		ManagedValue<V> entry = detach(key, !this.map.indexes().isEmpty());
+		ManagedValue<V> entry = detach(key,
+				() -> this.map.indexes().isEmpty() ? this.stored.peek(key) : this.stored.get(key));
 		if (!entry.isSet()) {
 			this.view.held().addValue(value, this.map.valueCodec(), entry.wasRead());
 		}
@@ -125,7 +129,7 @@ final class ManagedMap<V> {
 	}
 
 	void remove(byte[] key) {
-		detach(key, true).remove();
+		detach(key, () -> this.stored.contains(key) ? NOT_COPIED : null).remove();
 	}
 
 	/**
@@ -141,11 +145,14 @@ final class ManagedMap<V> {
 	/**
 	 * Return the entry that is about to be replaced or removed, and subtract it from the
 	 * size.
+	 * @param oldValue looks up the stored value, if the command has not accessed the
+	 * entry
 	 */
-	private ManagedValue<V> detach(byte[] key, boolean exact) {
+	private ManagedValue<V> detach(byte[] key, Supplier<byte @Nullable []> oldValue) {
 		ManagedValue<V> value = this.values.computeIfAbsent(key, (absent) -> {
-			this.view.held().add(absent);
-			return ManagedValue.unread(exact ? this.stored.get(absent) : this.stored.peek(absent));
+			byte[] before = oldValue.get();
+			this.view.held().add((long) key.length + ((before != null) ? before.length : 0));
+			return ManagedValue.unread(before);
 		});
 		if (value.isSet() ? value.value() != null : value.stored() != null) {
 			this.size--;
@@ -214,7 +221,9 @@ final class ManagedMap<V> {
 		List<IndexUpdate.Change<V>> changes = new ArrayList<>(0);
 		int changesBefore = record.changes();
 		this.values.forEach((key, value) -> {
-			boolean changed = record.change(this.map.name(), key, value.stored(), encode(key, value));
+			byte[] before = (value.stored() == NOT_COPIED) ? this.stored.get(key) : value.stored();
+			boolean changed = record.change(this.map.name(), key, before, encode(key, value));
+			this.view.held().checkEncoded(record);
 			long expiryNanos = value.expiryNanos();
 			if (expiryNanos != ManagedValue.SAME_EXPIRY && expiryNanos != this.expiry.timeOf(key)) {
 				new IndexTree(trees.get().tree(this.map.expiryTreeName())).set(key, ExpiryTimes.indexKeys(expiryNanos));
@@ -222,7 +231,7 @@ final class ManagedMap<V> {
 			if (indexed) {
 				boolean expired = this.expiry.isExpired(key);
 				if (changed || expired) {
-					changes.add(new IndexUpdate.Change<>(key, expired ? null : value.stored(), value.value()));
+					changes.add(new IndexUpdate.Change<>(key, !expired && before != null, value.value()));
 				}
 			}
 		});

@@ -25,13 +25,16 @@ public final class PendingTree {
 	/** The stored value of each changed key, with {@code null} for new entries. */
 	private final TreeMap<byte[], byte @Nullable []> replaced = new TreeMap<>(Arrays::compareUnsigned);
 
-	PendingTree(String name, Tree stored) {
+	private final HeldEntries held;
+
+	PendingTree(String name, Tree stored, HeldEntries held) {
+		this.held = held;
 		this.name = name;
 		this.stored = stored;
 	}
 
 	PendingTree copy() {
-		PendingTree copy = new PendingTree(this.name, this.stored);
+		PendingTree copy = new PendingTree(this.name, this.stored, this.held);
 		copy.changes.putAll(this.changes);
 		copy.replaced.putAll(this.replaced);
 		return copy;
@@ -49,9 +52,14 @@ public final class PendingTree {
 	 */
 	public void change(byte[] key, byte @Nullable [] before, byte @Nullable [] after) {
 		if (!this.replaced.containsKey(key)) {
+			this.held.add((long) key.length + lengthOf(before) + lengthOf(after));
 			this.replaced.put(key, before);
 		}
 		this.changes.put(key, after);
+	}
+
+	private static int lengthOf(byte @Nullable [] value) {
+		return (value != null) ? value.length : 0;
 	}
 
 	public void set(byte[] key, byte @Nullable [] after) {

@@ -16,11 +16,11 @@ import dev.viewstamped.internal.protocol.state.WriteSetWriter;
  */
 public final class PendingTrees {
 
-	private final StateView view;
+	private final UnitOfWork view;
 
 	private final Map<String, PendingTree> trees = new TreeMap<>();
 
-	PendingTrees(StateView view) {
+	PendingTrees(UnitOfWork view) {
 		this.view = view;
 	}
 
@@ -31,7 +31,7 @@ public final class PendingTrees {
 	}
 
 	public PendingTree tree(String name) {
-		return this.trees.computeIfAbsent(name, (key) -> new PendingTree(name, this.view.tree(name)));
+		return this.trees.computeIfAbsent(name, (key) -> new PendingTree(name, this.view.tree(name), this.view.held()));
 	}
 
 	public void updateStatus(String map, UnaryOperator<MapStatus> update) {

@@ -152,7 +152,7 @@ public final class UnitOfWork extends StateView {
 	}
 
 	/**
-	 * Discard everything that the command has read and changed, because it failed.
+	 * Discard everything that the command has read and changed.
 	 */
 	public void clear() {
 		this.maps.clear();
@@ -225,9 +225,7 @@ public final class UnitOfWork extends StateView {
 		PendingTrees direct = this.trees;
 		this.trees = (direct != null) ? direct.copy() : null;
 		try {
-			for (ManagedMap<?> map : this.maps) {
-				map.addTo(record, this::trees);
-			}
+			held().temporarily(() -> this.maps.forEach((map) -> map.addTo(record, this::trees)));
 			if (this.trees != null) {
 				this.trees.addTo(record);
 			}

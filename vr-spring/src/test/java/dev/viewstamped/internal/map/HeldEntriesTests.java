@@ -4,6 +4,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.stream.IntStream;
 
 import dev.viewstamped.Command;
 import dev.viewstamped.CommandContext;
@@ -26,12 +27,14 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
  */
 class HeldEntriesTests {
 
+	private static final long MAX_HELD_BYTES = 2L << 20;
+
 	private static final int ITEMS = 1000;
 
 	/** More orders than a command may hold. */
-	private static final int ORDERS = (int) (ServiceReplica.MAX_HELD_BYTES / (12 * ITEMS));
+	private static final int ORDERS = (int) (MAX_HELD_BYTES / (12 * ITEMS));
 
-	private final ServiceReplica replica = new ServiceReplica(
+	private final ServiceReplica replica = new ServiceReplica(MAX_HELD_BYTES,
 			(state) -> new Orders(state.map("orders", Integer.class, Order.class)));
 
 	@BeforeEach
@@ -58,9 +61,47 @@ class HeldEntriesTests {
 	@ValueSource(ints = { 40, 1000 })
 	void largeValuesCountIfTheyAreFewOrReplaceSmallOnes(int orders) {
 		this.replica.run(2, new Resize(orders, 0));
-		int items = (int) (ServiceReplica.MAX_HELD_BYTES / orders);
+		int items = (int) (MAX_HELD_BYTES / orders);
 		assertThatExceptionOfType(CommandFailedException.class)
 			.isThrownBy(() -> this.replica.run(3, new Resize(orders, items)))
+			.withMessageContaining("entries in memory");
+	}
+
+	@Test
+	void overwrittenValuesCountButRemovedOnesAreNotKept() {
+		int orders = 8;
+		int items = (int) (MAX_HELD_BYTES / orders / 2);
+		for (int key = 0; key < orders; key++) {
+			this.replica.run(2 + key, new Put(key, 1, items));
+		}
+		assertHoldsTooMuch(new Put(0, orders, 0));
+		this.replica.run(101, new Clear());
+		assertThat(this.replica.query(new Count())).isZero();
+	}
+
+	@Test
+	void valuesThatTheSamplesMissCountWhenTheyAreEncoded() {
+		assertHoldsTooMuch(new Put(0, 7, (int) (MAX_HELD_BYTES / 14)));
+	}
+
+	@Test
+	void eventsCount() {
+		assertHoldsTooMuch(new PublishAll());
+	}
+
+	@Test
+	void indexEntriesCount() {
+		ServiceReplica indexed = new ServiceReplica(MAX_HELD_BYTES, (state) -> {
+			ReplicatedMap<Integer, Order> orders = state.map("orders", Integer.class, Order.class);
+			orders.multiIndex("positions", Integer.class, (order) -> IntStream.range(0, 100).boxed().toList());
+			return new Orders(orders);
+		});
+		assertThatExceptionOfType(CommandFailedException.class).isThrownBy(() -> indexed.run(1, new Put(0, 200, 0)))
+			.withMessageContaining("entries in memory");
+	}
+
+	private void assertHoldsTooMuch(Command<?> command) {
+		assertThatExceptionOfType(CommandFailedException.class).isThrownBy(() -> this.replica.run(100, command))
 			.withMessageContaining("entries in memory");
 	}
 
@@ -82,6 +123,15 @@ class HeldEntriesTests {
 	}
 
 	record Resize(int orders, int items) implements Command<Void> {
+	}
+
+	record Put(int firstKey, int orders, int items) implements Command<Void> {
+	}
+
+	record Clear() implements Command<Void> {
+	}
+
+	record PublishAll() implements Command<Void> {
 	}
 
 	record ScanLater() implements Command<Void> {
@@ -108,6 +158,23 @@ class HeldEntriesTests {
 					this.orders.put(key, order);
 				}
 			}
+		}
+
+		@ReplicatedCommand
+		void put(Put command) {
+			Order order = new Order(Collections.nCopies(command.items(), 1));
+			IntStream.range(0, command.orders()).forEach((i) -> this.orders.put(command.firstKey() + i, order));
+		}
+
+		@ReplicatedCommand
+		void clear(Clear command) {
+			this.orders.clear();
+		}
+
+		@ReplicatedCommand
+		void publishAll(PublishAll command, CommandContext context) {
+			Order order = new Order(Collections.nCopies(2 * ITEMS, 1));
+			this.orders.keys().forEach((key) -> context.publish(order));
 		}
 
 		@ReplicatedCommand

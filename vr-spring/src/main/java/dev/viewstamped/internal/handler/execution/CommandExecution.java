@@ -208,6 +208,8 @@ final class CommandExecution {
 	private void finish(CallScope scope, long nanos) {
 		try {
 			Thread.interrupted();
+			// Free the entries before the speculative state holds the same changes again
+			this.work.clear();
 			recordDuration(nanos);
 			scope.close();
 		}

@@ -422,9 +422,9 @@ public final class ServiceStateMachine implements StateMachine {
 	public byte[] apply(Viewstamp viewstamp, long timestampNanos, byte[] payload) {
 		this.snapshots.invalidate();
 		this.changes.beforeApply(viewstamp.opNumber());
-		WriteSet writeSet = this.speculative.apply(viewstamp.opNumber(), payload);
+		// Drop the snapshot first, or it would keep every page that the entry replaces
 		this.cachedSnapshot = null;
-
+		WriteSet writeSet = this.speculative.apply(viewstamp.opNumber(), payload);
 		this.changes.applied(writeSet);
 		if (this.maps.keyWatch().isDue()) {
 			checkKeys();

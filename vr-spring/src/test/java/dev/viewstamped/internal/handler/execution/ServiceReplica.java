@@ -47,7 +47,7 @@ public final class ServiceReplica {
 	/** The maximum number of parked timers. */
 	public static final int MAX_PARKED = 3;
 
-	public static final long MAX_HELD_BYTES = 48L << 20;
+	private static final long MAX_HELD_BYTES = 64L << 20;
 
 	private static final UUID CLIENT = new UUID(0xC11E47, 1);
 
@@ -107,12 +107,22 @@ public final class ServiceReplica {
 
 	private ServiceReplica(PayloadMapper mapper, boolean inlineHandlers, LongSupplier nanoTime,
 			IdempotencySettings idempotency, Function<ServiceReplica, List<Object>> release) {
+		this(mapper, inlineHandlers, MAX_HELD_BYTES, nanoTime, idempotency, release);
+	}
 
+	/** Create a replica whose commands may hold only the given heap. */
+	public ServiceReplica(long maxHeldBytes, Function<ReplicatedState, Object> release) {
+		this(new PayloadMapper(), true, maxHeldBytes, () -> 0, IdempotencySettings.DEFAULT,
+				(replica) -> List.of(release.apply(replica.maps)));
+	}
+
+	private ServiceReplica(PayloadMapper mapper, boolean inlineHandlers, long maxHeldBytes, LongSupplier nanoTime,
+			IdempotencySettings idempotency, Function<ServiceReplica, List<Object>> release) {
 		this.mapper = mapper;
 		this.maps = new ReplicatedMaps(mapper);
 		this.registry = new HandlerRegistry(this.mapper, false);
 		this.service = new ServiceStateMachine(this.registry, this.mapper, this.maps, 0, 1 << 20,
-				new StateMaps(StandardLayout.DEFAULT, OldPages.unbounded()), inlineHandlers, MAX_HELD_BYTES, nanoTime);
+				new StateMaps(StandardLayout.DEFAULT, OldPages.unbounded()), inlineHandlers, maxHeldBytes, nanoTime);
 		this.service.onFatalError(this.fatalErrors::incrementAndGet);
 		this.timers = Timers.plugInto(this.service, MAX_PARKED);
 		this.idempotency = IdempotencyStore.plugInto(this.service, idempotency);
