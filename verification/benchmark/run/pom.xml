@@ -13,7 +13,7 @@
 	<name>Viewstamped Replication for Spring Boot: benchmark, run</name>
 
 	<properties>
-		<bench.rows>jobs,jobs-disk,jobs-network-disk,memory,features,values,durable,idle,order-cost,overload,rollout,light</bench.rows>
+		<bench.rows>jobs,jobs-disk,jobs-network-disk,memory,features,values,durable,idle,order-cost,overload,rollout,light,full-state</bench.rows>
 		<bench.clients>1,64,256</bench.clients>
 		<bench.turns>5</bench.turns>
 		<bench.rounds>3</bench.rounds>
@@ -23,6 +23,7 @@
 		<bench.max-burnin>160</bench.max-burnin>
 		<bench.port>21000</bench.port>
 		<bench.flags/>
+		<bench.before/>
 		<bench.redraw/>
 		<bench.publish>false</bench.publish>
 		<bench.skip>false</bench.skip>
@@ -32,6 +33,18 @@
 		<dependency>
 			<groupId>dev.viewstamped.benchmark</groupId>
 			<artifactId>vr-benchmark-load</artifactId>
+		</dependency>
+		<dependency>
+			<groupId>site.ycsb</groupId>
+			<artifactId>core</artifactId>
+			<version>0.17.0</version>
+			<exclusions>
+				<exclusion>
+					<!-- Its generators need no other library. -->
+					<groupId>*</groupId>
+					<artifactId>*</artifactId>
+				</exclusion>
+			</exclusions>
 		</dependency>
 		<dependency>
 			<groupId>org.jfree</groupId>
@@ -81,6 +94,7 @@
 								<argument>-Dbench.flags=${bench.flags}</argument>
 								<argument>-Dbench.turns=${bench.turns}</argument>
 								<argument>-Dbench.max-burnin=${bench.max-burnin}</argument>
+								<argument>-Dbench.before=${bench.before}</argument>
 								<argument>-Dbench.redraw=${bench.redraw}</argument>
 								<argument>-Dbench.publish=${bench.publish}</argument>
 								<argument>-Dbench.systems=${project.basedir}/..</argument>

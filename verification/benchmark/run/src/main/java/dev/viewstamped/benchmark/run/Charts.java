@@ -28,10 +28,11 @@ final class Charts {
 			Map.entry(ShopRows.HAZELCAST, "Hazelcast"), Map.entry(ShopRows.PUB_SUB, "Redis, pub/sub lock"),
 			Map.entry("jgroups-raft-json", "jgroups-raft, JSON"), Map.entry("sofajraft", "SOFAJRaft"),
 			Map.entry("sofajraft-durable", "SOFAJRaft"), Map.entry("ratis-durable", "Ratis"),
-			Map.entry("client-tls", "TLS"), Map.entry("client-listeners", "50 listeners and a slow one"),
-			Map.entry("client-1m", "1,000,000 keys"), Map.entry("order-record", "Order as a record"),
-			Map.entry("order-class", "Order as a mutable class"), Map.entry(CpuCost.FLOOR, "Plain Jackson"),
-			Map.entry("record", "Order as a record"), Map.entry("class", "Order as a mutable class"));
+			Map.entry(FullState.SERIAL, "Serial collector"), Map.entry("client-tls", "TLS"),
+			Map.entry("client-listeners", "50 listeners and a slow one"), Map.entry("client-1m", "1,000,000 keys"),
+			Map.entry("order-record", "Order as a record"), Map.entry("order-class", "Order as a mutable class"),
+			Map.entry(CpuCost.FLOOR, "Plain Jackson"), Map.entry("record", "Order as a record"),
+			Map.entry("class", "Order as a mutable class"));
 
 	private final Results results;
 
@@ -58,7 +59,10 @@ final class Charts {
 				CpuCost.ORDER.lineup(),
 				new BarChart("CPU time to replace a line of an order (less is better)", List.of(orderCost())),
 				Overload.NAME,
-				new BarChart("Successful commands per second, by offered load (more is better)", List.of(overload())));
+				new BarChart("Successful commands per second, by offered load (more is better)", List.of(overload())),
+				FullState.NAME,
+				new BarChart("Milliseconds of a call to a full state, at 1,000 calls a second (less is better)",
+						fullState()));
 		List<Path> files = new ArrayList<>();
 		for (Map.Entry<String, BarChart> chart : charts.entrySet()) {
 			Path file = Files.createDirectories(directory).resolve(chart.getKey() + ".svg");
@@ -145,6 +149,24 @@ final class Charts {
 			.toList();
 		return bars.isEmpty() ? List.of() : List.of(new Panel("A handler of %d ms, of which %d fit into a second"
 			.formatted(Overload.HANDLER_MILLIS, Overload.CAPACITY), bars));
+	}
+
+	private List<List<Panel>> fullState() {
+		if (this.results.series(FullState.NAME).isEmpty()) {
+			return List.of(List.of());
+		}
+		return List.of(List.of(latency("Median", Metric.P50), latency("99th percentile", Metric.P99)),
+				List.of(latency("99.9th percentile", Metric.P999), latency("Longest", Metric.LONGEST)));
+	}
+
+	private Panel latency(String title, Metric metric) {
+		return new Panel(title,
+				this.results.series(FullState.NAME)
+					.stream()
+					.map((series) -> new Bar(label(series),
+							this.results.figure(series, metric).dividedBy((metric == Metric.LONGEST) ? 1 : 1000),
+							label(series).equals(OURS)))
+					.toList());
 	}
 
 	private static Panel costs(String title, List<Series> all, Function<Series, Figure> figure) {

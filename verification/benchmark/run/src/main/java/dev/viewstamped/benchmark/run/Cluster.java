@@ -50,7 +50,7 @@ final class Cluster implements AutoCloseable {
 	private static final double IDLE_CPU_SECONDS = 0.035;
 
 	/** The CPU share above which the JIT compilers count as busy. */
-	private static final double COMPILING = 0.05;
+	private static final double COMPILING = 0.03;
 
 	/**
 	 * The CPU share above which the JIT compilers have a backlog. They get only a third
@@ -181,9 +181,12 @@ final class Cluster implements AutoCloseable {
 	 */
 	void burnIn(List<Integer> clients) throws IOException, InterruptedException {
 		int seconds = this.options.burnInSeconds() / BURN_IN_PARTS;
-		if (seconds == 0) {
-			return;
+		if (seconds > 0) {
+			CompilerPriority.raisedDuring(pids(), () -> burnIn(clients, seconds));
 		}
+	}
+
+	private void burnIn(List<Integer> clients, int seconds) throws IOException, InterruptedException {
 		int least = (this.runs == 0) ? BURN_IN_PARTS : LATER_BURN_IN_PARTS;
 		int most = least + (this.options.maxBurnInSeconds() - this.options.burnInSeconds()) / seconds;
 		List<Integer> numbers = Stream.concat(clients.stream(), Stream.of(FEW_CLIENTS))

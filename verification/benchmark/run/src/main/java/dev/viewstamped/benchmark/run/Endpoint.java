@@ -18,6 +18,8 @@ record Endpoint(int port) {
 
 	private static final Duration TIMEOUT = Duration.ofSeconds(90);
 
+	private static final int POLL_MILLIS = 200;
+
 	private static final HttpClient CLIENT = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
 
 	/**
@@ -38,7 +40,28 @@ record Endpoint(int port) {
 	}
 
 	long get(String path) throws IOException, InterruptedException {
-		return Long.parseLong(text(call("GET", path)));
+		return Long.parseLong(getText(path));
+	}
+
+	String getText(String path) throws IOException, InterruptedException {
+		return text(call("GET", path));
+	}
+
+	/** Wait until the process has started, and reports that it is healthy. */
+	void awaitHealthy() throws IOException, InterruptedException {
+		long endNanos = System.nanoTime() + TIMEOUT.toNanos();
+		while (true) {
+			try {
+				getText("/actuator/health");
+				return;
+			}
+			catch (IOException ex) {
+				if (System.nanoTime() - endNanos > 0) {
+					throw ex;
+				}
+				Thread.sleep(POLL_MILLIS);
+			}
+		}
 	}
 
 	long post(String path) throws IOException, InterruptedException {

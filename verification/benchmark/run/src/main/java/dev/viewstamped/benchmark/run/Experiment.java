@@ -9,7 +9,8 @@ import java.util.Map;
 interface Experiment {
 
 	Map<String, Experiment> ALL = Map.of(Overload.NAME, Overload::measure, Rollout.NAME, Rollout::compare,
-			LightTraffic.NAME, LightTraffic::measure);
+			LightTraffic.NAME, LightTraffic::measure, FullState.NAME, FullState::compare, FullState.ALONE,
+			FullState::measureAlone);
 
 	void measure(Options options, Results results) throws Exception;
 

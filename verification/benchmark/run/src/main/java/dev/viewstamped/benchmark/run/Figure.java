@@ -38,6 +38,12 @@ final class Figure {
 		return reciprocal;
 	}
 
+	Figure dividedBy(double divisor) {
+		Figure divided = new Figure();
+		this.values.forEach((value) -> divided.add(value / divisor));
+		return divided;
+	}
+
 	double median() {
 		int middle = this.values.size() / 2;
 		return (this.values.size() % 2 == 1) ? this.values.get(middle)

@@ -73,6 +73,9 @@ enum Metric {
 	 */
 	UNKNOWN("unknown outcomes %"),
 
+	/** The view changes during a turn. */
+	VIEW_CHANGES("view changes"),
+
 	/** The operations that failed. */
 	ERRORS("errors"),
 

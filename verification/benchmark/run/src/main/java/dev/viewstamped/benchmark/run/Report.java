@@ -24,7 +24,9 @@ final class Report {
 			overRedis("shared-cache", ANY, 1), overRedis("read" + ShopRows.ONE_MILLI, 1, 2.5),
 			overHazelcast("read", 32, 2.5), overHazelcast("change", 32, 2.2), overHazelcast("login", 32, 2),
 			overHazelcast("reused-lock", ANY, 1.1), overHazelcast("shared-lock", ANY, 1.1),
-			new Target(ShopRows.OURS, List.of(ShopRows.REFERENCE), ANY, Limit.atMost(0.6)),
+			new Target(Rollout.NAME, ShopRows.OURS, List.of(ShopRows.REFERENCE), ANY, Limit.atMost(0.6)),
+			new Target(FullState.NAME, ShopRows.OURS, List.of(ShopRows.REFERENCE), ANY, Limit.atMost(3)),
+			new Target(FullState.NAME, ShopRows.OURS, List.of(FullState.SERIAL), ANY, Limit.atMost(0.2)),
 			new Target("browse-1/ours", List.of(onReference("browse-1")), ANY, Limit.atMost(1.4)),
 			new Target("browse-10/ours", List.of(onReference("browse-10")), ANY, Limit.atMost(1.25)),
 			new Target("replicated", FLOOR, ANY, Limit.atMost(1.3)),
@@ -139,6 +141,7 @@ final class Report {
 		return this.results.ratio(series, others, switch (series.lineup()) {
 			case Rollout.NAME -> Metric.SYNCHRONIZATION;
 			case LightTraffic.NAME -> Metric.LOADED_MILLICORES;
+			case FullState.NAME -> Metric.P999;
 			default -> (CpuCost.named(series.lineup()) != null) ? Metric.COST : Metric.THROUGHPUT;
 		});
 	}
@@ -149,11 +152,18 @@ final class Report {
 
 	/**
 	 * The goal for the ratio of a row to the best of other rows.
+	 *
+	 * @param lineup the only lineup to which it applies, or an empty string
 	 */
-	private record Target(String row, List<String> others, int clients, Limit limit) {
+	private record Target(String lineup, String row, List<String> others, int clients, Limit limit) {
+
+		Target(String row, List<String> others, int clients, Limit limit) {
+			this("", row, others, clients, limit);
+		}
 
 		boolean covers(Series series) {
-			return series.row().equals(this.row) && (this.clients == ANY || this.clients == series.clients());
+			return (this.lineup.isEmpty() || this.lineup.equals(series.lineup())) && series.row().equals(this.row)
+					&& (this.clients == ANY || this.clients == series.clients());
 		}
 
 	}

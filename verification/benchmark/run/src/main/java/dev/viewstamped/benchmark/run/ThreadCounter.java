@@ -47,8 +47,19 @@ final class ThreadCounter {
 	 * while the load keeps the CPUs busy.
 	 */
 	static ThreadCounter compilerNanos(List<Long> pids) throws IOException {
-		return new ThreadCounter(pids, (thread) -> Files.readString(thread.resolve("comm")).contains("CompilerThre")
-				? readCpuNanos(thread) : 0);
+		return new ThreadCounter(pids, (thread) -> isCompiler(thread) ? readCpuNanos(thread) : 0);
+	}
+
+	static List<String> compilerThreadIds(List<Long> pids) throws IOException {
+		return new ThreadCounter(pids, (thread) -> isCompiler(thread) ? 1 : 0).counts.entrySet()
+			.stream()
+			.filter((thread) -> thread.getValue() == 1)
+			.map((thread) -> thread.getKey().getFileName().toString())
+			.toList();
+	}
+
+	private static boolean isCompiler(Path thread) throws IOException {
+		return Files.readString(thread.resolve("comm")).contains("CompilerThre");
 	}
 
 	/**

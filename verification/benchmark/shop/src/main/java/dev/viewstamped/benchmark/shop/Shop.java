@@ -26,7 +26,7 @@ import org.springframework.security.web.SecurityFilterChain;
  */
 @EnableAutoConfiguration
 @EnableCaching
-@Import({ ShopController.class, Products.class, Products.Catalog.class })
+@Import({ ShopController.class, RecordController.class, Products.class, Products.Catalog.class })
 public class Shop {
 
 	/** The name of the cache that the instances share. */

@@ -1,16 +1,22 @@
 package dev.viewstamped.benchmark.shop.ours;
 
+import java.io.File;
 import java.io.IOException;
 import java.time.Instant;
+import java.util.Comparator;
+import java.util.Map;
+import java.util.stream.Stream;
 
 import dev.viewstamped.CommandContext;
 import dev.viewstamped.GroupMonitor;
 import dev.viewstamped.ReplicatedCommand;
 import dev.viewstamped.ReplicatedMap;
+import dev.viewstamped.ReplicatedQuery;
 import dev.viewstamped.ReplicatedState;
 import dev.viewstamped.benchmark.Settings;
 import dev.viewstamped.benchmark.shop.Locks;
 import dev.viewstamped.benchmark.shop.RateLimit;
+import dev.viewstamped.benchmark.shop.Records;
 import dev.viewstamped.benchmark.shop.Shop;
 
 import org.springframework.context.annotation.Bean;
@@ -40,6 +46,49 @@ public class ReplicatedShop {
 	@Bean
 	Buckets rateLimit(ReplicatedState state, CommandContext context) {
 		return new Buckets(state, context);
+	}
+
+	@Bean
+	ReplicatedRecords records(ReplicatedState state, GroupMonitor group) {
+		return new ReplicatedRecords(state, group);
+	}
+
+	static class ReplicatedRecords implements Records {
+
+		private final ReplicatedMap<String, String> values;
+
+		private final GroupMonitor group;
+
+		ReplicatedRecords(ReplicatedState state, GroupMonitor group) {
+			this.values = state.map("records", String.class, String.class);
+			this.group = group;
+		}
+
+		@Override
+		@ReplicatedQuery("records.read")
+		public String read(String key) {
+			return this.values.get(key);
+		}
+
+		@Override
+		@ReplicatedCommand("records.write")
+		public void write(Map<String, String> records) {
+			records.forEach(this.values::put);
+		}
+
+		@Override
+		public String latestFile() {
+			return Stream.of(new File(System.getProperty("vr.storage.directory")).list())
+				.filter((name) -> name.matches("checkpoint-\\d+-\\d+"))
+				.max(Comparator.comparingLong((name) -> Long.parseLong(name.split("-")[1])))
+				.orElse("none");
+		}
+
+		@Override
+		public long view() {
+			return this.group.status().replica().view();
+		}
+
 	}
 
 	static class Buckets implements RateLimit {

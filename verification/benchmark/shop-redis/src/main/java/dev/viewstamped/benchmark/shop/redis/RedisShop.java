@@ -2,11 +2,14 @@ package dev.viewstamped.benchmark.shop.redis;
 
 import java.io.IOException;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
 
 import dev.viewstamped.benchmark.Program;
 import dev.viewstamped.benchmark.Settings;
 import dev.viewstamped.benchmark.shop.Locks;
 import dev.viewstamped.benchmark.shop.RateLimit;
+import dev.viewstamped.benchmark.shop.Records;
 import dev.viewstamped.benchmark.shop.Shop;
 
 import org.springframework.context.annotation.Bean;
@@ -36,8 +39,11 @@ public class RedisShop {
 	public static void main(String[] args) throws IOException {
 		String port = Integer.toString(Settings.port(REDIS_PORT));
 		if (args[0].equals("0")) {
-			Program.start("redis-server", "--bind", "127.0.0.1", "--port", port, "--save", "", "--appendonly", "no",
-					"--dir", Settings.data().toString());
+			// For a full state, rewrite the file as often as this library writes one
+			boolean full = Boolean.getBoolean("bench.append-only");
+			Program.start("redis-server", "--bind", "127.0.0.1", "--port", port, "--save", "", "--appendonly",
+					full ? "yes" : "no", "--auto-aof-rewrite-percentage", full ? "50" : "100", "--dir",
+					Settings.data().toString());
 			Settings.delay(REDIS_PORT);
 		}
 		System.setProperty("spring.data.redis.host", "127.0.0.1");
@@ -57,6 +63,32 @@ public class RedisShop {
 		RedisLockRegistry registry = new RedisLockRegistry(redis, "pub-sub-locks");
 		registry.setRedisLockType(RedisLockType.PUB_SUB_LOCK);
 		return Locks.of(registry);
+	}
+
+	@Bean
+	Records records(StringRedisTemplate redis) {
+		return new Records() {
+
+			@Override
+			public String read(String key) {
+				return redis.opsForValue().get(key);
+			}
+
+			@Override
+			public void write(Map<String, String> records) {
+				redis.opsForValue().multiSet(records);
+			}
+
+			@Override
+			public String latestFile() {
+				return Stream.of(Settings.data().resolve("appendonlydir").toFile().list())
+					.filter((name) -> name.startsWith("appendonly") && name.contains(".base."))
+					.sorted()
+					.findFirst()
+					.orElse("none");
+			}
+
+		};
 	}
 
 	@Bean
