@@ -75,6 +75,7 @@ jobs:
           - { name: sessions, tests: SessionCapacityVerification }
           - { name: models, tests: ChangedModelVerification }
           - { name: capacity, tests: CapacityVerification }
+          - { name: heaps, tests: 'BulkVerification,ContainerVerification' }
           - { name: overload, tests: OverloadVerification }
           - { name: groups, tests: 'Group*Verification,MapMigrationVerification' }
           - { name: disks, tests: 'DiskFaultVerification,ForcedRecoveryVerification' }

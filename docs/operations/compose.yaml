@@ -10,8 +10,9 @@ x-instance: &instance
     # Instances whose volumes are missing then wait, instead of forming a new, empty group.
     VR_BOOTSTRAP: ${VR_BOOTSTRAP:-auto}
     VR_DISCOVERY_DNS: instances
-    # The state may fill two fifths of the heap, which by default is only a quarter of mem_limit.
-    JAVA_TOOL_OPTIONS: -XX:MaxRAMPercentage=70 -XX:+ExitOnOutOfMemoryError
+    # The state may fill two fifths of the heap, which must leave 200 MB plus a tenth of mem_limit.
+    JAVA_TOOL_OPTIONS: -Xmx704m -XX:+UseG1GC -XX:MaxGCPauseMillis=10 -XX:CICompilerCount=2 -XX:+ExitOnOutOfMemoryError
+    MALLOC_ARENA_MAX: 2
     # Not published, so only this network reaches it.
     VR_TRANSPORT_PORT: 7640
     VR_TRANSPORT_SECRET: ${VR_SECRET:?Set VR_SECRET, for example to the output of openssl rand -hex 32}

@@ -106,11 +106,14 @@ spec:
           value: 120s
         - name: SPRING_LIFECYCLE_TIMEOUTPERSHUTDOWNPHASE
           value: 20s
+        # If you change the memory limit, change -Xmx as "JVM options" in the production checklist says.
         # A recreated pod has a new IP address, and by default Java would cache the old one for 30 s.
         - name: JAVA_TOOL_OPTIONS
           value: >-
-            -XX:MaxRAMPercentage=70 -XX:+ExitOnOutOfMemoryError
+            -Xmx704m -XX:+UseG1GC -XX:MaxGCPauseMillis=10 -XX:CICompilerCount=2 -XX:+ExitOnOutOfMemoryError
             -Dsun.net.inetaddr.ttl=2
+        - name: MALLOC_ARENA_MAX
+          value: "2"
         # Only the readiness probe depends on the group. A restart does not help a replica that is waiting for the
         # others, and could make an in-memory group lose its state.
         startupProbe:

@@ -16,6 +16,10 @@ spec:
           value: 10s
         - name: VR_LOG_MAXSIZE
           value: 64MB
+        - name: JAVA_TOOL_OPTIONS
+          value: >-
+            -Xmx256m -XX:+UseG1GC -XX:MaxGCPauseMillis=10 -XX:CICompilerCount=2 -XX:+ExitOnOutOfMemoryError
+            -Dsun.net.inetaddr.ttl=2
         resources:
           requests:
             cpu: 100m

@@ -96,8 +96,10 @@ spec:
           value: 20s
         - name: JAVA_TOOL_OPTIONS
           value: >-
-            -XX:MaxRAMPercentage=70 -XX:+ExitOnOutOfMemoryError
+            -Xmx704m -XX:+UseG1GC -XX:MaxGCPauseMillis=10 -XX:CICompilerCount=2 -XX:+ExitOnOutOfMemoryError
             -Dsun.net.inetaddr.ttl=2
+        - name: MALLOC_ARENA_MAX
+          value: "2"
         startupProbe:
           httpGet:
             path: /actuator/health/liveness
@@ -123,13 +125,13 @@ spec:
           preStop:
             sleep:
               seconds: 5
-        # The witness holds the whole state. If you give the full members more memory, scale this in proportion.
+        # The witness holds the whole state. The smallest heap sets the quota, so give it as much as a full member.
         resources:
           requests:
             cpu: 250m
-            memory: 640Mi
+            memory: 1Gi
           limits:
-            memory: 640Mi
+            memory: 1Gi
         securityContext:
           allowPrivilegeEscalation: false
           readOnlyRootFilesystem: true

@@ -28,7 +28,7 @@ IMAGES = {os.environ["E2E_IMAGE"]: SAMPLE, os.environ["E2E_NEXT_IMAGE"]: SAMPLE,
 JAVA = Path(shutil.which("java")).resolve()
 SYSTEM_DIRECTORIES = ["/usr", "/bin", "/lib", "/lib64", JAVA.parent.parent, *glob.glob("/etc/java*")]
 # Up to nine JVMs share the machine, so they start and run as cheaply as they can
-JAVA_OPTIONS = ["-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-Xms128m",
+JAVA_OPTIONS = ["-XX:TieredStopAtLevel=1", "-Xms128m",
                 "-XX:+UnlockDiagnosticVMOptions", "-XX:-BytecodeVerificationRemote"]
 
 

@@ -33,6 +33,7 @@ import dev.viewstamped.internal.boot.feature.TimerConfiguration;
 import dev.viewstamped.internal.boot.web.WebFluxCheck;
 import dev.viewstamped.internal.group.BuiltInFeature;
 import dev.viewstamped.internal.group.GroupSettings;
+import dev.viewstamped.internal.group.HeapExtension;
 import dev.viewstamped.internal.group.ReplicaGroup;
 import dev.viewstamped.internal.group.ReplicaGroupBuilder;
 import dev.viewstamped.internal.group.TimeShift;
@@ -203,6 +204,10 @@ public final class VrAutoConfiguration {
 		this.context.getBeanProvider(OperatorCommands.class).ifAvailable(builder::operatorCommands);
 		this.context.getBeanProvider(CallValidator.Factory.class).ifAvailable(builder::validator);
 		this.context.getBeanProvider(TimeShift.class).ifAvailable(builder::timeShift);
+		// Embedded replicas share the heap, so each would count the others as application
+		if (settings.replica() != null && settings.heap().isWholeHeap()) {
+			builder.extension((group) -> new HeapExtension(settings.heap(), () -> group.node().report().replica()));
+		}
 		features.orderedStream().forEach(builder::extension);
 		extensions.orderedStream().forEach((factory) -> builder.extension(factory::create));
 		return builder.build();

@@ -12,6 +12,7 @@ import dev.viewstamped.internal.boot.actuate.ReadinessGroupMember;
 import dev.viewstamped.internal.boot.actuate.VrHealthIndicator;
 import dev.viewstamped.internal.boot.context.GroupReadyPublisher;
 import dev.viewstamped.internal.feature.backup.BackupExtension;
+import dev.viewstamped.internal.group.HeapExtension;
 import dev.viewstamped.internal.group.ReplicaGroup;
 import dev.viewstamped.internal.protocol.replica.report.ReplicaReport;
 import dev.viewstamped.internal.runtime.VrNode;
@@ -66,6 +67,7 @@ public final class VrHealthContributorAutoConfiguration {
 		return new VrHealthIndicator(node, guards.orderedStream().toList(), () -> obstacle(node, maps, ready),
 				(group != null && maps != null) ? List.of(new Backlog(group)::warnings, maps,
 						group.service().stalledHandlers()::warnings,
+						() -> group.extension(HeapExtension.class).map(HeapExtension::warnings).orElse(Map.of()),
 						() -> group.extension(BackupExtension.class).map(BackupExtension::warnings).orElse(Map.of()))
 						: List.of());
 	}

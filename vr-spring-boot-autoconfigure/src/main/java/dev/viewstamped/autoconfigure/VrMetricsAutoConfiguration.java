@@ -8,6 +8,7 @@ import dev.viewstamped.internal.feature.layout.StandardLayout;
 import dev.viewstamped.internal.group.ReplicaGroup;
 import dev.viewstamped.internal.handler.execution.ServiceStateMachine;
 import dev.viewstamped.internal.protocol.state.OldPages;
+import dev.viewstamped.internal.runtime.CallAllowance;
 import dev.viewstamped.internal.runtime.VrNode;
 import dev.viewstamped.internal.spi.actuate.MeterContributor;
 import dev.viewstamped.internal.spi.actuate.Meters;
@@ -54,6 +55,9 @@ public final class VrMetricsAutoConfiguration {
 	@ConditionalOnBean(ReplicaGroup.class)
 	MeterContributor vrCommandMeters(ReplicaGroup group) {
 		return (meters) -> {
+			meters.in("bytes")
+				.gauge("vr.calls.pending", "Heap that the calls of this instance take until they complete",
+						group.callAllowance(), CallAllowance::usedBytes);
 			if (group.hasFullReplica()) {
 				bind(meters, group.service());
 			}

@@ -16,12 +16,14 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 import dev.viewstamped.ChildProcess;
 import dev.viewstamped.faults.Browser.Response;
 import dev.viewstamped.internal.feature.backup.BackupFiles;
 import dev.viewstamped.internal.protocol.model.Digest;
+import dev.viewstamped.internal.runtime.HeapBudget;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -34,9 +36,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 /**
- * Fills three replicas with heaps of 256 MB to the default quota, and rewrites every
- * entry during each kind of work that keeps old pages. See
- * {@code verification/README.md}.
+ * Fills three replicas with small heaps to the default quota, and rewrites every entry
+ * during each kind of work that keeps old pages. See {@code verification/README.md}.
  */
 class CapacityVerification {
 
@@ -61,18 +62,20 @@ class CapacityVerification {
 	private Path folder;
 
 	@ParameterizedTest
-	@CsvSource({ "Serial, true", "G1, true", "Serial, false", "G1, false" })
-	void noReplicaRunsOutOfMemory(String collector, boolean durable) throws Exception {
-		String name = "capacity-" + collector + (durable ? "-durable" : "-memory");
+	@CsvSource({ "Serial, true, 256", "G1, true, 256", "Serial, false, 256", "G1, false, 256", "G1, true, 128",
+			"Serial, false, 128" })
+	void noReplicaRunsOutOfMemory(String collector, boolean durable, long heapMegabytes) throws Exception {
+		String name = "capacity-" + heapMegabytes + "-" + collector + (durable ? "-durable" : "-memory");
 		assumeTrue(name.contains(System.getProperty("capacity.only", "")));
 		FaultyDisk disk = new FaultyDisk(this.folder.resolve("data"));
-		Program program = new Program(RewrittenApplication.class, List.of("-Xmx256m", "-XX:+Use" + collector + "GC",
-				"-XX:+ExitOnOutOfMemoryError", "-Xlog:gc:file=target/" + name + "/gc-%p.log"))
+		Program program = new Program(RewrittenApplication.class,
+				List.of("-Xmx" + heapMegabytes + "m", "-XX:+Use" + collector + "GC", "-XX:+ExitOnOutOfMemoryError",
+						"-Xlog:gc:file=target/" + name + "/gc-%p.log"))
 			.with(disk.environment());
 		Path backup = this.folder.resolve("state.vrbackup");
 		try (LocalGroup group = new LocalGroup(program, name, LocalGroup.MEMBERS, arguments(durable, "first"))) {
 			try (GroupDriver driver = new GroupDriver(group)) {
-				fill(driver);
+				fill(driver, new HeapBudget((heapMegabytes << 20) / 100 * 96).stateBytes());
 				startWriters(driver);
 				backUpBesideSlowReads(driver, backup);
 				replaceReplica(group, driver);
@@ -99,7 +102,7 @@ class CapacityVerification {
 			.toArray(String[]::new);
 	}
 
-	private void fill(GroupDriver driver) throws Exception {
+	private void fill(GroupDriver driver, long minBytes) throws Exception {
 		driver.awaitAllNormal();
 		int status;
 		do {
@@ -108,7 +111,7 @@ class CapacityVerification {
 		while (status == 200);
 		assertThat(status).isEqualTo(ValueWriter.STATE_FULL);
 		long bytes = GroupDriver.describe(0, "").at("/state/areas/application/sizeBytes").asLong();
-		assertThat(bytes).isGreaterThan(DataSize.ofMegabytes(98).toBytes());
+		assertThat(bytes).isGreaterThan(minBytes);
 		print("filled with " + (bytes >> 20) + " MB");
 	}
 
@@ -148,7 +151,7 @@ class CapacityVerification {
 						HttpRequest.newBuilder(LocalGroup.uri(replica, "/verify?slow=true")).build(),
 						HttpResponse.BodyHandlers.ofString()));
 				awaitRewrite(driver, (i < 4) ? 0.15 : 1);
-				out.write(in.readNBytes(8 << 20));
+				out.write(in.readNBytes(2 << 20));
 			}
 			print("old pages: " + new Browser().get(replica, "/actuator/metrics/vr.state.old.file")
 				.body()
@@ -167,6 +170,7 @@ class CapacityVerification {
 
 	private void replaceReplica(LocalGroup group, GroupDriver driver) throws Exception {
 		int replica = (driver.awaitPrimary() + 1) % LocalGroup.MEMBERS;
+		assertNeverStalled(replica);
 		group.process(replica).kill();
 		FileSystemUtils.deleteRecursively(this.folder.resolve("data/first-" + replica));
 		group.relay().throttle(replica, DataSize.ofMegabytes(20));
@@ -213,6 +217,7 @@ class CapacityVerification {
 				Thread.sleep(4000);
 				return before == this.steps.get();
 			});
+			IntStream.range(0, LocalGroup.MEMBERS).forEach(CapacityVerification::assertNeverStalled);
 			print("journal: " + GroupDriver.describe(0, "").path("journal"));
 			ChildProcess.killTogether(group.processes());
 			driver.finishLoad();
@@ -247,9 +252,17 @@ class CapacityVerification {
 		driver.finishLoad();
 		driver.awaitAllNormal();
 		for (int id = 0; id < LocalGroup.MEMBERS; id++) {
+			assertNeverStalled(id);
 			assertThat(verify(id)).as("commands at member %d", id).isGreaterThanOrEqualTo(this.steps.get());
 		}
 		driver.await("the digests agree", () -> Stream.of(0, 1, 2).map(this::digest).distinct().count() == 1);
+	}
+
+	/** A replica's timeline ends with its process, so this also precedes each kill. */
+	private static void assertNeverStalled(int replica) {
+		JsonNode timeline = GroupDriver.describe(replica, "/timeline");
+		assertThat(timeline.isMissingNode()).isFalse();
+		assertThat(timeline.findValuesAsString("reason")).as("%s", timeline).doesNotContain("stalled");
 	}
 
 	/** Return the digest of a replica's current state, from the header of a backup. */

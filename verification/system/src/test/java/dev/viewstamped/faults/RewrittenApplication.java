@@ -1,9 +1,11 @@
 package dev.viewstamped.faults;
 
 import java.util.Iterator;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 
 import dev.viewstamped.CommandRejectedException;
 import dev.viewstamped.ReplicatedCommand;
@@ -13,6 +15,7 @@ import dev.viewstamped.VrException;
 import dev.viewstamped.VrOperations;
 
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
 import org.springframework.http.HttpStatus;
@@ -39,6 +42,12 @@ class RewrittenApplication {
 	private static final int STRIDE = 11;
 
 	private static final int INVERSE_STRIDE = 91;
+
+	/** Stands for what a larger application holds for itself. */
+	@Bean
+	List<byte[]> ballast() {
+		return Stream.generate(() -> new byte[1024]).limit(Integer.getInteger("ballast.megabytes", 0) * 1024L).toList();
+	}
 
 	static class Entries {
 

@@ -9,6 +9,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
+import dev.viewstamped.internal.status.JvmMemory;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.EnvVar;
 import io.fabric8.kubernetes.api.model.Volume;
@@ -19,7 +20,8 @@ import io.fabric8.kubernetes.api.model.Volume;
  */
 final class EnvironmentRules {
 
-	private static final Set<String> NON_PROPERTY_VARIABLES = Set.of("POD_NAME", "POD_NAMESPACE", "JAVA_TOOL_OPTIONS");
+	private static final Set<String> NON_PROPERTY_VARIABLES = Set.of("POD_NAME", "POD_NAMESPACE", "JAVA_TOOL_OPTIONS",
+			"MALLOC_ARENA_MAX");
 
 	private static final Pattern REFERENCE = Pattern.compile("\\$\\(([^)]+)\\)");
 
@@ -42,12 +44,29 @@ final class EnvironmentRules {
 		require(Set.of("memory", "durable").contains(this.manifests.value("VR_STORAGE_MODE")),
 				"VR_STORAGE_MODE: not set, so the sample would write to the read-only root file system");
 		users();
+		memory();
 		this.manifests.variable("VR_TRANSPORT_SECRET")
 			.ifPresentOrElse(
 					(variable) -> require(
 							variable.getValueFrom() != null && variable.getValueFrom().getSecretKeyRef() != null,
 							"VR_TRANSPORT_SECRET: does not come from a Secret"),
 					() -> require(false, "VR_TRANSPORT_SECRET: not set, so connections are not authenticated"));
+	}
+
+	private void memory() {
+		String options = this.manifests.value("JAVA_TOOL_OPTIONS");
+		require(options.contains(JvmOptionsTests.advisedOptions())
+				&& this.manifests.value("MALLOC_ARENA_MAX").equals("2"),
+				"JAVA_TOOL_OPTIONS or MALLOC_ARENA_MAX: differs from the checklist");
+		Matcher heap = Pattern.compile("-Xmx(\\d+)m").matcher(options);
+		long limitBytes = this.manifests.container()
+			.getResources()
+			.getLimits()
+			.get("memory")
+			.getNumericalAmount()
+			.longValue();
+		require(heap.find() && !new JvmMemory(Long.parseLong(heap.group(1)) << 20, limitBytes).exceedsContainer(),
+				"JAVA_TOOL_OPTIONS: -Xmx leaves the JVM too little of the memory limit");
 	}
 
 	/**

@@ -55,6 +55,7 @@ class PlantedMistakesTests {
 					production | components/strict-scale/namespace.yaml | path: /metadata/name | path: metadata/name | there is no policy vr
 					production | components/strict-scale/namespace.yaml | kind: ValidatingAdmissionPolicy\\n | kind: AnotherPolicy\\n | a group in another namespace would use the same name
 					production | base/statefulset.yaml | nodeTaintsPolicy: Honor | nodeTaintsPolicy: Ignore | its pod cannot be scheduled on the others
+					dev | overlays/dev/statefulset.yaml | -Xmx256m | -Xmx358m | leaves the JVM too little
 					production | base/statefulset.yaml | -Dsun.net.inetaddr.ttl=2 | -Dsun.net.inetaddr=2 | is not found for 30 seconds
 					production | components/pvc/statefulset.yaml | mountPath: /var/lib/vr | mountPath: /data | '/var/lib/vr/data' is not on a claimed volume
 					dev | base/bootstrap-configmap.yaml | kind: ConfigMap | kind: ConfigMap\\ndata: { state: NEW } | each apply would overwrite

@@ -63,6 +63,7 @@ public final class ClientRuntime implements NodeRuntime {
 	 * @param clientOptions the client options
 	 * @param transportSettings the connection settings
 	 * @param addresses the member addresses
+	 * @param allowance bounds the calls of this process
 	 * @param commandNames returns the name of an encoded command
 	 * @param longPauseNanos how long the loop may pause before the messages that have
 	 * arrived meanwhile are outdated
@@ -72,8 +73,8 @@ public final class ClientRuntime implements NodeRuntime {
 	 * @param threads creates the threads
 	 */
 	public ClientRuntime(ClientOptions clientOptions, TransportSettings transportSettings, MemberAddresses addresses,
-			Function<byte[], String> commandNames, long longPauseNanos, Time time, RandomGenerator random,
-			GroupThreads threads) {
+			CallAllowance allowance, Function<byte[], String> commandNames, long longPauseNanos, Time time,
+			RandomGenerator random, GroupThreads threads) {
 		Mailbox mailbox = new Mailbox(transportSettings.maxQueueBytes());
 		this.mailbox = mailbox;
 		this.discovery = new Worker(threads, "discovery");
@@ -89,7 +90,7 @@ public final class ClientRuntime implements NodeRuntime {
 		ClientLoop handler = new ClientLoop(transportSettings.group(), sessions, this.transport, completions,
 				time::monotonicNanos, longPauseNanos, outage.andThen(this.status::publish), threads::reportFatalError);
 		this.loop = new EventLoop("client-loop", mailbox, handler, loopTime, longPauseNanos, threads);
-		LoopClient calls = new LoopClient(this.loop, completions, loopTime, mailbox::onCall);
+		LoopClient calls = new LoopClient(this.loop, completions, loopTime, mailbox::onCall, allowance);
 		this.client = outage.guard(calls);
 		this.secondClient = outage.guard(calls.withSecondSession());
 	}

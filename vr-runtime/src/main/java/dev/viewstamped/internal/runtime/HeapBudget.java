@@ -7,47 +7,62 @@ import dev.viewstamped.internal.protocol.state.OldPages;
  * replicas hold the same state and log, so limits that are too large for the heap would
  * make them all run out of memory together.
  * <p>
- * The state and its old pages take half of the budget. The other limits and the
- * application share the rest, which is not enough for all of those limits at once.
+ * The limits are chosen for the worst single event, which is heavy writing at the quota
+ * beside a lagging replica. Its {@linkplain #peakBytes() sum} leaves room for the
+ * application. In a small heap, first the log shrinks for that, and then the state.
  *
  * @param bytes the size of the replica's share
  */
 public record HeapBudget(long bytes) {
 
-	private static final double HEAP_PER_STATE = 2.5;
+	private static final long MEGABYTE = 1 << 20;
 
-	/** A state of this size can be in the heap twice. */
-	private static final int HEAP_PER_COPYABLE_STATE = 5;
+	private static final int HEAP_PER_APPLICATION = 6;
+
+	/** What a small Spring Boot application needs for itself. */
+	private static final long MIN_APPLICATION_BYTES = 40 * MEGABYTE;
+
+	/** What such an application needs while it loads a state. */
+	private static final long STARTING_APPLICATION_BYTES = 64 * MEGABYTE;
+
+	/** The state's part of the pages. The rest is for old pages. */
+	private static final double STATE_FRACTION = 0.8;
 
 	private static final int HEAP_PER_SMALL_STATE = 10;
 
 	private static final int HEAP_PER_SWEEP_STEP = 64;
 
-	private static final long MIN_REVOKED_BYTES = 1 << 20;
+	private static final long MIN_REVOKED_BYTES = MEGABYTE;
 
-	private static final long MAX_RESULT_BYTES = 64L << 20;
+	/** The log is this many times as large as what it retains for lagging replicas. */
+	private static final int LOG_PER_RETAINED_LOG = 5;
 
-	/** What a small Spring Boot application needs for itself. */
-	private static final long APPLICATION_BYTES = 64L << 20;
+	private static final long PREFERRED_MIN_LOG_BYTES = 40 * MEGABYTE;
 
-	private static final int HEAP_PER_COMMAND = 5;
-
-	private static final int HEAP_PER_RETAINED_LOG_IF_SMALL = 12;
+	/** Two checkpoint intervals, whose 8 MB are the same in every heap, and a fifth. */
+	private static final long MIN_LOG_BYTES = 20 * MEGABYTE;
 
 	/**
-	 * The minimum size of the log that is retained for lagging replicas, unless the heap
-	 * is small. The limit for the whole in-memory log is derived from it, and must leave
-	 * room for the entries of two checkpoint intervals.
+	 * The heap for each byte of the log's limit. A backup's log may exceed the limit by a
+	 * third, and the queued requests take up to five sixteenths of it.
 	 */
-	private static final long MIN_RETAINED_LOG_BYTES = 8L << 20;
+	private static final double HEAP_PER_LOG_BYTE = 4.0 / 3 + 5.0 / 16;
 
 	private static final int HEAP_PER_DISK_BACKLOG = 8;
 
+	private static final int HEAP_PER_CALLS = 16;
+
 	private static final int HEAP_PER_BUFFER = 32;
 
-	private static final int MAX_SEND_QUEUE_BYTES = 32 << 20;
+	private static final long MIN_QUEUE_BYTES = 8 * MEGABYTE;
 
-	private static final long MAX_CHANGE_BUFFER_BYTES = 16L << 20;
+	private static final long MAX_SEND_QUEUE_BYTES = 32 * MEGABYTE;
+
+	private static final long MAX_CALL_BYTES = 64 * MEGABYTE;
+
+	private static final long MAX_RESULT_BYTES = 64 * MEGABYTE;
+
+	private static final long MAX_CHANGE_BUFFER_BYTES = 16 * MEGABYTE;
 
 	/**
 	 * Divide the maximum heap size evenly among the given number of replicas.
@@ -58,25 +73,77 @@ public record HeapBudget(long bytes) {
 		return new HeapBudget(Runtime.getRuntime().maxMemory() / replicas);
 	}
 
+	/** Return whether this is the only replica in its JVM. */
+	public boolean isWholeHeap() {
+		// The maximum of the parallel collector varies
+		return this.bytes > Runtime.getRuntime().maxMemory() / 3 * 2;
+	}
+
 	/**
-	 * Return the budget whose default quota holds a given state.
+	 * Return the smallest budget whose default quota holds a given state.
 	 */
 	static HeapBudget forState(long stateBytes) {
-		return new HeapBudget((long) (stateBytes * HEAP_PER_STATE));
+		HeapBudget budget = new HeapBudget((long) (2 * stateBytes / STATE_FRACTION));
+		while (budget.stateBytes() < stateBytes) {
+			budget = new HeapBudget(budget.bytes + MEGABYTE);
+		}
+		return budget;
 	}
 
 	/**
 	 * Return whether a state can be loaded at all, even if it exceeds the quota.
 	 */
 	boolean canLoad(long stateBytes) {
-		return stateBytes <= Math.max(this.bytes / 2, (this.bytes - APPLICATION_BYTES) / 4 * 3);
+		return stateBytes <= Math.max(this.bytes / 2, (this.bytes - STARTING_APPLICATION_BYTES) / 4 * 3);
 	}
 
 	/**
-	 * Return the default quota for the replicated state.
+	 * Return the sum of the limits that one event can reach together, with the default
+	 * quota and command size.
+	 */
+	public long peakBytes() {
+		return pageBytes() + (long) (HEAP_PER_LOG_BYTE * logBytes()) + bufferBytes();
+	}
+
+	/**
+	 * Return the heap that an application can take beside a full state, its old pages,
+	 * and a quarter of the budget for the usual log and the collector.
+	 */
+	long applicationBytes(long quotaBytes) {
+		return this.bytes - this.bytes / 4 - (long) (quotaBytes / STATE_FRACTION);
+	}
+
+	/** Return the largest quota that leaves an application the given heap. */
+	long quotaBeside(long applicationBytes) {
+		return (long) (STATE_FRACTION * Math.max(0, applicationBytes(0) - applicationBytes));
+	}
+
+	/** Return the heap that the application's share leaves for the library. */
+	private long libraryBytes() {
+		return this.bytes - Math.max(this.bytes / HEAP_PER_APPLICATION, MIN_APPLICATION_BYTES);
+	}
+
+	/** Return the send queue to a lagging replica, plus the changes for listeners. */
+	private long bufferBytes() {
+		return sendQueueBytes(0) + changeBufferBytes();
+	}
+
+	/**
+	 * Return the heap for the state and its old pages, which is normally half of the
+	 * budget. It is never below a quarter, although the sum of a tiny budget then exceeds
+	 * it.
+	 */
+	private long pageBytes() {
+		long roomBytes = libraryBytes() - (long) Math.ceil(HEAP_PER_LOG_BYTE * logBytes()) - bufferBytes();
+		return Math.max(this.bytes / 4, Math.min(this.bytes / 2, roomBytes));
+	}
+
+	/**
+	 * Return the default quota for the replicated state, which is normally two fifths of
+	 * the budget.
 	 */
 	public long stateBytes() {
-		return (long) (this.bytes / HEAP_PER_STATE);
+		return (long) (STATE_FRACTION * pageBytes());
 	}
 
 	/**
@@ -84,11 +151,11 @@ public record HeapBudget(long bytes) {
 	 * quota if old pages cannot leave the heap.
 	 */
 	public long copyableStateBytes() {
-		return this.bytes / HEAP_PER_COPYABLE_STATE;
+		return stateBytes() / 2;
 	}
 
 	public OldPages.Limits oldPages() {
-		return new OldPages.Limits(this.bytes / 2, this.bytes / HEAP_PER_SWEEP_STEP, this.bytes / HEAP_PER_SMALL_STATE,
+		return new OldPages.Limits(pageBytes(), this.bytes / HEAP_PER_SWEEP_STEP, this.bytes / HEAP_PER_SMALL_STATE,
 				MIN_REVOKED_BYTES);
 	}
 
@@ -101,18 +168,26 @@ public record HeapBudget(long bytes) {
 	}
 
 	/**
-	 * Return the limit for the entries that one command reads and changes, as objects.
+	 * Return the limit for what one command reads, changes and publishes, as objects.
 	 */
 	public long commandBytes() {
-		return this.bytes / HEAP_PER_COMMAND;
+		return stateBytes() / 2;
+	}
+
+	/**
+	 * Return the limit for the log of a replica that keeps the state.
+	 */
+	public long logBytes() {
+		long preferredBytes = Math.max(PREFERRED_MIN_LOG_BYTES, LOG_PER_RETAINED_LOG * (this.bytes / HEAP_PER_BUFFER));
+		long roomBytes = (long) ((libraryBytes() - this.bytes / 2 - bufferBytes()) / HEAP_PER_LOG_BYTE);
+		return Math.max(Math.min(MIN_LOG_BYTES, this.bytes / 3), Math.min(preferredBytes, roomBytes));
 	}
 
 	/**
 	 * Return the limit for log entries that are retained for lagging replicas.
 	 */
 	public long retainedLogBytes() {
-		return Math.max(this.bytes / HEAP_PER_BUFFER,
-				Math.min(MIN_RETAINED_LOG_BYTES, this.bytes / HEAP_PER_RETAINED_LOG_IF_SMALL));
+		return logBytes() / LOG_PER_RETAINED_LOG;
 	}
 
 	/**
@@ -126,8 +201,20 @@ public record HeapBudget(long bytes) {
 	/**
 	 * Return the limit for messages that are queued on one connection.
 	 */
-	public int sendQueueBytes() {
-		return (int) Math.min(MAX_SEND_QUEUE_BYTES, this.bytes / HEAP_PER_BUFFER);
+	public int sendQueueBytes(int maxCommandBytes) {
+		return (int) queueBytes(Math.min(MAX_SEND_QUEUE_BYTES, this.bytes / HEAP_PER_BUFFER), maxCommandBytes);
+	}
+
+	/**
+	 * Return the limit for the calls of this process that have not completed.
+	 */
+	public long callBytes(int maxCommandBytes) {
+		return queueBytes(Math.min(MAX_CALL_BYTES, this.bytes / HEAP_PER_CALLS), maxCommandBytes);
+	}
+
+	/** A queue holds at least two commands of the largest size. */
+	private static long queueBytes(long shareBytes, int maxCommandBytes) {
+		return Math.max(shareBytes, Math.max(MIN_QUEUE_BYTES, 2L * maxCommandBytes));
 	}
 
 	/**

@@ -48,6 +48,8 @@ final class LoopClient implements VrClient {
 
 	private final Predicate<LoopEvent.Call> mailbox;
 
+	private final CallAllowance allowance;
+
 	private final boolean secondSession;
 
 	/**
@@ -57,21 +59,23 @@ final class LoopClient implements VrClient {
 	 * @param time the clock
 	 * @param mailbox queues a call for the loop, or returns {@code false} if it is full
 	 */
-	LoopClient(EventLoop loop, CompletionThreads completions, Time time, Predicate<LoopEvent.Call> mailbox) {
-		this(loop, completions, time, mailbox, false);
+	LoopClient(EventLoop loop, CompletionThreads completions, Time time, Predicate<LoopEvent.Call> mailbox,
+			CallAllowance allowance) {
+		this(loop, completions, time, mailbox, allowance, false);
 	}
 
 	private LoopClient(EventLoop loop, @Nullable CompletionThreads completions, Time time,
-			Predicate<LoopEvent.Call> mailbox, boolean secondSession) {
+			Predicate<LoopEvent.Call> mailbox, CallAllowance allowance, boolean secondSession) {
 		this.loop = loop;
 		this.completions = completions;
 		this.time = time;
 		this.mailbox = mailbox;
-
+		this.allowance = allowance;
 		this.secondSession = secondSession;
 		// Create the variant for callers that only block on the future. They attach no
 		// callbacks, so the event loop can complete their futures itself
-		this.waiting = (completions != null) ? new LoopClient(loop, null, time, mailbox, secondSession) : this;
+		this.waiting = (completions != null) ? new LoopClient(loop, null, time, mailbox, allowance, secondSession)
+				: this;
 	}
 
 	/**
@@ -79,7 +83,7 @@ final class LoopClient implements VrClient {
 	 * behind the application's.
 	 */
 	LoopClient withSecondSession() {
-		return new LoopClient(this.loop, this.completions, this.time, this.mailbox, true);
+		return new LoopClient(this.loop, this.completions, this.time, this.mailbox, this.allowance, true);
 	}
 
 	@Override
@@ -138,12 +142,18 @@ final class LoopClient implements VrClient {
 
 	private <T> CompletableFuture<T> put(int bytes, Duration timeout, BooleanSupplier awaited, Start<T> start) {
 		QueuedCall<T> call = new QueuedCall<>(bytes, deadline(timeout), awaited, start);
+		if (!this.allowance.tryAcquire(bytes)) {
+			return CompletableFuture.failedFuture(new CommandRejectedException(
+					"The pending calls of this instance fill their limit of %s MB, so this call was not executed. Try again later, or make fewer calls at once"
+						.formatted(this.allowance.maxBytes() >> 20),
+					true));
+		}
 		if (!this.mailbox.test(call)) {
-			call.future.completeExceptionally(new CommandRejectedException(
+			call.fail(new CommandRejectedException(
 					"Too many calls are queued, so this call was not executed. Try again later", true));
 		}
 		else if (!this.loop.isRunning() && call.claim()) {
-			call.future.completeExceptionally(new ReplicaUnavailableException(
+			call.fail(new ReplicaUnavailableException(
 					"This instance has stopped or has not started yet; the call was not executed"));
 		}
 		else if (this.completions == null || !this.completions.wakesLoopLater()) {
@@ -194,11 +204,6 @@ final class LoopClient implements VrClient {
 			return this.awaited.getAsBoolean();
 		}
 
-		@Override
-		public long bytes() {
-			return this.bytes;
-		}
-
 		/**
 		 * Claim the exclusive right to complete this call. The event loop claims it to
 		 * send it, and other code to reject it as not executed. A call that may have been
@@ -232,12 +237,20 @@ final class LoopClient implements VrClient {
 
 		@Override
 		public void succeeded(T reply) {
-			complete(() -> this.future.complete(reply));
+			complete(() -> {
+				LoopClient.this.allowance.release(this.bytes);
+				this.future.complete(reply);
+			});
 		}
 
 		@Override
 		public void failed(VrException ex) {
-			complete(() -> this.future.completeExceptionally(ex));
+			complete(() -> fail(ex));
+		}
+
+		private void fail(VrException ex) {
+			LoopClient.this.allowance.release(this.bytes);
+			this.future.completeExceptionally(ex);
 		}
 
 	}

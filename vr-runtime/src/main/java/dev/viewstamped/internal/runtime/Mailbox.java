@@ -34,8 +34,6 @@ final class Mailbox implements TransportListener, ClientTransportListener, Backl
 	/** The mailbox's byte limit, as a multiple of a connection's send queue size. */
 	private static final long SEND_QUEUES = 4;
 
-	private static final int SMALL_CALL_BYTES = 64 * 1024;
-
 	/** Enough polls to empty a socket's buffers, unless its peer is still sending. */
 	private static final int MAX_DRAINING_POLLS = 64;
 
@@ -68,15 +66,12 @@ final class Mailbox implements TransportListener, ClientTransportListener, Backl
 	}
 
 	/**
-	 * Queue a call from this application. The caller must then {@link #wake() wake} the
-	 * loop.
+	 * Queue a call from this application, whose bytes the {@link CallAllowance} counts.
+	 * The caller must then {@link #wake() wake} the loop.
 	 * @return {@code false} if the mailbox is full
 	 */
 	boolean onCall(LoopEvent.Call call) {
-		// Apply a higher mailbox limit to small calls, so that they are still accepted
-		// when large commands have filled the mailbox
-		boolean small = call.bytes() < SMALL_CALL_BYTES;
-		return add(call, MAX_EVENTS / 2, small ? this.maxBytes + this.maxBytes / 4 : this.maxBytes / 2);
+		return add(call, MAX_EVENTS / 2, Long.MAX_VALUE);
 	}
 
 	@Override

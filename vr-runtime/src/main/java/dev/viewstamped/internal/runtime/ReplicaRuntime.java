@@ -124,8 +124,8 @@ public final class ReplicaRuntime implements NodeRuntime, AutoCloseable {
 	 * @throws dev.viewstamped.internal.storage.StorageException if the data on disk
 	 * cannot be used
 	 */
-	public ReplicaRuntime(RuntimeSettings settings, StateMachine stateMachine, Time time, RandomGenerator random,
-			GroupThreads threads, Runnable onFatalError) {
+	public ReplicaRuntime(RuntimeSettings settings, StateMachine stateMachine, CallAllowance allowance, Time time,
+			RandomGenerator random, GroupThreads threads, Runnable onFatalError) {
 		ReplicaOptions options = settings.options();
 		TransportSettings transportSettings = settings.transport();
 		MemberAddresses addresses = settings.addresses();
@@ -181,7 +181,7 @@ public final class ReplicaRuntime implements NodeRuntime, AutoCloseable {
 				found);
 		this.loop = new EventLoop("loop", events, this.handler, loopTime, options.timing().viewChangeTimeoutNanos(),
 				threads);
-		this.calls = new LoopClient(this.loop, completions, loopTime, events::onCall);
+		this.calls = new LoopClient(this.loop, completions, loopTime, events::onCall, allowance);
 		this.client = this.outage.guard(this.calls);
 		this.secondClient = this.outage.guard(this.calls.withSecondSession());
 		if (settings.storage() != null) {

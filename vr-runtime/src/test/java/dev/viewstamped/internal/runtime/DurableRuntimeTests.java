@@ -240,8 +240,8 @@ class DurableRuntimeTests {
 		return new ReplicaRuntime(
 				new RuntimeSettings(options, client, transport, () -> List.of(URI.create("ws://localhost:8080/vr")),
 						opener, null, null),
-				service, new SystemTime(Clock.systemUTC()), new SecureRandom(), this.threads,
-				() -> this.onFatalError.run());
+				service, new CallAllowance(1 << 24), new SystemTime(Clock.systemUTC()), new SecureRandom(),
+				this.threads, () -> this.onFatalError.run());
 	}
 
 	/**

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 
 import dev.viewstamped.CommandRejectedException;
 import dev.viewstamped.ReplicaUnavailableException;
@@ -19,6 +20,7 @@ import dev.viewstamped.internal.protocol.message.Reply;
 import dev.viewstamped.internal.protocol.replica.SettableTime;
 import dev.viewstamped.internal.thread.GroupThreads;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -34,6 +36,13 @@ class LoopClientTests {
 
 	private final EventLoop loop = new EventLoop("test-loop", new Mailbox(1 << 20), new NoHandler(),
 			new EventLoop.CachedTime(this.time), 1, new GroupThreads());
+
+	private final CallAllowance allowance = new CallAllowance(40_000);
+
+	@AfterEach
+	void stopLoop() {
+		this.loop.requestStop();
+	}
 
 	@Test
 	void startedCallStaysWithSessionWhenLoopStops() {
@@ -61,12 +70,34 @@ class LoopClientTests {
 
 	@Test
 	void callWhenMailboxIsFullIsRejected() {
-		List<LoopEvent.Call> calls = new ArrayList<>();
-		CompletableFuture<Reply> reply = client((call) -> !calls.add(call)).submit(new byte[7], TIMEOUT);
+		CompletableFuture<Reply> reply = client((call) -> false).submit(new byte[7], TIMEOUT);
 		assertThat(reply).failsWithin(Duration.ZERO)
 			.withThrowableThat()
 			.withCauseInstanceOf(CommandRejectedException.class);
-		assertThat(calls).singleElement().satisfies((call) -> assertThat(call.bytes()).isEqualTo(7));
+		assertThat(this.allowance.usedBytes()).isZero();
+	}
+
+	@Test
+	void callsOfAllClientsCountUntilTheyComplete() {
+		this.loop.start();
+		List<LoopEvent.Call> queued = new ArrayList<>();
+		VrClient client = client(queued::add).waiting();
+		assertThat(client.submit(new byte[20_000], TIMEOUT)).isNotDone();
+		assertThat(client(queued::add).submit(new byte[15_000], TIMEOUT)).failsWithin(Duration.ZERO)
+			.withThrowableThat()
+			.withCauseInstanceOf(CommandRejectedException.class)
+			.withMessageContaining("pending calls");
+		queued.get(0).reject("Stopped");
+		assertThat(this.allowance.usedBytes()).isZero();
+	}
+
+	@Test
+	void floodLeavesRoomForSmallerCalls() {
+		this.loop.start();
+		VrClient client = client((call) -> true);
+		IntStream.range(0, 100).forEach((index) -> client.submit(new byte[488], TIMEOUT));
+		assertThat(client.submit(new byte[488], TIMEOUT)).isCompletedExceptionally();
+		assertThat(client.submit(new byte[10], TIMEOUT)).isNotDone();
 	}
 
 	@Test
@@ -117,7 +148,7 @@ class LoopClientTests {
 
 	private LoopClient client(Predicate<LoopEvent.Call> mailbox) {
 		return new LoopClient(this.loop, new CompletionThreads(new GroupThreads(), this.loop::wake, () -> 0), this.time,
-				mailbox);
+				mailbox, this.allowance);
 	}
 
 	private static final class NoNetwork implements ClientNetwork {

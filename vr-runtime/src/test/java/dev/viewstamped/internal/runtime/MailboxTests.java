@@ -68,14 +68,6 @@ class MailboxTests {
 	}
 
 	@Test
-	void smallCallsAreTakenWhenLargeMessagesHaveFilledTheMailbox() {
-		Mailbox large = new Mailbox(1 << 20);
-		assertThat(large.onPeerMessage(new Forward(HEADER, request((4 << 20) - 100)))).isTrue();
-		assertThat(large.onCall(call(64 * 1024))).isFalse();
-		assertThat(large.onCall(call(1000))).isTrue();
-	}
-
-	@Test
 	void callsAreRefusedBeyondHalfOfTheEventLimit() {
 		for (int i = 0; i < 1 << 15; i++) {
 			assertThat(this.mailbox.onCall(call(0))).isTrue();

@@ -11,9 +11,10 @@ class QuotaAdviceTests {
 
 	@Test
 	void optionIsNamedOnlyIfTheHeapIsASmallPartOfTheContainer() {
-		assertThat(QuotaAdvice.text(256L << 20, 1L << 30)).contains("256 of the 1024 MB", "-XX:MaxRAMPercentage=70");
-		assertThat(QuotaAdvice.text(700L << 20, 1L << 30)).doesNotContain("MaxRAMPercentage");
-		assertThat(QuotaAdvice.text(256L << 20, 0)).doesNotContain("MaxRAMPercentage");
+		assertThat(QuotaAdvice.text(new JvmMemory(256L << 20, 1L << 30))).contains("256 of the 1024 MB",
+				"up to 721 MB");
+		assertThat(QuotaAdvice.text(new JvmMemory(700L << 20, 1L << 30))).doesNotContain("-Xmx");
+		assertThat(QuotaAdvice.text(new JvmMemory(256L << 20, 0))).doesNotContain("-Xmx");
 	}
 
 }

@@ -15,6 +15,7 @@ import dev.viewstamped.internal.handler.PayloadMapper;
 import dev.viewstamped.internal.protocol.client.ClientOptions;
 import dev.viewstamped.internal.protocol.client.VrClient;
 import dev.viewstamped.internal.protocol.replica.port.Time;
+import dev.viewstamped.internal.runtime.CallAllowance;
 import dev.viewstamped.internal.runtime.ClientRuntime;
 import dev.viewstamped.internal.shard.model.ShardEntry;
 import dev.viewstamped.internal.shard.routing.ShardLink;
@@ -40,6 +41,8 @@ final class ClientLinks implements ShardLinks {
 
 	private final GroupSettings settings;
 
+	private final CallAllowance allowance;
+
 	private final Time time;
 
 	private final GroupThreads threads;
@@ -62,8 +65,9 @@ final class ClientLinks implements ShardLinks {
 	 * @param local the link to the group of this process
 	 */
 	@SuppressWarnings("UnnecessaryMethodReference") // Restores the default methods
-	ClientLinks(GroupSettings settings, ShardLink local, Time time, GroupThreads threads) {
+	ClientLinks(GroupSettings settings, ShardLink local, CallAllowance allowance, Time time, GroupThreads threads) {
 		this.settings = settings;
+		this.allowance = allowance;
 		this.time = time;
 		this.threads = threads;
 		this.local = local;
@@ -227,8 +231,9 @@ final class ClientLinks implements ShardLinks {
 			ClientOptions options = own.client().withLocateInterval(timeoutNanos / LOCATIONS_PER_VIEW_CHANGE_TIMEOUT);
 			TransportSettings transport = own.transport()
 				.forClientOf(LinkSettings.nameOf(own.links().name(), number), seeds.peers().size());
-			this.runtime = new ClientRuntime(options, transport, seeds, PayloadMapper::nameOf, timeoutNanos,
-					ClientLinks.this.time, new SecureRandom(), ClientLinks.this.threads);
+			this.runtime = new ClientRuntime(options, transport, seeds, ClientLinks.this.allowance,
+					PayloadMapper::nameOf, timeoutNanos, ClientLinks.this.time, new SecureRandom(),
+					ClientLinks.this.threads);
 		}
 
 		void connectTo(ShardEntry group) {

@@ -29,6 +29,7 @@ import dev.viewstamped.internal.protocol.replica.port.Time;
 import dev.viewstamped.internal.protocol.state.OldPages;
 import dev.viewstamped.internal.protocol.state.PageOverflow;
 import dev.viewstamped.internal.protocol.state.StateMaps;
+import dev.viewstamped.internal.runtime.CallAllowance;
 import dev.viewstamped.internal.runtime.ClientRuntime;
 import dev.viewstamped.internal.runtime.NodeRuntime;
 import dev.viewstamped.internal.runtime.OverflowSpace;
@@ -90,6 +91,8 @@ public final class ReplicaGroup implements GroupContext, AutoCloseable {
 
 	private final TimeShift timeShift;
 
+	private final CallAllowance allowance;
+
 	private final ReplicatedMaps maps;
 
 	private final HandlerRegistry handlers;
@@ -121,6 +124,7 @@ public final class ReplicaGroup implements GroupContext, AutoCloseable {
 		this.departure = departure;
 		this.timeShift = timeShift;
 		this.observer = observer;
+		this.allowance = new CallAllowance(settings.heap().callBytes(settings.transport().maxCommandBytes()));
 		LocalReplica replica = settings.replica();
 		this.maps = new ReplicatedMaps(mapper);
 		this.handlers = new HandlerRegistry(mapper, replica != null);
@@ -136,7 +140,7 @@ public final class ReplicaGroup implements GroupContext, AutoCloseable {
 			this.runtime.fail(failure);
 			onFatalError.run();
 		});
-		ClientLinks links = new ClientLinks(settings, localLink(), this.time, this.threads);
+		ClientLinks links = new ClientLinks(settings, localLink(), this.allowance, this.time, this.threads);
 		this.partitioning = new Partitioning(settings, this.service, this.runtime, links, this.threads);
 		this.calls = new GroupCalls(links, this.partitioning, (replica != null) ? this.service.snapshots() : null,
 				this::createTemplate);
@@ -155,8 +159,8 @@ public final class ReplicaGroup implements GroupContext, AutoCloseable {
 		RuntimeSettings runtimeSettings = new RuntimeSettings(options, this.settings.client(),
 				this.settings.transport(), this.settings.addresses(), replica.storage(), replica.join(),
 				this.settings.discovery());
-		ReplicaRuntime created = new ReplicaRuntime(runtimeSettings, this.timeShift.applyTo(this.service), this.time,
-				new SecureRandom(), this.threads, onFatalError);
+		ReplicaRuntime created = new ReplicaRuntime(runtimeSettings, this.timeShift.applyTo(this.service),
+				this.allowance, this.time, new SecureRandom(), this.threads, onFatalError);
 		this.service.onFatalError(created::transferLeadership);
 		this.service.onFatalError(onFatalError);
 		return created;
@@ -164,8 +168,12 @@ public final class ReplicaGroup implements GroupContext, AutoCloseable {
 
 	private ClientRuntime createClient() {
 		return new ClientRuntime(this.settings.client(), this.settings.transport(), this.settings.addresses(),
-				PayloadMapper::nameOf, this.settings.viewChangeTimeout().toNanos(), this.time, new SecureRandom(),
-				this.threads);
+				this.allowance, PayloadMapper::nameOf, this.settings.viewChangeTimeout().toNanos(), this.time,
+				new SecureRandom(), this.threads);
+	}
+
+	public CallAllowance callAllowance() {
+		return this.allowance;
 	}
 
 	private ShardLink localLink() {

@@ -51,7 +51,8 @@ class EventsDuringSharedWaitTests {
 
 	@Test
 	void viewStaysIfThePrimaryWaitsAndABackupHasExited() {
-		assertServesReads(durable(3).kill(C).reportGone(C, A).reportGone(C, B).later(60).happens(Disks.hang(A)).write());
+		assertServesReads(
+				durable(3).kill(C).reportGone(C, A).reportGone(C, B).later(60).happens(Disks.hang(A)).write());
 	}
 
 	@Test

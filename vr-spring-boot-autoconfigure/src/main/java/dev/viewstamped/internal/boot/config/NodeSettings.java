@@ -101,19 +101,10 @@ class NodeSettings {
 	private static final Duration COMPARISON_PERIOD = Duration.ofMinutes(2);
 
 	/**
-	 * The log's memory limit, as a multiple of the memory for old entries that are
-	 * retained for lagging replicas. The rest is for the entries of the last two
-	 * checkpoint intervals.
-	 */
-	private static final int MAX_LOG_TO_RETAINED_RATIO = 5;
-
-	/**
 	 * The maximum size of a checkpoint page. A page must fit into a connection's 128 KB
 	 * read buffer, because a larger message needs a new buffer.
 	 */
 	private static final int PAGE_BYTES = 120 * 1024;
-
-	private static final int LARGEST_COMMANDS_PER_QUEUE = 8;
 
 	private static final int RETRIES_PER_VIEW_CHANGE_TIMEOUT = 8;
 
@@ -435,9 +426,8 @@ class NodeSettings {
 
 	private CheckpointOptions checkpoints() {
 		VrProperties.Log log = this.properties.log();
-		long shareBytes = this.heap.retainedLogBytes();
-		long retainedBytes = Math.min(log.maxSize().toBytes(), shareBytes);
-		long maxBytes = kind().keepsState() ? MAX_LOG_TO_RETAINED_RATIO * shareBytes : this.heap.witnessLogBytes();
+		long retainedBytes = Math.min(log.maxSize().toBytes(), this.heap.retainedLogBytes());
+		long maxBytes = kind().keepsState() ? this.heap.logBytes() : this.heap.witnessLogBytes();
 		return new CheckpointOptions(this.properties.checkpoint().interval(), CHECKPOINT_BYTES,
 				CHECKPOINT_PAUSE.toNanos(), log.maxEntries(), retainedBytes, maxBytes, PAGE_BYTES, SMALL_STATE_BYTES,
 				COMPARISON_PERIOD.toNanos());
@@ -470,7 +460,6 @@ class NodeSettings {
 		Duration viewChangeTimeout = this.properties.timing().viewChangeTimeout();
 		Duration ioTimeout = (viewChangeTimeout.compareTo(SHORTEST_IO_TIMEOUT) > 0) ? viewChangeTimeout
 				: SHORTEST_IO_TIMEOUT;
-		int queueBytes = Math.max(this.heap.sendQueueBytes(), LARGEST_COMMANDS_PER_QUEUE * commandBytes());
 		VrProperties.Transport transport = this.properties.transport();
 		VrProperties.Client client = this.properties.client();
 		SharedSecret secret = new SharedSecret(transport.secret(), transport.acceptedSecret());
@@ -478,7 +467,7 @@ class NodeSettings {
 				? new SharedSecret(client.secret(), client.acceptedSecret())
 				: new SharedSecret(transport.secret(), transport.acceptedSecret(), client.acceptedSecret());
 		return new TransportSettings(group(), memberId, processId, memberCount, secret, clientSecret, tlsEngines(),
-				commandBytes(), queueBytes, ioTimeout);
+				commandBytes(), this.heap.sendQueueBytes(commandBytes()), ioTimeout);
 	}
 
 	String group() {

@@ -1,0 +1,118 @@
+package dev.viewstamped.internal.runtime;
+
+import java.util.Map;
+
+import dev.viewstamped.internal.status.JvmMemory;
+import org.apache.commons.logging.Log;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Warns of JVM settings and applications with which a full state would stall or end the
+ * process. It changes no limit. Thread-safe.
+ * <p>
+ * The application's size is what a collection leaves, less the most that the replica can
+ * hold. Old garbage would count too, so only the first collection beside a small state
+ * and those of the old generation can raise the warning. Any collection can end it.
+ */
+public final class HeapWatch {
+
+	/** The serial collector pauses for about a tenth of a second with this state. */
+	private static final long LARGE_STATE_BYTES = 64L << 20;
+
+	private static final int HEAP_PER_SMALL_STATE = 10;
+
+	/** G1 takes up to eight collections to remove the old garbage that it has found. */
+	private static final int G1_COLLECTIONS = 9;
+
+	/** A single full collection may find a large command. */
+	private static final int FULL_COLLECTIONS = 2;
+
+	private final HeapBudget heap;
+
+	private final @Nullable Collector collector;
+
+	private final Log log;
+
+	private boolean collected;
+
+	private boolean warnedOfCollector;
+
+	private int crowdedCollections;
+
+	private volatile Map<String, String> warnings = Map.of();
+
+	public HeapWatch(HeapBudget heap, @Nullable Collector collector, Log log) {
+		this.heap = heap;
+		this.collector = collector;
+		this.log = log;
+	}
+
+	public void checkContainer(JvmMemory memory) {
+		if (memory.exceedsContainer()) {
+			this.log.warn(("The heap of %s MB leaves the JVM too little of the %s MB of this container or machine. "
+					+ "All replicas may be killed together once their heaps are full. Add memory, or set -Xmx to at most %s MB")
+				.formatted(memory.heapBytes() >> 20, memory.containerBytes() >> 20,
+						Math.max(memory.maxHeapBytes(), memory.containerBytes() / 4) >> 20));
+		}
+	}
+
+	public synchronized void onCollection(Sample sample) {
+		if (this.collector == Collector.SERIAL && sample.stateBytes() > LARGE_STATE_BYTES && !this.warnedOfCollector) {
+			this.warnedOfCollector = true;
+			this.log
+				.warn(("The state has %s MB, and the JVM uses the serial collector, whose pauses stop the whole group. "
+						+ "Set -XX:+UseG1GC -XX:MaxGCPauseMillis=10")
+					.formatted(sample.stateBytes() >> 20));
+		}
+		boolean fresh = !this.collected && sample.stateBytes() < this.heap.bytes() / HEAP_PER_SMALL_STATE;
+		this.collected = true;
+		long roomBytes = this.heap.applicationBytes(sample.quotaBytes());
+		if (sample.usedBytes() - sample.stateBytes() <= roomBytes) {
+			this.crowdedCollections = 0;
+			this.warnings = Map.of();
+		}
+		else if (fresh || sample.includedOld()) {
+			long pageBytes = Math.max(sample.stateBytes(),
+					Math.min(2 * sample.stateBytes(), this.heap.oldPages().heapBytes()));
+			long applicationBytes = sample.usedBytes() - pageBytes - sample.logBytes();
+			this.crowdedCollections = (applicationBytes > roomBytes) ? this.crowdedCollections + 1 : 0;
+			int needed = (this.collector == Collector.G1) ? G1_COLLECTIONS : FULL_COLLECTIONS;
+			if (this.crowdedCollections >= (fresh ? 1 : needed)) {
+				warnOfApplication(applicationBytes, sample.quotaBytes());
+			}
+		}
+	}
+
+	private void warnOfApplication(long applicationBytes, long quotaBytes) {
+		if (this.warnings.isEmpty()) {
+			String warning = ("The application takes about %s MB of the heap of %s MB, which leaves too little room for the "
+					+ "quota of %s MB. All replicas may run out of memory as the state grows. Set vr.limits.state-size to at most %s MB, "
+					+ "or enlarge the heap and set it to the present quota")
+				.formatted(applicationBytes >> 20, this.heap.bytes() >> 20, quotaBytes >> 20,
+						this.heap.quotaBeside(applicationBytes + applicationBytes / 4) >> 20);
+			this.warnings = Map.of("heapWarning", warning);
+			this.log.warn(warning);
+		}
+	}
+
+	/** Return the health details. */
+	public Map<String, String> warnings() {
+		return this.warnings;
+	}
+
+	public enum Collector {
+
+		SERIAL, PARALLEL, G1
+
+	}
+
+	/**
+	 * The heap and the replica after a collection.
+	 *
+	 * @param usedBytes the heap that the collection has left
+	 * @param includedOld whether it has collected the old generation
+	 */
+	public record Sample(long usedBytes, boolean includedOld, long stateBytes, long logBytes, long quotaBytes) {
+	}
+
+}

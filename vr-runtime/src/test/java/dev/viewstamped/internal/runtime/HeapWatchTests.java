@@ -1,0 +1,81 @@
+package dev.viewstamped.internal.runtime;
+
+import java.util.stream.IntStream;
+
+import dev.viewstamped.internal.runtime.HeapWatch.Collector;
+import dev.viewstamped.internal.status.JvmMemory;
+import org.apache.commons.logging.Log;
+import org.junit.jupiter.api.Test;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.mockito.ArgumentMatchers.contains;
+import static org.mockito.Mockito.mock;
+import static org.mockito.Mockito.verify;
+import static org.mockito.Mockito.verifyNoInteractions;
+import static org.mockito.Mockito.verifyNoMoreInteractions;
+
+class HeapWatchTests {
+
+	private static final HeapBudget HEAP = new HeapBudget(358L << 20);
+
+	private final Log log = mock(Log.class);
+
+	private HeapWatch watch = new HeapWatch(HEAP, Collector.G1, this.log);
+
+	private long quotaBytes = HEAP.stateBytes();
+
+	@Test
+	void heapThatLeavesNoReserveIsNamedWithTheLargestThatDoes() {
+		this.watch.checkContainer(new JvmMemory(256L << 20, 512L << 20));
+		this.watch.checkContainer(new JvmMemory(358L << 20, 0));
+		verifyNoInteractions(this.log);
+		this.watch.checkContainer(new JvmMemory(358L << 20, 512L << 20));
+		verify(this.log).warn(contains("-Xmx to at most 260 MB"));
+	}
+
+	@Test
+	void largeStateOnTheSerialCollectorWarnsOnce() {
+		collect(130, false, 100);
+		this.watch = new HeapWatch(HEAP, Collector.SERIAL, this.log);
+		collect(40, false, 10);
+		verifyNoInteractions(this.log);
+		collect(130, false, 100);
+		collect(130, false, 100);
+		verify(this.log).warn(contains("-XX:+UseG1GC"));
+	}
+
+	@Test
+	void largeApplicationWarnsBeforeTheStateGrowsAndUntilTheAdviceIsFollowed() {
+		collect(100, false, 0);
+		collect(200, true, 100);
+		assertThat(this.watch.warnings().get("heapWarning")).contains("about 100 MB", "quota of 143 MB",
+				"at most 114 MB");
+		this.quotaBytes = 114L << 20;
+		collect(200, false, 100);
+		assertThat(this.watch.warnings()).isEmpty();
+		verify(this.log).warn(contains("too little room"));
+		verifyNoMoreInteractions(this.log);
+	}
+
+	@Test
+	void garbageAndOldPagesAreNotTheApplication() {
+		collect(30, false, 0);
+		IntStream.range(0, 20).forEach((index) -> collect(200, false, 0));
+		IntStream.range(0, 8).forEach((index) -> collect(200, true, 0));
+		IntStream.range(0, 20).forEach((index) -> collect(220, true, 90));
+		verifyNoInteractions(this.log);
+	}
+
+	@Test
+	void applicationThatGrowsLaterWarnsOnceTheOldGenerationHasBeenCollected() {
+		collect(30, false, 0);
+		IntStream.range(0, 9).forEach((index) -> collect(140, true, 10));
+		assertThat(this.watch.warnings().get("heapWarning")).contains("about 120 MB");
+	}
+
+	private void collect(long usedMegabytes, boolean includedOld, long stateMegabytes) {
+		this.watch.onCollection(
+				new HeapWatch.Sample(usedMegabytes << 20, includedOld, stateMegabytes << 20, 0, this.quotaBytes));
+	}
+
+}
