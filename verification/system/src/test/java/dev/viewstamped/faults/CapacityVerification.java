@@ -151,7 +151,7 @@ class CapacityVerification {
 						HttpRequest.newBuilder(LocalGroup.uri(replica, "/verify?slow=true")).build(),
 						HttpResponse.BodyHandlers.ofString()));
 				awaitRewrite(driver, (i < 4) ? 0.15 : 1);
-				out.write(in.readNBytes(2 << 20));
+				out.write(in.readNBytes(4 << 20));
 			}
 			print("old pages: " + new Browser().get(replica, "/actuator/metrics/vr.state.old.file")
 				.body()

@@ -32,6 +32,8 @@ class ContainerVerification {
 
 	private static final Path BASE = Path.of("../../k8s/base/statefulset.yaml");
 
+	private static final int NODE_CORES = 16;
+
 	private static final int REQUEST_THREADS = 200;
 
 	private static final String[] ARGUMENTS = { "--vr.storage.mode=durable",
@@ -49,7 +51,7 @@ class ContainerVerification {
 		String options = variable(Path.of("../../k8s", directory, "statefulset.yaml"), "JAVA_TOOL_OPTIONS");
 		Program program = new Program(RewrittenApplication.class,
 				List.of("-XX:MaxRAM=" + megabytes + "m",
-						"-XX:ActiveProcessorCount=" + Integer.getInteger("container.cores", 16)))
+						"-XX:ActiveProcessorCount=" + NODE_CORES))
 			.with(Map.of("JAVA_TOOL_OPTIONS", options, "MALLOC_ARENA_MAX", variable(BASE, "MALLOC_ARENA_MAX")));
 		try (LocalGroup group = new LocalGroup(program, "container-" + megabytes, LocalGroup.MEMBERS, ARGUMENTS);
 				GroupDriver driver = new GroupDriver(group)) {
@@ -60,7 +62,7 @@ class ContainerVerification {
 			}
 			for (int thread = 0; thread < REQUEST_THREADS * LocalGroup.MEMBERS; thread++) {
 				int replica = thread % LocalGroup.MEMBERS;
-				driver.repeat(Duration.ZERO, () -> rewrite(replica));
+				driver.repeat(Duration.ZERO, (thread < LocalGroup.MEMBERS) ? () -> rewrite(replica) : () -> get(replica, "/busy"));
 			}
 			awaitRewrite(driver);
 			replaceReplica(group, driver);
@@ -108,14 +110,19 @@ class ContainerVerification {
 	}
 
 	private void rewrite(int replica) {
-		Response response = new Browser().get(replica, "/rewrite");
+		Response response = get(replica, "/rewrite");
 		if (response.status() == 200) {
 			this.steps.accumulateAndGet(Integer.parseInt(response.body()), Math::max);
 		}
-		else {
+	}
+
+	private static Response get(int replica, String path) {
+		Response response = new Browser().get(replica, path);
+		if (response.status() != 200) {
 			assertThat(response).matches(Response::isTransientFailure);
-			LockSupport.parkNanos(Duration.ofSeconds(1).toNanos());
+			LockSupport.parkNanos(Duration.ofSeconds(2).toNanos());
 		}
+		return response;
 	}
 
 	private void awaitRewrite(GroupDriver driver) throws Exception {

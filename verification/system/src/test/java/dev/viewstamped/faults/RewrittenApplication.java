@@ -1,10 +1,12 @@
 package dev.viewstamped.faults;
 
+import java.time.Duration;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 
 import dev.viewstamped.CommandRejectedException;
@@ -95,7 +97,7 @@ class RewrittenApplication {
 			return steps;
 		}
 
-		private int steps() {
+		int steps() {
 			return Objects.requireNonNullElse(this.counters.get("steps"), 0);
 		}
 
@@ -138,6 +140,14 @@ class RewrittenApplication {
 					this.released.join();
 				}
 			}));
+		}
+
+		/** Keep a request thread busy, without taking the CPU from the replicas. */
+		@GetMapping("/busy")
+		int busy() {
+			int steps = this.vr.read(this.entries::steps);
+			LockSupport.parkNanos(Duration.ofSeconds(4).toNanos());
+			return steps;
 		}
 
 		@GetMapping("/release")
