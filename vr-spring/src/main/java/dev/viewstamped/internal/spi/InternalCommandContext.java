@@ -31,6 +31,9 @@ public interface InternalCommandContext extends CommandContext {
 	 */
 	void exemptFromQuota();
 
+	/** Set whether anyone waits for this command. If not, its commit may be delayed. */
+	void setAwaited(boolean awaited);
+
 	/**
 	 * Return how many bytes of the state quota a map may use, together with the other
 	 * maps that count against the same share of the quota.

@@ -75,6 +75,12 @@ public final class SimulatedLanes implements StorageLanes {
 		this.events.after(startNanos + nanos - this.events.nowNanos(), () -> this.process.accept(() -> runNext(lane)));
 	}
 
+	/** Start no further write for the given time, and then run an action. */
+	void occupy(long nanos, Runnable action) {
+		this.busyUntilNanos.put(Lane.COMMIT, this.events.nowNanos() + nanos);
+		this.events.after(nanos, () -> this.process.accept(action));
+	}
+
 	@Override
 	public void pause(long nanos) {
 		while (!this.hanging && this.random.nextBoolean() && !tasks(Lane.COMMIT).isEmpty()) {

@@ -56,6 +56,10 @@ public final class SimulatedMachine {
 	/** Whether the files are a copy of another disk, which no model describes. */
 	private boolean copy;
 
+	private long syncNanos;
+
+	private int syncs;
+
 	private @Nullable SimulatedDirectory directory;
 
 	private @Nullable SimulatedLanes lanes;
@@ -81,6 +85,19 @@ public final class SimulatedMachine {
 		if (options.isBounded()) {
 			this.disk.enforce(this.bound, this.random.nextBoolean());
 		}
+	}
+
+	/**
+	 * Let each sync take the given time after its batch has been taken, so that later
+	 * writes need a sync of their own.
+	 */
+	public void slowDownSyncs(long nanos) {
+		this.syncNanos = nanos;
+	}
+
+	/** Return the number of batches that the storage has synced. */
+	public int syncs() {
+		return this.syncs;
 	}
 
 	public DiskModel model() {
@@ -133,6 +150,16 @@ public final class SimulatedMachine {
 
 			@Override
 			public void stored(long sequence) {
+				SimulatedMachine.this.syncs++;
+				if (SimulatedMachine.this.syncNanos > 0) {
+					threads.occupy(SimulatedMachine.this.syncNanos, () -> report(sequence));
+				}
+				else {
+					report(sequence);
+				}
+			}
+
+			private void report(long sequence) {
 				if (isAlive(threads)) {
 					SimulatedMachine.this.model.stored(sequence);
 					stored.accept(sequence);

@@ -129,6 +129,11 @@ public final class MixedStateMachine implements StateMachine, CallClassifier {
 	}
 
 	@Override
+	public boolean isAwaited() {
+		return Objects.requireNonNull(this.running, "No command has run").isAwaited();
+	}
+
+	@Override
 	public void appended(long opNumber, byte[] payload) {
 		serviceForEntry(payload).appended(opNumber, payload);
 	}

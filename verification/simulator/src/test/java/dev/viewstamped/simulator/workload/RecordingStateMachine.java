@@ -55,6 +55,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class RecordingStateMachine implements StateMachine, CallClassifier {
 
+	/** The kind of command that nobody waits for, like the release of a lock. */
+	public static final String UNAWAITED = "unawaited";
+
 	private static final int OFF_LOOP_INTERVAL = 3;
 
 	static final String SLOW = "ms-";
@@ -73,6 +76,8 @@ public final class RecordingStateMachine implements StateMachine, CallClassifier
 	private final boolean detachesQueries;
 
 	private final boolean detachesCommands;
+
+	private boolean awaited = true;
 
 	private final RandomGenerator tokens;
 
@@ -124,7 +129,8 @@ public final class RecordingStateMachine implements StateMachine, CallClassifier
 	 * Create a service.
 	 * @param writes the additional data that each command writes
 	 * @param detachesQueries whether every second query is evaluated off the event loop
-	 * @param detachesCommands whether some commands run off the event loop
+	 * @param detachesCommands whether some commands run off the event loop, and some are
+	 * not awaited
 	 * @param tokens generates a token for each execution
 	 */
 	public RecordingStateMachine(Ballast writes, boolean detachesQueries, boolean detachesCommands,
@@ -275,6 +281,7 @@ public final class RecordingStateMachine implements StateMachine, CallClassifier
 		SimulatedHandler handler = new SimulatedHandler(state, invocation, this.writes, this.tokens.nextLong(1L << 40),
 				this.speculativeState.size());
 		String text = text(command);
+		this.awaited = !kind(command).equals(UNAWAITED) && !(this.detachesCommands && text.hashCode() % 3 == 0);
 		long slowNanos = slowNanos(text);
 		if (slowNanos == 0 && (!this.detachesCommands || this.detachable++ % OFF_LOOP_INTERVAL != 0)) {
 			return HandlerResult.of(handler.execute(text));
@@ -330,6 +337,11 @@ public final class RecordingStateMachine implements StateMachine, CallClassifier
 		this.running = null;
 		this.counter.accept(Progress.Kind.COMMAND_ABORTED);
 		return aborted.handler.abort(aborted.command);
+	}
+
+	@Override
+	public boolean isAwaited() {
+		return this.awaited;
 	}
 
 	@Override

@@ -340,6 +340,9 @@ public final class Replica {
 			this.protocols.operators.proceed();
 		}
 		this.protocols.backpressure.resume();
+		if (this.state.durability().isDelaying() && !expectsEntries()) {
+			this.state.durability().endDelay();
+		}
 		// Send before flushing the log, so that the backups write while the primary does
 		this.protocols.normalCase.flush();
 		if (this.state.durability().flush() || this.state.quorums().size() == 1) {
@@ -362,6 +365,11 @@ public final class Replica {
 		checkInvariants();
 		// If the epoch has just changed, flush again to send its first messages
 		return more || this.protocols.backpressure.canResume() || epoch != this.state.epoch() || canAdvanceTime();
+	}
+
+	private boolean expectsEntries() {
+		return this.state.isPrimary() && this.protocols.requests.acceptsEntries()
+				&& !this.protocols.failureDetector.isStopping(this.state.self());
 	}
 
 	private boolean canAdvanceTime() {

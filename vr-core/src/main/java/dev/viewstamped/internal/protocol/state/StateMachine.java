@@ -54,6 +54,14 @@ public interface StateMachine {
 	}
 
 	/**
+	 * Return whether anyone waits for the commit of the command that is about to be
+	 * {@linkplain #appended appended}. If not, it may share the sync of the next entry.
+	 */
+	default boolean isAwaited() {
+		return true;
+	}
+
+	/**
 	 * Called when this primary appends an entry, or finds one in its log when its view
 	 * starts. Later commands see the entry's effects.
 	 * @param opNumber the op-number of the entry

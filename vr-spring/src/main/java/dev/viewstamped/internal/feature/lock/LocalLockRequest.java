@@ -131,7 +131,8 @@ final class LocalLockRequest {
 		this.latest.set(change);
 		this.changed = change.opNumber();
 		wake();
-		return !this.abandoned && isChangedSinceGrant();
+		// The release of an abandoned request may still be queued when a waiter arrives
+		return (!this.abandoned || change.after() != null) && isChangedSinceGrant();
 	}
 
 	/**

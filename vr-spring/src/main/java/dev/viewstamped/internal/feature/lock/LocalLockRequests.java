@@ -190,6 +190,7 @@ final class LocalLockRequests {
 
 	private void onContended(LocalLockRequest request) {
 		request.contended();
+		this.releases.expedite(request.lock());
 		if (request.tryTake()) {
 			abandon(request);
 		}

@@ -105,7 +105,7 @@ final class LockCommands {
 
 	/**
 	 * Release several requests, each as {@link ReleaseLock} does. Returns how many of
-	 * them held their locks.
+	 * them held their locks. No caller waits for it, so its commit may be delayed.
 	 *
 	 * @param ids the IDs of the lock requests
 	 */

@@ -281,6 +281,7 @@ public final class LockTable {
 
 	@ReplicatedCommand("vr.lock.release-all")
 	int release(ReleaseLocks command, CommandContext context) {
+		InternalCommandContext.of(context).setAwaited(false);
 		int released = 0;
 		for (LockRequestId id : command.ids()) {
 			released += release(new ReleaseLock(id), context) ? 1 : 0;
@@ -467,6 +468,7 @@ public final class LockTable {
 			next = holder(request.lock());
 		}
 		if (next != null) {
+			InternalCommandContext.of(context).setAwaited(true);
 			grant(next, request(next), RequestState.HELD, context);
 			this.recent.granted(request.lock(), next.session());
 		}

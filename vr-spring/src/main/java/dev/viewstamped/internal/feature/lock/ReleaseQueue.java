@@ -37,7 +37,7 @@ final class ReleaseQueue {
 	}
 
 	/**
-	 * Send a queued release of a lock now, so that a new request does not overtake it.
+	 * Send a queued release of a lock now, because a request wants the lock.
 	 */
 	void expedite(String lock) {
 		sendIfDue((request) -> request.lock().equals(lock));

@@ -49,6 +49,8 @@ public final class CallContext implements InternalCommandContext, JobContext {
 
 	private boolean mayUseReserve;
 
+	private boolean awaited = true;
+
 	private int scheduled;
 
 	private @Nullable Consumer<Object> published;
@@ -148,6 +150,15 @@ public final class CallContext implements InternalCommandContext, JobContext {
 	@Override
 	public void exemptFromQuota() {
 		this.exempt = true;
+	}
+
+	@Override
+	public void setAwaited(boolean awaited) {
+		this.awaited = awaited;
+	}
+
+	boolean isAwaited() {
+		return this.awaited;
 	}
 
 	@Override

@@ -124,6 +124,10 @@ final class CommandExecution {
 				&& !this.outcome.deferred();
 	}
 
+	boolean isAwaited() {
+		return this.aborted || this.context.isAwaited();
+	}
+
 	boolean isTransaction() {
 		return this.transaction != null;
 	}

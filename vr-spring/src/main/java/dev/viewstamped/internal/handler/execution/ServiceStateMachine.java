@@ -393,6 +393,11 @@ public final class ServiceStateMachine implements StateMachine {
 	}
 
 	@Override
+	public boolean isAwaited() {
+		return this.execution == null || this.execution.isAwaited();
+	}
+
+	@Override
 	public void appended(long opNumber, byte[] payload) {
 		this.speculative.appended(opNumber, payload);
 		CommandExecution finished = this.execution;

@@ -4,9 +4,13 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 import dev.viewstamped.HeldLock;
+import dev.viewstamped.internal.feature.lock.LockCommands.ClaimLock;
+import dev.viewstamped.internal.feature.lock.LockCommands.FindClaim;
+import dev.viewstamped.internal.feature.lock.LockCommands.RenewSession;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -92,6 +96,18 @@ class LockCacheTests {
 		held.forEach(HeldLock::close);
 		this.process.delayedResponses = null;
 		assertThat(this.process.locks.tryLock("order1", Duration.ZERO)).isNotNull();
+	}
+
+	@Test
+	void queuedReleaseIsSentWhenAnotherProcessWantsItsLock() throws Exception {
+		List<HeldLock> held = acquire(2);
+		this.process.delayedResponses = new ArrayList<>();
+		held.forEach(HeldLock::close);
+		LockRequestId waiter = new LockRequestId(new UUID(9, 9), 1);
+		this.world.run(new RenewSession(waiter.session(), "other", 10_000, true));
+		this.world.run(new ClaimLock(waiter, "order1", "thread", true, false, 0));
+		this.world.pass(Duration.ofMillis(10));
+		assertThat(this.world.query(new FindClaim(waiter, 0)).isGranted()).isTrue();
 	}
 
 	@Test

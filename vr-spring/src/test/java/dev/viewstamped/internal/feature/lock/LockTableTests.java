@@ -16,6 +16,7 @@ import dev.viewstamped.internal.feature.lock.LockCommands.EndLease;
 import dev.viewstamped.internal.feature.lock.LockCommands.FindClaim;
 import dev.viewstamped.internal.feature.lock.LockCommands.FindRecalled;
 import dev.viewstamped.internal.feature.lock.LockCommands.ReleaseLock;
+import dev.viewstamped.internal.feature.lock.LockCommands.ReleaseLocks;
 import dev.viewstamped.internal.feature.lock.LockCommands.RenewLock;
 import dev.viewstamped.internal.feature.lock.LockCommands.RenewSession;
 import dev.viewstamped.internal.feature.lock.LockCommands.UseLock;
@@ -56,6 +57,20 @@ class LockTableTests {
 		assertThat(find(SHOP, 2)).isEqualTo(granted());
 		assertThat(locks()).singleElement()
 			.isEqualTo(new ListedLock("stock", "shop:8080", "thread", this.opNumber, Instant.EPOCH, true, 10_000, 0));
+	}
+
+	@Test
+	void onlyReleaseWithoutACallerOrAWaiterMayBeDelayed() {
+		request(SHOP, 1, true);
+		request(DEPOT, 1, true);
+		run(new ReleaseLocks(List.of(new LockRequestId(SHOP, 1), new LockRequestId(SHOP, 2))));
+		assertThat(this.group.awaited).as("with a waiter").isTrue();
+		run(new ReleaseLocks(List.of(new LockRequestId(DEPOT, 1))));
+		assertThat(this.group.awaited).as("without a waiter").isFalse();
+		request(DEPOT, 2, true);
+		assertThat(this.group.awaited).as("a claim").isTrue();
+		release(DEPOT, 2);
+		assertThat(this.group.awaited).as("with a caller").isTrue();
 	}
 
 	@Test

@@ -84,6 +84,9 @@ public final class ServiceReplica {
 	 */
 	public long clockOffsetNanos;
 
+	/** Whether anyone waits for the commit of the latest command. */
+	public boolean awaited;
+
 	/** The number of times that the service requested a process restart. */
 	public final AtomicInteger fatalErrors = new AtomicInteger();
 
@@ -260,6 +263,7 @@ public final class ServiceReplica {
 		byte[] payload = result(this.service.execute(new Invocation(opNumber, opNumber * 1000 + this.clockOffsetNanos,
 				new Invocation.Request(CLIENT, 1, opNumber, false, false), new Versions(Versions.NEWEST_PROTOCOL, 3),
 				this.quotaBytes, this.newerElsewhere, this.mayBlockLoop), command));
+		this.awaited = this.service.isAwaited();
 		this.service.appended(opNumber, payload);
 		return payload;
 	}

@@ -84,6 +84,9 @@ public final class Durability {
 	/** Whether any write was submitted since the last flush. */
 	private boolean unflushed;
 
+	/** Whether entries were appended that have not asked for a flush yet. */
+	private boolean delayed;
+
 	private long storedSequence;
 
 	private boolean resumed;
@@ -294,6 +297,26 @@ public final class Durability {
 	}
 
 	/**
+	 * Append an entry that is flushed with the next write, or after {@link #endDelay()}.
+	 */
+	public void appendDelayed(Entry entry) {
+		boolean due = this.unflushed;
+		append(entry);
+		this.unflushed = due;
+		this.delayed = this.durable;
+	}
+
+	/** Return whether all writes since the last flush are delayed entries. */
+	public boolean isDelaying() {
+		return this.delayed && !this.unflushed;
+	}
+
+	public void endDelay() {
+		this.unflushed |= this.delayed;
+		this.delayed = false;
+	}
+
+	/**
 	 * Persist a replacement of the log's tail, together with any change of view.
 	 * @param keep the last op-number that was retained
 	 * @param suffix the entries after that op-number
@@ -380,6 +403,7 @@ public final class Durability {
 		Awaited awaited = (this.durable && this.state.status() != Status.RECOVERING) ? awaited(message)
 				: Awaited.NOTHING;
 		if (awaited == Awaited.ALL) {
+			endDelay();
 			persist();
 			this.pending.hold(memberId, message, this.unflushed);
 		}
@@ -410,6 +434,7 @@ public final class Durability {
 			return false;
 		}
 		this.unflushed = false;
+		this.delayed = false;
 		long sequence = this.storage.flush();
 		this.pending.flushed(sequence, this.state.log().opNumber());
 		if (this.viewSequence == NOT_FLUSHED) {

@@ -236,17 +236,27 @@ public final class CommandSequencer {
 		Entry entry = new Entry(this.state.epoch(), this.state.view(), this.state.log().opNumber() + 1, timestampNanos,
 				request.operation(), request.client(), request.session(), request.requestNumber(),
 				request.acknowledged(), payload);
+		boolean delayed = entry.operation() == Operation.COMMAND && this.state.durability().isDurable()
+				&& !this.stateMachine.isAwaited();
 		if (entry.operation() == Operation.COMMAND) {
 			// Update the speculative state before the log, so that an entry that this
 			// replica cannot process never reaches the backups
 			this.stateMachine.appended(entry.opNumber(), payload);
 		}
-		this.state.durability().append(entry);
+		if (delayed) {
+			this.state.durability().appendDelayed(entry);
+		}
+		else {
+			this.state.durability().append(entry);
+		}
 		this.applier.inFlight().add(entry);
 		this.backpressure.onAppended(request, entry);
 		if (arrival.backupReplies()) {
 			this.applier.inFlight().delegateReply(entry.session(), entry.requestNumber(), entry.acknowledged());
-			this.normalCase.announcements().recordWaiting(ReplyRoutes.member(arrival.origin()), entry.opNumber());
+			// A backup learns of the commit within a tick anyway, but a standby does not
+			if (!delayed || !this.state.isMember(ReplyRoutes.member(arrival.origin()))) {
+				this.normalCase.announcements().recordWaiting(ReplyRoutes.member(arrival.origin()), entry.opNumber());
+			}
 		}
 		List<Standby> standbys = this.state.participants().membership().standbys();
 		if (!standbys.isEmpty() && this.applier.calls().isUrgent(this.backpressure.commandName(request))) {

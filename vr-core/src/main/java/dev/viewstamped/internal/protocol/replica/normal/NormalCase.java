@@ -29,6 +29,8 @@ import dev.viewstamped.internal.protocol.replica.transfer.StateTransfer;
  */
 public final class NormalCase {
 
+	private static final long MAX_DELAY_NANOS = 5_000_000;
+
 	private final ReplicaState state;
 
 	private final StateTransfer stateTransfer;
@@ -370,8 +372,23 @@ public final class NormalCase {
 		if (!this.state.isPrimary()) {
 			return this.lastPrimaryContactNanos + this.state.timing().viewChangeTimeoutNanos() - this.state.nowNanos();
 		}
+		long delayNanos = this.state.durability().isDelaying() ? remainingDelayNanos() : Long.MAX_VALUE;
 		return this.announcements.hasPending() ? 0
-				: Math.min(this.announcements.standbys().idleNanos(), nanosUntilHeartbeat());
+				: Math.min(delayNanos, Math.min(this.announcements.standbys().idleNanos(), nanosUntilHeartbeat()));
+	}
+
+	/**
+	 * Return how much longer delayed entries may wait for the next entry. The time counts
+	 * from the commit of the earlier entries, whose callers may send that entry.
+	 */
+	private long remainingDelayNanos() {
+		long uncommitted = this.announcements.preparedNumber() - this.state.commitNumber();
+		// A backup may have fetched the entries, and they are sent before they are
+		// applied
+		if (uncommitted < 0 || !hasCapacity()) {
+			return 0;
+		}
+		return MAX_DELAY_NANOS - ((uncommitted > 0) ? 0 : stalledNanos());
 	}
 
 	/**
@@ -389,7 +406,7 @@ public final class NormalCase {
 
 	public void flush() {
 		if (this.state.isPrimary()) {
-			if (!this.silent) {
+			if (!this.silent && (!this.state.durability().isDelaying() || remainingDelayNanos() <= 0)) {
 				sendPrepares();
 			}
 		}
@@ -448,6 +465,7 @@ public final class NormalCase {
 	}
 
 	private void sendPrepares() {
+		this.state.durability().endDelay();
 		Log log = this.state.log();
 		while (this.announcements.preparedNumber() < log.opNumber()) {
 			Viewstamp parent = log.viewstamp(this.announcements.preparedNumber());
