@@ -2,14 +2,17 @@ package dev.viewstamped.benchmark.compared;
 
 import java.lang.management.ManagementFactory;
 import java.lang.management.MemoryType;
+import java.util.UUID;
 
 import dev.viewstamped.CommandOutcomeUnknownException;
 import dev.viewstamped.CommandRejectedException;
 import dev.viewstamped.GroupMonitor;
 import dev.viewstamped.ReadOptions;
 import dev.viewstamped.ReplicaUnavailableException;
+import dev.viewstamped.ReplicatedLocks;
 import dev.viewstamped.VrException;
 import dev.viewstamped.VrOperations;
+import dev.viewstamped.benchmark.Kv;
 import dev.viewstamped.benchmark.compared.Entries.CountEntries;
 import dev.viewstamped.benchmark.compared.Entries.PutEntries;
 import dev.viewstamped.benchmark.ours.Get;
@@ -39,7 +42,10 @@ class EntriesController {
 
 	private final GroupMonitor group;
 
-	EntriesController(VrOperations operations, GroupMonitor group) {
+	private final ReplicatedLocks locks;
+
+	EntriesController(VrOperations operations, GroupMonitor group, ReplicatedLocks locks) {
+		this.locks = locks;
 		this.operations = operations;
 		this.group = group;
 	}
@@ -48,6 +54,14 @@ class EntriesController {
 	String putAtBackup(@PathVariable String key, @RequestBody String value) {
 		Assert.state(!this.group.status().isPrimary(), "This member is the primary");
 		return Long.toString(this.operations.execute(new Put(key, value)));
+	}
+
+	/** Acquire and release a new lock, which is therefore never cached. */
+	@PutMapping("/locks/{role}/{key}")
+	String lock(@PathVariable String role) throws InterruptedException {
+		Assert.state(this.group.status().isPrimary() == role.equals("primary"), "This member has another role");
+		this.locks.lock(UUID.randomUUID().toString()).close();
+		return Long.toString(Kv.RIGHT);
 	}
 
 	@PostMapping("/entries")

@@ -49,6 +49,13 @@ final class Trials {
 				inTurns(row("at-backup", "compared.BackupKv", 3).arguments("--vr.storage.mode=durable")
 					.onDisk()
 					.slowed(1000, 2000), (options) -> List.of(1)));
+		for (String role : List.of("primary", "backup")) {
+			String name = "locks-at-" + role;
+			this.trials.put(name,
+					inTurns(row(name, "compared.LockKv:" + role, 1).arguments("--vr.storage.mode=durable")
+						.onDisk()
+						.slowed(40_000, 0), (options) -> List.of(1)));
+		}
 		this.trials.put("large",
 				inTurns(row("large", KV, 4).flags("-D" + Settings.VALUE_LENGTH + "=100000"), (options) -> List.of(32)));
 		this.trials.put("many-keys", inTurns(row("many-keys", KV, 2).keys(this.keys), (options) -> MANY_KEYS_CLIENTS));
@@ -97,7 +104,7 @@ final class Trials {
 		long fill = this.keys / ENTRIES_IN_SECOND;
 		return switch (name) {
 			case "commands", "durable" -> burnIn + options.turns() * options.clients().size() * load;
-			case "at-backup", "large" -> burnIn + options.turns() * load;
+			case "at-backup", "locks-at-primary", "locks-at-backup", "large" -> burnIn + options.turns() * load;
 			case "many-keys" -> fill + burnIn + options.turns() * load;
 			case IdleCost.NAME -> 2 * START_SECONDS;
 			case "start" -> options.turns() * START_SECONDS / 2;
