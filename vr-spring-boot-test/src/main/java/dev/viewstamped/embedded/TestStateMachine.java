@@ -61,11 +61,9 @@ final class TestStateMachine implements StateMachine, CallClassifier {
 		if (Arrays.equals(command, CLEAR)) {
 			return HandlerResult.of(clear());
 		}
-		return this.service
-			.execute(
-					new Invocation(invocation.opNumber(), timeNanos, invocation.request(), invocation.versions(),
-							invocation.stateQuotaBytes(), invocation.newerElsewhere(), invocation.mayBlockLoop()),
-					command);
+		return this.service.execute(new Invocation(invocation.opNumber(), timeNanos, invocation.request(),
+				invocation.versions(), invocation.stateQuotaBytes(), invocation.quotaSource(),
+				invocation.newerElsewhere(), invocation.mayBlockLoop()), command);
 	}
 
 	private byte[] clear() {

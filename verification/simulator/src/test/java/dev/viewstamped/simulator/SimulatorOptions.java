@@ -2,6 +2,7 @@ package dev.viewstamped.simulator;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.UUID;
 import java.util.function.IntFunction;
@@ -9,6 +10,7 @@ import java.util.function.IntFunction;
 import dev.viewstamped.internal.protocol.client.ClientOptions;
 import dev.viewstamped.internal.protocol.model.Configuration;
 import dev.viewstamped.internal.protocol.model.Member;
+import dev.viewstamped.internal.protocol.model.QuotaSource;
 import dev.viewstamped.internal.protocol.replica.Checkpointing;
 import dev.viewstamped.internal.protocol.replica.options.CheckpointOptions;
 import dev.viewstamped.internal.protocol.replica.options.ReplicaLimits;
@@ -459,7 +461,7 @@ public record SimulatorOptions(long seed, int replicas, int clients, boolean loc
 		ReplicaLimits limits = new ReplicaLimits(this.maxRequestsInFlight, this.maxBatch, this.maxBatchBytes, window,
 				sessions, this.maxReplyBytes, this.minSessionIdleNanos, MAX_COMMAND_BYTES,
 				hasSlowHandlers() ? 2 * this.viewChangeTimeoutNanos : LONGEST_COMMAND * this.backgroundNanos,
-				stateQuotaBytes(memberId));
+				stateQuotaBytes(memberId), QuotaSource.Reason.SETTING, (bytes) -> Optional.empty());
 		return new ReplicaOptions(memberId, processId, new Configuration(0, members), mayBootstrap, timing, limits,
 				this.checkpoints);
 	}

@@ -50,8 +50,7 @@ class ContainerVerification {
 	void fullAndBusyReplicasFitTheirContainers(String directory, int megabytes) throws Exception {
 		String options = variable(Path.of("../../k8s", directory, "statefulset.yaml"), "JAVA_TOOL_OPTIONS");
 		Program program = new Program(RewrittenApplication.class,
-				List.of("-XX:MaxRAM=" + megabytes + "m",
-						"-XX:ActiveProcessorCount=" + NODE_CORES))
+				List.of("-XX:MaxRAM=" + megabytes + "m", "-XX:ActiveProcessorCount=" + NODE_CORES))
 			.with(Map.of("JAVA_TOOL_OPTIONS", options, "MALLOC_ARENA_MAX", variable(BASE, "MALLOC_ARENA_MAX")));
 		try (LocalGroup group = new LocalGroup(program, "container-" + megabytes, LocalGroup.MEMBERS, ARGUMENTS);
 				GroupDriver driver = new GroupDriver(group)) {
@@ -62,7 +61,8 @@ class ContainerVerification {
 			}
 			for (int thread = 0; thread < REQUEST_THREADS * LocalGroup.MEMBERS; thread++) {
 				int replica = thread % LocalGroup.MEMBERS;
-				driver.repeat(Duration.ZERO, (thread < LocalGroup.MEMBERS) ? () -> rewrite(replica) : () -> get(replica, "/busy"));
+				driver.repeat(Duration.ZERO,
+						(thread < LocalGroup.MEMBERS) ? () -> rewrite(replica) : () -> get(replica, "/busy"));
 			}
 			awaitRewrite(driver);
 			replaceReplica(group, driver);

@@ -2,11 +2,14 @@ package dev.viewstamped.faults;
 
 import java.io.File;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.ThreadLocalRandom;
@@ -22,6 +25,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.util.FileSystemUtils;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -66,20 +71,10 @@ class ExhaustionVerification {
 	void groupAtItsQuotaIsRewrittenAtFullSpeed() throws Exception {
 		try (LocalGroup group = start(VOLUME_BYTES); GroupDriver driver = new GroupDriver(group)) {
 			fill(driver, Long.MAX_VALUE);
-			AtomicLong rewritten = new AtomicLong();
 			AtomicLong peak = new AtomicLong();
 			driver.repeat(Duration.ofMillis(10),
 					() -> this.mounted.forEach((volume) -> peak.accumulateAndGet(usedBytes(volume), Math::max)));
-			for (ValueWriter writer : this.writers) {
-				driver.repeat(Duration.ZERO, () -> {
-					if (writer.overwrite(anyReplica()).status() == 200) {
-						rewritten.addAndGet(COMMAND_BYTES);
-					}
-					else {
-						LockSupport.parkNanos(Duration.ofMillis(100).toNanos());
-					}
-				});
-			}
+			AtomicLong rewritten = rewrite(driver);
 			awaitRewrites(driver, rewritten, 2);
 			int killed = driver.awaitPrimary();
 			group.process(killed).kill();
@@ -133,17 +128,110 @@ class ExhaustionVerification {
 		}
 	}
 
-	private LocalGroup start(long volumeBytes) throws Exception {
+	@ParameterizedTest
+	@ValueSource(booleans = { true, false })
+	void newReplicaWithTooSmallAHeapRefusesTheState(boolean durable) throws Exception {
+		try (LocalGroup group = start(VOLUME_BYTES,
+				durable ? new String[0] : new String[] { "--vr.storage.mode=memory" });
+				GroupDriver driver = new GroupDriver(group)) {
+			fill(driver, QUOTA_BYTES * 4 / 5);
+			int primary = driver.awaitPrimary();
+			int small = (primary + 1) % LocalGroup.MEMBERS;
+			group.process(small).kill();
+			FileSystemUtils.deleteRecursively(this.mounted.get(small).resolve("data"));
+			group.restart(small, program(128));
+			driver.await("the replica refuses",
+					() -> group.process(small)
+						.readLog()
+						.contains("The state of the group does not fit into the heap of 128 MB"));
+			assertThat(GroupDriver.conditionCode(small)).isEqualTo("member-mismatch");
+			assertThat(GroupDriver.describe(primary, "").at("/state/quotaBytes").asLong()).isEqualTo(QUOTA_BYTES);
+			assertThat(QuotaVerification.retry(() -> this.writers.get(0).add(primary)).status()).isEqualTo(200);
+		}
+	}
+
+	@Test
+	void groupSurvivesThreeFullTemporaryDirectories() throws Exception {
+		Path temporary = mountFullDisk();
+		try (LocalGroup group = start(VOLUME_BYTES, "--java.io.tmpdir=" + temporary);
+				GroupDriver driver = new GroupDriver(group)) {
+			fill(driver, Long.MAX_VALUE);
+			assertThat(GroupDriver.describe(0, "").at("/state/quotaBytes").asLong()).isEqualTo(QUOTA_BYTES);
+			AtomicLong rewritten = rewrite(driver);
+			List<Socket> downloads = new ArrayList<>();
+			for (int id = 0; id < LocalGroup.MEMBERS; id++) {
+				downloads.add(startUnreadBackup(id));
+			}
+			driver.await("writes wait",
+					() -> IntStream.range(0, LocalGroup.MEMBERS)
+						.filter((id) -> group.process(id).readLog().contains("cannot be written to a temporary file")
+								&& GroupDriver.conditionCode(id).equals("backpressure"))
+						.count() >= 2);
+			for (Socket download : downloads) {
+				download.close();
+			}
+			awaitRewrites(driver, rewritten, 1);
+			Files.delete(temporary.resolve("filler"));
+			awaitRewrites(driver, rewritten, 1);
+			driver.finishLoad();
+			driver.awaitAllNormal();
+			verifyWrites();
+		}
+	}
+
+	/** Mount a full disk. A replica would not use a {@code tmpfs} for old pages. */
+	private Path mountFullDisk() throws Exception {
+		String image = this.folder.resolve("temporary.img").toString();
+		Path directory = Files.createDirectory(this.folder.resolve("temporary"));
+		run("truncate", "--size=1G", image);
+		run("mkfs.ext4", "-q", "-m", "0", image);
+		run("mount", "-o", "loop", image, directory.toString());
+		this.mounted.add(directory);
+		run("fallocate", "--length", Long.toString(directory.toFile().getUsableSpace() - MEGABYTE),
+				directory.resolve("filler").toString());
+		return directory;
+	}
+
+	/** Start a backup that holds its snapshot until the socket is closed. */
+	private static Socket startUnreadBackup(int replica) throws IOException {
+		Socket socket = new Socket(InetAddress.getLoopbackAddress(), LocalGroup.uri(replica, "").getPort());
+		socket.getOutputStream()
+			.write("POST /actuator/vr/backup HTTP/1.1\r\nHost: localhost\r\nContent-Length: 0\r\n\r\n"
+				.getBytes(StandardCharsets.US_ASCII));
+		return socket;
+	}
+
+	/** Overwrite the state at full speed, and count the bytes. */
+	private AtomicLong rewrite(GroupDriver driver) {
+		AtomicLong rewritten = new AtomicLong();
+		for (ValueWriter writer : this.writers) {
+			driver.repeat(Duration.ZERO, () -> {
+				if (writer.overwrite(anyReplica()).status() == 200) {
+					rewritten.addAndGet(COMMAND_BYTES);
+				}
+				else {
+					LockSupport.parkNanos(Duration.ofMillis(100).toNanos());
+				}
+			});
+		}
+		return rewritten;
+	}
+
+	private static Program program(int heapMegabytes) {
+		return new Program(FloodedApplication.class, List.of("-Xmx" + heapMegabytes + "m", "-XX:+UseG1GC",
+				"-XX:MaxDirectMemorySize=10M", "-XX:+ExitOnOutOfMemoryError"));
+	}
+
+	private LocalGroup start(long volumeBytes, String... settings) throws Exception {
 		for (int id = 0; id < LocalGroup.MEMBERS; id++) {
 			Path volume = Files.createDirectory(this.folder.resolve("volume-" + id));
 			run("mount", "-t", "tmpfs", "-o", "size=" + volumeBytes, "tmpfs", volume.toString());
 			this.mounted.add(volume);
 		}
-		Program program = new Program(FloodedApplication.class,
-				List.of("-Xmx256m", "-XX:+UseG1GC", "-XX:MaxDirectMemorySize=10M", "-XX:+ExitOnOutOfMemoryError"));
-		return new LocalGroup(program, "exhaustion", LocalGroup.MEMBERS,
-				"--vr.storage.directory=" + this.folder + "/volume-${name}/data",
+		List<String> arguments = new ArrayList<>(List.of(settings));
+		Collections.addAll(arguments, "--vr.storage.directory=" + this.folder + "/volume-${name}/data",
 				"--management.endpoints.web.exposure.include=vr", "--management.endpoint.vr.access=unrestricted");
+		return new LocalGroup(program(256), "exhaustion", LocalGroup.MEMBERS, arguments.toArray(String[]::new));
 	}
 
 	/** Write until the state has the given size, or has reached its quota. */

@@ -57,11 +57,11 @@ final class LocalGroup implements AutoCloseable {
 		this.relay = new TcpRelay(size,
 				IntStream.range(0, MEMBERS).mapToObj((id) -> this.firstMemberPort + id).toList());
 		for (int id = 0; id < size; id++) {
-			this.processes.add(launch(id, this.arguments));
+			this.processes.add(launch(program, id, this.arguments));
 		}
 	}
 
-	private ChildProcess launch(int id, List<String> arguments) throws IOException {
+	private ChildProcess launch(Program launched, int id, List<String> arguments) throws IOException {
 		List<String> all = new ArrayList<>(arguments);
 		all.add("--name=" + id);
 		all.add("--folder=" + this.folder);
@@ -73,7 +73,7 @@ final class LocalGroup implements AutoCloseable {
 		if (all.contains("--vr.storage.mode=durable")) {
 			all.add("--vr.storage.directory=" + this.folder.resolve("data-" + id));
 		}
-		return this.program.start(TcpRelay.localhost(id), this.folder.resolve("process-" + id + ".log"), all);
+		return launched.start(TcpRelay.localhost(id), this.folder.resolve("process-" + id + ".log"), all);
 	}
 
 	/**
@@ -120,14 +120,21 @@ final class LocalGroup implements AutoCloseable {
 	 * Start a new process to replace one that has exited.
 	 */
 	void restart(int id) throws IOException {
-		this.processes.set(id, launch(id, this.arguments));
+		restart(id, this.program);
+	}
+
+	/**
+	 * Start a new process with other JVM options than the group started with.
+	 */
+	void restart(int id, Program other) throws IOException {
+		this.processes.set(id, launch(other, id, this.arguments));
 	}
 
 	/**
 	 * Start a new process with other application properties than the group started with.
 	 */
 	void restart(int id, String[] arguments) throws IOException {
-		this.processes.set(id, launch(id, List.of(arguments)));
+		this.processes.set(id, launch(this.program, id, List.of(arguments)));
 	}
 
 	@Override

@@ -48,7 +48,7 @@ public final class ConditionGuide {
 			return (hidden == null || hidden instanceof Condition.ConnectionRefused) ? NO_RISK
 					: risk(hidden, durable, replica);
 		}
-		if (condition instanceof Condition.RestoreBlocked) {
+		if (condition instanceof Condition.RestoreBlocked || condition instanceof Condition.HeapTooSmall) {
 			return NO_RISK;
 		}
 		if (condition instanceof Condition.LogMismatch) {
@@ -76,6 +76,9 @@ public final class ConditionGuide {
 		if (condition instanceof Condition.Yielded || condition instanceof Condition.Fenced
 				|| (condition instanceof Condition.Discovering && condition.code() == Code.GROUP_MISMATCH)) {
 			return durable ? "reference/volume-rules" : "reference/discovery-rules";
+		}
+		if (condition instanceof Condition.HeapTooSmall) {
+			return "operations/quota";
 		}
 		if (condition instanceof Condition.CannotRecover || condition instanceof Condition.SeveralWitnesses) {
 			return "operations/witnesses";

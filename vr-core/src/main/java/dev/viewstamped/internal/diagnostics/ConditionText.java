@@ -354,6 +354,9 @@ public final class ConditionText {
 					+ "new vr.storage.directory")
 				.formatted(it.witnesses()) + saveDirectory();
 		}
+		if (condition instanceof Condition.HeapTooSmall it) {
+			return it.reason();
+		}
 		if (condition instanceof Condition.OtherKind it) {
 			return ("This replica stopped because vr.storage.directory holds %s. Correct vr.mode and vr.witness.keep. To "
 					+ "convert this member, restart it with a new directory while all other members are running")

@@ -23,7 +23,7 @@ public final class WriteLimitText {
 			case CHECKPOINT -> "has a full log until its checkpoint is finished. Give it more CPU, or a larger heap";
 			case APPLY -> "applies entries more slowly than they are committed. Give it more CPU";
 			case SWEEP ->
-				"waits while it moves old pages of the state to its temporary disk. Give it a faster java.io.tmpdir, or a larger heap for the same state";
+				"waits while it moves old pages of the state to its temporary disk. Give it a faster java.io.tmpdir with free space, or a larger heap for the same state";
 			case CATCH_UP ->
 				"is fetching the state, and cannot catch up with writes at full speed. Wait, or give it a faster network or more CPU";
 		};

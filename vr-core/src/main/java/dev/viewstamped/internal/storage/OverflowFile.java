@@ -104,10 +104,20 @@ public final class OverflowFile implements PageOverflow {
 		}
 	}
 
+	@Override
+	public synchronized boolean isFailing() {
+		return this.failing;
+	}
+
+	@Override
+	public void collectGarbage() {
+		System.gc();
+	}
+
 	private void warnOnce(String reason, String remedy) {
 		if (!this.failing) {
 			logger.warn(
-					"Old pages of the state cannot be written to a temporary file in %s: %s. They stay in the heap, which may run out, and long reads may be ended. %s"
+					"Old pages of the state cannot be written to a temporary file in %s: %s. Once they have no room in the heap, writes and state transfers wait, and long reads are ended. %s"
 						.formatted(this.directory, reason, remedy));
 		}
 		this.failing = true;

@@ -57,6 +57,7 @@ import dev.viewstamped.internal.protocol.model.Member;
 import dev.viewstamped.internal.protocol.model.MemberKind;
 import dev.viewstamped.internal.protocol.model.Obstacle;
 import dev.viewstamped.internal.protocol.model.Placement;
+import dev.viewstamped.internal.protocol.model.QuotaSource;
 import dev.viewstamped.internal.spi.codec.ByteReader;
 import dev.viewstamped.internal.spi.codec.ByteWriter;
 import dev.viewstamped.internal.spi.codec.MalformedDataException;
@@ -86,6 +87,8 @@ public final class PeerMessageCodec {
 
 	private static final EnumFormat<Obstacle> OBSTACLES = EnumFormat.of(Obstacle.class);
 
+	private static final EnumFormat<QuotaSource.Reason> QUOTA_REASONS = EnumFormat.of(QuotaSource.Reason.class);
+
 	private static final EnumFormat<SuccessorVote.VoterState> VOTER_STATES = EnumFormat
 		.of(SuccessorVote.VoterState.class);
 
@@ -106,6 +109,7 @@ public final class PeerMessageCodec {
 			out.writeBoolean(ping.stalling());
 			ModelCodec.write(out, ping.build());
 			out.writeLong(ping.stateQuotaBytes());
+			QUOTA_REASONS.write(out, ping.quotaReason());
 			out.writeLong(ping.sentAtNanos());
 			write(out, ping.holdings());
 			out.writeOptional(ping.arbiterCheck(), (writer, check) -> {
@@ -114,8 +118,8 @@ public final class PeerMessageCodec {
 			});
 		}, (in) -> new Ping(readHeader(in), in.readBoolean(), LIFECYCLES.read(in),
 				in.readString(Placement.MAX_LOCATION_BYTES), in.readNumber(Integer.MAX_VALUE), OBSTACLES.read(in),
-				in.readBoolean(), ModelCodec.readBuild(in), in.readLong(), in.readLong(), readHoldings(in),
-				in.readOptional((reader) -> new ArbiterCheck(reader.readUuid(), reader.readLong())))),
+				in.readBoolean(), ModelCodec.readBuild(in), in.readLong(), QUOTA_REASONS.read(in), in.readLong(),
+				readHoldings(in), in.readOptional((reader) -> new ArbiterCheck(reader.readUuid(), reader.readLong())))),
 				type(2, Pong.class, (out, pong) -> {
 					out.writeLong(pong.sentAtNanos());
 					out.writeLong(pong.wallClockNanos());
@@ -265,8 +269,10 @@ public final class PeerMessageCodec {
 						in.readList(Integer.MAX_VALUE, ByteReader::readBytes), in.readNumber(Integer.MAX_VALUE))),
 				type(26, NewCheckpoint.class, (out, offer) -> {
 					ModelCodec.write(out, offer.checkpoint());
+					out.writeLong(offer.stateBytes());
 					out.writeBoolean(offer.scheduled());
-				}, (in) -> new NewCheckpoint(readHeader(in), ModelCodec.readCheckpointId(in), in.readBoolean())),
+				}, (in) -> new NewCheckpoint(readHeader(in), ModelCodec.readCheckpointId(in), in.readLong(),
+						in.readBoolean())),
 				type(27, CheckpointTaken.class, (out, taken) -> ModelCodec.write(out, taken.checkpoint()),
 						(in) -> new CheckpointTaken(readHeader(in), ModelCodec.readCheckpointId(in))),
 				type(33, NewBase.class, (out, base) -> {

@@ -25,7 +25,9 @@ public record OverflowSpace(Path directory, long maxBytes) {
 	private static final Set<String> MEMORY_FILE_SYSTEMS = Set.of("tmpfs", "ramfs");
 
 	/**
-	 * Choose the temporary directory or, failing that, the storage directory.
+	 * Choose the temporary directory or, failing that, the storage directory. Whether a
+	 * directory is suitable depends on the size of its volume, because the quota must not
+	 * follow the free space of one moment. One with enough free space is preferred.
 	 * @param storage the storage directory, or {@code null} in memory mode
 	 * @param storageBytes the space that the files of the storage may need
 	 * @param problems receives why a directory is unsuitable
@@ -33,17 +35,28 @@ public record OverflowSpace(Path directory, long maxBytes) {
 	 */
 	public static @Nullable OverflowSpace find(long quotaBytes, Path temporary, @Nullable Path storage,
 			long storageBytes, Consumer<String> problems) {
+		OverflowSpace crowded = null;
 		for (Path directory : (storage != null) ? List.of(temporary, storage) : List.of(temporary)) {
 			OverflowSpace space = new OverflowSpace(directory.toAbsolutePath(),
 					QUOTAS * Math.min(quotaBytes, DurableOptions.NO_QUOTA));
 			String problem = space.problem(directory.equals(storage) ? existing(directory) : directory, storage,
 					storageBytes);
-			if (problem == null) {
+			if (problem != null) {
+				problems.accept(space.directory + " " + problem);
+			}
+			else if (space.freeBytes() >= space.maxBytes) {
 				return space;
 			}
-			problems.accept(space.directory + " " + problem);
+			else if (crowded == null) {
+				crowded = space;
+			}
 		}
-		return null;
+		return crowded;
+	}
+
+	/** Return the space that is free now. */
+	public long freeBytes() {
+		return existing(this.directory).toFile().getUsableSpace();
 	}
 
 	private @Nullable String problem(Path existing, @Nullable Path storage, long storageBytes) {
@@ -56,7 +69,7 @@ public record OverflowSpace(Path directory, long maxBytes) {
 				return "is in memory";
 			}
 			boolean shared = storage != null && volume.equals(Files.getFileStore(existing(storage)));
-			long roomBytes = Math.min(volume.getUsableSpace(), volume.getTotalSpace() - (shared ? storageBytes : 0));
+			long roomBytes = volume.getTotalSpace() - (shared ? storageBytes : 0);
 			return (roomBytes >= this.maxBytes) ? null : "has room for %s of the %s MB that are needed"
 				.formatted(Math.max(0, roomBytes) >> 20, (this.maxBytes >> 20) + 1);
 		}

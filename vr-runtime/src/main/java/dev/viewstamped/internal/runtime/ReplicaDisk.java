@@ -111,14 +111,10 @@ final class ReplicaDisk implements NodeDisk {
 	}
 
 	private StorageException heapTooSmall(HeapBudget heap, long stateBytes, @Nullable Throwable cause) {
-		// The journal may have added half as much again since the checkpoint
-		long neededBytes = Math.max(HeapBudget.forState(stateBytes + stateBytes / 2).bytes(), 2 * heap.bytes());
+		HeapShortage shortage = new HeapShortage(heap, stateBytes);
 		return new StorageException(
-				"The state in the directory %s does not fit into the heap of %s MB: its checkpoint alone has %s MB"
-					.formatted(Objects.requireNonNull(this.directory).location(), heap.bytes() >> 20, stateBytes >> 20),
-				"The data is unchanged. Start the application with a heap of at least %1$s MB (-Xmx%1$sm)"
-					.formatted((neededBytes >> 20) + 1),
-				cause);
+				shortage.problem("in the directory " + Objects.requireNonNull(this.directory).location()),
+				shortage.remedy(), cause);
 	}
 
 	/**
@@ -159,7 +155,7 @@ final class ReplicaDisk implements NodeDisk {
 			return null;
 		}
 		return ("The volume of the directory %s has %s MB, but a quota of %s MB needs up to %s MB. The quota is lowered "
-				+ "to %s MB, or to the present state plus a tenth if that is more. Enlarge the volume and restart "
+				+ "to %s MB, or to the present state if that is more. Enlarge the volume and restart "
 				+ "this instance, or lower vr.limits.state-size")
 			.formatted(directory.location(), volumeBytes >> 20, options.quotaBytes() >> 20,
 					(options.boundBytes(0) >> 20) + 1, options.quotaWithin(volumeBytes) >> 20);

@@ -1,5 +1,8 @@
 package dev.viewstamped.internal.status;
 
+import dev.viewstamped.internal.protocol.model.QuotaSource;
+import org.jspecify.annotations.Nullable;
+
 /**
  * What an operator can do about a full quota.
  */
@@ -11,6 +14,22 @@ public final class QuotaAdvice {
 	public static final String TEXT = text(JvmMemory.CURRENT);
 
 	private QuotaAdvice() {
+	}
+
+	/**
+	 * Return who sets the quota and why, if that is known, and the advice that follows.
+	 */
+	public static String of(@Nullable QuotaSource source) {
+		if (source == null) {
+			return TEXT;
+		}
+		return "Member " + source.memberId() + " sets the quota, by " + switch (source.reason()) {
+			case HEAP -> "the size of its heap. " + TEXT;
+			case SETTING -> "vr.limits.state-size. Remove entries, or increase that property on all replicas";
+			case VOLUME -> "the size of its volume. Remove entries, or enlarge the volume and restart that member";
+			case TEMPORARY_DIRECTORY -> "its temporary directory, whose lack of room for old pages halves the quota. "
+					+ "Remove entries, or set java.io.tmpdir to a writable disk of eight times the present quota";
+		};
 	}
 
 	static String text(JvmMemory memory) {

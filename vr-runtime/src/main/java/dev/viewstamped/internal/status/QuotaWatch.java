@@ -32,7 +32,7 @@ final class QuotaWatch {
 	void accept(String node, StateQuota quota) {
 		for (Usage usage : quota.usages()) {
 			if (usage.percent() >= Usage.WARNING_PERCENT && this.warned.add(usage.share())) {
-				this.log.warn(node + ": " + usage.describe() + ". " + advice(usage.share()));
+				this.log.warn(node + ": " + usage.describe() + ". " + advice(usage.share(), quota));
 			}
 			else if (usage.percent() < RECOVERED_PERCENT && this.warned.remove(usage.share())) {
 				this.log.info(node + ": " + usage.describe() + " and has free capacity again");
@@ -40,9 +40,10 @@ final class QuotaWatch {
 		}
 	}
 
-	private static String advice(@Nullable StateArea share) {
+	private static String advice(@Nullable StateArea share, StateQuota quota) {
 		if (share == null) {
-			return "Once the quota is reached, commands that grow the state are rejected. " + QuotaAdvice.TEXT;
+			return "Once the quota is reached, commands that grow the state are rejected. "
+					+ QuotaAdvice.of(quota.source());
 		}
 		return "Once the limit is reached, %s. To add capacity, increase vr.limits.state-shares.%s or the quota"
 			.formatted(share.consequence(), share.label());

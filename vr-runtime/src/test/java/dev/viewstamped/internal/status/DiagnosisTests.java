@@ -314,7 +314,7 @@ public class DiagnosisTests {
 				new Condition.FilesLost("The directory has lost files"),
 				new Condition.DiskFailed("The disk is full", null), new Condition.UnderReplicated(2, 9, 5, List.of(1)),
 				new Condition.MissingEntries(6, 9, List.of(0)), new Condition.SeveralWitnesses(List.of(1, 2)),
-				new Condition.OtherKind(true), new Condition.OtherKind(false),
+				new Condition.OtherKind(true), new Condition.OtherKind(false), new Condition.HeapTooSmall("Too small"),
 				new Condition.GroupReplaced("The number is taken"), new Condition.GroupFull(3, 16),
 				new Condition.StuckLoop("a socket"), new Condition.Fenced("A copy")));
 		Stream.of(Phase.values()).forEach((phase) -> conditions.add(new Condition.Recovering(phase)));

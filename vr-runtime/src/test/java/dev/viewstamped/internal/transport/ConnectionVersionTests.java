@@ -15,6 +15,7 @@ import dev.viewstamped.internal.protocol.model.Build;
 import dev.viewstamped.internal.protocol.model.Holdings;
 import dev.viewstamped.internal.protocol.model.Lifecycle;
 import dev.viewstamped.internal.protocol.model.Obstacle;
+import dev.viewstamped.internal.protocol.model.QuotaSource;
 import dev.viewstamped.internal.protocol.model.Versions;
 import dev.viewstamped.internal.protocol.replica.report.Condition;
 import dev.viewstamped.internal.thread.GroupThreads;
@@ -186,10 +187,10 @@ class ConnectionVersionTests {
 		Header header = new Header(TransportNode.GROUP_ID, 0, 0, from.member().memberId(), 1);
 		eventually().untilAsserted(() -> {
 			from.transport.send(to.member().memberId(), new Ping(header, true, Lifecycle.ELIGIBLE, "", 0, Obstacle.NONE,
-					false, BUILD, Long.MAX_VALUE, 7, Holdings.UNKNOWN, null));
+					false, BUILD, Long.MAX_VALUE, QuotaSource.Reason.HEAP, 7, Holdings.UNKNOWN, null));
 			from.transport.flush();
 			assertThat(to.peerMessages).contains(new Ping(header, true, Lifecycle.ELIGIBLE, "", 0, Obstacle.NONE, false,
-					BUILD, Long.MAX_VALUE, 7, Holdings.UNKNOWN, null));
+					BUILD, Long.MAX_VALUE, QuotaSource.Reason.HEAP, 7, Holdings.UNKNOWN, null));
 		});
 	}
 

@@ -24,6 +24,7 @@ import dev.viewstamped.internal.protocol.replica.report.Role;
 import dev.viewstamped.internal.spi.codec.ByteWriter;
 import dev.viewstamped.internal.wire.MessageCodec;
 import dev.viewstamped.internal.wire.PeerMessageCodec;
+import dev.viewstamped.simulator.SimulationFailure;
 import dev.viewstamped.simulator.network.PacketOptions;
 import dev.viewstamped.simulator.network.PacketSimulator.Verdict;
 import org.junit.jupiter.api.Tag;
@@ -32,6 +33,7 @@ import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
 
 import static dev.viewstamped.simulator.autopilot.FleetOptions.SECOND;
 import static dev.viewstamped.simulator.check.InvariantViolation.check;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /**
  * A schedule for each rule of a group that manages its own members.
@@ -427,6 +429,16 @@ class AutopilotStoryTests extends FleetStories {
 			fleet.later(2);
 			expectVoters(0, 1);
 		});
+	}
+
+	@Test
+	void standbyWhoseHeapIsTooSmallStops() {
+		assertThatExceptionOfType(SimulationFailure.class).isThrownBy(() -> this.fleet.run(3, (fleet) -> {
+			fleet.load(50);
+			fleet.later(2);
+			fleet.template().heapBytes = 1;
+			fleet.startReady();
+		})).withMessageContaining("member 3 at host 3 stopped: HeapTooSmall");
 	}
 
 	@Test

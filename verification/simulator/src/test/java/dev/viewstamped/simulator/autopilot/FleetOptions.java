@@ -1,12 +1,14 @@
 package dev.viewstamped.simulator.autopilot;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.UUID;
 
 import dev.viewstamped.internal.protocol.model.Build;
 import dev.viewstamped.internal.protocol.model.Configuration;
 import dev.viewstamped.internal.protocol.model.Member;
+import dev.viewstamped.internal.protocol.model.QuotaSource;
 import dev.viewstamped.internal.protocol.model.Versions;
 import dev.viewstamped.internal.protocol.replica.options.AutopilotOptions;
 import dev.viewstamped.internal.protocol.replica.options.CheckpointOptions;
@@ -66,10 +68,12 @@ record FleetOptions(long seed, int members, long replaceAfterNanos, boolean dura
 	 */
 	ReplicaOptions replicaOptions(Template template, String location, UUID processId) {
 		int release = template.release;
+		long heapBytes = template.heapBytes;
 		return new ReplicaOptions(0, processId, new Configuration(0, List.of(new Member(0, ""))), false,
 				new ReplicaTiming(SECOND / 10, SECOND, this.leases),
 				new ReplicaLimits(MAX_REQUESTS, 16, 1 << 14, 8, MAX_SESSIONS, 1 << 20, 0, MAX_COMMAND_BYTES, SECOND,
-						template.quotaBytes),
+						template.quotaBytes, QuotaSource.Reason.SETTING,
+						(bytes) -> (bytes > heapBytes) ? Optional.of("The heap is too small") : Optional.empty()),
 				new CheckpointOptions(this.checkpointInterval, Long.MAX_VALUE, 0, 5, 1 << 20, 1 << 20, 2000,
 						(this.seed % 2 == 0) ? 0 : Long.MAX_VALUE, Long.MAX_VALUE))
 			.withUpgrades(new UpgradeOptions(new Build(new Versions(Versions.NEWEST_PROTOCOL, release), release + ".0"),

@@ -29,6 +29,9 @@ final class Template {
 
 	long quotaBytes = Long.MAX_VALUE;
 
+	/** The largest checkpoint that an instance can load. */
+	long heapBytes = Long.MAX_VALUE;
+
 	long readyAfterNanos;
 
 	/** The value of {@code vr.group}. */

@@ -22,8 +22,8 @@ class CheckpointCheckerTests {
 	@Test
 	void differentDigestAtSameViewstampIsDetected() {
 		this.checker.sent(new CheckpointTaken(FabricatedReplica.header(0, 0, 1), id(5, 1)));
-		this.checker.sent(new NewCheckpoint(FabricatedReplica.header(1, 0, 1), id(5, 1), true));
-		this.checker.sent(new NewCheckpoint(FabricatedReplica.header(1, 0, 1), id(6, 2), true));
+		this.checker.sent(new NewCheckpoint(FabricatedReplica.header(1, 0, 1), id(5, 1), 0, true));
+		this.checker.sent(new NewCheckpoint(FabricatedReplica.header(1, 0, 1), id(6, 2), 0, true));
 		assertThatExceptionOfType(InvariantViolation.class)
 			.isThrownBy(() -> this.checker.sent(new CheckpointTaken(FabricatedReplica.header(2, 0, 1), id(5, 2))))
 			.satisfies((ex) -> assertThat(ex.invariant()).isEqualTo("S9-SAME-CHECKPOINT"));

@@ -3,6 +3,7 @@ package dev.viewstamped.simulator.groups;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.UUID;
 import java.util.stream.IntStream;
@@ -11,6 +12,7 @@ import dev.viewstamped.internal.map.key.Partition;
 import dev.viewstamped.internal.protocol.client.ClientOptions;
 import dev.viewstamped.internal.protocol.model.Build;
 import dev.viewstamped.internal.protocol.model.Configuration;
+import dev.viewstamped.internal.protocol.model.QuotaSource;
 import dev.viewstamped.internal.protocol.model.Versions;
 import dev.viewstamped.internal.protocol.replica.options.CheckpointOptions;
 import dev.viewstamped.internal.protocol.replica.options.ReplicaLimits;
@@ -116,7 +118,8 @@ record GroupsOptions(long seed, List<Integer> sizes, List<String> keys, boolean 
 			int level, long quotaBytes) {
 		ReplicaTiming timing = new ReplicaTiming(this.viewChangeTimeoutNanos / 5, this.viewChangeTimeoutNanos, false);
 		ReplicaLimits limits = new ReplicaLimits(256, 16, 1 << 20, this.clientWindow, 256, 1 << 24,
-				requestTimeout().toNanos(), MAX_COMMAND_BYTES, commandTimeout().toNanos(), quotaBytes);
+				requestTimeout().toNanos(), MAX_COMMAND_BYTES, commandTimeout().toNanos(), quotaBytes,
+				QuotaSource.Reason.SETTING, (bytes) -> Optional.empty());
 		CheckpointOptions checkpoints = new CheckpointOptions(this.checkpointInterval, Long.MAX_VALUE, 0, 10,
 				Long.MAX_VALUE, Long.MAX_VALUE, 1 << 16, (this.seed % 2 == 0) ? 0 : Long.MAX_VALUE, Long.MAX_VALUE);
 		return new ReplicaOptions(memberId, processId, configuration, mayBootstrap, timing, limits, checkpoints)

@@ -27,7 +27,7 @@ class StateQuotaTests {
 	@Test
 	@Tag("mutation")
 	void enforcingOnlyThePrimarysOwnQuotaIsCaught() {
-		NaiveRule.replace("smallest = Math.min(smallest, peer.stateQuotaBytes);", "")
+		NaiveRule.replace("peer.stateQuotaBytes = ping.stateQuotaBytes();", "")
 			.isCaughtBy(getClass(), "memberThatIsDownCanStillHoldTheState", "STORY");
 	}
 

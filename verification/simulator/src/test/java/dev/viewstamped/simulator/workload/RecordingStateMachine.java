@@ -15,6 +15,7 @@ import java.util.random.RandomGenerator;
 
 import dev.viewstamped.Viewstamp;
 import dev.viewstamped.internal.protocol.model.Entry;
+import dev.viewstamped.internal.protocol.model.QuotaSource;
 import dev.viewstamped.internal.protocol.model.Versions;
 import dev.viewstamped.internal.protocol.state.CallClassifier;
 import dev.viewstamped.internal.protocol.state.CheckpointAssembly;
@@ -471,7 +472,8 @@ public final class RecordingStateMachine implements StateMachine, CallClassifier
 		long opNumber = viewstamp.opNumber();
 		Invocation invocation = new Invocation(opNumber, timestampNanos,
 				new Invocation.Request(new UUID(0, 1), 1, opNumber, false, false),
-				new Versions(Versions.OLDEST_PROTOCOL, 0), Long.MAX_VALUE, false, true);
+				new Versions(Versions.OLDEST_PROTOCOL, 0), Long.MAX_VALUE, new QuotaSource(0, QuotaSource.Reason.HEAP),
+				false, true);
 		byte[] payload = Objects.requireNonNull(execute(invocation, bytes(command)).result());
 		appended(opNumber, payload);
 		return SimulatedHandler.withoutToken(text(apply(viewstamp, timestampNanos, payload)));

@@ -10,10 +10,12 @@ import dev.viewstamped.internal.protocol.model.CheckpointId;
  *
  * @param header the sender, in the view whose log follows the checkpoint
  * @param checkpoint the checkpoint
+ * @param stateBytes the encoded size of the checkpoint's state
  * @param scheduled whether the sender takes a checkpoint after each interval, so that the
  * other members probably have this one too
  */
-public record NewCheckpoint(Header header, CheckpointId checkpoint, boolean scheduled) implements PeerMessage {
+public record NewCheckpoint(Header header, CheckpointId checkpoint, long stateBytes,
+		boolean scheduled) implements PeerMessage {
 
 	@Override
 	public Kind kind() {

@@ -4,6 +4,7 @@ import dev.viewstamped.internal.protocol.model.Build;
 import dev.viewstamped.internal.protocol.model.Holdings;
 import dev.viewstamped.internal.protocol.model.Lifecycle;
 import dev.viewstamped.internal.protocol.model.Obstacle;
+import dev.viewstamped.internal.protocol.model.QuotaSource;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,14 +22,15 @@ import org.jspecify.annotations.Nullable;
  * @param build the software that the sender runs
  * @param stateQuotaBytes the maximum state size that the sender can hold, or
  * {@link Long#MAX_VALUE} if its release has no quota
+ * @param quotaReason what determines that size
  * @param sentAtNanos the sender's monotonic clock, which the response echoes
  * @param holdings whether the sender is a witness, and which committed log entries it can
  * supply
  * @param arbiterCheck the sender's latest check of its arbiter, if any
  */
 public record Ping(Header header, boolean normal, Lifecycle lifecycle, String location, int voters, Obstacle obstacle,
-		boolean stalling, Build build, long stateQuotaBytes, long sentAtNanos, Holdings holdings,
-		@Nullable ArbiterCheck arbiterCheck) implements PeerMessage {
+		boolean stalling, Build build, long stateQuotaBytes, QuotaSource.Reason quotaReason, long sentAtNanos,
+		Holdings holdings, @Nullable ArbiterCheck arbiterCheck) implements PeerMessage {
 
 	@Override
 	public Kind kind() {

@@ -57,7 +57,8 @@ final class ReportBuilder {
 				this.protocols.applier.clientTable().size(), this.state.log().firstOpNumber(), this.state.log().bytes(),
 				this.protocols.checkpoints.report(), this.protocols.stateTransfer.report(), transfer.receivedPages(),
 				transfer.receivedBytes(), this.state.clocks().report(),
-				this.protocols.applier.quota(this.state.reported().stateQuotaBytes()),
+				this.protocols.applier.quota(this.state.reported().stateQuotaBytes())
+					.withSource(this.state.reported().quotaSource()),
 				this.protocols.requests.report().plus(this.protocols.clientReads.report()),
 				this.protocols.viewChange.completed(), lastWriteNanos());
 	}

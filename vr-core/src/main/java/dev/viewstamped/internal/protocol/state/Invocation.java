@@ -2,6 +2,7 @@ package dev.viewstamped.internal.protocol.state;
 
 import java.util.UUID;
 
+import dev.viewstamped.internal.protocol.model.QuotaSource;
 import dev.viewstamped.internal.protocol.model.Versions;
 
 /**
@@ -15,12 +16,13 @@ import dev.viewstamped.internal.protocol.model.Versions;
  * @param versions the protocol version and application feature level that the group has
  * agreed on. They never decrease, even across view changes
  * @param stateQuotaBytes the smallest state quota among the members
+ * @param quotaSource the member that has this quota
  * @param newerElsewhere whether another member runs a newer release of the service and is
  * about to become the primary
  * @param mayBlockLoop whether the handler may run on the event loop, which it could block
  */
 public record Invocation(long opNumber, long timestampNanos, Request request, Versions versions, long stateQuotaBytes,
-		boolean newerElsewhere, boolean mayBlockLoop) {
+		QuotaSource quotaSource, boolean newerElsewhere, boolean mayBlockLoop) {
 
 	/**
 	 * The request that carried a command.

@@ -8,6 +8,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 
@@ -20,13 +21,16 @@ import org.jspecify.annotations.Nullable;
  * This class tracks who holds such pages, and starts a {@link PageSweep} in the
  * background when they may have outgrown their room. If the state changes faster than the
  * sweep frees memory, the sweep {@linkplain #isBehind() is behind}, and the replica
- * pauses between entries. No method blocks. Only the thread that changes the state may
- * call the methods, unless they say otherwise.
+ * pauses between entries. It also pauses while a failing overflow leaves them
+ * {@linkplain #isOutOfRoom() without room}. No method blocks. Only the thread that
+ * changes the state may call the methods, unless they say otherwise.
  */
 public final class OldPages {
 
 	/** The steps by which the old pages can grow before a sweep has caught up. */
 	private static final int MARGIN_STEPS = 4;
+
+	private static final long MAX_RETRY_NANOS = TimeUnit.SECONDS.toNanos(10);
 
 	private final Limits limits;
 
@@ -71,6 +75,18 @@ public final class OldPages {
 	private final AtomicLong movedBytes = new AtomicLong();
 
 	private final AtomicLong progress = new AtomicLong();
+
+	private volatile boolean outOfRoom;
+
+	/** The state that the latest sweep was for. */
+	private @Nullable StateMaps sweptState;
+
+	/** The position at which the replica last ran out of room. */
+	private long blockedPosition = -1;
+
+	private long blockedNanos;
+
+	private long retriedNanos;
 
 	/**
 	 * Create an instance for one {@link StateMaps}.
@@ -123,8 +139,41 @@ public final class OldPages {
 	 * of what it has moved, so that each sweep gains on the changes.
 	 */
 	public boolean isBehind() {
-		return isSweeping() && (isLoading() || this.finishedSweeps < this.copyingSweep
+		boolean lags = isSweeping() && (isLoading() || this.finishedSweeps < this.copyingSweep
 				|| this.position - this.sweptPosition > this.limits.stepBytes() + this.movedBytes.get() / 4);
+		return lags || this.outOfRoom;
+	}
+
+	/**
+	 * Return whether old pages fit neither into the heap nor into the failing overflow.
+	 * The replica must then release the snapshots that only further writes would end.
+	 */
+	public boolean isOutOfRoom() {
+		return this.outOfRoom;
+	}
+
+	/**
+	 * Find out whether the fault or a holder has ended. Each attempt collects garbage,
+	 * which pauses the process, so the intervals double.
+	 */
+	public void retry(long nowNanos) {
+		if (isSweeping()) {
+			return;
+		}
+		if (this.blockedPosition != this.position) {
+			this.blockedPosition = this.position;
+			this.blockedNanos = nowNanos;
+		}
+		else if (nowNanos - this.retriedNanos < Math.min(this.retriedNanos - this.blockedNanos, MAX_RETRY_NANOS)) {
+			return;
+		}
+		this.retriedNanos = nowNanos;
+		this.copiedPosition = -1;
+		StateMaps state = Objects.requireNonNull(this.sweptState);
+		state.releaseSnapshots();
+		this.executor.execute(this.overflow::collectGarbage);
+		sweep(state, (sweep) -> {
+		});
 	}
 
 	/**
@@ -145,7 +194,10 @@ public final class OldPages {
 		long bytes = leaves.stream().mapToLong(Leaf::length).sum();
 		if (!fitsMargin(bytes) && maxResidentBytes() + bytes > roomBytes(state)) {
 			this.copiedPosition = this.position;
-			this.copyingSweep = sweep(state, (sweep) -> sweep.copyOut(leaves));
+			this.copyingSweep = sweep(state, (sweep) -> {
+				sweep.copyOut(leaves);
+				this.outOfRoom = this.overflow.isFailing();
+			});
 		}
 	}
 
@@ -267,15 +319,9 @@ public final class OldPages {
 	private int sweep(StateMaps state, Consumer<PageSweep> lastPhase) {
 		int number = ++this.startedSweeps;
 		PageSweep sweep = new PageSweep(number, state.forReads().roots(), slowReads(), this.overflow, this::onProgress);
-		for (HeldTree tree : this.held) {
-			Page root = tree.isGarbage() ? null : tree.root().get();
-			if (root != null) {
-				sweep.addHolder(List.of(root));
-			}
-		}
-		if (this.assembly != null) {
-			sweep.addHolder(this.assembly.subtrees());
-		}
+		List<HeldTree> trees = List.copyOf(this.held);
+		List<Page> fetched = (this.assembly != null) ? this.assembly.subtrees() : List.of();
+		this.sweptState = state;
 		long targetBytes = targetBytes(state);
 		long roomBytes = roomBytes(state);
 		// The other half may well belong to garbage that has not been collected yet
@@ -283,8 +329,13 @@ public final class OldPages {
 		this.sweptPosition = this.position;
 		this.executor.execute(() -> {
 			try {
+				// Only now, so that a garbage collection before the sweep can free the
+				// trees
+				trees.forEach((tree) -> sweep.addHolder(tree.roots()));
+				sweep.addHolder(fetched);
 				this.endedReads.addAndGet(sweep.shrinkTo(targetBytes, roomBytes, sparedBytes));
 				this.residentBytes = sweep.residentBytes();
+				this.outOfRoom = sweep.residentBytes() > roomBytes && this.overflow.isFailing();
 				lastPhase.accept(sweep);
 			}
 			finally {
@@ -323,6 +374,11 @@ public final class OldPages {
 
 		boolean isGarbage() {
 			return this.tree.refersTo(null);
+		}
+
+		List<Page> roots() {
+			Page page = isGarbage() ? null : this.root.get();
+			return (page != null) ? List.of(page) : List.of();
 		}
 
 	}

@@ -27,4 +27,19 @@ public interface PageOverflow {
 		return 0;
 	}
 
+	/**
+	 * Return whether the latest pages were refused because of a fault that may end, such
+	 * as a full disk. Called on the thread that stores pages.
+	 */
+	default boolean isFailing() {
+		return false;
+	}
+
+	/**
+	 * Have the garbage collector find the holders of old pages that have ended. While
+	 * writes wait, nothing else would make it run.
+	 */
+	default void collectGarbage() {
+	}
+
 }

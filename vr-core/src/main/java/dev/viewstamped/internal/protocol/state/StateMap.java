@@ -82,6 +82,11 @@ public final class StateMap {
 		return entries;
 	}
 
+	/** Let the entries that were shared so far become garbage once their holders end. */
+	void releaseShared() {
+		this.shared = share().copy();
+	}
+
 	void restore(PageTree entries) {
 		this.root = entries.root();
 		this.owner = new PageOwner(entries.size(), entries.entryBytes());

@@ -104,6 +104,11 @@ public final class StateMaps {
 		return snapshot;
 	}
 
+	/** Stop referring to the trees of earlier snapshots, even for unchanged maps. */
+	void releaseSnapshots() {
+		this.maps.values().forEach(StateMap::releaseShared);
+	}
+
 	/** Variant of {@link #snapshot()} for work that may fail if it takes too long. */
 	public ReadSnapshot forReads() {
 		Map<String, PageTree> trees = new HashMap<>();

@@ -3,6 +3,7 @@ package dev.viewstamped.internal.protocol.state;
 import java.util.ArrayList;
 import java.util.List;
 
+import dev.viewstamped.internal.protocol.model.QuotaSource;
 import dev.viewstamped.internal.protocol.state.StateArea.Reserve;
 import org.jspecify.annotations.Nullable;
 
@@ -24,8 +25,9 @@ import org.jspecify.annotations.Nullable;
  * @param quotaBytes the maximum size of the state
  * @param layout the areas of the state
  * @param used the size of the state before the command
+ * @param source the member that sets the quota, if it is known
  */
-public record StateQuota(long quotaBytes, StateLayout layout, StateSize used) {
+public record StateQuota(long quotaBytes, StateLayout layout, StateSize used, @Nullable QuotaSource source) {
 
 	/** An empty state without a quota. */
 	public static final StateQuota NONE = new StateQuota(Long.MAX_VALUE, StateLayout.UNDIVIDED, StateSize.ZERO);
@@ -34,12 +36,20 @@ public record StateQuota(long quotaBytes, StateLayout layout, StateSize used) {
 
 	private static final long MIN_RESERVE_BYTES = 256 * 1024;
 
+	public StateQuota(long quotaBytes, StateLayout layout, StateSize used) {
+		this(quotaBytes, layout, used, null);
+	}
+
+	public StateQuota withSource(QuotaSource newSource) {
+		return new StateQuota(this.quotaBytes, this.layout, this.used, newSource);
+	}
+
 	public boolean isEnforced() {
 		return this.quotaBytes != Long.MAX_VALUE;
 	}
 
 	public StateQuota withUsed(StateSize size) {
-		return new StateQuota(this.quotaBytes, this.layout, size);
+		return new StateQuota(this.quotaBytes, this.layout, size, this.source);
 	}
 
 	/**

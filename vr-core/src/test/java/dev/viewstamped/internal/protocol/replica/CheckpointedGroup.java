@@ -3,6 +3,7 @@ package dev.viewstamped.internal.protocol.replica;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.stream.IntStream;
 
@@ -15,6 +16,7 @@ import dev.viewstamped.internal.protocol.model.CheckpointId;
 import dev.viewstamped.internal.protocol.model.Configuration;
 import dev.viewstamped.internal.protocol.model.Member;
 import dev.viewstamped.internal.protocol.model.Operation;
+import dev.viewstamped.internal.protocol.model.QuotaSource;
 import dev.viewstamped.internal.protocol.replica.options.CheckpointOptions;
 import dev.viewstamped.internal.protocol.replica.options.ReplicaLimits;
 import dev.viewstamped.internal.protocol.replica.options.ReplicaOptions;
@@ -70,10 +72,19 @@ public final class CheckpointedGroup extends TickedProcesses {
 	}
 
 	public void start(int member) {
+		start(member, Long.MAX_VALUE, Long.MAX_VALUE);
+	}
+
+	/** Start a member whose heap determines its quota, and the state that it can load. */
+	public void start(int member, long quotaBytes, long loadableBytes) {
 		List<Member> members = IntStream.range(0, this.size).mapToObj((id) -> new Member(id, "address-" + id)).toList();
-		start(member, new ReplicaOptions(member, new UUID(0, nextProcessNumber()), new Configuration(0, members), true,
-				new ReplicaTiming(TIMEOUT_NANOS / 10, TIMEOUT_NANOS, false),
-				new ReplicaLimits(64, 10, 1 << 16, 16, 8, 1 << 16, 0, 1 << 16, 2_000_000_000), this.checkpoints));
+		start(member,
+				new ReplicaOptions(member, new UUID(0, nextProcessNumber()), new Configuration(0, members), true,
+						new ReplicaTiming(TIMEOUT_NANOS / 10, TIMEOUT_NANOS, false),
+						new ReplicaLimits(64, 10, 1 << 16, 16, 8, 1 << 16, 0, 1 << 16, 2_000_000_000, quotaBytes,
+								QuotaSource.Reason.HEAP,
+								(bytes) -> (bytes > loadableBytes) ? Optional.of("Too small") : Optional.empty()),
+						this.checkpoints));
 	}
 
 	/**

@@ -32,7 +32,10 @@ import dev.viewstamped.internal.protocol.replica.port.Network;
 import dev.viewstamped.internal.protocol.replica.port.Storage;
 import dev.viewstamped.internal.protocol.replica.port.Time;
 import dev.viewstamped.internal.protocol.state.Checkpoint;
+import dev.viewstamped.internal.protocol.state.OldPages;
+import dev.viewstamped.internal.protocol.state.PageOverflow;
 import dev.viewstamped.internal.protocol.state.Snapshot;
+import dev.viewstamped.internal.protocol.state.StateLayout;
 import dev.viewstamped.internal.protocol.state.StateMachine;
 import dev.viewstamped.internal.protocol.state.StateMap;
 import dev.viewstamped.internal.protocol.state.StateMaps;
@@ -58,13 +61,18 @@ public final class CheckpointedReplica implements Network, Time, BackgroundExecu
 
 	public final Checkpoints checkpoints;
 
-	private final StateMaps maps = new StateMaps();
+	private final OldPages oldPages = new OldPages(new OldPages.Limits(0, 1, 0, 0), new FailingOverflow(),
+			Runnable::run);
+
+	private final StateMaps maps = new StateMaps(StateLayout.UNDIVIDED, this.oldPages);
 
 	private final StateMap counters = this.maps.map("counters");
 
 	public long nanos;
 
 	public boolean broken;
+
+	public boolean temporaryDiskFull;
 
 	public CheckpointedReplica(int memberId, int members, CheckpointOptions checkpointOptions) {
 		ReplicaOptions options = new ReplicaOptions(memberId, new UUID(0, memberId),
@@ -222,6 +230,30 @@ public final class CheckpointedReplica implements Network, Time, BackgroundExecu
 	@Override
 	public void restore(long opNumber, Snapshot snapshot) {
 		this.maps.restore(snapshot);
+	}
+
+	@Override
+	public OldPages oldPages() {
+		return this.oldPages;
+	}
+
+	private final class FailingOverflow implements PageOverflow {
+
+		@Override
+		public List<Supplier<byte[]>> store(List<byte[]> pages, boolean forRead) {
+			return List.of();
+		}
+
+		@Override
+		public boolean isFailing() {
+			return CheckpointedReplica.this.temporaryDiskFull;
+		}
+
+		@Override
+		public void collectGarbage() {
+			System.gc();
+		}
+
 	}
 
 }

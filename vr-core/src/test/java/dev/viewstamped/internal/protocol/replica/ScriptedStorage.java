@@ -38,6 +38,8 @@ public final class ScriptedStorage implements Storage {
 
 	private int completed;
 
+	long volumeQuotaBytes = Long.MAX_VALUE;
+
 	/** Create an empty disk. */
 	public ScriptedStorage() {
 		this.found = null;
@@ -121,6 +123,11 @@ public final class ScriptedStorage implements Storage {
 			throw new AssertionError("No persistent state was stored");
 		}
 		return current;
+	}
+
+	@Override
+	public long volumeQuotaBytes() {
+		return this.volumeQuotaBytes;
 	}
 
 	@Override

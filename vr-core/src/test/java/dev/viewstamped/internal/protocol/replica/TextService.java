@@ -8,9 +8,11 @@ import dev.viewstamped.Viewstamp;
 import dev.viewstamped.internal.protocol.state.CallClassifier;
 import dev.viewstamped.internal.protocol.state.Cursor;
 import dev.viewstamped.internal.protocol.state.Snapshot;
+import dev.viewstamped.internal.protocol.state.StateLayout;
 import dev.viewstamped.internal.protocol.state.StateMachine;
 import dev.viewstamped.internal.protocol.state.StateMap;
 import dev.viewstamped.internal.protocol.state.StateMaps;
+import dev.viewstamped.internal.protocol.state.StateQuota;
 
 /**
  * A service with a single map of strings and commands of the form {@code key=value}.
@@ -105,6 +107,11 @@ public class TextService implements StateMachine, CallClassifier {
 	public void restore(long opNumber, Snapshot snapshot) {
 		this.restored++;
 		this.maps.restore(snapshot);
+	}
+
+	@Override
+	public StateQuota quota(long quotaBytes) {
+		return new StateQuota(quotaBytes, StateLayout.UNDIVIDED, this.maps.size());
 	}
 
 }

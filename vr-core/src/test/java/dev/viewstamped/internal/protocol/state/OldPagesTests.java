@@ -38,9 +38,13 @@ class OldPagesTests {
 
 	private long maxStoredBytes = Long.MAX_VALUE;
 
+	private boolean diskFull;
+
+	private int collections;
+
 	private Executor executor = Runnable::run;
 
-	private final OldPages oldPages = new OldPages(LIMITS, this::store, (sweep) -> this.executor.execute(sweep));
+	private final OldPages oldPages = new OldPages(LIMITS, new Overflow(), (sweep) -> this.executor.execute(sweep));
 
 	private final StateMaps state = new StateMaps(StateLayout.UNDIVIDED, this.oldPages);
 
@@ -242,6 +246,62 @@ class OldPagesTests {
 		assertThat(snapshot.map("m").size()).isEqualTo(10);
 	}
 
+	@Test
+	void writesWaitUntilAFullDiskHasRoomAgain() {
+		write(this.state, 0);
+		Snapshot backup = this.state.snapshot();
+		rewriteOnAFullDisk();
+		for (int millis = 0; millis < 1000; millis++) {
+			this.oldPages.retry(millis * 1_000_000L);
+			assertThat(this.oldPages.isBehind()).isTrue();
+		}
+		assertThat(this.collections).isLessThan(15);
+		this.diskFull = false;
+		this.oldPages.retry(2_000_000_000);
+		assertThat(this.oldPages.isBehind()).isFalse();
+		assertThat(backup.map("m").get(Entries.key(0))).containsOnly(0);
+	}
+
+	@Test
+	void writesWaitUntilTheHolderHasEnded() {
+		write(this.state, 0);
+		List<Snapshot> backups = new ArrayList<>(List.of(this.state.snapshot()));
+		rewriteOnAFullDisk();
+		backups.clear();
+		this.oldPages.retry(0);
+		assertThat(this.oldPages.isBehind()).isFalse();
+	}
+
+	@Test
+	void entryThatReplacesEveryPageWaitsOnAFullDiskUntilTheHolderHasEnded() {
+		write(this.state, 1);
+		List<Snapshot> backups = new ArrayList<>(List.of(this.state.snapshot()));
+		WriteSetWriter removals = new WriteSetWriter("purge", new byte[0]);
+		for (int i = 0; i < ENTRIES; i += 3) {
+			removals.remove("m", Entries.key(i), new byte[1000]);
+		}
+		this.diskFull = true;
+		for (int attempt = 0; attempt < 2; attempt++) {
+			this.state.prepareFor(removals.toByteArray());
+			assertThat(this.oldPages.isBehind()).isTrue();
+			this.oldPages.retry(attempt);
+		}
+		this.state.prepareFor(removals.toByteArray());
+		backups.clear();
+		this.oldPages.retry(10);
+		this.state.prepareFor(removals.toByteArray());
+		assertThat(this.oldPages.isBehind()).isFalse();
+	}
+
+	private void rewriteOnAFullDisk() {
+		this.diskFull = true;
+		int written = 0;
+		while (written < ENTRIES && !this.oldPages.isBehind()) {
+			this.state.map("m").put(Entries.key(written++), new byte[1000]);
+		}
+		assertThat(written * 1000L).isLessThan(BOUND_BYTES);
+	}
+
 	private List<Runnable> holdSweeps() {
 		List<Runnable> queued = new ArrayList<>();
 		this.executor = queued::add;
@@ -254,7 +314,7 @@ class OldPagesTests {
 		return read;
 	}
 
-	private List<Supplier<byte[]>> store(List<byte[]> pages, boolean forRead) {
+	private List<Supplier<byte[]>> store(List<byte[]> pages) {
 		this.storedBytes += pages.stream().mapToLong((page) -> page.length).sum();
 		return (this.storedBytes > this.maxStoredBytes) ? List.of()
 				: pages.stream().<Supplier<byte[]>>map((page) -> () -> {
@@ -280,6 +340,26 @@ class OldPagesTests {
 			return Stream.of(branch.children()).mapToLong(OldPagesTests::residentBytes).sum();
 		}
 		return ((Leaf) page).isInOverflow() ? 0 : page.length();
+	}
+
+	private final class Overflow implements PageOverflow {
+
+		@Override
+		public List<Supplier<byte[]>> store(List<byte[]> pages, boolean forRead) {
+			return isFailing() ? List.of() : OldPagesTests.this.store(pages);
+		}
+
+		@Override
+		public boolean isFailing() {
+			return OldPagesTests.this.diskFull;
+		}
+
+		@Override
+		public void collectGarbage() {
+			OldPagesTests.this.collections++;
+			System.gc();
+		}
+
 	}
 
 }

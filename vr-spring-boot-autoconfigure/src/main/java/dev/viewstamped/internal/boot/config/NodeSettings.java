@@ -31,6 +31,7 @@ import dev.viewstamped.internal.protocol.model.Build;
 import dev.viewstamped.internal.protocol.model.Configuration;
 import dev.viewstamped.internal.protocol.model.Member;
 import dev.viewstamped.internal.protocol.model.MemberKind;
+import dev.viewstamped.internal.protocol.model.QuotaSource;
 import dev.viewstamped.internal.protocol.model.Versions;
 import dev.viewstamped.internal.protocol.replica.options.Advice;
 import dev.viewstamped.internal.protocol.replica.options.AutopilotOptions;
@@ -44,6 +45,7 @@ import dev.viewstamped.internal.protocol.replica.options.ReplicaTiming;
 import dev.viewstamped.internal.protocol.replica.options.UpgradeOptions;
 import dev.viewstamped.internal.protocol.replica.port.BackupSource;
 import dev.viewstamped.internal.runtime.HeapBudget;
+import dev.viewstamped.internal.runtime.HeapShortage;
 import dev.viewstamped.internal.runtime.JoinSettings;
 import dev.viewstamped.internal.runtime.OverflowSpace;
 import dev.viewstamped.internal.runtime.StorageSettings;
@@ -333,7 +335,8 @@ class NodeSettings {
 		ReplicaLimits limits = new ReplicaLimits(this.properties.pipeline().maxRequests(),
 				this.properties.pipeline().maxBatch(), MAX_BATCH_BYTES, this.properties.client().window(),
 				this.properties.client().maxSessions(), this.heap.resultBytes(), MIN_SESSION_IDLE.toNanos(),
-				commandBytes(), this.properties.limits().commandTime().toNanos(), checkedStateQuotaBytes());
+				commandBytes(), this.properties.limits().commandTime().toNanos(), checkedStateQuotaBytes(),
+				quotaReason(), HeapShortage::ofFetching);
 		return new ReplicaOptions(memberId, processId, new Configuration(0, members), mayBootstrap, timing, limits,
 				checkpoints())
 			.withUpgrades(upgrades())
@@ -345,6 +348,13 @@ class NodeSettings {
 	private long stateQuotaBytes() {
 		return stateQuotaBytesOr(
 				(overflow() != null || !kind().keepsState()) ? this.heap.stateBytes() : this.heap.copyableStateBytes());
+	}
+
+	private QuotaSource.Reason quotaReason() {
+		if (this.properties.limits().stateSize() != null) {
+			return QuotaSource.Reason.SETTING;
+		}
+		return (overflow() != null) ? QuotaSource.Reason.HEAP : QuotaSource.Reason.TEMPORARY_DIRECTORY;
 	}
 
 	private long stateQuotaBytesOr(long defaultBytes) {
@@ -376,6 +386,11 @@ class NodeSettings {
 						"%s. A backup or a state transfer may therefore exhaust the heap. Set java.io.tmpdir to a directory on a disk, or set 'vr.limits.state-size' to at most %s MB"
 							.formatted(reason, this.heap.copyableStateBytes() >> 20));
 			}
+		}
+		if (space != null && space.freeBytes() < space.maxBytes()) {
+			logger.warn(("The directory %s has %s MB free, but old pages of the state may need %s MB. If it fills up, "
+					+ "writes wait for backups and checkpoints. Free up space, or set java.io.tmpdir to another disk")
+				.formatted(space.directory(), space.freeBytes() >> 20, (space.maxBytes() >> 20) + 1));
 		}
 		return Optional.ofNullable(space);
 	}

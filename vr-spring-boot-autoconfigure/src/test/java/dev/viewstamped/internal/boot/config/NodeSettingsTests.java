@@ -17,11 +17,14 @@ import dev.viewstamped.internal.runtime.HeapBudget;
 import dev.viewstamped.internal.transport.SharedSecret;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.info.BuildProperties;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.mock.env.MockEnvironment;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -109,7 +112,7 @@ class NodeSettingsTests {
 	@Test
 	void stateQuotaFollowsTheHeapAndTheRoomForOldPagesUnlessItIsSet() throws IOException {
 		FileStore volume = Files.getFileStore(Path.of("target"));
-		assumeTrue(!volume.type().equals("tmpfs") && volume.getUsableSpace() > 2L << 30,
+		assumeTrue(!volume.type().equals("tmpfs") && volume.getTotalSpace() > 2L << 30,
 				"The build is on a disk with room");
 		MockEnvironment environment = new MockEnvironment().withProperty("vr.members", "localhost:9001");
 		assertThat(stateQuotaBytes(settings(environment.withProperty("java.io.tmpdir", "target"))))
@@ -120,6 +123,19 @@ class NodeSettingsTests {
 			.isEqualTo(200 << 20);
 		assertThat(stateQuotaBytes(settings(environment.withProperty("vr.limits.state-size", "3MB"))))
 			.isEqualTo(3 << 20);
+	}
+
+	@Test
+	@ExtendWith(OutputCaptureExtension.class)
+	void directoryWithTooLittleFreeSpaceIsUsedWithAWarning(CapturedOutput output) throws IOException {
+		FileStore volume = Files.getFileStore(Path.of("target"));
+		assumeTrue(!volume.type().equals("tmpfs") && volume.getTotalSpace() - volume.getUsableSpace() > 1L << 30,
+				"The build is on a disk that is in use");
+		MockEnvironment environment = new MockEnvironment().withProperty("vr.members", "localhost:9001")
+			.withProperty("java.io.tmpdir", "target")
+			.withProperty("vr.limits.state-size", volume.getTotalSpace() / 4 + "B");
+		assertThat(settings(environment).overflow()).isNotNull();
+		assertThat(output).contains("MB free, but old pages of the state may need");
 	}
 
 	private static long stateQuotaBytes(NodeSettings settings) {

@@ -33,7 +33,7 @@ public record QuotaRefusal(StateQuota quota, StateGrowth growth, StateQuota.Exce
 			return ("The command '%s' was rejected because the replicated state is full: it has %s bytes, its quota "
 					+ "is %s, and the command would add %s. Nothing was changed. %s")
 				.formatted(command, this.quota.used().totalBytes(), this.quota.quotaBytes(),
-						this.growth.size().totalBytes(), QuotaAdvice.TEXT);
+						this.growth.size().totalBytes(), QuotaAdvice.of(this.quota.source()));
 		}
 		return ("The command '%1$s' was rejected because the '%2$s' share of the replicated state is full: it has "
 				+ "%3$s bytes, its limit is %4$s, and the command would add %5$s. Nothing was changed. "

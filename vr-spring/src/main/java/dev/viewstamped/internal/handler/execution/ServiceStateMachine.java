@@ -321,7 +321,7 @@ public final class ServiceStateMachine implements StateMachine {
 		this.execution = null;
 		String name = PayloadMapper.nameIn(command);
 		StateQuota quota = new StateQuota(invocation.stateQuotaBytes(), layout(),
-				Reservations.addedTo(this.speculative));
+				Reservations.addedTo(this.speculative), invocation.quotaSource());
 		Handler handler = this.calls.handlerOf(name, command);
 		if (handler != null) {
 			CallEnvelope envelope = CallEnvelope.in(command);

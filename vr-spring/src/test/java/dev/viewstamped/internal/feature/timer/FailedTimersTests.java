@@ -23,6 +23,7 @@ import dev.viewstamped.internal.feature.timer.TimerOperations.TimerCounts;
 import dev.viewstamped.internal.handler.execution.CommandWatchdog;
 import dev.viewstamped.internal.handler.execution.ServiceReplica;
 import dev.viewstamped.internal.handler.execution.ServiceStateMachine;
+import dev.viewstamped.internal.protocol.model.QuotaSource;
 import dev.viewstamped.internal.protocol.model.Versions;
 import dev.viewstamped.internal.protocol.state.Invocation;
 import dev.viewstamped.internal.protocol.state.StateSize;
@@ -149,7 +150,8 @@ class FailedTimersTests {
 		ServiceStateMachine service = this.replica.service();
 		long op = ++this.opNumber;
 		service.execute(new Invocation(op, op * 1000, new Invocation.Request(new UUID(1, 1), 1, op, false, false),
-				new Versions(Versions.NEWEST_PROTOCOL, 0), Long.MAX_VALUE, false, true), Timers.runCommand());
+				new Versions(Versions.NEWEST_PROTOCOL, 0), Long.MAX_VALUE, new QuotaSource(0, QuotaSource.Reason.HEAP),
+				false, true), Timers.runCommand());
 		byte[] timedOut = service.abort();
 		service.appended(op, timedOut);
 		this.replica.apply(op, timedOut);
@@ -194,7 +196,8 @@ class FailedTimersTests {
 			long op = ++this.opNumber;
 			Invocation invocation = new Invocation(op, Duration.ofSeconds(seconds).toNanos(),
 					new Invocation.Request(new UUID(1, 1), 1, op, false, false),
-					new Versions(Versions.NEWEST_PROTOCOL, 0), Long.MAX_VALUE, false, false);
+					new Versions(Versions.NEWEST_PROTOCOL, 0), Long.MAX_VALUE,
+					new QuotaSource(0, QuotaSource.Reason.HEAP), false, false);
 			byte[] payload = Objects.requireNonNullElseGet(service.execute(invocation, Timers.runCommand()).result(),
 					service::abort);
 			service.appended(op, payload);

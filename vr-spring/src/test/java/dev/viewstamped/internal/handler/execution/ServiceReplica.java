@@ -25,6 +25,7 @@ import dev.viewstamped.internal.handler.MessageType;
 import dev.viewstamped.internal.handler.PayloadMapper;
 import dev.viewstamped.internal.map.ReplicatedMaps;
 import dev.viewstamped.internal.protocol.client.VrClient;
+import dev.viewstamped.internal.protocol.model.QuotaSource;
 import dev.viewstamped.internal.protocol.model.Versions;
 import dev.viewstamped.internal.protocol.state.Checkpoint;
 import dev.viewstamped.internal.protocol.state.HandlerResult;
@@ -262,7 +263,8 @@ public final class ServiceReplica {
 	public byte[] execute(long opNumber, byte[] command) {
 		byte[] payload = result(this.service.execute(new Invocation(opNumber, opNumber * 1000 + this.clockOffsetNanos,
 				new Invocation.Request(CLIENT, 1, opNumber, false, false), new Versions(Versions.NEWEST_PROTOCOL, 3),
-				this.quotaBytes, this.newerElsewhere, this.mayBlockLoop), command));
+				this.quotaBytes, new QuotaSource(2, QuotaSource.Reason.VOLUME), this.newerElsewhere, this.mayBlockLoop),
+				command));
 		this.awaited = this.service.isAwaited();
 		this.service.appended(opNumber, payload);
 		return payload;
@@ -271,7 +273,8 @@ public final class ServiceReplica {
 	public static Invocation invocation(long opNumber, boolean repeated) {
 
 		return new Invocation(opNumber, opNumber * 1000, new Invocation.Request(CLIENT, 1, opNumber, repeated, false),
-				new Versions(Versions.NEWEST_PROTOCOL, 3), Long.MAX_VALUE, false, true);
+				new Versions(Versions.NEWEST_PROTOCOL, 3), Long.MAX_VALUE, new QuotaSource(0, QuotaSource.Reason.HEAP),
+				false, true);
 	}
 
 	/**

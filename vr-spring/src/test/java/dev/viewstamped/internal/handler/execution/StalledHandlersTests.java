@@ -200,7 +200,7 @@ class StalledHandlersTests {
 	private Invocation keptOffTheLoop() {
 		Invocation usual = ServiceReplica.invocation(++this.opNumber, false);
 		return new Invocation(usual.opNumber(), usual.timestampNanos(), usual.request(), usual.versions(),
-				Long.MAX_VALUE, false, false);
+				Long.MAX_VALUE, usual.quotaSource(), false, false);
 	}
 
 	@Test

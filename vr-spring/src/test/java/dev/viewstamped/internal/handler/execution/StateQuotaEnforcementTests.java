@@ -55,8 +55,8 @@ class StateQuotaEnforcementTests {
 		int stored = fill();
 		StateSize before = used();
 		assertThat(before.totalBytes()).isBetween(QUOTA_BYTES - 200L, (long) QUOTA_BYTES);
-		assertRefused(Edit.put("new", KB).announcing(10).scheduling(Edit.put("later", 1)))
-			.withMessageContainingAll("'Edit'", "its quota is " + QUOTA_BYTES, "vr.limits.state-size");
+		assertRefused(Edit.put("new", KB).announcing(10).scheduling(Edit.put("later", 1))).withMessageContainingAll(
+				"'Edit'", "its quota is " + QUOTA_BYTES, "Member 2 sets the quota, by the size of its volume");
 		assertThat(used()).isEqualTo(before);
 		assertThat(this.replica.query(new Names())).hasSize(stored);
 	}

@@ -7,6 +7,7 @@ import dev.viewstamped.internal.handler.execution.ServiceReplica;
 import dev.viewstamped.internal.map.MapStatus;
 import dev.viewstamped.internal.map.PartitionedMaps;
 import dev.viewstamped.internal.map.key.Partition;
+import dev.viewstamped.internal.protocol.model.QuotaSource;
 import dev.viewstamped.internal.protocol.model.Versions;
 import dev.viewstamped.internal.protocol.state.Invocation;
 import dev.viewstamped.internal.protocol.state.StateMaps;
@@ -34,7 +35,8 @@ class SweeperTests {
 		state.map("prices").put(key, new byte[] { 1 });
 		ShardCommand command = new ShardCommand("sweep",
 				new Invocation(1, 0, new Invocation.Request(null, 0, 0, false, false),
-						new Versions(Versions.NEWEST_PROTOCOL, 0), Long.MAX_VALUE, false, true),
+						new Versions(Versions.NEWEST_PROTOCOL, 0), Long.MAX_VALUE,
+						new QuotaSource(0, QuotaSource.Reason.HEAP), false, true),
 				new ShardState(state::entries, 0, null, null), null);
 		Sweeper sweeper = new Sweeper(new ShardContext(ServiceReplica.of((maps) -> List.of()).service(), null, null,
 				null, null, null, null, null, null));

@@ -130,6 +130,11 @@ public final class Checkpoints {
 	 */
 	public void tick() {
 		this.state.memory().observe(this.applier.oldPages(), awaitsCheckpoint(), this.state.nowNanos());
+		if (this.applier.oldPages().isOutOfRoom()) {
+			// Writes wait, so no truncation would ever release the latest checkpoint
+			onLogTruncated(this.state.commitNumber());
+			this.applier.oldPages().retry(this.state.nowNanos());
+		}
 		if (this.applier.hasCaughtUp()) {
 			this.state.durability().onCaughtUp(() -> this.applier.quota(Long.MAX_VALUE).used().totalBytes());
 		}
@@ -207,7 +212,7 @@ public final class Checkpoints {
 
 	/** Return whether background work may soon make room, which only a tick notices. */
 	public boolean isMakingRoom() {
-		return this.applier.oldPages().isSweeping() || awaitsCheckpoint();
+		return this.applier.oldPages().isSweeping() || !hasRoomForPages() || awaitsCheckpoint();
 	}
 
 	private boolean logExceeds(double fraction) {

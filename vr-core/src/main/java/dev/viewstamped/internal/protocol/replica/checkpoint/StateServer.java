@@ -181,8 +181,8 @@ public final class StateServer {
 	private void offerLatest(int memberId) {
 		Checkpoint latest = this.checkpoints.demand();
 		if (latest != null) {
-			this.state.send(memberId,
-					new NewCheckpoint(headerOfLog(), Checkpoints.idOf(latest), this.checkpoints.isStateSmall()));
+			this.state.send(memberId, new NewCheckpoint(headerOfLog(), Checkpoints.idOf(latest),
+					latest.snapshot().encodedBytes(), this.checkpoints.isStateSmall()));
 		}
 	}
 

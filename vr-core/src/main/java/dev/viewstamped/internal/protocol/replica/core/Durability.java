@@ -106,7 +106,7 @@ public final class Durability {
 
 	private boolean hasMeasuredState;
 
-	private long volumeQuotaBytes = Long.MAX_VALUE;
+	private long measuredStateBytes;
 
 	/**
 	 * The highest protocol version that the log has reached. It does not decrease when
@@ -183,12 +183,13 @@ public final class Durability {
 	}
 
 	/**
-	 * Lower a quota to what the volume can hold. The state that the replica has at its
-	 * start may still grow by a tenth, so that a small volume does not stop the
-	 * application. Until that state is known and stored, nothing is lowered.
+	 * Lower a quota to what the volume can hold, or to the state that the replica had at
+	 * its start if that is more. A new replica lowers nothing until it has stored the
+	 * state, for which its volume may be too small.
 	 */
 	public long limitQuota(long quotaBytes) {
-		return Math.min(quotaBytes, this.volumeQuotaBytes);
+		return awaitsFirstWrite() ? quotaBytes
+				: Math.min(quotaBytes, Math.max(this.storage.volumeQuotaBytes(), this.measuredStateBytes));
 	}
 
 	/**
@@ -197,8 +198,7 @@ public final class Durability {
 	public void onCaughtUp(LongSupplier stateBytes) {
 		if (!this.hasMeasuredState && !awaitsFirstWrite()) {
 			this.hasMeasuredState = true;
-			long bytes = stateBytes.getAsLong();
-			this.volumeQuotaBytes = Math.max(this.storage.volumeQuotaBytes(), bytes + bytes / 10);
+			this.measuredStateBytes = stateBytes.getAsLong();
 		}
 	}
 

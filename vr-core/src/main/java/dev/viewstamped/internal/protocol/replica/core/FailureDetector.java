@@ -365,7 +365,8 @@ public final class FailureDetector {
 		return new Ping(this.state.header(), this.state.isNormal(), this.ownLifecycle,
 				settings.location(this.state.self()), settings.ownVoters(), this.ownObstacle,
 				isStalling(this.state.self()), this.state.options().upgrades().build(), quotaBytes,
-				this.state.nowNanos(), this.state.witnesses().own(), settings.ownArbiterCheck());
+				settings.ownQuotaReason(), this.state.nowNanos(), this.state.witnesses().own(),
+				settings.ownArbiterCheck());
 	}
 
 	private long nanosUntilPing() {

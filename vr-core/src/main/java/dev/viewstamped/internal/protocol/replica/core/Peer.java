@@ -5,6 +5,7 @@ import dev.viewstamped.internal.protocol.model.Build;
 import dev.viewstamped.internal.protocol.model.Holdings;
 import dev.viewstamped.internal.protocol.model.Lifecycle;
 import dev.viewstamped.internal.protocol.model.Obstacle;
+import dev.viewstamped.internal.protocol.model.QuotaSource;
 import dev.viewstamped.internal.protocol.replica.clock.RateMeter;
 import dev.viewstamped.internal.protocol.replica.clock.WallClockSamples;
 import dev.viewstamped.internal.protocol.replica.options.ReplicaTiming;
@@ -100,6 +101,8 @@ public final class Peer {
 	 * The state quota in the peer's last ping. It still counts while the peer is down.
 	 */
 	long stateQuotaBytes = Long.MAX_VALUE;
+
+	QuotaSource.Reason quotaReason = QuotaSource.Reason.SETTING;
 
 	/**
 	 * The peer's last report of its kind (full member or witness) and of the entries that

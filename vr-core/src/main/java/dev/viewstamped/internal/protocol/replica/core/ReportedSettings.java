@@ -7,6 +7,7 @@ import dev.viewstamped.internal.protocol.message.Ping;
 import dev.viewstamped.internal.protocol.model.Build;
 import dev.viewstamped.internal.protocol.model.Lifecycle;
 import dev.viewstamped.internal.protocol.model.Member;
+import dev.viewstamped.internal.protocol.model.QuotaSource;
 import dev.viewstamped.internal.protocol.model.Standby;
 import dev.viewstamped.internal.protocol.model.Versions;
 import dev.viewstamped.internal.protocol.replica.options.AutopilotOptions;
@@ -34,6 +35,7 @@ public final class ReportedSettings {
 		peer.voters = ping.voters();
 		peer.arbiterCheck = ping.arbiterCheck();
 		peer.stateQuotaBytes = ping.stateQuotaBytes();
+		peer.quotaReason = ping.quotaReason();
 		if (!peer.build.equals(ping.build())) {
 			peer.build = ping.build();
 			String own = this.state.options().upgrades().build().release();
@@ -125,19 +127,41 @@ public final class ReportedSettings {
 	 * the quota from its latest heartbeat, because it will have to recover the state.
 	 */
 	public long stateQuotaBytes() {
-		long smallest = ownQuotaBytes();
+		return quotaBytes(memberWithSmallestQuota());
+	}
+
+	/**
+	 * Return who sets the {@linkplain #stateQuotaBytes() quota of the group}, and why.
+	 */
+	public QuotaSource quotaSource() {
+		int memberId = memberWithSmallestQuota();
+		return new QuotaSource(memberId,
+				(memberId == this.state.self()) ? ownQuotaReason() : this.state.peer(memberId).quotaReason);
+	}
+
+	private int memberWithSmallestQuota() {
+		int smallest = this.state.self();
 		for (Member member : this.state.configuration().members()) {
-			if (member.memberId() != this.state.self()) {
-				Peer peer = this.state.peer(member.memberId());
-				smallest = Math.min(smallest, peer.stateQuotaBytes);
+			if (quotaBytes(member.memberId()) < quotaBytes(smallest)) {
+				smallest = member.memberId();
 			}
 		}
 		for (Standby standby : this.state.participants().servingStandbys()) {
-			if (this.state.peer(standby.memberId()).lifecycle == Lifecycle.ELIGIBLE) {
-				smallest = Math.min(smallest, this.state.peer(standby.memberId()).stateQuotaBytes);
+			if (this.state.peer(standby.memberId()).lifecycle == Lifecycle.ELIGIBLE
+					&& quotaBytes(standby.memberId()) < quotaBytes(smallest)) {
+				smallest = standby.memberId();
 			}
 		}
 		return smallest;
+	}
+
+	private long quotaBytes(int memberId) {
+		return (memberId == this.state.self()) ? ownQuotaBytes() : this.state.peer(memberId).stateQuotaBytes;
+	}
+
+	QuotaSource.Reason ownQuotaReason() {
+		return (ownQuotaBytes() < this.state.limits().stateQuotaBytes()) ? QuotaSource.Reason.VOLUME
+				: this.state.limits().quotaReason();
 	}
 
 	long ownQuotaBytes() {

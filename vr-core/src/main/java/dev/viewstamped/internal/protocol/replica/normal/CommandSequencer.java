@@ -166,7 +166,7 @@ public final class CommandSequencer {
 				new Invocation.Request(request.client(), request.session(), request.requestNumber(),
 						request.attempt() > 1 && hasJustTakenOver(), this.backpressure.isLate(arrival)),
 				this.applier.appliedMembership().versions(), this.state.reported().stateQuotaBytes(),
-				this.releases.isNewerElsewhere(), mayBlockLoop());
+				this.state.reported().quotaSource(), this.releases.isNewerElsewhere(), mayBlockLoop());
 		long startNanos = this.backpressure.onExecuting();
 		HandlerResult handlerResult;
 		try {

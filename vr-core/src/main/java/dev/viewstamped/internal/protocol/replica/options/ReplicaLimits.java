@@ -1,5 +1,10 @@
 package dev.viewstamped.internal.protocol.replica.options;
 
+import java.util.Optional;
+import java.util.function.LongFunction;
+
+import dev.viewstamped.internal.protocol.model.QuotaSource;
+
 /**
  * A replica's limits on requests, batches, sessions and results.
  *
@@ -16,15 +21,18 @@ package dev.viewstamped.internal.protocol.replica.options;
  * @param maxCommandBytes the maximum size of a command
  * @param commandTimeoutNanos how long a command may run on another thread
  * @param stateQuotaBytes the maximum size of the state that this replica can hold
+ * @param quotaReason what determines that size
+ * @param heapRefusal returns why the heap cannot load a checkpoint of a given size, if so
  */
 public record ReplicaLimits(int maxRequestsInFlight, int maxBatch, int maxBatchBytes, int clientWindow, int maxSessions,
 		long maxReplyBytes, long minSessionIdleNanos, int maxCommandBytes, long commandTimeoutNanos,
-		long stateQuotaBytes) {
+		long stateQuotaBytes, QuotaSource.Reason quotaReason, LongFunction<Optional<String>> heapRefusal) {
 
 	public ReplicaLimits(int maxRequestsInFlight, int maxBatch, int maxBatchBytes, int clientWindow, int maxSessions,
 			long maxReplyBytes, long minSessionIdleNanos, int maxCommandBytes, long commandTimeoutNanos) {
 		this(maxRequestsInFlight, maxBatch, maxBatchBytes, clientWindow, maxSessions, maxReplyBytes,
-				minSessionIdleNanos, maxCommandBytes, commandTimeoutNanos, Long.MAX_VALUE);
+				minSessionIdleNanos, maxCommandBytes, commandTimeoutNanos, Long.MAX_VALUE, QuotaSource.Reason.SETTING,
+				(bytes) -> Optional.empty());
 	}
 
 }

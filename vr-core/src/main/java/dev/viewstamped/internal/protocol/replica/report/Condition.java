@@ -405,6 +405,14 @@ public sealed interface Condition {
 	}
 
 	/**
+	 * The replica has refused to fetch a state that its heap cannot hold.
+	 *
+	 * @param reason the sizes and the remedy
+	 */
+	record HeapTooSmall(String reason) implements Condition {
+	}
+
+	/**
 	 * A reconfiguration removed this replica.
 	 *
 	 * @param configuration the new members

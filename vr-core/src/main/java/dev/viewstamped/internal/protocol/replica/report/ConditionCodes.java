@@ -23,7 +23,7 @@ final class ConditionCodes {
 		assign(Code.UNDER_REPLICATED, Condition.UnderReplicated.class);
 		assign(Code.MISSING_ENTRIES, Condition.MissingEntries.class);
 		assign(Code.MEMBER_MISMATCH, Condition.SeveralWitnesses.class, Condition.OtherKind.class,
-				Condition.OtherMembers.class);
+				Condition.OtherMembers.class, Condition.HeapTooSmall.class);
 		assign(Code.RETIRED, Condition.Retired.class, Condition.NotAMember.class);
 		assign(Code.SUPERSEDED, Condition.Superseded.class);
 		assign(Code.GROUP_MISMATCH, Condition.OtherGroup.class, Condition.Succeeded.class, Condition.Yielded.class,

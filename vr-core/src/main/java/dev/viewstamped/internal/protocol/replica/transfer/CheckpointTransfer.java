@@ -15,6 +15,7 @@ import dev.viewstamped.internal.protocol.replica.checkpoint.Checkpoints;
 import dev.viewstamped.internal.protocol.replica.checkpoint.WitnessBase;
 import dev.viewstamped.internal.protocol.replica.core.ReplicaState;
 import dev.viewstamped.internal.protocol.replica.port.BackgroundExecutor;
+import dev.viewstamped.internal.protocol.replica.report.Condition;
 import dev.viewstamped.internal.protocol.replica.report.TransferReport;
 import dev.viewstamped.internal.protocol.state.Checkpoint;
 import org.jspecify.annotations.Nullable;
@@ -167,12 +168,19 @@ public final class CheckpointTransfer {
 	 */
 	public void on(NewCheckpoint message) {
 		if (this.state.kind().keepsState()) {
-			onOffer(message, message.checkpoint(),
-					(offer) -> fetch(offer, message.header().from(), message.scheduled(), this.transfer.target()));
+			onOffer(message, message.checkpoint(), (offer) -> fetchIfItFits(offer, message));
 		}
 		else {
 			this.state.network().ignored(message, "this witness keeps only the log");
 		}
+	}
+
+	private void fetchIfItFits(CheckpointOffer offer, NewCheckpoint message) {
+		this.state.limits()
+			.heapRefusal()
+			.apply(message.stateBytes())
+			.ifPresentOrElse((reason) -> this.state.stop(new Condition.HeapTooSmall(reason)),
+					() -> fetch(offer, message.header().from(), message.scheduled(), this.transfer.target()));
 	}
 
 	/**

@@ -10,9 +10,12 @@ import dev.viewstamped.internal.protocol.message.NewCheckpoint;
 import dev.viewstamped.internal.protocol.message.NewPages;
 import dev.viewstamped.internal.protocol.message.NewState;
 import dev.viewstamped.internal.protocol.message.Prepare;
+import dev.viewstamped.internal.protocol.model.QuotaSource;
 import dev.viewstamped.internal.protocol.replica.CheckpointedGroup;
 import dev.viewstamped.internal.protocol.replica.TickedProcesses;
+import dev.viewstamped.internal.protocol.replica.report.Condition;
 import dev.viewstamped.internal.protocol.replica.report.Role;
+import dev.viewstamped.internal.protocol.replica.report.Status;
 import org.junit.jupiter.api.Test;
 
 import static dev.viewstamped.internal.protocol.replica.TickedProcesses.TIMEOUT_NANOS;
@@ -80,6 +83,29 @@ class CheckpointTransferTests {
 
 		this.group.assertSameState(2, 0);
 		assertThat(this.group.pageBytesTo(2)).isGreaterThan(KEYS * 100);
+	}
+
+	@Test
+	void replicaWhoseHeapIsTooSmallFetchesNothingAndLowersNoQuota() {
+		this.group.write(KEYS, KEYS);
+		this.group.crash(2);
+		this.group.start(2, KEYS * 40, KEYS * 50);
+		this.group.write(100, KEYS);
+		this.group.runUntil(() -> this.group.report(2).status() != Status.RECOVERING);
+		assertThat(this.group.report(2).condition()).isEqualTo(new Condition.HeapTooSmall("Too small"));
+		assertThat(this.group.pageBytesTo(2)).isZero();
+		assertThat(this.group.report(0).statistics().quota().quotaBytes()).isEqualTo(Long.MAX_VALUE);
+	}
+
+	@Test
+	void replicaThatCanLoadTheStateSetsTheQuota() {
+		this.group.write(KEYS, KEYS);
+		this.group.crash(2);
+		this.group.start(2, KEYS * 40, KEYS * 500);
+		this.group.runUntil(() -> this.group.report(0).statistics().quota().quotaBytes() == KEYS * 40);
+		assertThat(this.group.isNormal(2)).as("it has recovered before its quota counts").isTrue();
+		assertThat(this.group.report(0).statistics().quota().source())
+			.isEqualTo(new QuotaSource(2, QuotaSource.Reason.HEAP));
 	}
 
 	@Test

@@ -190,7 +190,7 @@ class CheckpointOfferTests {
 
 	private static NewCheckpoint message(long epoch, long view, int from, Viewstamp viewstamp) {
 		return new NewCheckpoint(new Header(LoneReplica.GROUP, epoch, view, from, 0),
-				new CheckpointId(viewstamp, DIGEST), true);
+				new CheckpointId(viewstamp, DIGEST), 0, true);
 	}
 
 }
