@@ -206,7 +206,8 @@ public final class VrAutoConfiguration {
 		this.context.getBeanProvider(TimeShift.class).ifAvailable(builder::timeShift);
 		// Embedded replicas share the heap, so each would count the others as application
 		if (settings.replica() != null && settings.heap().isWholeHeap()) {
-			builder.extension((group) -> new HeapExtension(settings.heap(), () -> group.node().report().replica()));
+			builder.extension((group) -> new HeapExtension(settings.heap(), group.service().oldPages(),
+					() -> group.node().report().replica()));
 		}
 		features.orderedStream().forEach(builder::extension);
 		extensions.orderedStream().forEach((factory) -> builder.extension(factory::create));

@@ -27,10 +27,15 @@ public final class CallAllowance {
 		this.maxBytes = maxBytes;
 	}
 
-	/** Count a call, unless there is no room for it. */
-	boolean tryAcquire(int payloadBytes) {
+	/**
+	 * Count a call, unless there is no room for it.
+	 * @param unblocking whether other calls may be waiting for this one, which then gets
+	 * room beyond the limit
+	 */
+	boolean tryAcquire(int payloadBytes, boolean unblocking) {
 		long bytes = heapBytes(payloadBytes);
-		long limitBytes = this.maxBytes - Math.min(SPARE_CALLS * bytes, this.maxBytes / MAX_SPARE_DIVISOR);
+		long limitBytes = unblocking ? this.maxBytes + this.maxBytes / 2
+				: this.maxBytes - Math.min(SPARE_CALLS * bytes, this.maxBytes / MAX_SPARE_DIVISOR);
 		long before = this.usedBytes.getAndUpdate((used) -> (used + bytes <= limitBytes) ? used + bytes : used);
 		return before + bytes <= limitBytes;
 	}

@@ -67,13 +67,13 @@ public final class HeapWatch {
 		boolean fresh = !this.collected && sample.stateBytes() < this.heap.bytes() / HEAP_PER_SMALL_STATE;
 		this.collected = true;
 		long roomBytes = this.heap.applicationBytes(sample.quotaBytes());
-		if (sample.usedBytes() - sample.stateBytes() <= roomBytes) {
+		if (sample.usedBytes() - sample.stateBytes() - sample.logBytes() <= roomBytes) {
 			this.crowdedCollections = 0;
 			this.warnings = Map.of();
 		}
 		else if (fresh || sample.includedOld()) {
 			long pageBytes = Math.max(sample.stateBytes(),
-					Math.min(2 * sample.stateBytes(), this.heap.oldPages().heapBytes()));
+					sample.hasSnapshots() ? Math.min(2 * sample.stateBytes(), this.heap.oldPages().heapBytes()) : 0);
 			long applicationBytes = sample.usedBytes() - pageBytes - sample.logBytes();
 			this.crowdedCollections = (applicationBytes > roomBytes) ? this.crowdedCollections + 1 : 0;
 			int needed = (this.collector == Collector.G1) ? G1_COLLECTIONS : FULL_COLLECTIONS;
@@ -111,8 +111,10 @@ public final class HeapWatch {
 	 *
 	 * @param usedBytes the heap that the collection has left
 	 * @param includedOld whether it has collected the old generation
+	 * @param hasSnapshots whether anything may hold old pages of the state
 	 */
-	public record Sample(long usedBytes, boolean includedOld, long stateBytes, long logBytes, long quotaBytes) {
+	public record Sample(long usedBytes, boolean includedOld, long stateBytes, boolean hasSnapshots, long logBytes,
+			long quotaBytes) {
 	}
 
 }

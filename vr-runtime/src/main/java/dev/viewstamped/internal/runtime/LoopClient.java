@@ -142,7 +142,7 @@ final class LoopClient implements VrClient {
 
 	private <T> CompletableFuture<T> put(int bytes, Duration timeout, BooleanSupplier awaited, Start<T> start) {
 		QueuedCall<T> call = new QueuedCall<>(bytes, deadline(timeout), awaited, start);
-		if (!this.allowance.tryAcquire(bytes)) {
+		if (!this.allowance.tryAcquire(bytes, this.secondSession)) {
 			return CompletableFuture.failedFuture(new CommandRejectedException(
 					"The pending calls of this instance fill their limit of %s MB, so this call was not executed. Try again later, or make fewer calls at once"
 						.formatted(this.allowance.maxBytes() >> 20),

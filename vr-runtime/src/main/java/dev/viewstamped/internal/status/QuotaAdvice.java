@@ -27,8 +27,9 @@ public final class QuotaAdvice {
 			case HEAP -> "the size of its heap. " + TEXT;
 			case SETTING -> "vr.limits.state-size. Remove entries, or increase that property on all replicas";
 			case VOLUME -> "the size of its volume. Remove entries, or enlarge the volume and restart that member";
-			case TEMPORARY_DIRECTORY -> "its temporary directory, whose lack of room for old pages halves the quota. "
-					+ "Remove entries, or set java.io.tmpdir to a writable disk of eight times the present quota";
+			case TEMPORARY_DIRECTORY ->
+				"its temporary directory, which is unsuitable for old pages and so halves the quota. "
+						+ "Remove entries, or set java.io.tmpdir to a writable disk of eight times the present quota";
 		};
 	}
 

@@ -24,6 +24,8 @@ class HeapWatchTests {
 
 	private long quotaBytes = HEAP.stateBytes();
 
+	private boolean hasSnapshots = true;
+
 	@Test
 	void heapThatLeavesNoReserveIsNamedWithTheLargestThatDoes() {
 		this.watch.checkContainer(new JvmMemory(256L << 20, 512L << 20));
@@ -73,9 +75,16 @@ class HeapWatchTests {
 		assertThat(this.watch.warnings().get("heapWarning")).contains("about 120 MB");
 	}
 
+	@Test
+	void largeApplicationWarnsAfterARestartWithAState() {
+		this.hasSnapshots = false;
+		IntStream.range(0, 9).forEach((index) -> collect(140, true, 40));
+		assertThat(this.watch.warnings().get("heapWarning")).contains("about 100 MB");
+	}
+
 	private void collect(long usedMegabytes, boolean includedOld, long stateMegabytes) {
-		this.watch.onCollection(
-				new HeapWatch.Sample(usedMegabytes << 20, includedOld, stateMegabytes << 20, 0, this.quotaBytes));
+		this.watch.onCollection(new HeapWatch.Sample(usedMegabytes << 20, includedOld, stateMegabytes << 20,
+				this.hasSnapshots, 0, this.quotaBytes));
 	}
 
 }

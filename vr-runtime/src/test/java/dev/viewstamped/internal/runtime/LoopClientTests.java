@@ -91,6 +91,15 @@ class LoopClientTests {
 		assertThat(this.allowance.usedBytes()).isZero();
 	}
 
+	/** The waiting calls may need such a call to release a lock. */
+	@Test
+	void secondSessionIsNotKeptOutByAFlood() {
+		this.loop.start();
+		LoopClient client = client((call) -> true);
+		IntStream.range(0, 100).forEach((index) -> client.submit(new byte[10], TIMEOUT));
+		assertThat(client.withSecondSession().submit(new byte[15_000], TIMEOUT)).isNotDone();
+	}
+
 	@Test
 	void floodLeavesRoomForSmallerCalls() {
 		this.loop.start();

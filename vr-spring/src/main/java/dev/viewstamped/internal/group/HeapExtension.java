@@ -12,6 +12,7 @@ import java.util.function.Supplier;
 import dev.viewstamped.internal.protocol.replica.report.ReplicaReport;
 import dev.viewstamped.internal.protocol.replica.report.ReplicaStatistics;
 import dev.viewstamped.internal.protocol.replica.report.Status;
+import dev.viewstamped.internal.protocol.state.OldPages;
 import dev.viewstamped.internal.runtime.HeapBudget;
 import dev.viewstamped.internal.runtime.HeapWatch;
 import dev.viewstamped.internal.runtime.HeapWatch.Collector;
@@ -46,6 +47,8 @@ public final class HeapExtension implements GroupExtension {
 
 	private final HeapWatch watch;
 
+	private final OldPages oldPages;
+
 	private final Supplier<@Nullable ReplicaReport> replica;
 
 	private List<NotificationEmitter> collectors = List.of();
@@ -53,10 +56,11 @@ public final class HeapExtension implements GroupExtension {
 	/** The size of the old generation after its latest collection. */
 	private volatile long collectedOldBytes;
 
-	public HeapExtension(HeapBudget heap, Supplier<@Nullable ReplicaReport> replica) {
+	public HeapExtension(HeapBudget heap, OldPages oldPages, Supplier<@Nullable ReplicaReport> replica) {
 		this.watch = new HeapWatch(heap,
 				(this.oldGeneration != null) ? OLD_GENERATIONS.get(this.oldGeneration.getName()) : null,
 				NonBlockingLog.of(HeapWatch.class));
+		this.oldPages = oldPages;
 		this.replica = replica;
 	}
 
@@ -84,7 +88,7 @@ public final class HeapExtension implements GroupExtension {
 			ReplicaStatistics statistics = report.statistics();
 			long usedBytes = this.pools.stream().mapToLong((pool) -> pool.getUsage().getUsed()).sum();
 			this.watch.onCollection(new HeapWatch.Sample(usedBytes, includedOld, statistics.quota().used().totalBytes(),
-					statistics.logBytes(), statistics.quota().quotaBytes()));
+					this.oldPages.hasHolders(), statistics.logBytes(), statistics.quota().quotaBytes()));
 		}
 	}
 

@@ -63,6 +63,10 @@ final class Leaf extends Page {
 		this.content = new Indirect(reader, width(), length(), true);
 	}
 
+	boolean hasCopy() {
+		return this.copy != null;
+	}
+
 	void setCopy(Supplier<byte[]> reader) {
 		this.copy = reader;
 	}

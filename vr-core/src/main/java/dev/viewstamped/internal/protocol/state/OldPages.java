@@ -1,12 +1,12 @@
 package dev.viewstamped.internal.protocol.state;
 
 import java.lang.ref.WeakReference;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
@@ -39,7 +39,7 @@ public final class OldPages {
 	private final Executor executor;
 
 	/** The trees of snapshots that cannot be revoked, oldest first. */
-	private final List<HeldTree> held = new ArrayList<>();
+	private final List<HeldTree> held = new CopyOnWriteArrayList<>();
 
 	private final Set<WeakReference<ReadSnapshot>> reads = ConcurrentHashMap.newKeySet();
 
@@ -117,6 +117,11 @@ public final class OldPages {
 	/** Return how many snapshots of reads were revoked. Any thread may ask. */
 	public long endedReads() {
 		return this.endedReads.get();
+	}
+
+	/** Return whether a large snapshot or a read may be in use. Any thread may ask. */
+	public boolean hasHolders() {
+		return !this.reads.isEmpty() || !this.held.stream().allMatch(HeldTree::isGarbage);
 	}
 
 	public boolean isSweeping() {

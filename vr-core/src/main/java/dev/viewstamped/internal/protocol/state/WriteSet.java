@@ -115,12 +115,12 @@ public final class WriteSet {
 		}
 	}
 
-	/** Return the non-empty leaves that hold the changed keys, or would hold them. */
+	/** Return the leaves of the changed keys that are neither empty nor copied out. */
 	List<Leaf> changedLeaves(StateMaps maps) {
 		return unresolvedChanges().stream()
 			.map((change) -> maps.entries(change.map).leafFor(change.key))
 			.distinct()
-			.filter((leaf) -> !leaf.isEmpty())
+			.filter((leaf) -> !leaf.isEmpty() && !leaf.hasCopy())
 			.toList();
 	}
 

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.Executor;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 import dev.viewstamped.Viewstamp;
@@ -291,6 +292,20 @@ class OldPagesTests {
 		this.oldPages.retry(10);
 		this.state.prepareFor(removals.toByteArray());
 		assertThat(this.oldPages.isBehind()).isFalse();
+	}
+
+	@Test
+	void pagesAreNotCopiedAgainForAnEntryThatHasWaited() {
+		write(this.state, 1);
+		Snapshot backup = this.state.snapshot();
+		WriteSetWriter removals = new WriteSetWriter("purge", new byte[0]);
+		IntStream.range(0, ENTRIES).forEach((i) -> removals.remove("m", Entries.key(i), new byte[1000]));
+		this.state.prepareFor(removals.toByteArray());
+		long copiedBytes = this.storedBytes;
+		this.oldPages.retry(0);
+		this.state.prepareFor(removals.toByteArray());
+		assertThat(this.storedBytes).isPositive().isEqualTo(copiedBytes);
+		assertThat(backup.map("m").size()).isEqualTo(ENTRIES);
 	}
 
 	private void rewriteOnAFullDisk() {

@@ -379,7 +379,8 @@ class NodeSettings {
 					+ String.join(", and ", problems);
 			if (this.properties.limits().stateSize() == null) {
 				logger.info(reason
-						+ ". The quota is therefore a fifth of the heap. For two fifths, set java.io.tmpdir to a directory on a disk");
+						+ ". The quota is therefore halved to %s MB. To avoid that, set java.io.tmpdir to a directory on a disk"
+							.formatted(this.heap.copyableStateBytes() >> 20));
 			}
 			else {
 				logger.warn(

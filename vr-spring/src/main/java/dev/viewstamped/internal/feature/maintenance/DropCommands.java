@@ -56,7 +56,7 @@ public final class DropCommands {
 		Batch batch = this.maintenance.startBatch(command.maxEntries());
 		for (Cursor cursor = KeyRange.ALL.cursor(work.tree(map)); cursor.next();) {
 			byte[] key = cursor.key();
-			if (!batch.tryAdd(key.length)) {
+			if (!batch.tryAdd(key.length + cursor.value().length)) {
 				return DropOutcome.UNFINISHED;
 			}
 			work.trees().removeEntry(map, key);

@@ -52,6 +52,16 @@ class DropCommandsTests {
 		assertThat(this.service.storedMaps()).isEmpty();
 	}
 
+	/** The command holds each value that it removes. */
+	@Test
+	void batchEndsEarlyIfTheValuesAreLarge() {
+		ReplicatedMap<Integer, String> large = this.service
+			.deploy((state) -> state.map("large", Integer.class, String.class));
+		this.service.command(() -> IntStream.range(0, 3).forEach((key) -> large.put(key, "v".repeat(200_000))));
+		this.service.deploy((state) -> "");
+		assertThat(dropBatch("large")).isEqualTo(DropOutcome.UNFINISHED);
+	}
+
 	@ParameterizedTest
 	@ValueSource(ints = { 1, 2, 3, 4, 5 })
 	void releaseThatReturnsAfterAnyBatchFindsAValidMap(int batches) {
