@@ -144,7 +144,7 @@ final class Features implements HostedService, VrClient {
 	}
 
 	@Override
-	public void applied(Viewstamp viewstamp, WriteSet call) {
+	public void applied(Viewstamp viewstamp, long timestampNanos, WriteSet call) {
 	}
 
 	@Override

@@ -1,5 +1,6 @@
 package dev.viewstamped.simulator.check;
 
+import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
@@ -16,6 +17,8 @@ import static dev.viewstamped.simulator.check.InvariantViolation.check;
  * observe the same events.
  */
 public final class AlarmChecker {
+
+	private static final Duration FIRST_BACKOFF = Duration.ofSeconds(5);
 
 	private final Map<UUID, Group> groups = new HashMap<>();
 
@@ -41,10 +44,10 @@ public final class AlarmChecker {
 	}
 
 	/**
-	 * Return whether no alarm is pending.
+	 * Return whether no alarm is pending, except for retries, which may outlast a run.
 	 */
 	public boolean nonePending() {
-		return this.latest == null || this.latest.pending.isEmpty();
+		return this.latest == null || this.latest.timeouts.keySet().containsAll(this.latest.pending.values());
 	}
 
 	/**
@@ -65,6 +68,9 @@ public final class AlarmChecker {
 
 		/** The pending alarms, by due time. */
 		private final TreeMap<Instant, Long> pending = new TreeMap<>();
+
+		/** How often the run of each alarm has timed out, after which it is retried. */
+		private final Map<Long, Integer> timeouts = new HashMap<>();
 
 		/**
 		 * Record that a process observed a command.
@@ -89,9 +95,11 @@ public final class AlarmChecker {
 		private void onFirstObservation(Observation now) {
 			Alarm alarm = now.after();
 			Map.Entry<Instant, Long> first = this.pending.firstEntry();
-			if (now.number() == 0) {
-				check(first != null, "S18-TIMER-ONCE", "an alarm was dropped, but none is pending");
+			if (now.abortedAt() != null) {
+				check(first != null, "S18-TIMER-ONCE", "an alarm timed out, but none is pending");
 				this.pending.pollFirstEntry();
+				int earlier = this.timeouts.merge(first.getValue(), 1, Integer::sum) - 1;
+				this.pending.put(now.abortedAt().plus(FIRST_BACKOFF.multipliedBy(1L << earlier)), first.getValue());
 			}
 			else if (alarm == null) {
 				this.pending.values().remove(now.number());
@@ -102,6 +110,9 @@ public final class AlarmChecker {
 			else {
 				check(this.pending.containsValue(now.number()), "S18-TIMER-ONCE",
 						"alarm %d fired although it was no longer set", now.number());
+				check(!this.timeouts.containsKey(now.number())
+						|| this.pending.headMap(alarm.wentOff(), true).containsValue(now.number()), "S18-TIMER-ONCE",
+						"alarm %d ran again before its retry was due", now.number());
 				check(!alarm.wentOff().isBefore(alarm.due()), "S18-TIMER-EARLY", "alarm %d fired early: %s",
 						now.number(), alarm);
 				check(first != null && first.getValue() == now.number(), "S18-TIMER-ORDER", "alarm %d fired before %s",
@@ -118,8 +129,9 @@ public final class AlarmChecker {
 	 * @param opNumber the op-number of the command
 	 * @param number the number of the alarm, or 0 if an alarm was aborted
 	 * @param after the alarm after the command, or {@code null} if it no longer exists
+	 * @param abortedAt the time of the command, if it was aborted
 	 */
-	public record Observation(long opNumber, long number, @Nullable Alarm after) {
+	public record Observation(long opNumber, long number, @Nullable Alarm after, @Nullable Instant abortedAt) {
 
 	}
 

@@ -22,7 +22,7 @@ public interface HostedService {
 	/**
 	 * Called after the service has applied one of its own entries.
 	 */
-	void applied(Viewstamp viewstamp, WriteSet call);
+	void applied(Viewstamp viewstamp, long timestampNanos, WriteSet call);
 
 	/**
 	 * Called after the service has been given the state of a checkpoint.

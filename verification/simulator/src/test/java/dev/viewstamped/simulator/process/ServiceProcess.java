@@ -1,6 +1,7 @@
 package dev.viewstamped.simulator.process;
 
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
 import java.util.SplittableRandom;
@@ -123,7 +124,7 @@ public final class ServiceProcess implements HostedService, ChangeListener<Long,
 
 	@Override
 	public void onChange(Change<Long, Alarm> change) {
-		observe(new Observation(change.opNumber(), change.key(), change.after()));
+		observe(new Observation(change.opNumber(), change.key(), change.after(), null));
 	}
 
 	@Override
@@ -132,9 +133,9 @@ public final class ServiceProcess implements HostedService, ChangeListener<Long,
 	}
 
 	@Override
-	public void applied(Viewstamp viewstamp, WriteSet call) {
+	public void applied(Viewstamp viewstamp, long timestampNanos, WriteSet call) {
 		if (call.command().equals(GoOff.class.getSimpleName()) && call.reply()[0] != 0) {
-			observe(new Observation(viewstamp.opNumber(), 0, null));
+			observe(new Observation(viewstamp.opNumber(), 0, null, Instant.ofEpochSecond(0, timestampNanos)));
 		}
 	}
 

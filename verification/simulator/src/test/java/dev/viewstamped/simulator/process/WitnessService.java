@@ -30,7 +30,7 @@ public final class WitnessService implements HostedService {
 	}
 
 	@Override
-	public void applied(Viewstamp viewstamp, WriteSet call) {
+	public void applied(Viewstamp viewstamp, long timestampNanos, WriteSet call) {
 		// The full members may get this command only as part of the witness's checkpoint
 		if (this.cluster.options().runsMaps()) {
 			this.cluster.maps().applied(this.process, this.replica.mapper(), viewstamp, call);

@@ -264,7 +264,7 @@ final class MapProcess implements HostedService {
 	}
 
 	@Override
-	public void applied(Viewstamp viewstamp, WriteSet call) {
+	public void applied(Viewstamp viewstamp, long timestampNanos, WriteSet call) {
 		this.run.applied(this.process, this.replica.mapper(), viewstamp, call);
 	}
 

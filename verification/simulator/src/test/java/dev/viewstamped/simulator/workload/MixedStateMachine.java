@@ -148,7 +148,7 @@ public final class MixedStateMachine implements StateMachine, CallClassifier {
 	public byte[] apply(Viewstamp viewstamp, long timestampNanos, byte[] payload) {
 		byte[] reply = serviceForEntry(payload).apply(viewstamp, timestampNanos, payload);
 		if (!isRecorded(payload)) {
-			this.process.applied(viewstamp, WriteSet.decode(payload));
+			this.process.applied(viewstamp, timestampNanos, WriteSet.decode(payload));
 		}
 		return reply;
 	}
