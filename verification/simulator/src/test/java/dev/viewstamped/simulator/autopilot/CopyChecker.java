@@ -1,7 +1,9 @@
 package dev.viewstamped.simulator.autopilot;
 
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
+import java.util.Set;
 
 import dev.viewstamped.internal.protocol.discovery.ProbeResult;
 import dev.viewstamped.internal.protocol.discovery.Round;
@@ -20,6 +22,9 @@ final class CopyChecker {
 
 	/** The original volumes, by their snapshots. */
 	private final Map<Volume, Volume> originals = new HashMap<>();
+
+	/** The originals that were down when their copies resumed. */
+	private final Set<Volume> displaced = new HashSet<>();
 
 	CopyChecker(Fleet fleet) {
 		this.fleet = fleet;
@@ -45,6 +50,17 @@ final class CopyChecker {
 					&& !it.group().stopped() && it.group().id().equals(instance.groupId())
 					&& it.memberId() == instance.memberId()),
 				"S38-COPY-FENCED", "%s is a copy, and resumes beside its original", instance);
+		if (isChecked(instance)) {
+			Volume original = this.originals.get(instance.volume());
+			if (this.fleet.instances().stream().noneMatch((it) -> it.volume() == original && it.hasState())) {
+				this.displaced.add(original);
+			}
+		}
+	}
+
+	/** Return whether an instance is fenced after its copy has resumed in its absence. */
+	boolean isDisplaced(Instance instance) {
+		return instance.isFenced() && this.displaced.contains(instance.volume());
 	}
 
 	/** Called after each step of a replica. An only voter needs no peer to serve. */

@@ -119,7 +119,13 @@ final class ServiceRule {
 		if (meet || fenced) {
 			return Wait.TWO_GROUPS;
 		}
-		return groups.stream().noneMatch(GroupChecker::hasMajorityOfDirectories) ? Wait.MISSING_DIRECTORIES : null;
+		if (groups.stream().noneMatch(GroupChecker::hasMajorityOfDirectories)) {
+			return Wait.MISSING_DIRECTORIES;
+		}
+		// A displaced original waits itself, and counts towards no quorum
+		boolean lacksOriginal = this.fleet.instances().stream().noneMatch(Instance::hasQuorum)
+				&& this.fleet.instances().stream().anyMatch(this.fleet.copies()::isDisplaced);
+		return (lacksOriginal || this.fleet.copies().isDisplaced(instance)) ? Wait.COPY : null;
 	}
 
 	/**
