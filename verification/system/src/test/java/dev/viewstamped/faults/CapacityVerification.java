@@ -12,9 +12,11 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -147,9 +149,7 @@ class CapacityVerification {
 		List<CompletableFuture<HttpResponse<String>>> reads = new ArrayList<>();
 		try (InputStream in = backup.body(); OutputStream out = Files.newOutputStream(file)) {
 			for (int i = 0; i < 5; i++) {
-				reads.add(this.http.sendAsync(
-						HttpRequest.newBuilder(LocalGroup.uri(replica, "/verify?slow=true")).build(),
-						HttpResponse.BodyHandlers.ofString()));
+				reads.add(beginSlowRead(driver, replica, i));
 				awaitRewrite(driver, (i < 4) ? 0.15 : 1);
 				out.write(in.readNBytes(4 << 20));
 			}
@@ -166,6 +166,24 @@ class CapacityVerification {
 			.extracting(HttpResponse::body)
 			.allMatch((body) -> body.contains("The read was ended"));
 		print("backed up beside reads with the statuses " + results.stream().map(HttpResponse::statusCode).toList());
+	}
+
+	/**
+	 * Send a slow read until it has begun. A replica that waits for its sweeps hands over
+	 * and may lag, and a read then times out before it has a snapshot.
+	 */
+	private CompletableFuture<HttpResponse<String>> beginSlowRead(GroupDriver driver, int replica, int earlierReads)
+			throws Exception {
+		this.relaxed = true;
+		HttpRequest request = HttpRequest.newBuilder(LocalGroup.uri(replica, "/verify?slow=true")).build();
+		AtomicReference<CompletableFuture<HttpResponse<String>>> read = new AtomicReference<>();
+		driver.await("the read has begun", () -> {
+			if (read.get() == null || read.get().isDone()) {
+				read.set(this.http.sendAsync(request, HttpResponse.BodyHandlers.ofString()));
+			}
+			return new Browser().get(replica, "/slow-reads").body().equals(Integer.toString(earlierReads + 1));
+		});
+		return Objects.requireNonNull(read.get());
 	}
 
 	private void replaceReplica(LocalGroup group, GroupDriver driver) throws Exception {

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 
@@ -117,6 +118,8 @@ class RewrittenApplication {
 
 		private final CompletableFuture<Boolean> released = new CompletableFuture<>();
 
+		private final AtomicInteger slowReads = new AtomicInteger();
+
 		Pages(Entries entries, VrOperations vr) {
 			this.entries = entries;
 			this.vr = vr;
@@ -137,6 +140,7 @@ class RewrittenApplication {
 		int verify(@RequestParam boolean slow) {
 			return this.vr.read(() -> this.entries.verify(() -> {
 				if (slow) {
+					this.slowReads.incrementAndGet();
 					this.released.join();
 				}
 			}));
@@ -148,6 +152,11 @@ class RewrittenApplication {
 			int steps = this.vr.read(this.entries::steps);
 			LockSupport.parkNanos(Duration.ofSeconds(4).toNanos());
 			return steps;
+		}
+
+		@GetMapping("/slow-reads")
+		int begunSlowReads() {
+			return this.slowReads.get();
 		}
 
 		@GetMapping("/release")
