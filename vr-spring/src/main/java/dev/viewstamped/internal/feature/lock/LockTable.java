@@ -468,8 +468,8 @@ public final class LockTable {
 			next = holder(request.lock());
 		}
 		if (next != null) {
-			InternalCommandContext.of(context).setAwaited(true);
 			grant(next, request(next), RequestState.HELD, context);
+			InternalCommandContext.of(context).setAwaited(true);
 			this.recent.granted(request.lock(), next.session());
 		}
 		return true;
