@@ -113,6 +113,11 @@ final class TestStateMachine implements StateMachine, CallClassifier {
 	}
 
 	@Override
+	public boolean isAwaited() {
+		return this.service.isAwaited();
+	}
+
+	@Override
 	public void appended(long opNumber, byte[] payload) {
 		this.appendedNumber = opNumber;
 		this.service.appended(opNumber, payload);
