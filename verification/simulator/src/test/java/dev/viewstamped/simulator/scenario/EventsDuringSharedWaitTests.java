@@ -4,7 +4,6 @@ import dev.viewstamped.ReadOptions.Consistency;
 import dev.viewstamped.internal.protocol.message.PeerMessage;
 import dev.viewstamped.simulator.SimulatorOptions;
 import dev.viewstamped.simulator.disk.DiskOptions;
-import dev.viewstamped.simulator.naive.NaiveRule;
 import dev.viewstamped.simulator.story.Disks;
 import dev.viewstamped.simulator.story.Story;
 import dev.viewstamped.simulator.workload.Ballast;
@@ -56,23 +55,6 @@ class EventsDuringSharedWaitTests {
 	}
 
 	@Test
-	void viewStaysIfThePrimaryPausesWhileAllDisksHang() {
-		assertServesReads(durable(3).happens(Disks.hang(A, B, C)).write().later(3).pause(A).later(1.5).resume(A));
-	}
-
-	@Test
-	void primaryThatCrashesWhileTheDisksHangIsReplacedAsSoonAsTheyResume() {
-		durable(3).happens(Disks.hang(B, C))
-			.write()
-			.later(3)
-			.crash(A)
-			.later(20)
-			.happens(Disks.resume(B, C))
-			.later(0.5)
-			.now("B is the primary", (cluster) -> cluster.replica(B).isNormalIn(1));
-	}
-
-	@Test
 	void primaryWhoseDiskHangsIsReplacedIfAnExitedBackupReturnsUnseen() {
 		durable(3).kill(C)
 			.reportGone(C, A)
@@ -83,13 +65,6 @@ class EventsDuringSharedWaitTests {
 			.write()
 			.later(15)
 			.eventuallyPrimary(B);
-	}
-
-	@Test
-	@Tag("mutation")
-	void votingWithAHangingDiskIsCaught() {
-		NaiveRule.replace("suspects && !awaitsDisk()", "suspects")
-			.isCaughtBy(getClass(), "viewStaysIfThePrimaryPausesWhileAllDisksHang", "the view stays");
 	}
 
 	private static Story durable(int replicas) {

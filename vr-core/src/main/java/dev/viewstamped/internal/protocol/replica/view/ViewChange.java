@@ -288,9 +288,8 @@ public final class ViewChange {
 			tickStandby();
 		}
 		else if (this.state.isBackup()) {
-			boolean suspects = isPrimaryDown() || this.suspectsPrimary || this.normalCase.isPrimarySilent()
-					|| hasAbsentFirstPrimary();
-			if (suspects && !awaitsDisk()) {
+			if (isPrimaryDown() || this.suspectsPrimary || this.normalCase.isPrimarySilent()
+					|| hasAbsentFirstPrimary()) {
 				voteToLeave();
 			}
 		}
@@ -300,15 +299,6 @@ public final class ViewChange {
 		else if (this.state.status() == Status.VIEW_CHANGE) {
 			tickViewChange();
 		}
-	}
-
-	/**
-	 * Return whether this backup defers its vote. It cannot join a new view while its
-	 * disk hangs, and a primary that has not given up may yet resume and serve reads.
-	 */
-	private boolean awaitsDisk() {
-		return this.state.durability().stalledNanos() > this.state.timing().viewChangeTimeoutNanos()
-				&& !this.votes.isRecent(this.state.primary());
 	}
 
 	/**
