@@ -19,6 +19,9 @@ public final class HeapWatch {
 	/** The serial collector pauses for about a tenth of a second with this state. */
 	private static final long LARGE_STATE_BYTES = 64L << 20;
 
+	/** The smallest heap whose budget adds up. */
+	private static final long MIN_HEAP_BYTES = 128L << 20;
+
 	private static final int HEAP_PER_SMALL_STATE = 10;
 
 	/** G1 takes up to eight collections to remove the old garbage that it has found. */
@@ -49,14 +52,21 @@ public final class HeapWatch {
 
 	public void checkContainer(JvmMemory memory) {
 		if (memory.exceedsContainer()) {
+			String smallerHeap = (memory.maxHeapBytes() >= MIN_HEAP_BYTES)
+					? ", or set -Xmx to at most %s MB".formatted(memory.maxHeapBytes() >> 20) : "";
 			this.log.warn(("The heap of %s MB leaves the JVM too little of the %s MB of this container or machine. "
-					+ "All replicas may be killed together once their heaps are full. Add memory, or set -Xmx to at most %s MB")
+					+ "All replicas may be killed together once their heaps are full. Give it %s MB%s")
 				.formatted(memory.heapBytes() >> 20, memory.containerBytes() >> 20,
-						Math.max(memory.maxHeapBytes(), memory.containerBytes() / 4) >> 20));
+						(memory.neededContainerBytes() >> 20) + 1, smallerHeap));
 		}
 	}
 
 	public synchronized void onCollection(Sample sample) {
+		checkCollector(sample);
+		checkApplication(sample);
+	}
+
+	private void checkCollector(Sample sample) {
 		if (this.collector == Collector.SERIAL && sample.stateBytes() > LARGE_STATE_BYTES && !this.warnedOfCollector) {
 			this.warnedOfCollector = true;
 			this.log
@@ -64,6 +74,9 @@ public final class HeapWatch {
 						+ "Set -XX:+UseG1GC -XX:MaxGCPauseMillis=10")
 					.formatted(sample.stateBytes() >> 20));
 		}
+	}
+
+	private void checkApplication(Sample sample) {
 		boolean fresh = !this.collected && sample.stateBytes() < this.heap.bytes() / HEAP_PER_SMALL_STATE;
 		this.collected = true;
 		long roomBytes = this.heap.applicationBytes(sample.quotaBytes());

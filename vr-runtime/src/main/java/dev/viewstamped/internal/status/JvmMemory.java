@@ -28,6 +28,12 @@ public record JvmMemory(long heapBytes, long containerBytes) {
 		return this.containerBytes - FIXED_RESERVE_BYTES - this.containerBytes / CONTAINER_PER_GROWING_RESERVE;
 	}
 
+	/** Return the smallest container that has room for the JVM beside this heap. */
+	public long neededContainerBytes() {
+		return (this.heapBytes + FIXED_RESERVE_BYTES) * CONTAINER_PER_GROWING_RESERVE
+				/ (CONTAINER_PER_GROWING_RESERVE - 1);
+	}
+
 	public boolean exceedsContainer() {
 		return this.containerBytes > 0 && this.heapBytes > maxHeapBytes();
 	}

@@ -9,6 +9,7 @@ import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.mockito.ArgumentMatchers.contains;
+import static org.mockito.ArgumentMatchers.endsWith;
 import static org.mockito.Mockito.mock;
 import static org.mockito.Mockito.verify;
 import static org.mockito.Mockito.verifyNoInteractions;
@@ -32,7 +33,14 @@ class HeapWatchTests {
 		this.watch.checkContainer(new JvmMemory(358L << 20, 0));
 		verifyNoInteractions(this.log);
 		this.watch.checkContainer(new JvmMemory(358L << 20, 512L << 20));
-		verify(this.log).warn(contains("-Xmx to at most 260 MB"));
+		verify(this.log).warn(contains("Give it 621 MB, or set -Xmx to at most 260 MB"));
+		assertThat(new JvmMemory(358L << 20, 621L << 20).exceedsContainer()).isFalse();
+	}
+
+	@Test
+	void containerWithoutRoomForAnyUsefulHeapMustGrow() {
+		this.watch.checkContainer(new JvmMemory(128L << 20, 256L << 20));
+		verify(this.log).warn(endsWith("Give it 365 MB"));
 	}
 
 	@Test
