@@ -36,6 +36,11 @@ class ContainerVerification {
 
 	private static final int REQUEST_THREADS = 200;
 
+	/** So many commands change an entry in each page. */
+	private static final int STEPS_FOR_ALL_PAGES = 100;
+
+	private static final int ROUNDS = 2;
+
 	private static final String[] ARGUMENTS = { "--vr.storage.mode=durable",
 			"--management.endpoints.web.exposure.include=vr,health",
 			"--management.endpoint.health.show-details=always" };
@@ -50,7 +55,8 @@ class ContainerVerification {
 	void fullAndBusyReplicasFitTheirContainers(String directory, int megabytes) throws Exception {
 		String options = variable(Path.of("../../k8s", directory, "statefulset.yaml"), "JAVA_TOOL_OPTIONS");
 		Program program = new Program(RewrittenApplication.class,
-				List.of("-XX:MaxRAM=" + megabytes + "m", "-XX:ActiveProcessorCount=" + NODE_CORES))
+				List.of("-XX:MaxRAM=" + megabytes + "m", "-XX:ActiveProcessorCount=" + NODE_CORES,
+						"-Xlog:gc:file=target/container-" + megabytes + "/gc-%p.log"))
 			.with(Map.of("JAVA_TOOL_OPTIONS", options, "MALLOC_ARENA_MAX", variable(BASE, "MALLOC_ARENA_MAX")));
 		try (LocalGroup group = new LocalGroup(program, "container-" + megabytes, LocalGroup.MEMBERS, ARGUMENTS);
 				GroupDriver driver = new GroupDriver(group)) {
@@ -126,8 +132,10 @@ class ContainerVerification {
 	}
 
 	private void awaitRewrite(GroupDriver driver) throws Exception {
-		int target = this.steps.get() + RewrittenApplication.STRIPES;
-		driver.await("the entries have been rewritten", () -> this.steps.get() >= target);
+		for (int round = 0; round < ROUNDS; round++) {
+			int target = this.steps.get() + STEPS_FOR_ALL_PAGES;
+			driver.await("the pages have been rewritten", () -> this.steps.get() >= target);
+		}
 	}
 
 	private void replaceReplica(LocalGroup group, GroupDriver driver) throws Exception {

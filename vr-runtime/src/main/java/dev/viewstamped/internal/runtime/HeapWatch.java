@@ -12,7 +12,9 @@ import org.jspecify.annotations.Nullable;
  * <p>
  * The application's size is what a collection leaves, less the most that the replica can
  * hold. Old garbage would count too, so only the first collection beside a small state
- * and those of the old generation can raise the warning. Any collection can end it.
+ * and those of the old generation can raise the warning. Any collection can end it. G1
+ * misses what becomes garbage while it collects, so the pages that the replica has
+ * replaced meanwhile do not count either.
  */
 public final class HeapWatch {
 
@@ -41,6 +43,9 @@ public final class HeapWatch {
 	private boolean warnedOfCollector;
 
 	private int crowdedCollections;
+
+	/** What the replica had replaced before the first of those collections. */
+	private long replacedBytes;
 
 	private volatile Map<String, String> warnings = Map.of();
 
@@ -79,6 +84,9 @@ public final class HeapWatch {
 	private void checkApplication(Sample sample) {
 		boolean fresh = !this.collected && sample.stateBytes() < this.heap.bytes() / HEAP_PER_SMALL_STATE;
 		this.collected = true;
+		if (this.crowdedCollections == 0 || this.collector != Collector.G1) {
+			this.replacedBytes = sample.replacedBytes();
+		}
 		long roomBytes = this.heap.applicationBytes(sample.quotaBytes());
 		if (sample.usedBytes() - sample.stateBytes() - sample.logBytes() <= roomBytes) {
 			this.crowdedCollections = 0;
@@ -87,7 +95,8 @@ public final class HeapWatch {
 		else if (fresh || sample.includedOld()) {
 			long pageBytes = Math.max(sample.stateBytes(),
 					sample.hasSnapshots() ? Math.min(2 * sample.stateBytes(), this.heap.oldPages().heapBytes()) : 0);
-			long applicationBytes = sample.usedBytes() - pageBytes - sample.logBytes();
+			long garbageBytes = Math.max(0, sample.replacedBytes() - this.replacedBytes);
+			long applicationBytes = sample.usedBytes() - pageBytes - sample.logBytes() - garbageBytes;
 			this.crowdedCollections = (applicationBytes > roomBytes) ? this.crowdedCollections + 1 : 0;
 			int needed = (this.collector == Collector.G1) ? G1_COLLECTIONS : FULL_COLLECTIONS;
 			if (this.crowdedCollections >= (fresh ? 1 : needed)) {
@@ -124,10 +133,16 @@ public final class HeapWatch {
 	 *
 	 * @param usedBytes the heap that the collection has left
 	 * @param includedOld whether it has collected the old generation
+	 * @param writtenBytes the total size of the pages that were added or replaced so far
 	 * @param hasSnapshots whether anything may hold old pages of the state
 	 */
-	public record Sample(long usedBytes, boolean includedOld, long stateBytes, boolean hasSnapshots, long logBytes,
-			long quotaBytes) {
+	public record Sample(long usedBytes, boolean includedOld, long stateBytes, long writtenBytes,
+			boolean hasSnapshots, long logBytes, long quotaBytes) {
+
+		long replacedBytes() {
+			return this.writtenBytes - this.stateBytes;
+		}
+
 	}
 
 }

@@ -27,6 +27,8 @@ class HeapWatchTests {
 
 	private boolean hasSnapshots = true;
 
+	private long replacedMegabytes;
+
 	@Test
 	void heapThatLeavesNoReserveIsNamedWithTheLargestThatDoes() {
 		this.watch.checkContainer(new JvmMemory(256L << 20, 512L << 20));
@@ -84,6 +86,16 @@ class HeapWatchTests {
 	}
 
 	@Test
+	void pagesThatHeavyRewritingLeavesBehindAreNotTheApplication() {
+		collect(30, false, 0);
+		for (int index = 0; index < 100; index++) {
+			this.replacedMegabytes += 6;
+			collect(300, true, 140);
+		}
+		verifyNoInteractions(this.log);
+	}
+
+	@Test
 	void largeApplicationWarnsAfterARestartWithAState() {
 		this.hasSnapshots = false;
 		IntStream.range(0, 9).forEach((index) -> collect(140, true, 40));
@@ -92,7 +104,7 @@ class HeapWatchTests {
 
 	private void collect(long usedMegabytes, boolean includedOld, long stateMegabytes) {
 		this.watch.onCollection(new HeapWatch.Sample(usedMegabytes << 20, includedOld, stateMegabytes << 20,
-				this.hasSnapshots, 0, this.quotaBytes));
+				(stateMegabytes + this.replacedMegabytes) << 20, this.hasSnapshots, 0, this.quotaBytes));
 	}
 
 }

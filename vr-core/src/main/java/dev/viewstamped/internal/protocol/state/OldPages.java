@@ -25,6 +25,7 @@ import org.jspecify.annotations.Nullable;
  * {@linkplain #isOutOfRoom() without room}. No method blocks. Only the thread that
  * changes the state may call the methods, unless they say otherwise.
  */
+@SuppressWarnings("NonAtomicVolatileUpdate") // One thread writes the position
 public final class OldPages {
 
 	/** The steps by which the old pages can grow before a sweep has caught up. */
@@ -49,7 +50,7 @@ public final class OldPages {
 
 	private long fetchedBytes;
 
-	private long position;
+	private volatile long position;
 
 	private long checkedPosition;
 
@@ -213,9 +214,10 @@ public final class OldPages {
 
 	/**
 	 * Return the total size of what has been added, replaced or fetched so far. The
-	 * current and old pages together grow by at most as much as this number.
+	 * current and old pages together grow by at most as much as this number. Any thread
+	 * may ask.
 	 */
-	long position() {
+	public long position() {
 		return this.position;
 	}
 
