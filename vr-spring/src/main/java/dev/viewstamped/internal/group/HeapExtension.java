@@ -88,7 +88,8 @@ public final class HeapExtension implements GroupExtension {
 			ReplicaStatistics statistics = report.statistics();
 			long usedBytes = this.pools.stream().mapToLong((pool) -> pool.getUsage().getUsed()).sum();
 			this.watch.onCollection(new HeapWatch.Sample(usedBytes, includedOld, statistics.quota().used().totalBytes(),
-					this.oldPages.position(), this.oldPages.hasHolders(), statistics.logBytes(), statistics.quota().quotaBytes()));
+					this.oldPages.position(), this.oldPages.hasHolders(), statistics.logBytes(),
+					statistics.quota().quotaBytes()));
 		}
 	}
 

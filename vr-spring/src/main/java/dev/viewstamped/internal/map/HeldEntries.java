@@ -63,10 +63,11 @@ public final class HeldEntries {
 
 	/**
 	 * Count an event that the command publishes.
+	 * @param encodedBytes the size of its JSON in UTF-8
 	 * @throws OversizedChangesException if the command holds too much
 	 */
-	public void addEvent(int characters) {
-		add((long) COPIES_OF_EVENT * characters);
+	public void addEvent(int encodedBytes) {
+		add((long) COPIES_OF_EVENT * encodedBytes);
 	}
 
 	/** Run an action whose entries count only while it runs. */

@@ -90,6 +90,12 @@ class HeldEntriesTests {
 	}
 
 	@Test
+	void eventsCountInBytesAndNotInCharacters() {
+		this.replica.run(2, new PublishText("a", 200_000));
+		assertHoldsTooMuch(new PublishText("\u8a9e", 200_000));
+	}
+
+	@Test
 	void indexEntriesCount() {
 		ServiceReplica indexed = new ServiceReplica(MAX_HELD_BYTES, (state) -> {
 			ReplicatedMap<Integer, Order> orders = state.map("orders", Integer.class, Order.class);
@@ -134,6 +140,12 @@ class HeldEntriesTests {
 	record PublishAll() implements Command<Void> {
 	}
 
+	record PublishText(String character, int count) implements Command<Void> {
+	}
+
+	record Text(String value) {
+	}
+
 	record ScanLater() implements Command<Void> {
 	}
 
@@ -175,6 +187,11 @@ class HeldEntriesTests {
 		void publishAll(PublishAll command, CommandContext context) {
 			Order order = new Order(Collections.nCopies(2 * ITEMS, 1));
 			this.orders.keys().forEach((key) -> context.publish(order));
+		}
+
+		@ReplicatedCommand
+		void publishText(PublishText command, CommandContext context) {
+			context.publish(new Text(command.character().repeat(command.count())));
 		}
 
 		@ReplicatedCommand

@@ -73,7 +73,7 @@ public final class EventPublisher implements Publisher {
 		// One put would do, as the value is serialized only when the command ends. It is
 		// repeated because put() rejects calls from outside the command's thread
 		this.map.put("", all);
-		command.work().held().addEvent(event.json().length());
+		command.work().held().addEvent(event.json().getBytes(StandardCharsets.UTF_8).length);
 		all.events().add(event);
 		this.observer.published(command, all, all.events().size() - 1);
 	}
