@@ -11,7 +11,7 @@ x-instance: &instance
     VR_BOOTSTRAP: ${VR_BOOTSTRAP:-auto}
     VR_DISCOVERY_DNS: instances
     # The state may fill two fifths of the heap, which must leave 200 MB plus a tenth of mem_limit.
-    JAVA_TOOL_OPTIONS: -Xmx704m -XX:+UseG1GC -XX:MaxGCPauseMillis=10 -XX:ParallelGCThreads=2 -XX:CICompilerCount=2 -XX:+ExitOnOutOfMemoryError
+    JAVA_TOOL_OPTIONS: -Xmx704m -XX:+UseG1GC -XX:MaxGCPauseMillis=10 -XX:ParallelGCThreads=2 -XX:CICompilerCount=2 -XX:+UseTransparentHugePages -XX:+ExitOnOutOfMemoryError
     MALLOC_ARENA_MAX: 2
     # Not published, so only this network reaches it.
     VR_TRANSPORT_PORT: 7640

@@ -110,7 +110,7 @@ spec:
         # A recreated pod has a new IP address, and by default Java would cache the old one for 30 s.
         - name: JAVA_TOOL_OPTIONS
           value: >-
-            -Xmx704m -XX:+UseG1GC -XX:MaxGCPauseMillis=10 -XX:ParallelGCThreads=2 -XX:CICompilerCount=2 -XX:+ExitOnOutOfMemoryError
+            -Xmx704m -XX:+UseG1GC -XX:MaxGCPauseMillis=10 -XX:ParallelGCThreads=2 -XX:CICompilerCount=2 -XX:+UseTransparentHugePages -XX:+ExitOnOutOfMemoryError
             -Dsun.net.inetaddr.ttl=2
         - name: MALLOC_ARENA_MAX
           value: "2"

@@ -90,7 +90,7 @@ spec:
         - name: MANAGEMENT_ENDPOINT_HEALTH_GROUP_READINESS_INCLUDE
           value: readinessState
         - name: JAVA_TOOL_OPTIONS
-          value: -Xmx704m -XX:+UseG1GC -XX:MaxGCPauseMillis=10 -XX:ParallelGCThreads=2 -XX:CICompilerCount=2 -XX:+ExitOnOutOfMemoryError
+          value: -Xmx704m -XX:+UseG1GC -XX:MaxGCPauseMillis=10 -XX:ParallelGCThreads=2 -XX:CICompilerCount=2 -XX:+UseTransparentHugePages -XX:+ExitOnOutOfMemoryError
         - name: MALLOC_ARENA_MAX
           value: "2"
         startupProbe:

@@ -18,7 +18,7 @@ spec:
           value: 64MB
         - name: JAVA_TOOL_OPTIONS
           value: >-
-            -Xmx256m -XX:+UseG1GC -XX:MaxGCPauseMillis=10 -XX:ParallelGCThreads=2 -XX:CICompilerCount=2 -XX:+ExitOnOutOfMemoryError
+            -Xmx256m -XX:+UseG1GC -XX:MaxGCPauseMillis=10 -XX:ParallelGCThreads=2 -XX:CICompilerCount=2 -XX:+UseTransparentHugePages -XX:+ExitOnOutOfMemoryError
             -Dsun.net.inetaddr.ttl=2
         resources:
           requests:
