@@ -13,7 +13,7 @@
 	<name>Viewstamped Replication for Spring Boot: benchmark, run</name>
 
 	<properties>
-		<bench.rows>jobs,jobs-disk,jobs-network-disk,memory,features,values,durable,idle,order-cost,overload,rollout,light</bench.rows>
+		<bench.rows>jobs,jobs-disk,jobs-network-disk,memory,features,values,durable,idle,order-cost,overload,rollout,light,full-state</bench.rows>
 		<bench.clients>1,64,256</bench.clients>
 		<bench.turns>5</bench.turns>
 		<bench.rounds>3</bench.rounds>

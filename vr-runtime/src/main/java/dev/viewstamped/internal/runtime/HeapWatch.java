@@ -136,8 +136,8 @@ public final class HeapWatch {
 	 * @param writtenBytes the total size of the pages that were added or replaced so far
 	 * @param hasSnapshots whether anything may hold old pages of the state
 	 */
-	public record Sample(long usedBytes, boolean includedOld, long stateBytes, long writtenBytes,
-			boolean hasSnapshots, long logBytes, long quotaBytes) {
+	public record Sample(long usedBytes, boolean includedOld, long stateBytes, long writtenBytes, boolean hasSnapshots,
+			long logBytes, long quotaBytes) {
 
 		long replacedBytes() {
 			return this.writtenBytes - this.stateBytes;

@@ -3,6 +3,7 @@ package dev.viewstamped.benchmark.run;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -42,7 +43,11 @@ final class FullState {
 	 * Each system writes its file after nearly half as many updates as it has records. A
 	 * turn starts after this many, so that it need not last four minutes.
 	 */
-	private static final double SKIPPED_UPDATES_PER_RECORD = 0.34;
+	private static final double SKIPPED_UPDATES_PER_RECORD = 0.36;
+
+	private static final int BATCHES_PER_POLL = 20;
+
+	private static final long BURN_IN_FACTOR = 3;
 
 	private static final int MIN_TURN_SECONDS = 60;
 
@@ -64,7 +69,7 @@ final class FullState {
 
 	private long updatesAtLatestFile;
 
-	private FullState(String system, Cluster cluster, int records) throws Exception {
+	private FullState(String system, Cluster cluster, int records, Duration burnIn) throws Exception {
 		this.system = system;
 		this.cluster = cluster;
 		this.records = records;
@@ -74,13 +79,9 @@ final class FullState {
 		}
 		this.workload.insert();
 		this.latestFile = progress().file();
-		CompilerPriority.raisedDuring(cluster.pids(), () -> {
-			// The first file may still be one that the inserts have caused
-			for (int files = 0; files < 2; files++) {
-				String before = this.latestFile;
-				runFastUntil(() -> !progress().file().equals(before));
-			}
-		});
+		CompilerPriority.raisedDuring(cluster.pids(), () -> this.workload.runFast(burnIn));
+		System.out.printf("  %s: %,d records, and %,d updates in the burn-in%n", system, records,
+				this.workload.updates());
 	}
 
 	static void compare(Options options, Results results) throws Exception {
@@ -99,11 +100,10 @@ final class FullState {
 			List<FullState> entrants = new ArrayList<>();
 			for (String system : systems) {
 				String build = system.equals(SERIAL) ? System.getProperty("bench.before", "") : "";
-				entrants
-					.add(new FullState(system,
-							clusters.start(row(system, advised),
-									build.isEmpty() ? options : options.at(Path.of(build), options.output())),
-							records));
+				entrants.add(new FullState(system,
+						clusters.start(row(system, advised),
+								build.isEmpty() ? options : options.at(Path.of(build), options.output())),
+						records, Duration.ofSeconds(BURN_IN_FACTOR * options.burnInSeconds())));
 			}
 			for (int turn = 1; turn <= options.rounds(); turn++) {
 				for (FullState entrant : entrants) {
@@ -132,17 +132,15 @@ final class FullState {
 		return new Row(NAME + "/" + system, redis ? "shop-redis" : "shop-ours",
 				redis ? "shop.redis.RedisShop" : "shop.ours.ReplicatedShop", "", "")
 			.onDisk()
-			.arguments("--vr.storage.mode=durable")
-			.flags("-Dbench.append-only=true", "-XX:-UseTransparentHugePages")
-			.flags((system.equals(SERIAL) ? "-Xmx716m -XX:+UseSerialGC -XX:+UseTransparentHugePages" : advised)
-				.split(" "));
+			// Two slow cores have no time for security filters and observations
+			.arguments("--vr.storage.mode=durable", "--spring.security.filter.dispatcher-types=error",
+					"--management.observations.enable.all=false")
+			.flags("-Dbench.append-only=true")
+			.flags((system.equals(SERIAL) ? "-Xmx716m -XX:+UseSerialGC" : advised).split(" "));
 	}
 
 	private void takeTurn(int turn, Results results) throws Exception {
-		runFastUntil(() -> {
-			progress();
-			return this.workload.updates() - this.updatesAtLatestFile > SKIPPED_UPDATES_PER_RECORD * this.records;
-		});
+		skipUpdates();
 		this.cluster.awaitIdle();
 		this.workload.pollErrors();
 		Progress before = progress();
@@ -165,10 +163,14 @@ final class FullState {
 				micros.getValueAtPercentile(99.9));
 	}
 
-	private void runFastUntil(Callable<Boolean> condition) throws Exception {
-		Future<?> end = when(condition);
-		this.workload.runFast(end);
-		end.get();
+	private void skipUpdates() throws IOException, InterruptedException {
+		progress();
+		while (this.workload.updates() - this.updatesAtLatestFile < SKIPPED_UPDATES_PER_RECORD * this.records) {
+			for (int batch = 0; batch < BATCHES_PER_POLL; batch++) {
+				this.workload.updateBatch();
+			}
+			progress();
+		}
 	}
 
 	/** Poll a condition on another thread. */

@@ -5,6 +5,7 @@ import java.io.InputStream;
 import java.net.HttpURLConnection;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.Base64;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -16,6 +17,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 
 import dev.viewstamped.benchmark.Settings;
 import org.HdrHistogram.ConcurrentHistogram;
@@ -38,7 +40,7 @@ final class WorkloadA {
 
 	private static final int FAST_THREADS = 16;
 
-	private static final int RECORDS_PER_INSERT = 100;
+	private static final int RECORDS_PER_BATCH = 100;
 
 	private static final String READ = "READ";
 
@@ -57,7 +59,7 @@ final class WorkloadA {
 	WorkloadA(int firstPort, int records) {
 		System.setProperty("http.maxConnections", Integer.toString(THREADS));
 		this.firstPort = firstPort;
-		this.records = records / RECORDS_PER_INSERT * RECORDS_PER_INSERT;
+		this.records = records / RECORDS_PER_BATCH * RECORDS_PER_BATCH;
 		this.keys = new ScrambledZipfianGenerator(0, this.records - 1);
 		this.operations.addValue(0.5, READ);
 		this.operations.addValue(0.5, "UPDATE");
@@ -73,18 +75,26 @@ final class WorkloadA {
 	}
 
 	void insert() throws IOException {
-		for (int first = 0; first < this.records; first += RECORDS_PER_INSERT) {
-			send("PUT", "/api/records",
-					IntStream.range(first, first + RECORDS_PER_INSERT)
-						.mapToObj(WorkloadA::line)
-						.collect(Collectors.joining("\n")));
+		for (int first = 0; first < this.records; first += RECORDS_PER_BATCH) {
+			write(LongStream.range(first, first + RECORDS_PER_BATCH));
 		}
 	}
 
-	/** Make calls as fast as possible, until the given future is done. */
-	void runFast(Future<?> end) {
+	/** Make many updates with one call. */
+	void updateBatch() throws IOException {
+		write(LongStream.generate(this.keys::nextValue).distinct().limit(RECORDS_PER_BATCH));
+		this.updates.addAndGet(RECORDS_PER_BATCH);
+	}
+
+	private void write(LongStream numbers) throws IOException {
+		send("PUT", "/api/records", numbers.mapToObj(WorkloadA::line).collect(Collectors.joining("\n")));
+	}
+
+	/** Make calls as fast as possible. */
+	void runFast(Duration duration) {
+		long endNanos = System.nanoTime() + duration.toNanos();
 		IntFunction<Runnable> client = (index) -> () -> {
-			while (!end.isDone()) {
+			while (endNanos - System.nanoTime() > 0) {
 				call();
 			}
 		};
