@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
@@ -41,9 +42,15 @@ final class FullState {
 
 	/**
 	 * Each system writes its file after nearly half as many updates as it has records. A
-	 * turn starts after this many, so that it need not last four minutes.
+	 * turn's lead-in starts after this many, so that the turn need not last four minutes.
 	 */
-	private static final double SKIPPED_UPDATES_PER_RECORD = 0.36;
+	private static final double SKIPPED_UPDATES_PER_RECORD = 0.3;
+
+	/**
+	 * How long the workload runs before a turn. The skipped updates leave hashing and
+	 * garbage behind, and a paced load takes paths that the burn-in has not compiled.
+	 */
+	private static final int LEAD_IN_SECONDS = 25;
 
 	private static final int BATCHES_PER_POLL = 20;
 
@@ -140,8 +147,12 @@ final class FullState {
 	}
 
 	private void takeTurn(int turn, Results results) throws Exception {
-		skipUpdates();
-		this.cluster.awaitIdle();
+		do {
+			skipUpdates();
+			CompilerPriority.raisedDuring(this.cluster.pids(), () -> this.workload
+				.runPaced(new CompletableFuture<>().completeOnTimeout("", LEAD_IN_SECONDS, TimeUnit.SECONDS)));
+		}
+		while (!isFileDue());
 		this.workload.pollErrors();
 		Progress before = progress();
 		long minEndNanos = System.nanoTime() + TimeUnit.SECONDS.toNanos(MIN_TURN_SECONDS);
@@ -164,13 +175,16 @@ final class FullState {
 	}
 
 	private void skipUpdates() throws IOException, InterruptedException {
-		progress();
-		while (this.workload.updates() - this.updatesAtLatestFile < SKIPPED_UPDATES_PER_RECORD * this.records) {
+		while (!isFileDue()) {
 			for (int batch = 0; batch < BATCHES_PER_POLL; batch++) {
 				this.workload.updateBatch();
 			}
-			progress();
 		}
+	}
+
+	private boolean isFileDue() throws IOException, InterruptedException {
+		progress();
+		return this.workload.updates() - this.updatesAtLatestFile >= SKIPPED_UPDATES_PER_RECORD * this.records;
 	}
 
 	/** Poll a condition on another thread. */
