@@ -5,3 +5,8 @@ resources:
 - networkpolicy.yaml
 - podmonitor.yaml
 - prometheusrule.yaml
+patches:
+- path: deployment.yaml
+  target:
+    kind: Deployment
+    name: vr

@@ -12,6 +12,7 @@ resources:
 - pdb.yaml
 components:
 # - ../../components/deployment-api
+# - ../../components/monitoring
 images:
 - name: application
   newName: your-application

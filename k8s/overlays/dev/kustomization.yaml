@@ -6,6 +6,7 @@ resources:
 - ../../base
 components:
 - ../../components/managed-rollout
+# - ../../components/monitoring
 replicas:
 - name: vr
   count: 3

@@ -5,6 +5,8 @@ kind: Kustomization
 namespace: vr-minimal
 resources:
 - ../../base
+components:
+# - ../../components/monitoring
 replicas:
 - name: vr
   count: 3

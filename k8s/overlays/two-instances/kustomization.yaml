@@ -10,6 +10,7 @@ resources:
 - rbac.yaml
 components:
 # - ../../components/deployment-api
+# - ../../components/monitoring
 patches:
 - path: deployment.yaml
 - path: no-autoscaler.yaml
