@@ -76,6 +76,7 @@ jobs:
           - { name: models, tests: ChangedModelVerification }
           - { name: capacity, tests: CapacityVerification }
           - { name: heaps, tests: 'BulkVerification,ContainerVerification' }
+          - { name: alerts, tests: AlertVerification, packages: prometheus }
           - { name: overload, tests: OverloadVerification }
           - { name: groups, tests: 'Group*Verification,MapMigrationVerification' }
           - { name: disks, tests: 'DiskFaultVerification,ForcedRecoveryVerification' }

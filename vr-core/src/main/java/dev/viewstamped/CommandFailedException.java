@@ -22,6 +22,8 @@ public class CommandFailedException extends VrException {
 
 	private final String code;
 
+	private final boolean declined;
+
 	/**
 	 * Create a new exception.
 	 * @param code the failure code, which contains no class names
@@ -38,8 +40,29 @@ public class CommandFailedException extends VrException {
 	 * @param cause an exception that represents the one the handler threw
 	 */
 	public CommandFailedException(String code, String message, @Nullable Throwable cause) {
+		this(code, message, cause, false);
+	}
+
+	/**
+	 * Create a new exception for a call that the application may have declined.
+	 * @param code the failure code, which contains no class names
+	 * @param message the message of the handler's exception
+	 * @param cause an exception that represents the one the handler threw
+	 * @param declined whether the handler threw it on purpose
+	 */
+	public CommandFailedException(String code, String message, @Nullable Throwable cause, boolean declined) {
 		super(message, cause);
 		this.code = code;
+		this.declined = declined;
+	}
+
+	/**
+	 * Return whether the handler declined the call on purpose.
+	 * @return {@code true} for an exception that the application means for its callers,
+	 * and {@code false} for a bug or a timeout
+	 */
+	public boolean isDeclined() {
+		return this.declined;
 	}
 
 	/**

@@ -1,18 +1,14 @@
 package dev.viewstamped.autoconfigure;
 
-import java.util.List;
-import java.util.Map;
-
-import dev.viewstamped.internal.boot.actuate.Backlog;
 import dev.viewstamped.internal.boot.actuate.CatchUpReadiness;
 import dev.viewstamped.internal.boot.actuate.MapWarnings;
 import dev.viewstamped.internal.boot.actuate.ReadinessCheck;
 import dev.viewstamped.internal.boot.actuate.ReadinessGroupCheck;
 import dev.viewstamped.internal.boot.actuate.ReadinessGroupMember;
 import dev.viewstamped.internal.boot.actuate.VrHealthIndicator;
+import dev.viewstamped.internal.boot.actuate.Warnings;
+import dev.viewstamped.internal.boot.actuate.WarningsConfiguration;
 import dev.viewstamped.internal.boot.context.GroupReadyPublisher;
-import dev.viewstamped.internal.feature.backup.BackupExtension;
-import dev.viewstamped.internal.group.HeapExtension;
 import dev.viewstamped.internal.group.ReplicaGroup;
 import dev.viewstamped.internal.protocol.replica.report.ReplicaReport;
 import dev.viewstamped.internal.runtime.VrNode;
@@ -44,6 +40,7 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.ConditionContext;
 import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Import;
 import org.springframework.core.type.AnnotatedTypeMetadata;
 
 /**
@@ -54,22 +51,19 @@ import org.springframework.core.type.AnnotatedTypeMetadata;
 @AutoConfiguration(after = { AvailabilityProbesAutoConfiguration.class, VrAutoConfiguration.class })
 @ConditionalOnClass({ HealthIndicator.class, ConditionalOnEnabledHealthIndicator.class })
 @ConditionalOnBean(VrNode.class)
+@Import(WarningsConfiguration.class)
 public final class VrHealthContributorAutoConfiguration {
 
 	@Bean
 	@ConditionalOnEnabledHealthIndicator("vr")
 	@ConditionalOnMissingBean(name = "vrHealthIndicator")
 	VrHealthIndicator vrHealthIndicator(VrNode node, ObjectProvider<BootstrapGuard> guards,
-			ObjectProvider<ReplicaGroup> groups) {
+			ObjectProvider<ReplicaGroup> groups, Warnings warnings) {
 		ReplicaGroup group = groups.getIfAvailable();
 		GroupReadyPublisher ready = (group != null) ? group.extension(GroupReadyPublisher.class).orElse(null) : null;
 		MapWarnings maps = (group != null && group.hasFullReplica()) ? new MapWarnings(group) : null;
 		return new VrHealthIndicator(node, guards.orderedStream().toList(), () -> obstacle(node, maps, ready),
-				(group != null && maps != null) ? List.of(new Backlog(group)::warnings, maps,
-						group.service().stalledHandlers()::warnings,
-						() -> group.extension(HeapExtension.class).map(HeapExtension::warnings).orElse(Map.of()),
-						() -> group.extension(BackupExtension.class).map(BackupExtension::warnings).orElse(Map.of()))
-						: List.of());
+				warnings);
 	}
 
 	/**

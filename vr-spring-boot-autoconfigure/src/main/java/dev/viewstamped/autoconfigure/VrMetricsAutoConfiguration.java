@@ -4,6 +4,7 @@ import java.util.List;
 
 import dev.viewstamped.internal.boot.actuate.CommandTimers;
 import dev.viewstamped.internal.boot.actuate.VrMeterBinder;
+import dev.viewstamped.internal.boot.actuate.WarningsConfiguration;
 import dev.viewstamped.internal.feature.layout.StandardLayout;
 import dev.viewstamped.internal.group.ReplicaGroup;
 import dev.viewstamped.internal.handler.execution.ServiceStateMachine;
@@ -22,6 +23,7 @@ import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Import;
 
 /**
  * {@link EnableAutoConfiguration Auto-configuration} for replica group metrics.
@@ -31,6 +33,7 @@ import org.springframework.context.annotation.Bean;
 				"org.springframework.boot.micrometer.metrics.autoconfigure.CompositeMeterRegistryAutoConfiguration" })
 @ConditionalOnClass(MeterRegistry.class)
 @ConditionalOnBean({ VrNode.class, MeterRegistry.class })
+@Import(WarningsConfiguration.class)
 public final class VrMetricsAutoConfiguration {
 
 	@Bean

@@ -43,8 +43,7 @@ class VrBackupAutoConfigurationTests {
 				.orElseThrow();
 			Awaitility.await()
 				.atMost(Duration.ofMinutes(1))
-				.untilAsserted(() -> assertThat(backups.warnings().get("backupWarning"))
-					.startsWith("Backups cannot be written to " + below));
+				.untilAsserted(() -> assertThat(backups.warning()).startsWith("Backups cannot be written to " + below));
 		});
 	}
 

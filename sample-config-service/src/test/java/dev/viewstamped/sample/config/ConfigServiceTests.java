@@ -183,9 +183,7 @@ class ConfigServiceTests {
 		assertThat(Monitoring.metricsOf(Monitoring.rules().findValuesAsString("expr")))
 			.filteredOn((metric) -> !exported.contains(metric))
 			.as("the metrics of features that this service does not use")
-			.containsExactly("vr_certificate_expiring", "vr_controller_blocked", "vr_index_failed",
-					"vr_listeners_waiting", "vr_outbox_age_seconds", "vr_outbox_parked",
-					"vr_partition_lock_oldest_seconds", "vr_witness_log_usage_ratio");
+			.containsExactly("vr_controller_blocked", "vr_partition_lock_oldest_seconds", "vr_witness_log_usage_ratio");
 	}
 
 	@Test

@@ -24,8 +24,8 @@ final class Monitoring {
 	static final Path DIRECTORY = Path.of("..", "k8s", "components", "monitoring");
 
 	/** Matches labels, ranges, operators, functions and infinity. */
-	private static final Pattern NOT_A_METRIC = Pattern
-		.compile("\\{[^}]*}|\\[[^]]*]|\\b(by|on) \\([^)]*\\)|\\b(and|or|unless|sum|avg|min|max|Inf)\\b|\\w+(?=\\()");
+	private static final Pattern NOT_A_METRIC = Pattern.compile(
+			"\"[^\"]*\"|offset \\w+|\\{[^}]*}|\\[[^]]*]|\\b(by|on) \\([^)]*\\)|\\b(and|or|unless|sum|avg|min|max|count|count_values|Inf)\\b|\\w+(?=\\()");
 
 	private Monitoring() {
 	}

@@ -118,7 +118,7 @@ class SharedFateVerification extends ShopProcesses {
 		}
 		backups.forEach(this::serve);
 		this.load.endPhase("Restart of both backups");
-		assertThat(health(survivor).path("recoveryWarning").asString()).contains("no survivor held");
+		assertThat(health(survivor).path("recovery").asString()).contains("no survivor held");
 		await(() -> assertThat(members(survivor)).hasSize(3));
 		this.load.verify();
 	}

@@ -41,7 +41,7 @@ class UnattendedVerification extends ShopProcesses {
 		start(primary, NAME, "shop");
 		serve(primary);
 		this.load.endPhase("Eviction and crash");
-		assertThat(health(primary).path("recoveryWarning").asString()).contains("No acknowledged command was lost");
+		assertThat(health(primary).path("recovery").asString()).contains("No acknowledged command was lost");
 		this.load.verify();
 	}
 
@@ -195,7 +195,7 @@ class UnattendedVerification extends ShopProcesses {
 		assertThat(status(survivor).path("recovery").path("latest").path("outOfContactMillis").asLong())
 			.isGreaterThan(19_000);
 		assertThat(log(survivor)).contains("was out of contact for", "would issue lower ones");
-		assertThat(health(others.get(0)).path("recoveryWarning").asString()).contains("was out of contact for",
+		assertThat(health(others.get(0)).path("recovery").asString()).contains("was out of contact for",
 				"all HTTP sessions");
 		Customer returning = new Customer();
 		returning.logIn(survivor);

@@ -53,7 +53,8 @@ record Program(Class<?> application, List<String> jvmOptions, String classPath, 
 		Path hosts = Path.of(log + ".hosts");
 		Files.writeString(hosts, localhost + " localhost " + InetAddress.getLocalHost().getHostName() + "\n");
 		return Launcher
-			.java("-XX:+UnlockDiagnosticVMOptions", "-XX:-BytecodeVerificationRemote", "-Djdk.net.hosts.file=" + hosts)
+			.java("-XX:+UnlockDiagnosticVMOptions", "-XX:-BytecodeVerificationRemote", "-Djdk.net.hosts.file=" + hosts,
+					"-Dmanagement.prometheus.metrics.export.enabled=false")
 			.arguments(this.jvmOptions)
 			.arguments("-cp", this.classPath, Program.class.getName(), this.application.getName())
 			.arguments(arguments)

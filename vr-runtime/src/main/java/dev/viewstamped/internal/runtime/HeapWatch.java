@@ -1,7 +1,5 @@
 package dev.viewstamped.internal.runtime;
 
-import java.util.Map;
-
 import dev.viewstamped.internal.status.JvmMemory;
 import org.apache.commons.logging.Log;
 import org.jspecify.annotations.Nullable;
@@ -47,7 +45,7 @@ public final class HeapWatch {
 	/** What the replica had replaced before the first of those collections. */
 	private long replacedBytes;
 
-	private volatile Map<String, String> warnings = Map.of();
+	private volatile @Nullable String warning;
 
 	public HeapWatch(HeapBudget heap, @Nullable Collector collector, Log log) {
 		this.heap = heap;
@@ -90,7 +88,7 @@ public final class HeapWatch {
 		long roomBytes = this.heap.applicationBytes(sample.quotaBytes());
 		if (sample.usedBytes() - sample.stateBytes() - sample.logBytes() <= roomBytes) {
 			this.crowdedCollections = 0;
-			this.warnings = Map.of();
+			this.warning = null;
 		}
 		else if (fresh || sample.includedOld()) {
 			long pageBytes = Math.max(sample.stateBytes(),
@@ -106,20 +104,20 @@ public final class HeapWatch {
 	}
 
 	private void warnOfApplication(long applicationBytes, long quotaBytes) {
-		if (this.warnings.isEmpty()) {
-			String warning = ("The application takes about %s MB of the heap of %s MB, which leaves too little room for the "
+		if (this.warning == null) {
+			String message = ("The application takes about %s MB of the heap of %s MB, which leaves too little room for the "
 					+ "quota of %s MB. All replicas may run out of memory as the state grows. Set vr.limits.state-size to at most %s MB, "
 					+ "or enlarge the heap and set it to the present quota")
 				.formatted(applicationBytes >> 20, this.heap.bytes() >> 20, quotaBytes >> 20,
 						this.heap.quotaBeside(applicationBytes + applicationBytes / 4) >> 20);
-			this.warnings = Map.of("heapWarning", warning);
-			this.log.warn(warning);
+			this.warning = message;
+			this.log.warn(message);
 		}
 	}
 
-	/** Return the health details. */
-	public Map<String, String> warnings() {
-		return this.warnings;
+	/** Return the warning for the health details, if there is one. */
+	public @Nullable String warning() {
+		return this.warning;
 	}
 
 	public enum Collector {

@@ -1,6 +1,8 @@
 package dev.viewstamped.internal.status;
 
 import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
 
 import dev.viewstamped.GroupCondition;
 import dev.viewstamped.GroupStatus;
@@ -57,6 +59,23 @@ public record NodeReport(String group, @Nullable ReplicaReport replica, int prim
 	 */
 	public boolean reaches(PeerReport peer) {
 		return peer.status() != null && isConnected(peer.memberId());
+	}
+
+	/**
+	 * Return the IDs of the present members and standbys, other than this node. The
+	 * connections of a replica may outlast them.
+	 */
+	public Set<Integer> peerIds() {
+		Set<Integer> peers = new TreeSet<>();
+		if (this.replica != null && this.replica.memberId() >= 0) {
+			this.replica.configuration().members().forEach((member) -> peers.add(member.memberId()));
+			this.replica.membership().standbys().forEach((standby) -> peers.add(standby.memberId()));
+			peers.remove(this.replica.memberId());
+		}
+		else {
+			this.connections.stream().map(ConnectionReport::memberId).filter((id) -> id >= 0).forEach(peers::add);
+		}
+		return peers;
 	}
 
 	public boolean isConnected(int memberId) {

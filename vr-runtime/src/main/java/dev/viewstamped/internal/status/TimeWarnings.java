@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class TimeWarnings {
 
-	/** Warn if the group's time is this far ahead, as the alert VrTimeAhead does. */
+	/** Warn if the group's time is this far ahead. */
 	private static final Duration FAR_AHEAD = Duration.ofMinutes(1);
 
 	private TimeWarnings() {

@@ -1,5 +1,7 @@
 package dev.viewstamped.internal.status;
 
+import java.util.List;
+
 import dev.viewstamped.internal.diagnostics.RecoveryText;
 import dev.viewstamped.internal.protocol.message.Header;
 import dev.viewstamped.internal.protocol.model.GroupAncestry;
@@ -23,9 +25,24 @@ public final class VoterWarnings {
 	private VoterWarnings() {
 	}
 
-	public static @Nullable String size(ReplicaReport replica, boolean durable) {
-		if (replica.membership().autopilot() == null || replica.configuration().size() > 2 || isArbitrated(replica)) {
+	/** Warn of too few voters, or else of members that have yet to return. */
+	public static @Nullable String members(ReplicaReport replica, boolean durable) {
+		List<Member> absent = replica.membership().recovery().ancestry().absent();
+		String size = size(replica, durable);
+		return (size != null || absent.isEmpty() || replica.membership().autopilot() != null) ? size
+				: "The members %s have not returned since a forced recovery. Start them, or change the members"
+					.formatted(absent.stream().map(Member::address).toList());
+	}
+
+	static @Nullable String size(ReplicaReport replica, boolean durable) {
+		AutopilotReport autopilot = replica.membership().autopilot();
+		if (autopilot == null || replica.configuration().size() >= autopilot.options().voters()
+				|| isArbitrated(replica)) {
 			return null;
+		}
+		if (replica.configuration().size() > 2) {
+			return "The group has %s voters, but vr.discovery.voters is %s. Run more instances%s"
+				.formatted(replica.configuration().size(), autopilot.options().voters(), ONLY_READY);
 		}
 		return (replica.configuration().size() == 2)
 				? "The group has two voters and tolerates no crash. A crash stops it, but a recovery at the other voter loses nothing. Run at least three instances"

@@ -22,6 +22,10 @@ public record ConnectionReport(int memberId, String address, boolean connected, 
 		this(memberId, address, connected, failure, 0, false);
 	}
 
+	public boolean responds() {
+		return this.connected && this.silentSeconds == 0;
+	}
+
 	/**
 	 * Describe the failure or the silence for operators.
 	 * @return the description, or {@code null} if the connection is healthy

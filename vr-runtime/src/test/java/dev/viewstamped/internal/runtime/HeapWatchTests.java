@@ -60,11 +60,10 @@ class HeapWatchTests {
 	void largeApplicationWarnsBeforeTheStateGrowsAndUntilTheAdviceIsFollowed() {
 		collect(100, false, 0);
 		collect(200, true, 100);
-		assertThat(this.watch.warnings().get("heapWarning")).contains("about 100 MB", "quota of 143 MB",
-				"at most 114 MB");
+		assertThat(this.watch.warning()).contains("about 100 MB", "quota of 143 MB", "at most 114 MB");
 		this.quotaBytes = 114L << 20;
 		collect(200, false, 100);
-		assertThat(this.watch.warnings()).isEmpty();
+		assertThat(this.watch.warning()).isNull();
 		verify(this.log).warn(contains("too little room"));
 		verifyNoMoreInteractions(this.log);
 	}
@@ -82,7 +81,7 @@ class HeapWatchTests {
 	void applicationThatGrowsLaterWarnsOnceTheOldGenerationHasBeenCollected() {
 		collect(30, false, 0);
 		IntStream.range(0, 9).forEach((index) -> collect(140, true, 10));
-		assertThat(this.watch.warnings().get("heapWarning")).contains("about 120 MB");
+		assertThat(this.watch.warning()).contains("about 120 MB");
 	}
 
 	@Test
@@ -99,7 +98,7 @@ class HeapWatchTests {
 	void largeApplicationWarnsAfterARestartWithAState() {
 		this.hasSnapshots = false;
 		IntStream.range(0, 9).forEach((index) -> collect(140, true, 40));
-		assertThat(this.watch.warnings().get("heapWarning")).contains("about 100 MB");
+		assertThat(this.watch.warning()).contains("about 100 MB");
 	}
 
 	private void collect(long usedMegabytes, boolean includedOld, long stateMegabytes) {

@@ -106,9 +106,9 @@ public final class HeapExtension implements GroupExtension {
 		this.collectors = List.of();
 	}
 
-	/** Return the health details. */
-	public Map<String, String> warnings() {
-		return this.watch.warnings();
+	/** Return the warning for the health details, if there is one. */
+	public @Nullable String warning() {
+		return this.watch.warning();
 	}
 
 }

@@ -1,6 +1,8 @@
 package dev.viewstamped.internal.handler;
 
+import java.util.List;
 import java.util.Objects;
+import java.util.function.Consumer;
 import java.util.function.IntSupplier;
 
 import dev.viewstamped.internal.handler.failure.Failure;
@@ -10,6 +12,7 @@ import dev.viewstamped.internal.json.UnreadableJsonException;
 import dev.viewstamped.internal.protocol.model.Entry;
 import dev.viewstamped.internal.spi.HandlerRefusal;
 import dev.viewstamped.internal.spi.log.NonBlockingLog;
+import dev.viewstamped.internal.spi.log.ThrottledLog;
 import dev.viewstamped.internal.support.OversizedChangesException;
 import org.apache.commons.logging.Log;
 import org.jspecify.annotations.Nullable;
@@ -27,6 +30,8 @@ public final class HandlerFailures {
 			+ "so that it reaches the caller as itself";
 
 	private final FailureTranslator translator;
+
+	private final ThrottledLog throttled = new ThrottledLog(logger, System::nanoTime);
 
 	/** A generic failure result, preallocated for when memory runs out. */
 	private final byte[] unknown = new Failure("failure", "The handler failed, and no details are available").encode();
@@ -50,11 +55,19 @@ public final class HandlerFailures {
 		}
 	}
 
+	/** Return the result for a failed call that has no span. */
+	public byte[] of(FailedCall call, Throwable failure) {
+		return of(call, failure, (error) -> {
+		});
+	}
+
 	/**
 	 * Return the result for a failed call. Never throws, whatever the failure.
+	 * @param onError receives the failure, unless the application has declined the call
 	 */
-	public byte[] of(FailedCall call, Throwable failure) {
+	public byte[] of(FailedCall call, Throwable failure, Consumer<Throwable> onError) {
 		if (failure instanceof HandlerRefusal refusal) {
+			onError.accept(failure);
 			return FailureTranslator.toFailure(refusal).encode();
 		}
 		if (failure instanceof OutOfMemoryError) {
@@ -65,9 +78,14 @@ public final class HandlerFailures {
 			boolean refusal = own == null && this.translator.isRefusal(failure, call.handler().signature().method());
 			byte[] result = (own != null) ? encode(call, own)
 					: this.translator.toFailure(failure, refusal, originOf(call)).encode();
+			// A timer has no caller, so it has failed even if it was declined
+			if (!refusal || !call.detailed()) {
+				onError.accept(failure);
+			}
 			if (!refusal) {
 				boolean declarable = own == null && FailureTranslator.canBeDeclaredAsRefusal(failure);
-				logger.warn("The %s failed in %s%s".formatted(call, call.where(), declarable ? HOW_TO_REFUSE : ""),
+				this.throttled.warn(List.of(call.handler().name(), failure.getClass()),
+						"The %s failed in %s%s".formatted(call, call.where(), declarable ? HOW_TO_REFUSE : ""),
 						failure);
 			}
 			else if (logger.isDebugEnabled()) {
@@ -78,14 +96,17 @@ public final class HandlerFailures {
 		}
 		catch (RuntimeException | Error ex) {
 			// An application exception may itself throw from getMessage()
+			onError.accept(failure);
 			return logUndescribable(call, failure.getClass(), ex);
 		}
 	}
 
 	private byte[] logUndescribable(FailedCall call, Class<?> failure, Throwable ex) {
 		try {
-			logger.warn("The %s failed in %s with a %s, and logging that failure threw a %s".formatted(call,
-					call.where(), failure.getName(), ex.getClass().getName()));
+			this.throttled.warn(List.of(call.handler().name(), failure),
+					"The %s failed in %s with a %s, and logging that failure threw a %s".formatted(call, call.where(),
+							failure.getName(), ex.getClass().getName()),
+					null);
 			return encode(call, Objects.requireNonNull(Failure.in(this.unknown)));
 		}
 		catch (RuntimeException | Error ignored) {
@@ -121,9 +142,11 @@ public final class HandlerFailures {
 	}
 
 	public byte[] tooLarge(FailedCall call, int changes, int bytes) {
-		logger.warn(("The %s was not applied because it is too large: it changed %s entries, which take %s "
-				+ "bytes including its result, in %s")
-			.formatted(call, changes, bytes, call.where()));
+		this.throttled.warn(call.handler().name(),
+				("The %s was not applied because it is too large: it changed %s entries, which take %s "
+						+ "bytes including its result, in %s")
+					.formatted(call, changes, bytes, call.where()),
+				null);
 		return encode(call,
 				new Failure("changes-too-large",
 						("The %s was not applied: it changed %s entries, which take %s bytes including its result, "
@@ -155,7 +178,7 @@ public final class HandlerFailures {
 	public void logInterrupt(FailedCall call, StackTraceElement[] stack) {
 		RuntimeException where = new RuntimeException("Stack trace of the handler");
 		where.setStackTrace(stack);
-		logger.error(
+		this.throttled.error(List.of(call.handler().name(), InterruptedException.class),
 				"Interrupting the %s in %s: it exceeded vr.limits.command-time, or another replica became the primary"
 					.formatted(call, call.where()),
 				where);

@@ -11,8 +11,9 @@ public interface CommandObserver {
 	/**
 	 * Called when a command or query has completed.
 	 * @param command the wire name of the command or query
-	 * @param outcome {@code success}, {@code failed} (the handler threw an exception),
-	 * {@code rejected}, {@code unavailable} or {@code unknown}
+	 * @param outcome {@code success}, {@code declined} (the call was invalid, or the
+	 * application refused it on purpose), {@code failed} (a bug or the handler's time
+	 * limit), {@code rejected}, {@code unavailable} or {@code unknown}
 	 * @param nanos the time since submission, in nanoseconds
 	 */
 	void completed(String command, String outcome, long nanos);

@@ -11,6 +11,7 @@ import java.util.function.Supplier;
 import dev.viewstamped.CommandFailedException;
 import dev.viewstamped.CommandOutcomeUnknownException;
 import dev.viewstamped.CommandRejectedException;
+import dev.viewstamped.CommandRejectedException.Reason;
 import dev.viewstamped.ReplicaUnavailableException;
 import dev.viewstamped.VrException;
 import dev.viewstamped.internal.handler.HandlerKind;
@@ -29,6 +30,8 @@ final class PendingCall<A, T> {
 	private static final Log logger = NonBlockingLog.of(PendingCall.class);
 
 	private static final String SUCCESS = "success";
+
+	private static final String DECLINED = "declined";
 
 	private final HandlerKind kind;
 
@@ -144,12 +147,17 @@ final class PendingCall<A, T> {
 	}
 
 	private String outcome(Throwable failure) {
-		if (failure instanceof CommandFailedException) {
-			return "failed";
+		if (failure instanceof CommandFailedException failed) {
+			return failed.isDeclined() ? DECLINED : "failed";
 		}
-		if (failure instanceof CommandRejectedException || failure instanceof IllegalArgumentException
-				|| Violations.ofCall(failure) != null) {
-			return "rejected";
+		if (failure instanceof CommandRejectedException rejected) {
+			// A query is too large because of its result, which is not the caller's fault
+			boolean tooLarge = rejected.getReason() == Reason.TOO_LARGE && this.kind == HandlerKind.COMMAND;
+			// An index build alerts by itself if it fails or stalls
+			return (tooLarge || rejected.getReason() == Reason.INDEX_INCOMPLETE) ? DECLINED : "rejected";
+		}
+		if (failure instanceof IllegalArgumentException || Violations.ofCall(failure) != null) {
+			return DECLINED;
 		}
 		if (failure instanceof ReplicaUnavailableException) {
 			return "unavailable";
@@ -158,8 +166,11 @@ final class PendingCall<A, T> {
 	}
 
 	private void observe(Throwable failure) {
-		this.scope.failed(failure);
-		observe(outcome(failure));
+		String outcome = outcome(failure);
+		if (!outcome.equals(DECLINED)) {
+			this.scope.failed(failure);
+		}
+		observe(outcome);
 	}
 
 	private void observe(String outcome) {

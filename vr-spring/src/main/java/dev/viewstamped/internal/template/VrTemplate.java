@@ -18,6 +18,7 @@ import dev.viewstamped.Command;
 import dev.viewstamped.CommandFailedException;
 import dev.viewstamped.CommandOutcomeUnknownException;
 import dev.viewstamped.CommandResult;
+import dev.viewstamped.InvalidIdempotencyKeyException;
 import dev.viewstamped.Query;
 import dev.viewstamped.QueryResult;
 import dev.viewstamped.ReadOptions;
@@ -426,7 +427,9 @@ public class VrTemplate implements VrOperations {
 			return this.mapper.encode(hasKey ? call.envelope().withKey() : call.envelope(), name, type, message);
 		}
 		catch (RuntimeException | Error ex) {
-			call.scope().failed(ex);
+			if (!(ex instanceof InvalidIdempotencyKeyException)) {
+				call.scope().failed(ex);
+			}
 			call.scope().close();
 			throw ex;
 		}

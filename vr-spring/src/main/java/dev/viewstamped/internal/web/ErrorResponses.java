@@ -13,8 +13,8 @@ import dev.viewstamped.VrException;
 import dev.viewstamped.internal.handler.failure.RemoteStatusException;
 import dev.viewstamped.internal.handler.failure.Violations;
 import dev.viewstamped.internal.spi.log.NonBlockingLog;
+import dev.viewstamped.internal.spi.log.ThrottledLog;
 import dev.viewstamped.internal.spi.web.Problem;
-import org.apache.commons.logging.Log;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.web.ErrorResponse;
@@ -23,8 +23,6 @@ import org.springframework.web.ErrorResponse;
  * Chooses the default response to an exception of this library, on either web stack.
  */
 final class ErrorResponses {
-
-	private static final Log logger = NonBlockingLog.of(ErrorResponses.class);
 
 	private ErrorResponses() {
 	}
@@ -62,15 +60,16 @@ final class ErrorResponses {
 		return (failure instanceof VrException own) ? Problem.of(own).toResponse(own) : null;
 	}
 
-	static void log(ErrorResponse error, Throwable failure) {
-		String message = "Responding with %s: %s".formatted(error.getStatusCode().value(), failure);
-		// Avoid a warning per request during an index build, which health reports
-		if (failure instanceof CommandRejectedException rejected
-				&& rejected.getReason() == CommandRejectedException.Reason.INDEX_INCOMPLETE) {
-			logger.debug(message);
-		}
-		else {
-			logger.warn(message);
+	static ThrottledLog newLog() {
+		return new ThrottledLog(NonBlockingLog.of(ErrorResponses.class), System::nanoTime);
+	}
+
+	static void log(ThrottledLog log, ErrorResponse error, Throwable failure) {
+		// An index build is no fault, and health reports it
+		if (!(failure instanceof CommandRejectedException rejected
+				&& rejected.getReason() == CommandRejectedException.Reason.INDEX_INCOMPLETE)) {
+			log.warn(error.getStatusCode(), "Responding with %s: %s".formatted(error.getStatusCode().value(), failure),
+					null);
 		}
 	}
 

@@ -5,6 +5,7 @@ import java.util.function.Supplier;
 
 import dev.viewstamped.internal.handler.failure.Denial;
 import dev.viewstamped.internal.spi.log.NonBlockingLog;
+import dev.viewstamped.internal.spi.log.ThrottledLog;
 import dev.viewstamped.internal.spi.web.Problem;
 import dev.viewstamped.internal.spi.web.SessionFailures;
 import jakarta.servlet.http.HttpServletRequest;
@@ -25,6 +26,8 @@ import org.springframework.web.servlet.ModelAndView;
 public final class ProblemExceptionResolver implements HandlerExceptionResolver, Ordered {
 
 	private static final Log logger = NonBlockingLog.of(ProblemExceptionResolver.class);
+
+	private final ThrottledLog log = ErrorResponses.newLog();
 
 	private final Supplier<@Nullable String> traceId;
 
@@ -51,7 +54,7 @@ public final class ProblemExceptionResolver implements HandlerExceptionResolver,
 		if (error.getStatusCode().is5xxServerError()) {
 			ServerHttpObservationFilter.findObservationContext(request)
 				.ifPresent((context) -> context.setError(failure));
-			ErrorResponses.log(error, failure);
+			ErrorResponses.log(this.log, error, failure);
 		}
 		try {
 			Problem.write(error, this.traceId.get(), response);

@@ -6,6 +6,7 @@ import java.util.function.Supplier;
 import dev.viewstamped.CommandFailedException;
 import dev.viewstamped.VrException;
 import dev.viewstamped.internal.handler.failure.Denial;
+import dev.viewstamped.internal.spi.log.ThrottledLog;
 import dev.viewstamped.internal.spi.web.Problem;
 import dev.viewstamped.internal.spi.web.SessionFailures;
 import org.jspecify.annotations.Nullable;
@@ -34,6 +35,8 @@ public final class ProblemWebExceptionHandler implements WebExceptionHandler, Or
 	/** Orders this handler before Spring Boot's, which answers every exception. */
 	private static final int ORDER = -2;
 
+	private final ThrottledLog log = ErrorResponses.newLog();
+
 	private final Supplier<@Nullable String> traceId;
 
 	public ProblemWebExceptionHandler(Supplier<@Nullable String> traceId) {
@@ -60,7 +63,7 @@ public final class ProblemWebExceptionHandler implements WebExceptionHandler, Or
 		if (error.getStatusCode().is5xxServerError()) {
 			ServerRequestObservationContext.findCurrent(exchange.getAttributes())
 				.ifPresent((context) -> context.setError(failure));
-			ErrorResponses.log(error, failure);
+			ErrorResponses.log(this.log, error, failure);
 		}
 		return write(error, exchange.getResponse());
 	}

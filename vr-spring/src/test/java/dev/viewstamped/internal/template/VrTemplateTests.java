@@ -170,7 +170,7 @@ class VrTemplateTests {
 			.satisfies((ex) -> assertThat(ex.isRetryable()).isFalse())
 			.satisfies((ex) -> assertThat(ex.getReason()).isEqualTo(CommandRejectedException.Reason.TOO_LARGE));
 		assertThat(this.client.commands).isEmpty();
-		assertThat(this.observed).containsExactly("Put rejected true");
+		assertThat(this.observed).containsExactly("Put declined true");
 		assertThat(this.template.submit(new Put("a", "x".repeat(1000)))).isCompletedExceptionally();
 	}
 

@@ -2,11 +2,8 @@ package dev.viewstamped.internal.boot.actuate;
 
 import java.time.Duration;
 import java.time.Instant;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.function.ToDoubleFunction;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import dev.viewstamped.internal.feature.event.OutboxOperations.CountEvents;
@@ -65,23 +62,14 @@ public final class Backlog {
 		return (moment != null && moment.isBefore(now)) ? Duration.between(moment, now) : Duration.ZERO;
 	}
 
-	/**
-	 * Describe the work that is stuck or parked.
-	 * @return the health details, which are empty if all is well
-	 */
-	public Map<String, String> warnings() {
-		Map<String, String> details = new LinkedHashMap<>();
-		add(details, "timerWarning", Stream.ofNullable(this.timers.get()).flatMap(this::warnings));
-		add(details, "outboxWarning",
-				Stream.ofNullable(this.events.get()).flatMap(List::stream).flatMap(this::warnings));
-		return details;
+	/** Describe the timers that are late or parked. */
+	Stream<String> timerWarnings() {
+		return Stream.ofNullable(this.timers.get()).flatMap(this::warnings);
 	}
 
-	static void add(Map<String, String> details, String name, Stream<String> warnings) {
-		String text = warnings.collect(Collectors.joining(". "));
-		if (!text.isEmpty()) {
-			details.put(name, text);
-		}
+	/** Describe the events that are delayed or parked. */
+	Stream<String> outboxWarnings() {
+		return Stream.ofNullable(this.events.get()).flatMap(List::stream).flatMap(this::warnings);
 	}
 
 	private Stream<String> warnings(TimerCounts counts) {

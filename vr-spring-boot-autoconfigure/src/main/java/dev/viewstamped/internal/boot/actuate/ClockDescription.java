@@ -47,7 +47,7 @@ final class ClockDescription {
 		double rate = clock.rate();
 		return target.with("offsetMillis", clock.offsetNanos(), NodeDescription::millis)
 			.with("rate", Double.isFinite(rate) ? Math.round(rate * RATE_PRECISION) / RATE_PRECISION : null)
-			.with("wrong", clock.isWrong());
+			.with("wrong", (clock.isWrong() || clock.offsetNanos() != null) ? clock.isWrong() : null);
 	}
 
 }

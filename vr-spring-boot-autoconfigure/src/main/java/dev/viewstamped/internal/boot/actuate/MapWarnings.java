@@ -1,8 +1,6 @@
 package dev.viewstamped.internal.boot.actuate;
 
-import java.util.LinkedHashMap;
-import java.util.Map;
-import java.util.function.Supplier;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 import dev.viewstamped.internal.feature.maintenance.Inventory;
@@ -22,7 +20,9 @@ import org.jspecify.annotations.Nullable;
  * and migrations that are running, have failed or were deleted. The details contain no
  * keys.
  */
-public final class MapWarnings implements Supplier<Map<String, String>> {
+public final class MapWarnings {
+
+	private static final String NO_PROGRESS = ", and makes no progress";
 
 	private final SampledQuery<Inventory> inventory;
 
@@ -32,33 +32,60 @@ public final class MapWarnings implements Supplier<Map<String, String>> {
 
 	private final IndexWait indexWait = new IndexWait(System::nanoTime);
 
+	private final Standstill standstill = new Standstill(System::nanoTime);
+
 	public MapWarnings(ReplicaGroup group) {
 		this.inventory = new SampledQuery<>(group, new TakeInventory());
 		this.group = group;
 		this.maps = group.maps();
 	}
 
-	@Override
-	public Map<String, String> get() {
-		Inventory sample = this.inventory.get();
-		Map<String, String> details = new LinkedHashMap<>();
-		if (sample != null) {
-			Backlog.add(details, "mapWarning",
-					sample.undeclaredMaps().map((map) -> "This release does not declare the map " + map));
-			Backlog.add(details, "indexWarning",
-					sample.declaredIndexes()
-						.filter((index) -> index.phase() != Phase.COMPLETE)
-						.map(MapWarnings::describe));
-			Backlog.add(details, "migrationWarning",
-					Stream.concat(sample.forgottenMigrations(),
-							sample.declaredMigrations()
-								.filter((migration) -> migration.state() == MigrationState.RUNNING
-										|| migration.state() == MigrationState.FAILED)
-								.map(MapWarnings::describe)));
-		}
-		Backlog.add(details, "entryWarning",
+	Stream<String> undeclaredMaps() {
+		return sample().flatMap(Inventory::undeclaredMaps).map((map) -> "This release does not declare the map " + map);
+	}
+
+	/** Describe the index builds and migrations that are under way. */
+	Stream<String> progress() {
+		return Stream.concat(unfinishedIndexes().filter((index) -> index.failure() == null).map(MapWarnings::describe),
+				migrations(MigrationState.RUNNING).map(MapWarnings::describe));
+	}
+
+	Stream<String> indexWarnings() {
+		boolean stalled = isStalled();
+		return unfinishedIndexes().filter((index) -> (stalled && index.bytes() > 0) || index.failure() != null)
+			.map((index) -> describe(index) + ((index.failure() == null) ? NO_PROGRESS : ""));
+	}
+
+	Stream<String> migrationWarnings() {
+		boolean stalled = isStalled();
+		return Stream
+			.of(sample().flatMap(Inventory::forgottenMigrations), sample().flatMap(Inventory::missingMigrations),
+					migrations(MigrationState.FAILED).map(MapWarnings::describe),
+					migrations(MigrationState.RUNNING).filter((migration) -> stalled && migration.startedAt() != null)
+						.map((migration) -> describe(migration) + NO_PROGRESS))
+			.flatMap(Function.identity());
+	}
+
+	Stream<String> entryWarnings() {
+		return Stream.concat(Stream.ofNullable(this.maps.keyWatch().problem()),
 				this.group.extension(ReleaseCheck.class).stream().flatMap((check) -> check.warnings().stream()));
-		return details;
+	}
+
+	/** Work that has not started may wait for a rollout, which is no standstill. */
+	private boolean isStalled() {
+		return this.standstill.isReachedWith(Stream.concat(unfinishedIndexes(), migrations(MigrationState.RUNNING)).toList());
+	}
+
+	private Stream<IndexSummary> unfinishedIndexes() {
+		return sample().flatMap(Inventory::declaredIndexes).filter((index) -> index.phase() != Phase.COMPLETE);
+	}
+
+	private Stream<MigrationSummary> migrations(MigrationState state) {
+		return sample().flatMap(Inventory::declaredMigrations).filter((migration) -> migration.state() == state);
+	}
+
+	private Stream<Inventory> sample() {
+		return Stream.ofNullable(this.inventory.get());
 	}
 
 	/** Return why the maps keep this instance out of service, if they do. */

@@ -6,6 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 
@@ -319,9 +320,12 @@ public final class NodeDescription {
 
 	private Collection<JsonObject> peers(List<PeerReport> peers) {
 		Map<Integer, JsonObject> described = new LinkedHashMap<>();
+		Set<Integer> present = this.report.peerIds();
 		this.report.connections()
+			.stream()
+			.filter((connection) -> connection.memberId() < 0 || present.contains(connection.memberId()))
 			.forEach((connection) -> described.put(connection.memberId(),
-					peer(connection.memberId(), connection.connected())));
+					peer(connection.memberId(), connection.connected()).with("reachable", connection.responds())));
 		for (PeerReport peer : peers) {
 			boolean reachable = this.report.reaches(peer);
 			described.computeIfAbsent(peer.memberId(), (memberId) -> peer(memberId, false))
@@ -340,7 +344,7 @@ public final class NodeDescription {
 	}
 
 	private static JsonObject peer(int memberId, boolean connected) {
-		return new JsonObject().with("memberId", memberId).with("connected", connected).with("reachable", connected);
+		return new JsonObject().with("memberId", memberId).with("connected", connected);
 	}
 
 	static double millis(long nanos) {

@@ -1,18 +1,14 @@
 package dev.viewstamped.internal.boot.actuate;
 
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.function.ToDoubleFunction;
 
-import dev.viewstamped.internal.protocol.model.Member;
-import dev.viewstamped.internal.protocol.model.Standby;
 import dev.viewstamped.internal.protocol.replica.report.ClockReport.MemberClock;
 import dev.viewstamped.internal.protocol.replica.report.PeerReport;
 import dev.viewstamped.internal.protocol.replica.report.ReplicaReport;
 import dev.viewstamped.internal.runtime.VrNode;
 import dev.viewstamped.internal.spi.actuate.Meters;
 import dev.viewstamped.internal.status.NodeReport;
-import dev.viewstamped.internal.transport.ConnectionReport;
 import io.micrometer.core.instrument.MultiGauge;
 import io.micrometer.core.instrument.Tags;
 import org.jspecify.annotations.Nullable;
@@ -47,7 +43,7 @@ final class PeerMeters {
 	PeerMeters(VrNode node, Meters meters) {
 		this.node = node;
 		this.meters = meters;
-		this.connected = meters.multiGauge("vr.peer.connected", "Whether messages can be sent to the peer");
+		this.connected = meters.multiGauge("vr.peer.connected", "Whether the peer is connected and responds");
 		this.lag = meters.multiGauge("vr.peer.lag",
 				"Ops that the peer has not acknowledged (reported by the primary only)");
 		this.roundTrip = meters.in("seconds").multiGauge("vr.peer.round.trip", "Round-trip time to the peer");
@@ -68,10 +64,10 @@ final class PeerMeters {
 
 	private synchronized int refresh() {
 		NodeReport report = this.node.report();
-		Set<Integer> peers = peers(report);
+		Set<Integer> peers = report.peerIds();
 		if (!peers.equals(this.known)) {
 			this.known = peers;
-			this.connected.register(peers.stream().map((peer) -> row(peer, (node) -> connected(node, peer))).toList());
+			this.connected.register(peers.stream().map((peer) -> row(peer, (node) -> responds(node, peer))).toList());
 			if (report.replica() != null) {
 				this.lag.register(peers.stream().map((peer) -> row(peer, (node) -> lag(node, peer))).toList());
 				this.roundTrip
@@ -84,30 +80,22 @@ final class PeerMeters {
 		return peers.size();
 	}
 
-	private static Set<Integer> peers(NodeReport report) {
-		Set<Integer> peers = new TreeSet<>();
-		report.connections().stream().map(ConnectionReport::memberId).filter((peer) -> peer >= 0).forEach(peers::add);
-		ReplicaReport replica = report.replica();
-		if (replica != null) {
-			replica.configuration().members().stream().map(Member::memberId).forEach(peers::add);
-			replica.membership().standbys().stream().map(Standby::memberId).forEach(peers::add);
-			peers.remove(replica.memberId());
-		}
-		return peers;
-	}
-
 	private MultiGauge.Row<?> row(int peer, ToDoubleFunction<VrNode> value) {
 		return MultiGauge.Row.of(Tags.of("peer", Integer.toString(peer)), this.node, value);
 	}
 
-	private static double connected(VrNode node, int peer) {
-		double connected = Double.NaN;
-		for (ConnectionReport connection : node.report().connections()) {
-			if (connection.memberId() == peer && (connection.connected() || connected != 1)) {
-				connected = connection.connected() ? 1 : 0;
-			}
+	private static double responds(VrNode node, int peer) {
+		PeerReport member = report(node, peer);
+		if (member != null) {
+			return node.report().reaches(member) ? 1 : 0;
 		}
-		return connected;
+		return node.report()
+			.connections()
+			.stream()
+			.filter((connection) -> connection.memberId() == peer)
+			.mapToDouble((connection) -> connection.responds() ? 1 : 0)
+			.max()
+			.orElse(Double.NaN);
 	}
 
 	private static double lag(VrNode node, int peer) {

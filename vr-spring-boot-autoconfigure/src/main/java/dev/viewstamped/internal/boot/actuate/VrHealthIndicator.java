@@ -1,25 +1,16 @@
 package dev.viewstamped.internal.boot.actuate;
 
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 import dev.viewstamped.GroupCondition;
-import dev.viewstamped.internal.protocol.replica.report.ClockReport;
 import dev.viewstamped.internal.protocol.replica.report.ReplicaReport;
 import dev.viewstamped.internal.protocol.replica.report.Status;
 import dev.viewstamped.internal.protocol.state.StateQuota;
-import dev.viewstamped.internal.protocol.state.StateQuota.Usage;
-import dev.viewstamped.internal.runtime.StorageWarnings;
 import dev.viewstamped.internal.runtime.VrNode;
 import dev.viewstamped.internal.spi.platform.BootstrapGuard;
 import dev.viewstamped.internal.spi.platform.ReplicaView;
 import dev.viewstamped.internal.status.NodeReport;
-import dev.viewstamped.internal.status.TimeWarnings;
-import dev.viewstamped.internal.status.VoterWarnings;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.boot.health.contributor.AbstractHealthIndicator;
@@ -44,7 +35,7 @@ public class VrHealthIndicator extends AbstractHealthIndicator {
 
 	private final Supplier<@Nullable String> obstacle;
 
-	private final List<Supplier<Map<String, String>>> warnings;
+	private final Warnings warnings;
 
 	/**
 	 * Create a new health indicator.
@@ -52,11 +43,10 @@ public class VrHealthIndicator extends AbstractHealthIndicator {
 	 * @param guards the guards that must record a new group before it accepts traffic
 	 * @param obstacle supplies why the application is not ready although its group is
 	 * available
-	 * @param warnings supply details about work that is unfinished or stuck. They do not
-	 * affect the status, because taking replicas out of service would not help
+	 * @param warnings further details, which do not affect the status
 	 */
 	public VrHealthIndicator(VrNode node, List<BootstrapGuard> guards, Supplier<@Nullable String> obstacle,
-			List<Supplier<Map<String, String>>> warnings) {
+			Warnings warnings) {
 		super("Replica health check failed");
 		this.node = node;
 		this.obstacle = obstacle;
@@ -73,7 +63,6 @@ public class VrHealthIndicator extends AbstractHealthIndicator {
 		String reason = report.isAvailable() ? this.obstacle.get() : null;
 		if (report.isAvailable() && admitted && reason == null) {
 			builder.up();
-			this.warnings.forEach((details) -> builder.withDetails(details.get()));
 		}
 		else if (replica != null && replica.status() == Status.STOPPED) {
 			builder.down();
@@ -82,14 +71,16 @@ public class VrHealthIndicator extends AbstractHealthIndicator {
 			builder.outOfService();
 		}
 		if (replica != null) {
-			describe(builder, replica, report.storage() != null);
+			describe(builder, replica);
 			describe(builder, replica.statistics().quota());
-			describe(builder, report.clock());
-			describe(builder, this.node.storageWarnings());
+			if (!this.node.storageWarnings().setAside().isEmpty()) {
+				builder.withDetail("setAside", this.node.storageWarnings().setAside());
+			}
 		}
 		else if (report.primary() >= 0) {
 			builder.withDetail("primary", report.primary());
 		}
+		builder.withDetails(this.warnings.details());
 		if (!admitted) {
 			builder.withDetail("reason", "The formation of this group has not been recorded yet");
 		}
@@ -102,40 +93,14 @@ public class VrHealthIndicator extends AbstractHealthIndicator {
 		}
 	}
 
-	/**
-	 * Add the details of the state quota. An exhausted quota does not affect the status,
-	 * because the replica still serves reads and commands that free space.
-	 */
 	private static void describe(Health.Builder builder, StateQuota quota) {
-		if (!quota.isEnforced()) {
-			return;
-		}
-		builder.withDetail("stateSizeBytes", quota.used().totalBytes())
-			.withDetail("stateQuotaBytes", quota.quotaBytes());
-		List<String> warnings = quota.usages()
-			.stream()
-			.filter((usage) -> usage.percent() >= Usage.WARNING_PERCENT)
-			.map(Usage::describe)
-			.toList();
-		if (!warnings.isEmpty()) {
-			builder.withDetail("quotaWarning", String.join(". ", warnings));
+		if (quota.isEnforced()) {
+			builder.withDetail("stateSizeBytes", quota.used().totalBytes())
+				.withDetail("stateQuotaBytes", quota.quotaBytes());
 		}
 	}
 
-	/**
-	 * Add a warning if the replicated time is wrong. That does not affect the status,
-	 * because all replicas share that time and would go out of service together.
-	 */
-	private static void describe(Health.Builder builder, ClockReport clocks) {
-		String warning = Stream.of(TimeWarnings.step(clocks), TimeWarnings.ahead(clocks))
-			.filter(Objects::nonNull)
-			.collect(Collectors.joining(". "));
-		if (!warning.isEmpty()) {
-			builder.withDetail("clockWarning", warning);
-		}
-	}
-
-	private static void describe(Health.Builder builder, ReplicaReport replica, boolean durable) {
+	private static void describe(Health.Builder builder, ReplicaReport replica) {
 		if (NodeDescription.hasMemberId(replica)) {
 			builder.withDetail("memberId", replica.memberId());
 		}
@@ -146,24 +111,6 @@ public class VrHealthIndicator extends AbstractHealthIndicator {
 		}
 		if (replica.membership().autopilot() != null) {
 			builder.withDetail("voting", replica.configuration().contains(replica.memberId()));
-		}
-		warn(builder, "membersWarning", VoterWarnings.size(replica, durable));
-		warn(builder, "arbiterWarning", VoterWarnings.arbiter(replica));
-		warn(builder, "locationWarning", VoterWarnings.location(replica));
-		warn(builder, "recoveryWarning", VoterWarnings.recovery(replica));
-	}
-
-	private static void describe(Health.Builder builder, StorageWarnings storage) {
-		warn(builder, "storageWarning", storage.ephemeral());
-		warn(builder, "volumeWarning", storage.smallVolume());
-		if (!storage.setAside().isEmpty()) {
-			builder.withDetail("setAside", storage.setAside());
-		}
-	}
-
-	private static void warn(Health.Builder builder, String detail, @Nullable String message) {
-		if (message != null) {
-			builder.withDetail(detail, message);
 		}
 	}
 

@@ -2,13 +2,15 @@ package dev.viewstamped.internal.boot.actuate;
 
 import java.util.function.ToDoubleFunction;
 
+import dev.viewstamped.GroupCondition;
+import dev.viewstamped.internal.protocol.message.Header;
+import dev.viewstamped.internal.protocol.model.GroupAge;
 import dev.viewstamped.internal.protocol.model.GroupAncestry;
 import dev.viewstamped.internal.protocol.model.GroupChange;
 import dev.viewstamped.internal.protocol.model.MemberKind;
 import dev.viewstamped.internal.protocol.model.Obstacle;
 import dev.viewstamped.internal.protocol.replica.report.ArbiterReport;
 import dev.viewstamped.internal.protocol.replica.report.AutopilotReport;
-import dev.viewstamped.internal.protocol.replica.report.Condition;
 import dev.viewstamped.internal.protocol.replica.report.ReplicaReport;
 import dev.viewstamped.internal.protocol.replica.report.Status;
 import dev.viewstamped.internal.protocol.replica.report.WriteLimit;
@@ -35,6 +37,8 @@ public class VrMeterBinder implements MeterBinder {
 	private static final String RATIO = "ratio";
 
 	private static final double NANOS_PER_SECOND = 1e9;
+
+	private static final double MILLIS_PER_SECOND = 1e3;
 
 	private final VrNode node;
 
@@ -64,9 +68,20 @@ public class VrMeterBinder implements MeterBinder {
 		}
 		new PeerMeters(this.node, meters).bind();
 		bindTransport(meters);
+		bindConditions(meters);
 		meters.counter("vr.logging.dropped", "Log lines dropped because the log output was blocked or too slow",
 				LogQueue.SHARED, LogQueue::dropped);
 		this.controllers.reports().forEach((controller) -> bindController(meters, controller.name()));
+	}
+
+	private void bindConditions(Meters meters) {
+		for (GroupCondition.Code code : GroupCondition.Code.values()) {
+			meters.tagged("code", code.label())
+				.gauge("vr.condition", "Whether this instance reports this condition", this.node, (node) -> {
+					GroupCondition condition = node.report().condition();
+					return (condition != null && condition.code() == code) ? 1 : 0;
+				});
+		}
 	}
 
 	private void bindController(Meters meters, String name) {
@@ -83,6 +98,14 @@ public class VrMeterBinder implements MeterBinder {
 				(replica) -> inGroup(replica, replica.configuration().size()));
 		meters.gauge("vr.primary", "Whether this replica is the primary and is in contact with a quorum", this.node,
 				(node) -> node.report().status().isPrimary() ? 1 : 0);
+		gauge(meters.in(SECONDS), "vr.group.formed", "When the group was formed, since 1970",
+				(replica) -> replica.groupId().equals(Header.NO_GROUP) ? Double.NaN
+						: GroupAge.formedMillis(replica.groupId()) / MILLIS_PER_SECOND);
+		gauge(meters, "vr.group.id", "The first 48 bits of the group's ID, which tell groups apart",
+				(replica) -> replica.groupId().equals(Header.NO_GROUP) ? Double.NaN
+						: (double) (replica.groupId().getMostSignificantBits() >>> Short.SIZE));
+		gauge(meters, "vr.group.formed.empty", "Whether the group was formed without a restore or a recovery",
+				(replica) -> replica.groupId().equals(Header.NO_GROUP) ? Double.NaN : formedEmpty(replica) ? 1 : 0);
 		gauge(meters, "vr.standbys", "Replicas that follow without a vote",
 				(replica) -> replica.membership().standbys().size());
 		gauge(meters, "vr.members.absent", "Members that have not returned since a forced recovery",
@@ -110,6 +133,11 @@ public class VrMeterBinder implements MeterBinder {
 				.gauge("vr.reconfiguration.phase", "Whether the latest reconfiguration is in this phase", this.node,
 						(node) -> replica(node, (it) -> (it.membership().change().phase() == phase) ? 1 : 0));
 		}
+	}
+
+	private static boolean formedEmpty(ReplicaReport replica) {
+		return !GroupAge.isRestored(replica.groupId())
+				&& replica.membership().recovery().ancestry().predecessors().isEmpty();
 	}
 
 	private static int missingMembers(ReplicaReport replica) {
@@ -144,8 +172,6 @@ public class VrMeterBinder implements MeterBinder {
 				(replica) -> seconds(replica.statistics().queue().delayNanos()));
 		meters.counter("vr.queue.refusals", "Times that this replica has refused a request as busy", this.node,
 				(node) -> replica(node, (replica) -> replica.statistics().queue().refusals()));
-		gauge(meters, "vr.process.slow", "Whether this process often stalls",
-				(replica) -> (replica.condition() instanceof Condition.SlowProcess) ? 1 : 0);
 		gauge(meters, "vr.sessions", "Open client sessions", (replica) -> replica.statistics().sessions());
 		gauge(meters, "vr.quorum.reachable", "Reachable members, including this one",
 				(replica) -> replica.quorum().reachable());
@@ -238,9 +264,6 @@ public class VrMeterBinder implements MeterBinder {
 	private void bindJournal(Meters meters) {
 		gauge(meters, "vr.disk.unavailable", "Whether the disk is slow or hangs, or its files are lost",
 				(replica) -> (replica.quorum().obstacle() == Obstacle.DISK) ? 1 : 0);
-		meters.gauge("vr.disk.ephemeral",
-				"Whether the storage directory is in a container's own file system or in memory", this.node,
-				(node) -> (node.storageWarnings().ephemeral() != null) ? 1 : 0);
 		meters.gauge("vr.disk.set.aside", "Subdirectories with old data that was set aside", this.node,
 				(node) -> node.storageWarnings().setAside().size());
 		meters.counter("vr.disk.losses", "Times that files of the storage were removed or replaced while in use",

@@ -38,13 +38,9 @@ public final class CertificateConfiguration {
 	MeterContributor vrCertificateMeters(ReplicaGroup group) {
 		return (meters) -> group.extension(CertificateWatch.class)
 			.filter(CertificateWatch::hasCertificate)
-			.ifPresent((watch) -> {
-				meters.in("seconds")
-					.gauge("vr.certificate.expiry", "Time until the first certificate of this instance expires", watch,
-							(it) -> it.remaining().toSeconds());
-				meters.gauge("vr.certificate.expiring", "Whether a certificate of this instance is overdue for renewal",
-						watch, (it) -> it.isExpiring() ? 1 : 0);
-			});
+			.ifPresent((watch) -> meters.in("seconds")
+				.gauge("vr.certificate.expiry", "Time until the first certificate of this instance expires", watch,
+						(it) -> it.remaining().toSeconds()));
 	}
 
 }

@@ -71,7 +71,8 @@ final class LockOperations implements EndpointPart, LockRelease {
 			.with("fencingToken", lock.fencingToken())
 			.with("ageMillis", Math.max(0, Duration.between(lock.since(), now).toMillis()))
 			.with("leaseMillis", lock.leaseMillis())
-			.with("inUse", lock.inUse())
+			// The group cannot tell a cached lock from one that is in use again
+			.with("inUse", lock.inUse() ? true : null)
 			.with("waiting", lock.waiting());
 	}
 

@@ -99,11 +99,11 @@ class ArbiterStatusTests {
 	@Test
 	void onlyARecoveryThatMayHaveLostCommandsIsCountedAndWarnedOf() {
 		succeed(true);
-		assertThat(health(READY)).doesNotContainKey("recoveryWarning");
+		assertThat(health(READY)).doesNotContainKey("recovery");
 		assertThat(describe(READY).get("recovery")).asString().contains("takeover=true");
 		assertThat(gauge("vr.recoveries", READY)).isZero();
 		succeed(false);
-		assertThat(health(READY)).containsKey("recoveryWarning");
+		assertThat(health(READY)).containsKey("recovery");
 		succeed(true);
 		assertThat(gauge("vr.recoveries", READY)).isEqualTo(1);
 	}
@@ -161,7 +161,8 @@ class ArbiterStatusTests {
 	}
 
 	private Map<String, Object> health(@Nullable ArbiterReport arbiter) {
-		return new VrHealthIndicator(() -> report(arbiter), List.of(), () -> null, List.of()).health().getDetails();
+		VrNode node = () -> report(arbiter);
+		return new VrHealthIndicator(node, List.of(), () -> null, new Warnings(node, null)).health().getDetails();
 	}
 
 	private Map<String, Object> describe(ArbiterReport arbiter) {

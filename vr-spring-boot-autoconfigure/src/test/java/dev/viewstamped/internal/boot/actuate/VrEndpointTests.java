@@ -47,13 +47,12 @@ class VrEndpointTests {
 	@Test
 	void clocks() {
 		JsonObject node = new NodeDescription(Reports.withFastClock(), List.of(), null).describe(List.of());
-		assertJson(node.only("clock", "peers"),
-				"""
-						{"clock":{"agreed":true,"errorMillis":24.1,"offsetMillis":0.0,"rate":1.0,"wrong":false},
-						"peers":[{"memberId":1,"connected":true,"reachable":false,"silentMillis":0,"build":{"protocol":1},
-						"clock":{"offsetMillis":3500.0,"rate":1.2,"wrong":true,"countsForLeases":false},
-						"lag":3,"roundTripMillis":0.412},
-						{"memberId":2,"connected":false,"reachable":false,"clock":{"wrong":false,"countsForLeases":false}}]}""");
+		assertJson(node.only("clock", "peers"), """
+				{"clock":{"agreed":true,"errorMillis":24.1,"offsetMillis":0.0,"rate":1.0,"wrong":false},
+				"peers":[{"memberId":1,"connected":true,"reachable":false,"silentMillis":0,"build":{"protocol":1},
+				"clock":{"offsetMillis":3500.0,"rate":1.2,"wrong":true,"countsForLeases":false},
+				"lag":3,"roundTripMillis":0.412},
+				{"memberId":2,"connected":false,"reachable":false,"clock":{"countsForLeases":false}}]}""");
 	}
 
 	@Test

@@ -26,7 +26,7 @@ import static org.mockito.Mockito.mock;
 class VrHealthIndicatorTests {
 
 	private static Health health(NodeReport report) {
-		return new VrHealthIndicator(() -> report, List.of(), () -> null, List.of()).health();
+		return new VrHealthIndicator(() -> report, List.of(), () -> null, new Warnings(() -> report, null)).health();
 	}
 
 	@Test
@@ -80,7 +80,8 @@ class VrHealthIndicatorTests {
 	@Test
 	void healthOfNewGroupIsOutOfServiceUntilBootstrapIsRecorded() {
 		BootstrapGuard guard = mock();
-		VrHealthIndicator indicator = new VrHealthIndicator(Reports::primary, List.of(guard), () -> null, List.of());
+		VrHealthIndicator indicator = new VrHealthIndicator(Reports::primary, List.of(guard), () -> null,
+				new Warnings(Reports::primary, null));
 		assertThat(indicator.health().getStatus()).isEqualTo(Status.OUT_OF_SERVICE);
 		assertThat(indicator.health().getDetails()).containsKey("reason");
 		given(guard.admitsTraffic(any())).willReturn(true);

@@ -1,15 +1,22 @@
 package dev.viewstamped.internal.boot.actuate;
 
 import java.lang.ref.Reference;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 import dev.viewstamped.internal.feature.layout.StandardLayout;
+import dev.viewstamped.internal.protocol.replica.report.ClockReport;
 import dev.viewstamped.internal.protocol.replica.report.QuorumReport;
+import dev.viewstamped.internal.protocol.replica.report.Role;
+import dev.viewstamped.internal.protocol.replica.report.Status;
 import dev.viewstamped.internal.runtime.VrNode;
+import dev.viewstamped.internal.spi.actuate.Meters;
 import dev.viewstamped.internal.spi.platform.ControllerReport;
 import dev.viewstamped.internal.spi.platform.ControllerReport.Blocked;
+import dev.viewstamped.internal.status.NodeReport;
+import dev.viewstamped.internal.transport.ConnectionReport;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Timer;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
@@ -43,7 +50,7 @@ class VrMeterBinderTests {
 		assertThat(gauge("vr.sessions")).isEqualTo(9);
 		assertThat(gauge("vr.log.size")).isEqualTo(4096);
 		assertThat(gauge("vr.quorum.reachable")).isEqualTo(2);
-		assertThat(gauge("vr.peer.connected", "peer", "1")).isEqualTo(1);
+		assertThat(gauge("vr.peer.connected", "peer", "1")).as("connected, but out of contact").isZero();
 		assertThat(gauge("vr.peer.connected", "peer", "2")).isZero();
 		assertThat(gauge("vr.peer.lag", "peer", "1")).isEqualTo(3);
 		assertThat(gauge("vr.peer.lag", "peer", "2")).isNaN();
@@ -110,6 +117,57 @@ class VrMeterBinderTests {
 		assertThat(gauge("vr.peer.connected", "peer", "4")).isZero();
 		assertThat(this.registry.find("vr.peer.connected").tag("peer", "1").gauge()).isNull();
 		assertThat(this.registry.find("vr.peer.lag").tag("peer", "1").gauge()).isNull();
+	}
+
+	@Test
+	void formerMemberIsNoPeer() {
+		NodeReport group = Reports.reconfigured();
+		VrNode node = () -> new NodeReport("config", group.replica(), 0, null,
+				List.of(new ConnectionReport(1, "localhost:8081", false, "connection refused"),
+						new ConnectionReport(3, "localhost:8083", true, null)),
+				group.counters(), null);
+		new VrMeterBinder(node, List::of, StandardLayout.DEFAULT).bindTo(this.registry);
+		assertThat(this.registry.find("vr.peer.connected").tag("peer", "1").gauge()).isNull();
+		assertThat(gauge("vr.peer.connected", "peer", "3")).isOne();
+		Reference.reachabilityFence(node);
+	}
+
+	@Test
+	void peerWithASilentConnectionDoesNotRespond() {
+		VrNode node = () -> new NodeReport("config", null, 0, null,
+				List.of(new ConnectionReport(5, "localhost:8085", true, null, 180, true)), Reports.primary().counters(),
+				null);
+		new VrMeterBinder(node, List::of, StandardLayout.DEFAULT).bindTo(this.registry);
+		assertThat(gauge("vr.peer.connected", "peer", "5")).isZero();
+		Reference.reachabilityFence(node);
+	}
+
+	@Test
+	void conditionHasItsMeter() {
+		new VrMeterBinder(Reports::noQuorum, List::of, StandardLayout.DEFAULT).bindTo(this.registry);
+		assertThat(gauge("vr.condition", "code", "no-quorum")).isOne();
+		assertThat(gauge("vr.condition", "code", "stuck-loop")).isZero();
+	}
+
+	@Test
+	void warningIsAHealthDetailAndAMeter() {
+		NodeReport report = Reports.replica(Role.PRIMARY, Status.NORMAL, 2, null,
+				new ClockReport(0, 0, Duration.ofDays(2).toNanos(), Duration.ofDays(2).toNanos(), 1, List.of()));
+		Warnings warnings = new Warnings(() -> report, null);
+		warnings.bindTo(new Meters(this.registry));
+		assertThat(warnings.details()).containsOnlyKeys("clockWarning");
+		assertThat(gauge("vr.warning", "kind", "clock")).isOne();
+		assertThat(gauge("vr.warning", "kind", "quota")).isZero();
+	}
+
+	@Test
+	void onlyCallsForTheApplicationAreTimed() {
+		CommandTimers timers = new CommandTimers(() -> this.registry);
+		timers.afterSingletonsInstantiated();
+		List.of("vr.maps.inventory", "vr.timer.count", "vr.session.expire-due", "vr.session.save")
+			.forEach((name) -> timers.completed(name, "success", 1));
+		assertThat(this.registry.get("vr.request").timers()).extracting((timer) -> timer.getId().getTag("command"))
+			.containsExactly("vr.session.save");
 	}
 
 	@Test

@@ -32,11 +32,11 @@ class CertificateWatchTests {
 			throws Exception {
 		CertificateWatch watch = watch(directory, 90);
 		pass(watch, Duration.ofDays(75));
-		assertThat(watch.isExpiring()).isFalse();
+		assertThat(watch.warning()).isNull();
 		assertThat(output).doesNotContain("CN=shop");
 		pass(watch, Duration.ofDays(2));
 		pass(watch, Duration.ofHours(1));
-		assertThat(watch.isExpiring()).isTrue();
+		assertThat(watch.warning()).isNotNull();
 		assertThat(watch.remaining().toDays()).isEqualTo(12);
 		assertThat(output).containsOnlyOnce("'CN=shop' expires at");
 		pass(watch, Duration.ofDays(13));
@@ -48,9 +48,9 @@ class CertificateWatchTests {
 	void shortLivedCertificateIsExpiringOnlyNearItsEnd(@TempDir Path directory) throws Exception {
 		CertificateWatch watch = watch(directory, 1);
 		pass(watch, Duration.ofHours(17));
-		assertThat(watch.isExpiring()).isFalse();
+		assertThat(watch.warning()).isNull();
 		pass(watch, Duration.ofHours(3));
-		assertThat(watch.isExpiring()).isTrue();
+		assertThat(watch.warning()).isNotNull();
 	}
 
 	private CertificateWatch watch(Path directory, int days) throws Exception {

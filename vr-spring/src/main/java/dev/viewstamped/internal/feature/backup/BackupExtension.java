@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Map;
 import java.util.function.Supplier;
 
 import dev.viewstamped.GroupMonitor;
@@ -89,9 +88,9 @@ public final class BackupExtension implements GroupExtension {
 	/**
 	 * Return the health detail about the latest scheduled backup, if that has failed.
 	 */
-	public Map<String, String> warnings() {
+	public @Nullable String warning() {
 		BackupSchedule.Failure failure = (this.schedule != null) ? this.schedule.lastFailure() : null;
-		return (failure != null) ? Map.of("backupWarning", failure.message()) : Map.of();
+		return (failure != null) ? failure.message() : null;
 	}
 
 	@Override

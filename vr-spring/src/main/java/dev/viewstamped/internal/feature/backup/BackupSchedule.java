@@ -219,11 +219,15 @@ public final class BackupSchedule {
 
 	/**
 	 * Return the latest failure on this replica.
-	 * @return the failure, or {@code null} if there is none or this replica has written a
+	 * @return the failure, or {@code null} if there is none or any replica has written a
 	 * backup since
 	 */
 	public @Nullable Failure lastFailure() {
-		return this.lastFailure;
+		Failure failure = this.lastFailure;
+		// Another replica may have taken the backup since
+		return (failure != null
+				&& credibleFiles(this.clock.get()).anyMatch((file) -> file.takenAt().isAfter(failure.time()))) ? null
+						: failure;
 	}
 
 	public Path directory() {

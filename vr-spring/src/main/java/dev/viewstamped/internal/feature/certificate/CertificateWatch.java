@@ -12,6 +12,7 @@ import dev.viewstamped.internal.spi.GroupExtension;
 import dev.viewstamped.internal.spi.log.NonBlockingLog;
 import dev.viewstamped.internal.thread.GroupThreads;
 import org.apache.commons.logging.Log;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Warns before a certificate with which this instance identifies itself expires. Open
@@ -58,18 +59,14 @@ public final class CertificateWatch implements GroupExtension {
 
 	public void check() {
 		Instant now = this.clock.get();
-		X509Certificate first = certificates().filter(this::isExpiring)
-			.min(Comparator.comparing(X509Certificate::getNotAfter))
-			.orElse(null);
+		X509Certificate first = firstExpiring();
 		if (first == null) {
 			this.remindAt = Instant.MIN;
 		}
 		else if (!now.isBefore(this.remindAt)) {
 			Instant expiry = first.getNotAfter().toInstant();
 			boolean expired = !now.isBefore(expiry);
-			logger.warn(
-					"The certificate '%s' %s %s. Renew it. Without a valid certificate, the group keeps its open connections, but cannot open new ones"
-						.formatted(first.getSubjectX500Principal(), expired ? "has expired at" : "expires at", expiry));
+			logger.warn(describe(first));
 			this.remindAt = (expired || now.plus(REMINDER).isBefore(expiry)) ? now.plus(REMINDER) : expiry;
 		}
 	}
@@ -90,10 +87,24 @@ public final class CertificateWatch implements GroupExtension {
 	}
 
 	/**
-	 * Return whether a certificate should have been renewed by now.
+	 * Return a warning if a certificate should have been renewed by now.
 	 */
-	public boolean isExpiring() {
-		return certificates().anyMatch(this::isExpiring);
+	public @Nullable String warning() {
+		X509Certificate first = firstExpiring();
+		return (first != null) ? describe(first) : null;
+	}
+
+	private @Nullable X509Certificate firstExpiring() {
+		return certificates().filter(this::isExpiring)
+			.min(Comparator.comparing(X509Certificate::getNotAfter))
+			.orElse(null);
+	}
+
+	private String describe(X509Certificate certificate) {
+		Instant expiry = certificate.getNotAfter().toInstant();
+		return "The certificate '%s' %s %s. Renew it. Without a valid certificate, the group keeps its open connections, but cannot open new ones"
+			.formatted(certificate.getSubjectX500Principal(),
+					this.clock.get().isBefore(expiry) ? "expires at" : "has expired at", expiry);
 	}
 
 	private boolean isExpiring(X509Certificate certificate) {

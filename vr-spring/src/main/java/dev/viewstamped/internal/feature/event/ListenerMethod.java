@@ -17,6 +17,7 @@ import dev.viewstamped.internal.feature.event.ChangeRecord.Published;
 import dev.viewstamped.internal.handler.BeanMethod;
 import dev.viewstamped.internal.spi.StartupException;
 import dev.viewstamped.internal.spi.log.NonBlockingLog;
+import dev.viewstamped.internal.spi.log.ThrottledLog;
 import org.apache.commons.logging.Log;
 import org.jspecify.annotations.Nullable;
 
@@ -35,6 +36,8 @@ final class ListenerMethod {
 	private static final int MAX_ID_LENGTH = 200;
 
 	private final BeanMethod method;
+
+	private final ThrottledLog throttled = new ThrottledLog(logger, System::nanoTime);
 
 	private final ReplicatedEventListener annotation;
 
@@ -223,7 +226,8 @@ final class ListenerMethod {
 	}
 
 	private void logFailure(Object event, Throwable ex) {
-		logger.error("%s failed to handle %s. Delivery continues with the next event".formatted(this, event), ex);
+		this.throttled.error(ex.getClass(),
+				"%s failed to handle %s. Delivery continues with the next event".formatted(this, event), ex);
 	}
 
 	@Override

@@ -29,6 +29,7 @@ import dev.viewstamped.internal.feature.event.Outbox.StoredEvent;
 import dev.viewstamped.internal.handler.context.CallScope;
 import dev.viewstamped.internal.handler.context.ContextPropagation;
 import dev.viewstamped.internal.spi.log.NonBlockingLog;
+import dev.viewstamped.internal.spi.log.ThrottledLog;
 import dev.viewstamped.internal.support.FailedAttempt;
 import org.apache.commons.logging.Log;
 import org.jspecify.annotations.Nullable;
@@ -63,6 +64,8 @@ final class OutboxDelivery implements Runnable {
 	private static final Duration LOCK_WAIT = Duration.ofSeconds(1);
 
 	private final ListenerMethod listener;
+
+	private final ThrottledLog throttled = new ThrottledLog(logger, System::nanoTime);
 
 	private final int group;
 
@@ -393,8 +396,8 @@ final class OutboxDelivery implements Runnable {
 		this.retryNanos = this.nanoTime.getAsLong() + backoffNanos;
 		String outlook = last ? "It has no attempts left" : "It will be retried in %s ms, and later events wait for it"
 			.formatted(TimeUnit.NANOSECONDS.toMillis(backoffNanos));
-		logger.error("%s failed to handle an event of op %s in attempt %s. %s".formatted(this.listener,
-				event.kept().opNumber(event.key()), attempt, outlook), failure);
+		this.throttled.error(failure.getClass(), "%s failed to handle an event of op %s in attempt %s. %s"
+			.formatted(this.listener, event.kept().opNumber(event.key()), attempt, outlook), failure);
 		// Do not count the attempt during a shutdown, which may have caused the failure
 		if (!this.stopped) {
 			record(new Failed(event.key(), attempt, last, failure.getClass().getName(),
@@ -430,7 +433,8 @@ final class OutboxDelivery implements Runnable {
 			case WAITING, GONE -> null;
 		};
 		if (report != null) {
-			logger.warn("The event %s for %s %s".formatted(event.toText(), this.listener, report));
+			this.throttled.warn(consequence, "The event %s for %s %s".formatted(event.toText(), this.listener, report),
+					null);
 		}
 	}
 

@@ -20,6 +20,7 @@ import dev.viewstamped.internal.protocol.state.StateQuota;
 import dev.viewstamped.internal.protocol.state.Tree;
 import dev.viewstamped.internal.protocol.state.WriteSetWriter;
 import dev.viewstamped.internal.spi.log.NonBlockingLog;
+import dev.viewstamped.internal.spi.log.ThrottledLog;
 import dev.viewstamped.internal.support.FailedAttempt;
 import org.apache.commons.logging.Log;
 import org.jspecify.annotations.Nullable;
@@ -41,6 +42,8 @@ final class FailedTimers {
 	private static final Log logger = NonBlockingLog.of(Timers.class);
 
 	private final TypedMap<UUID, ScheduledCommand> queue;
+
+	private final ThrottledLog throttled = new ThrottledLog(logger, System::nanoTime);
 
 	/** The parked timers, by ID. */
 	private final TypedMap<UUID, ScheduledCommand> parked;
@@ -192,8 +195,8 @@ final class FailedTimers {
 					: "This was attempt %s of at most %s".formatted(kept.attempts(),
 							TimerRetries.of(timer.handler()).attempts());
 		}
-		logger.warn("Timer %s failed at op-number %s and %s: command '%s', reason %s (%s). %s".formatted(timer.id(),
-				opNumber, consequence, timer.handler().name(), failure.getCode(), failure.getMessage(), advice));
+		this.throttled.warn(List.of(timer.handler().name(), failure.getCode(), position == null), "Timer %s failed at op-number %s and %s: command '%s', reason %s (%s). %s".formatted(timer.id(),
+				opNumber, consequence, timer.handler().name(), failure.getCode(), failure.getMessage(), advice), null);
 	}
 
 	private String whyNotParked(DueTimer timer) {

@@ -11,6 +11,7 @@ import dev.viewstamped.CallerPrincipal;
 import dev.viewstamped.internal.handler.CallEnvelope;
 import dev.viewstamped.internal.handler.HandlerKind;
 import dev.viewstamped.internal.spi.log.NonBlockingLog;
+import dev.viewstamped.internal.spi.log.ThrottledLog;
 import dev.viewstamped.internal.support.LibraryNames;
 import org.apache.commons.logging.Log;
 import org.jspecify.annotations.Nullable;
@@ -31,6 +32,8 @@ public final class ContextPropagation {
 
 	/** Set while this thread captures its user and headers, to prevent recursion. */
 	private final ThreadLocal<Boolean> capturing = ThreadLocal.withInitial(() -> false);
+
+	private final ThrottledLog throttled = new ThrottledLog(logger, System::nanoTime);
 
 	private volatile Sources sources = new Sources(null, List.of(), null);
 
@@ -59,7 +62,7 @@ public final class ContextPropagation {
 			return (caller == CallEnvelope.EMPTY) ? OutgoingCall.PLAIN : new OutgoingCall(caller, CallScope.NONE);
 		}
 		Map<String, String> trace = new LinkedHashMap<>();
-		CallScope span = new Scope(start(() -> tracer.send(kind, name, trace)), null);
+		CallScope span = new Scope(start(() -> tracer.send(kind, name, trace)), null, this.throttled);
 		return new OutgoingCall(CallEnvelope.of(caller.principal(), caller.headers(), trace), span);
 	}
 
@@ -111,7 +114,7 @@ public final class ContextPropagation {
 			principals.set(envelope);
 		}
 		return new Scope((tracer != null) ? start(() -> tracer.receive(kind, name, envelope.trace())) : CallScope.NONE,
-				principals);
+				principals, this.throttled);
 	}
 
 	/**
@@ -127,7 +130,8 @@ public final class ContextPropagation {
 		if ((principals == null && tracer == null) || isOwn(name)) {
 			return CallScope.NONE;
 		}
-		return new Scope((tracer != null) ? start(() -> tracer.follow(kind, name, cause)) : CallScope.NONE, principals);
+		return new Scope((tracer != null) ? start(() -> tracer.follow(kind, name, cause)) : CallScope.NONE, principals,
+				this.throttled);
 	}
 
 	/**
@@ -152,12 +156,12 @@ public final class ContextPropagation {
 		return name.startsWith(LibraryNames.PREFIX);
 	}
 
-	private static CallScope start(Supplier<CallScope> span) {
+	private CallScope start(Supplier<CallScope> span) {
 		try {
 			return span.get();
 		}
 		catch (RuntimeException ex) {
-			logger.warn("Failed to start the observation of a call, which continues without it", ex);
+			this.throttled.warn("start", "Failed to start the observation of a call, which continues without it", ex);
 			return CallScope.NONE;
 		}
 	}
@@ -170,7 +174,7 @@ public final class ContextPropagation {
 	 * Ends a span and removes the user from the thread. Exceptions from the application's
 	 * tracer or security code are logged, because they would stop the replica.
 	 */
-	private record Scope(CallScope span, @Nullable PrincipalHolder principals) implements CallScope {
+	private record Scope(CallScope span, @Nullable PrincipalHolder principals, ThrottledLog log) implements CallScope {
 
 		@Override
 		public void failed(Throwable failure) {
@@ -179,7 +183,8 @@ public final class ContextPropagation {
 			}
 			catch (RuntimeException | Error ex) {
 				// Log only the class name, because the exception's own methods may throw
-				logger.warn("Failed to record the failure of a call, because of a " + ex.getClass().getName());
+				this.log.warn("record",
+						"Failed to record the failure of a call, because of a " + ex.getClass().getName(), null);
 			}
 		}
 
@@ -191,7 +196,8 @@ public final class ContextPropagation {
 				}
 			}
 			catch (RuntimeException | Error ex) {
-				logger.warn("Failed to close the context of a call. The outcome of the call is not affected", ex);
+				this.log.warn("close", "Failed to close the context of a call. The outcome of the call is not affected",
+						ex);
 			}
 		}
 

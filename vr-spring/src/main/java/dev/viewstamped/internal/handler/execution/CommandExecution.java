@@ -191,8 +191,7 @@ final class CommandExecution {
 				return defer();
 			}
 			Throwable failure = this.origin.envelope().refusalOr(ex);
-			scope.failed(failure);
-			return failureRecord(this.failures.of(failedCall(), failure), failure);
+			return failureRecord(this.failures.of(failedCall(), failure, scope::failed), failure);
 		}
 		finally {
 			finish(scope, nanoTime.getAsLong() - this.startNanos);

@@ -48,9 +48,8 @@ final class ServiceReader {
 				.resultTooLarge(new FailedCall(handler, true, traceId), result.length, maxBytes) : result;
 		}
 		catch (Throwable ex) {
-			Throwable failure = this.envelope.refusalOr(ex);
-			scope.failed(failure);
-			return this.environment.failures().of(new FailedCall(handler, !handler.isOwn(), traceId), failure);
+			return this.environment.failures()
+				.of(new FailedCall(handler, !handler.isOwn(), traceId), this.envelope.refusalOr(ex), scope::failed);
 		}
 		finally {
 			scope.close();

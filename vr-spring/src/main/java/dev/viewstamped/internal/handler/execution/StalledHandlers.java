@@ -102,9 +102,8 @@ public final class StalledHandlers {
 	}
 
 	/** Return the health details about the handlers that are refused. */
-	public synchronized Map<String, String> warnings() {
-		List<String> refused = this.stalls.values().stream().filter(Stall::refuses).map(Stall::describe).toList();
-		return refused.isEmpty() ? Map.of() : Map.of("handlerWarning", String.join(". ", refused));
+	public synchronized List<String> warnings() {
+		return this.stalls.values().stream().filter(Stall::refuses).map(Stall::describe).toList();
 	}
 
 	/** Return whether an aborted run of a call or timer has not returned. */

@@ -63,7 +63,8 @@ public final class FailureTranslator {
 	 * unexpectedly.
 	 */
 	public boolean isRefusal(Throwable thrown, Method handler) {
-		if (!(thrown instanceof Exception)) {
+		// A handler is interrupted at its time limit
+		if (!(thrown instanceof Exception) || thrown instanceof InterruptedException) {
 			return false;
 		}
 		int status = HttpError.of(thrown).status();
@@ -126,7 +127,7 @@ public final class FailureTranslator {
 		Throwable standIn = standIn(failure, details, failed.getCause());
 		Exception rebuilt = rebuild(failure, details);
 		if (rebuilt == null) {
-			return new CommandFailedException(code, description, standIn);
+			return new CommandFailedException(code, description, standIn, details.refusal());
 		}
 		if (standIn != null && HttpError.of(rebuilt).status() == 0 && Denial.of(rebuilt) == Denial.NONE) {
 			// The HTTP status or security denial came from a cause or subclass that was
@@ -134,7 +135,7 @@ public final class FailureTranslator {
 			rebuilt.initCause(standIn);
 		}
 		if (details.refusal()) {
-			return new CommandFailedException(code, failure.message(), rebuilt);
+			return new CommandFailedException(code, failure.message(), rebuilt, true);
 		}
 		// Attach a note that names the member whose log has the original stack trace
 		CommandFailedException origin = new CommandFailedException(code, description);

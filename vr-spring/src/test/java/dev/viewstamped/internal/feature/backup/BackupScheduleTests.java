@@ -167,6 +167,21 @@ class BackupScheduleTests {
 	}
 
 	@Test
+	void failureEndsWhenAnotherReplicaHasTakenTheBackup() throws IOException {
+		BackupSchedule schedule = schedule(0);
+		runIntervals(schedule, 2);
+		this.damagedByte = 150;
+		advance(INTERVAL);
+		schedule.runIfDue();
+		this.damagedByte = -1;
+		advance(Duration.ofSeconds(1));
+		schedule(1).runIfDue();
+		assertThat(schedule.lastFailure()).isNotNull();
+		schedule.runIfDue();
+		assertThat(schedule.lastFailure()).isNull();
+	}
+
+	@Test
 	void ageCountsFromTheStartWhileTheGroupHasNeverServed() throws IOException {
 		this.available = false;
 		BackupSchedule schedule = schedule(0);

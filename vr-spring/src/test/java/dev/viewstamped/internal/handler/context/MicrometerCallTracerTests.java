@@ -1,6 +1,7 @@
 package dev.viewstamped.internal.handler.context;
 
 import java.util.List;
+import java.util.NoSuchElementException;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 import ch.qos.logback.classic.Logger;
@@ -30,7 +31,9 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.slf4j.LoggerFactory;
 
+import org.springframework.http.HttpStatus;
 import org.springframework.util.Assert;
+import org.springframework.web.server.ResponseStatusException;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
@@ -122,6 +125,16 @@ class MicrometerCallTracerTests {
 	}
 
 	@Test
+	void declinedCallMarksNoSpan() {
+		install(Bridge.BRAVE);
+		assertThatExceptionOfType(CommandFailedException.class).isThrownBy(() -> this.vr.execute(new Book()))
+			.matches(CommandFailedException::isDeclined);
+		assertThatExceptionOfType(CommandFailedException.class).isThrownBy(() -> this.vr.query(new Find()))
+			.matches(CommandFailedException::isDeclined);
+		assertThat(this.spans).hasSize(4).allMatch((span) -> span.getError() == null);
+	}
+
+	@Test
 	void callThatCannotBeSentEndsItsSpan() {
 		install(Bridge.BRAVE);
 		this.propagation.configure(null, List.of((headers) -> headers.put("large", "x".repeat(40_000))),
@@ -200,6 +213,12 @@ class MicrometerCallTracerTests {
 	record Fail() implements Command<Void> {
 	}
 
+	record Book() implements Command<Void> {
+	}
+
+	record Find() implements Query<String> {
+	}
+
 	record Own() implements Command<Void> {
 	}
 
@@ -223,6 +242,16 @@ class MicrometerCallTracerTests {
 		@ReplicatedCommand("fail")
 		void fail(Fail command) {
 			throw new NullPointerException("Unexpected");
+		}
+
+		@ReplicatedCommand("book")
+		void book(Book command) {
+			throw new ResponseStatusException(HttpStatus.CONFLICT, "Sold out");
+		}
+
+		@ReplicatedQuery("find")
+		String find(Find query) throws NoSuchElementException {
+			throw new NoSuchElementException("No such show");
 		}
 
 		@ReplicatedCommand("vr.own")

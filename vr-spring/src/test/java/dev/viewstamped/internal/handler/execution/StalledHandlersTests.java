@@ -80,7 +80,9 @@ class StalledHandlersTests {
 		execute(new Other());
 		assertRefused(new Fetch());
 		assertThat(output).containsOnlyOnce("The command 'Fetch' is refused until");
-		assertThat(this.stalled.warnings().get("handlerWarning")).contains("'Fetch'", "waits at ")
+		assertThat(this.stalled.warnings()).singleElement()
+			.asString()
+			.contains("'Fetch'", "waits at ")
 			.doesNotContain("Restart");
 	}
 
@@ -227,7 +229,7 @@ class StalledHandlersTests {
 		assertThat(LongStream.range(0, 1000)
 			.filter((check) -> this.stalled.watch(true))
 			.mapToObj(StalledHandlers.CHECK_INTERVAL::multipliedBy)).containsExactly(Duration.ofMinutes(5));
-		assertThat(this.stalled.warnings().get("handlerWarning")).contains("Restart this instance");
+		assertThat(this.stalled.warnings()).singleElement().asString().contains("Restart this instance");
 		assertThat(this.replica.fatalErrors).hasValue(0);
 	}
 

@@ -9,7 +9,7 @@ import java.util.function.Supplier;
 
 import dev.viewstamped.internal.spi.NonBlockingThreads;
 import dev.viewstamped.internal.spi.log.NonBlockingLog;
-import org.apache.commons.logging.Log;
+import dev.viewstamped.internal.spi.log.ThrottledLog;
 
 import org.springframework.cache.interceptor.CacheErrorHandler;
 
@@ -17,9 +17,11 @@ import org.springframework.cache.interceptor.CacheErrorHandler;
  * Reports the failures of writes that no caller waits for. They go to the application's
  * error handler, and to the log if that throws them, as the default one does.
  */
-record LateFailures(Supplier<CacheErrorHandler> errorHandler) {
+record LateFailures(Supplier<CacheErrorHandler> errorHandler, ThrottledLog log) {
 
-	private static final Log logger = NonBlockingLog.of(LateFailures.class);
+	LateFailures(Supplier<CacheErrorHandler> errorHandler) {
+		this(errorHandler, new ThrottledLog(NonBlockingLog.of(LateFailures.class), System::nanoTime));
+	}
 
 	/** Return the reporter for one write, which calls the handler's method for it. */
 	Consumer<Throwable> of(String cache, BiConsumer<CacheErrorHandler, RuntimeException> method) {
@@ -28,8 +30,9 @@ record LateFailures(Supplier<CacheErrorHandler> errorHandler) {
 				method.accept(this.errorHandler.get(), unwrap(failure));
 			}
 			catch (RuntimeException ex) {
-				logger.warn(
-						"A write to the cache '%s' has failed after its caller had continued: %s".formatted(cache, ex));
+				this.log.warn(cache,
+						"A write to the cache '%s' has failed after its caller had continued: %s".formatted(cache, ex),
+						null);
 			}
 		};
 	}

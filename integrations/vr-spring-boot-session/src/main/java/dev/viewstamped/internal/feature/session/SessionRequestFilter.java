@@ -6,6 +6,7 @@ import java.util.function.Supplier;
 import dev.viewstamped.VrException;
 import dev.viewstamped.internal.feature.session.SessionRequest.Caller;
 import dev.viewstamped.internal.spi.log.NonBlockingLog;
+import dev.viewstamped.internal.spi.log.ThrottledLog;
 import dev.viewstamped.internal.spi.web.Problem;
 import dev.viewstamped.internal.spi.web.SessionFailures;
 import jakarta.servlet.AsyncEvent;
@@ -35,6 +36,8 @@ public final class SessionRequestFilter implements Filter {
 	private static final String STATE = SessionFailures.ATTRIBUTE;
 
 	private final Supplier<? extends Filter> sessionFilter;
+
+	private final ThrottledLog throttled = new ThrottledLog(logger, System::nanoTime);
 
 	private final Supplier<@Nullable String> traceId;
 
@@ -102,8 +105,10 @@ public final class SessionRequestFilter implements Filter {
 			}
 			Problem problem = (errorPage && status != null) ? new Problem(status, "session-unavailable",
 					"The error page requires the session, which is unavailable.") : state.problemOf(failure);
-			logger.warn("Responding with %s, because the HTTP session or the login could not be loaded or saved: %s"
-				.formatted(problem.status().value(), failure.getMessage()));
+			this.throttled.warn(problem.status(),
+					"Responding with %s, because the HTTP session or the login could not be loaded or saved: %s"
+						.formatted(problem.status().value(), failure.getMessage()),
+					null);
 			Problem.write(problem.toResponse(failure), this.traceId.get(), response);
 		}
 		finally {

@@ -1,6 +1,7 @@
 package dev.viewstamped.internal.feature.session;
 
 import dev.viewstamped.internal.spi.log.NonBlockingLog;
+import dev.viewstamped.internal.spi.log.ThrottledLog;
 import org.apache.commons.logging.Log;
 import reactor.core.publisher.Mono;
 
@@ -18,6 +19,8 @@ public final class WebSessionFilter implements WebFilter, Ordered {
 
 	private static final Log logger = NonBlockingLog.of(WebSessionFilter.class);
 
+	private final ThrottledLog throttled = new ThrottledLog(logger, System::nanoTime);
+
 	@Override
 	public Mono<Void> filter(ServerWebExchange exchange, WebFilterChain chain) {
 		WebSessionRequest request = WebSessionRequest.of(exchange);
@@ -27,9 +30,10 @@ public final class WebSessionFilter implements WebFilter, Ordered {
 			.then(request.save());
 	}
 
-	private static Mono<Void> saveUnobserved(WebSessionRequest request) {
+	private Mono<Void> saveUnobserved(WebSessionRequest request) {
 		return request.save()
-			.doOnError((ex) -> logger.warn("Failed to save the session of a request that did not complete: " + ex))
+			.doOnError((ex) -> this.throttled.warn(ex.getClass(),
+					"Failed to save the session of a request that did not complete: " + ex, null))
 			.onErrorComplete();
 	}
 

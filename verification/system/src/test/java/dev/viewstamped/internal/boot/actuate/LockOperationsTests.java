@@ -43,6 +43,17 @@ class LockOperationsTests {
 	}
 
 	@Test
+	void heldLockIsNeverListedAsUnused() throws InterruptedException {
+		try (HeldLock lock = this.locks.lock("tickets")) {
+			assertThat(this.web.get().uri(LOCKS + "?from=tickets").principal(() -> "ada")).bodyJson()
+				.extractingPath("$.locks[0]")
+				.asMap()
+				.containsEntry("fencingToken", lock.fencingToken())
+				.doesNotContainEntry("inUse", false);
+		}
+	}
+
+	@Test
 	void lockIsListedAndForceReleased() throws InterruptedException {
 		HeldLock lock = Objects.requireNonNull(this.locks.tryLock("stock/äpfel", Duration.ZERO, Duration.ofSeconds(5)));
 		CountDownLatch loss = new CountDownLatch(1);

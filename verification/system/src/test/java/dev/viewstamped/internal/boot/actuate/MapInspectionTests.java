@@ -203,7 +203,7 @@ class MapInspectionTests {
 			.allMatch((line) -> line.contains(" WARN ") && line.contains(described));
 		await(() -> {
 
-			assertThat(health().get("mapWarning")).asString().endsWith(described);
+			assertThat(health().get("undeclaredMaps")).asString().endsWith(described);
 			assertThat(gauge("vr.maps.undeclared")).isOne();
 			assertThat(gauge("vr.maps.undeclared.size")).isEqualTo(carts.path("bytes").asDouble());
 		});
@@ -212,7 +212,7 @@ class MapInspectionTests {
 		assertThat(web().delete().uri("/actuator/vr/maps/" + name)).hasStatusOk();
 		await(() -> {
 			assertThat(get("maps", false).findValuesAsString("name")).doesNotContain(name);
-			assertThat(health()).doesNotContainKey("mapWarning");
+			assertThat(health()).doesNotContainKey("undeclaredMaps");
 		});
 	}
 
