@@ -7,10 +7,10 @@ package dev.viewstamped;
  * neither replicated nor persisted.
  * <p>
  * A key can be a string, a number, a boolean, a {@code UUID}, an {@code Instant}, a
- * {@code LocalDate}, an enum, or a record of these types. Strings are ordered by code
- * point, numbers and times by value, enums by their name in JSON, UUIDs by their digits,
- * and records by their components. A value can be of any type that Jackson can serialize
- * and deserialize.
+ * {@code LocalDate}, a {@code LocalDateTime}, a {@code YearMonth}, an enum, or a record
+ * of these types. Strings are ordered by code point, numbers and times by value, enums by
+ * their name in JSON, UUIDs by their digits, and records by their components. A value can
+ * be of any type that Jackson can serialize and deserialize.
  * <p>
  * All methods throw {@link IllegalArgumentException} if the name is blank, longer than
  * 200 characters or already in use, or if the type cannot be stored. They throw

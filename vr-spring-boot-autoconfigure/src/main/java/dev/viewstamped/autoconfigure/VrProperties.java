@@ -373,9 +373,8 @@ public record VrProperties(@DefaultValue("true") boolean enabled, @DefaultValue(
 	 * divided among embedded replicas. The group enforces the smallest quota among its
 	 * members.
 	 * @param stateShares Shares of the state quota that built-in features may use.
-	 * @param parked Maximum number of parked timers, and of parked events for each
-	 * listener. Beyond it, a failed timer is logged and discarded, and a failed event is
-	 * retried while later events wait.
+	 * @param parked Maximum number of parked events for each listener. Beyond it, a
+	 * failed event is retried while later events wait.
 	 */
 	public record Limits(@DefaultValue("1MB") DataSize commandSize, @DefaultValue("2s") Duration commandTime,
 			@Nullable DataSize stateSize, @DefaultValue StateShares stateShares, @DefaultValue("1000") int parked) {

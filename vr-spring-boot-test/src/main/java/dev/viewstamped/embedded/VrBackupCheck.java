@@ -85,9 +85,10 @@ public final class VrBackupCheck {
 		report.undeclaredMaps()
 			.stream()
 			.filter((map) -> !List.of(abandonedMaps).contains(map))
-			.forEach((map) -> problems.add(("'%s': No bean of this test declares the map. Include its bean, or pass "
-					+ "its name as an abandoned map")
-				.formatted(map)));
+			.forEach((map) -> problems.add(
+					("'%s': No bean of this test declares the map. If it was renamed, restore its name. Otherwise include its bean, or pass "
+							+ "its name as an abandoned map")
+						.formatted(map)));
 		problems.addAll(report.changedIndexes());
 		report.warnings().forEach(logger::warn);
 		if (!problems.isEmpty()) {
@@ -209,6 +210,7 @@ public final class VrBackupCheck {
 					map.checkStoredForm(state);
 					Assert.state(keyProblem == null, () -> String.valueOf(keyProblem));
 					key = map.keyCodec().decode(cursor.key());
+					Assert.state(map.keyCodec().finds(cursor.key()), EntryCheck.CHANGED_KEY);
 					Object value = map.valueCodec().decode(cursor.value());
 					this.timers.checkReadable(value);
 					this.events.checkReadable(key, value);

@@ -26,14 +26,16 @@ import org.springframework.util.FileSystemUtils;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Deploys the {@link MemberReleases} to one durable instance and to three, and rolls each
- * of them back. See {@code verification/README.md}.
+ * Deploys the {@link MemberReleases} and the {@link OrderReleases} to one durable
+ * instance and to three, and rolls each of them back. See {@code verification/README.md}.
  */
 class ChangedModelVerification {
 
 	static final int ENTRIES = 20_000;
 
-	private final Program program = new Program(MemberReleases.class, List.of("-Xmx256m"));
+	private static final int TIMERS = 1500;
+
+	private Class<?> application = MemberReleases.class;
 
 	private final Map<Integer, ChildProcess> processes = new HashMap<>();
 
@@ -49,8 +51,93 @@ class ChangedModelVerification {
 	@ParameterizedTest
 	@ValueSource(ints = { 1, 3 })
 	void changesAreReportedAndLoseNothing(int instances) throws Exception {
+		fill(instances);
+		changeKeyType();
+		changeAndRollBack("index", "give the index a new name");
+		changeAndRollBack("property", "@JsonAlias");
+		followRecipe();
+	}
+
+	@ParameterizedTest
+	@ValueSource(ints = { 1, 3 })
+	void changedValuesLoseNoValueAndNoTimer(int instances) throws Exception {
+		this.application = OrderReleases.class;
+		fill(instances);
+		assertThat(get(0, "/draft").status()).isEqualTo(200);
+		deployUnreadable("type", "'price'");
+		rollBackFirstInstance();
+		deployUnreadable("constant", "'status'");
+		if (instances == 1) {
+			assertThat(get(0, "/plan?count=" + TIMERS).status()).isEqualTo(200);
+			await(() -> assertThat(GroupDriver.describe(0, "/timers").path("parked").asInt(0)).isEqualTo(TIMERS));
+			rollBackFirstInstance();
+			assertThat(post("/actuator/vr/timers/orders.remind")).isEqualTo(200);
+			await(() -> assertThat(get(0, "/reminded").body()).isEqualTo(String.valueOf(TIMERS)));
+			assertIntact();
+		}
+		else {
+			rollBackFirstInstance();
+		}
+		migrateBesideARename();
+	}
+
+	/** A canary that cannot read the entries leaves the commands to the old release. */
+	private void deployUnreadable(String release, String property) throws IOException {
+		start(0, release);
+		awaitHealth(0, 200, property);
+		assertThat(log(0, release)).content()
+			.contains(property, "does not prefer this release")
+			.doesNotContain("cannot be used");
+		if (this.size == 1) {
+			assertThat(new Browser().get(0, "/remind").status()).isEqualTo(500);
+		}
+		else {
+			for (long endNanos = System.nanoTime() + Duration.ofSeconds(5).toNanos(); System.nanoTime() < endNanos;) {
+				assertThat(GroupDriver.isPrimary(0)).isFalse();
+				assertThat(get(1, "/remind").status()).isEqualTo(200);
+			}
+		}
+	}
+
+	private void rollBackFirstInstance() throws IOException {
+		start(0, "first");
+		assertIntact();
+	}
+
+	private void migrateBesideARename() throws IOException {
+		for (int id = 0; id < this.size; id++) {
+			start(id, "recipe-without-alias");
+			awaitHealth(id, 200, "UP");
+		}
+		awaitMigration();
+		start(0, "recipe-without-alias");
+		awaitHealth(0, 200, "@JsonAlias");
+		rollOut("recipe-with-alias");
+		assertThat(log(0, "recipe-with-alias")).content().doesNotContain("ERROR", "ReleaseCheck");
+	}
+
+	private void awaitMigration() {
+		await(() -> assertThat(post("/actuator/vr/upgrade")).isLessThan(300));
+		await(() -> assertThat(GroupDriver.describe(0, "/migrations").at("/migrations/0/state").asString(""))
+			.isEqualTo("completed"));
+	}
+
+	private static int post(String path) {
+		try {
+			return HttpClient.newHttpClient()
+				.send(HttpRequest.newBuilder(LocalGroup.uri(0, path)).POST(HttpRequest.BodyPublishers.noBody()).build(),
+						HttpResponse.BodyHandlers.discarding())
+				.statusCode();
+		}
+		catch (IOException | InterruptedException ex) {
+			throw new AssertionError(path, ex);
+		}
+	}
+
+	private void fill(int instances) throws IOException {
 		this.size = instances;
-		this.folder = Path.of("target", "changed-model-" + instances).toAbsolutePath();
+		this.folder = Path.of("target", "changed-model", this.application.getSimpleName() + "-" + instances)
+			.toAbsolutePath();
 		FileSystemUtils.deleteRecursively(this.folder);
 		Files.createDirectories(this.folder);
 		for (int id = 0; id < instances; id++) {
@@ -60,10 +147,6 @@ class ChangedModelVerification {
 		for (int from = 0; from < ENTRIES; from += 500) {
 			assertThat(get(0, "/add?count=500&from=" + from).status()).isEqualTo(200);
 		}
-		changeKeyType();
-		changeAndRollBack("index", "give the index a new name");
-		changeAndRollBack("property", "@JsonAlias");
-		followRecipe();
 	}
 
 	/** The rollout ends at its first instance, which never becomes ready. */
@@ -71,7 +154,7 @@ class ChangedModelVerification {
 		String message = "declares its keys as UUID, but they were stored as String";
 		start(0, "key");
 		awaitHealth(0, 503, message);
-		assertThat(log(0, "key")).content().contains(message);
+		await(() -> assertThat(log(0, "key")).content().contains(message));
 		assertThat(new Browser().get(0, "/intact").body()).contains("rejected");
 		if (this.size == 1) {
 			assertThat(new Browser().get(0, "/add?count=1&from=0").body()).contains("rejected");
@@ -103,16 +186,10 @@ class ChangedModelVerification {
 		await(() -> assertThat(GroupDriver.describe(0, "/migrations").at("/migrations/0/waitingFor").asString(""))
 			.contains("level 1, which waits for", "min to pass", "POST /actuator/vr/upgrade"));
 		assertThat(get(0, "/add?from=0").status()).isEqualTo(200);
-		HttpClient http = HttpClient.newHttpClient();
-		HttpRequest upgrade = HttpRequest.newBuilder(LocalGroup.uri(0, "/actuator/vr/upgrade"))
-			.POST(HttpRequest.BodyPublishers.noBody())
-			.build();
-		await(() -> assertThat(http.send(upgrade, HttpResponse.BodyHandlers.discarding()).statusCode())
-			.isLessThan(300));
+		await(() -> assertThat(post("/actuator/vr/upgrade")).isLessThan(300));
 		assertThat(get(0, "/add?from=" + (ENTRIES - 1)).status()).isEqualTo(200);
 		assertIntact();
-		await(() -> assertThat(GroupDriver.describe(0, "/migrations").at("/migrations/0/state").asString(""))
-			.isEqualTo("completed"));
+		awaitMigration();
 		assertIntact();
 		assertThat(get(0, "/actuator/vr/maps/members").body()).contains("\"entries\":[]");
 	}
@@ -136,7 +213,7 @@ class ChangedModelVerification {
 		Optional.ofNullable(this.processes.get(id)).ifPresent(ChildProcess::kill);
 		List<String> arguments = new ArrayList<>(List.of("--spring.profiles.active=" + release,
 				"--vr.application.release=" + (release.equals("first") ? "1.0" : "2.0"),
-				"--vr.application.level=" + (release.equals("recipe") ? 1 : 0),
+				"--vr.application.level=" + (release.startsWith("recipe") ? 1 : 0),
 				"--vr.storage.directory=" + this.folder.resolve("data-" + id), "--server.address=127.0.0.1",
 				"--server.port=" + LocalGroup.uri(id, "").getPort(),
 				"--management.endpoints.web.exposure.include=health,vr",
@@ -144,7 +221,8 @@ class ChangedModelVerification {
 		if (this.size > 1) {
 			arguments.addAll(List.of("--vr.members=" + LocalGroup.members(), "--vr.member-id=" + id));
 		}
-		this.processes.put(id, this.program.start("127.0.0.1", log(id, release), arguments));
+		this.processes.put(id,
+				StarterPrograms.of(this.application, "256m").start("127.0.0.1", log(id, release), arguments));
 	}
 
 	private Path log(int id, String release) {

@@ -18,6 +18,7 @@ import dev.viewstamped.internal.protocol.model.Configuration;
 import dev.viewstamped.internal.protocol.model.GroupLocation;
 import dev.viewstamped.internal.protocol.model.Lifecycle;
 import dev.viewstamped.internal.protocol.model.Member;
+import dev.viewstamped.internal.protocol.model.StateCheck;
 import dev.viewstamped.internal.protocol.replica.Replica;
 import dev.viewstamped.internal.protocol.replica.options.ReplicaOptions;
 import dev.viewstamped.internal.protocol.replica.options.StartOptions;
@@ -49,7 +50,7 @@ final class Incarnations {
 
 	private Lifecycle lifecycle = Lifecycle.STARTING;
 
-	private boolean stateUsable = true;
+	private StateCheck stateCheck = StateCheck.PASSED;
 
 	/** The replica from before its start until its end, during which a disk can fail. */
 	private @Nullable Replica current;
@@ -86,14 +87,15 @@ final class Incarnations {
 		}
 	}
 
-	void onStateUsable(boolean usable) {
-		this.stateUsable = usable;
+	void onStateChecked(StateCheck check) {
+		this.stateCheck = check;
 		announce();
 	}
 
 	private void announce() {
 		if (this.current != null) {
-			boolean unfit = this.lifecycle == Lifecycle.ELIGIBLE && !this.stateUsable;
+			boolean unfit = this.lifecycle == Lifecycle.ELIGIBLE && this.stateCheck == StateCheck.REFUSED;
+			this.current.announce(this.stateCheck);
 			this.current.announce(unfit ? Lifecycle.STARTING : this.lifecycle);
 		}
 	}

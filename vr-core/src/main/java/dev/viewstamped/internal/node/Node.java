@@ -34,6 +34,7 @@ import dev.viewstamped.internal.protocol.model.Configuration;
 import dev.viewstamped.internal.protocol.model.GroupLocation;
 import dev.viewstamped.internal.protocol.model.Lifecycle;
 import dev.viewstamped.internal.protocol.model.Member;
+import dev.viewstamped.internal.protocol.model.StateCheck;
 import dev.viewstamped.internal.protocol.replica.Replica;
 import dev.viewstamped.internal.protocol.replica.options.PolicyTiming;
 import dev.viewstamped.internal.protocol.replica.options.ReplicaOptions;
@@ -299,11 +300,11 @@ public final class Node {
 	}
 
 	/**
-	 * Record whether the application can use the applied state. While it cannot, the
-	 * replica is as ineligible as before {@link #onReady()}.
+	 * Record whether the application can read the applied state. While it refuses that
+	 * state, the replica is as ineligible as before {@link #onReady()}.
 	 */
-	public void onStateUsable(boolean usable) {
-		this.incarnations.onStateUsable(usable);
+	public void onStateChecked(StateCheck check) {
+		this.incarnations.onStateChecked(check);
 	}
 
 	/**

@@ -58,6 +58,7 @@ import dev.viewstamped.internal.protocol.model.MemberKind;
 import dev.viewstamped.internal.protocol.model.Obstacle;
 import dev.viewstamped.internal.protocol.model.Placement;
 import dev.viewstamped.internal.protocol.model.QuotaSource;
+import dev.viewstamped.internal.protocol.model.StateCheck;
 import dev.viewstamped.internal.spi.codec.ByteReader;
 import dev.viewstamped.internal.spi.codec.ByteWriter;
 import dev.viewstamped.internal.spi.codec.MalformedDataException;
@@ -85,6 +86,8 @@ public final class PeerMessageCodec {
 
 	private static final EnumFormat<Lifecycle> LIFECYCLES = EnumFormat.of(Lifecycle.class);
 
+	private static final EnumFormat<StateCheck> STATE_CHECKS = EnumFormat.of(StateCheck.class);
+
 	private static final EnumFormat<Obstacle> OBSTACLES = EnumFormat.of(Obstacle.class);
 
 	private static final EnumFormat<QuotaSource.Reason> QUOTA_REASONS = EnumFormat.of(QuotaSource.Reason.class);
@@ -103,6 +106,7 @@ public final class PeerMessageCodec {
 		return List.of(type(1, Ping.class, (out, ping) -> {
 			out.writeBoolean(ping.normal());
 			LIFECYCLES.write(out, ping.lifecycle());
+			STATE_CHECKS.write(out, ping.stateCheck());
 			out.writeString(ping.location());
 			out.writeNumber(ping.voters());
 			OBSTACLES.write(out, ping.obstacle());
@@ -116,7 +120,7 @@ public final class PeerMessageCodec {
 				writer.writeUuid(check.token());
 				writer.writeLong(check.stamp());
 			});
-		}, (in) -> new Ping(readHeader(in), in.readBoolean(), LIFECYCLES.read(in),
+		}, (in) -> new Ping(readHeader(in), in.readBoolean(), LIFECYCLES.read(in), STATE_CHECKS.read(in),
 				in.readString(Placement.MAX_LOCATION_BYTES), in.readNumber(Integer.MAX_VALUE), OBSTACLES.read(in),
 				in.readBoolean(), ModelCodec.readBuild(in), in.readLong(), QUOTA_REASONS.read(in), in.readLong(),
 				readHoldings(in), in.readOptional((reader) -> new ArbiterCheck(reader.readUuid(), reader.readLong())))),

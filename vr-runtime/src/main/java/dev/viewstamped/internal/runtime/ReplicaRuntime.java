@@ -28,6 +28,7 @@ import dev.viewstamped.internal.protocol.client.VrClient;
 import dev.viewstamped.internal.protocol.message.OperatorCommand;
 import dev.viewstamped.internal.protocol.message.OperatorReply;
 import dev.viewstamped.internal.protocol.model.Member;
+import dev.viewstamped.internal.protocol.model.StateCheck;
 import dev.viewstamped.internal.protocol.replica.Replica;
 import dev.viewstamped.internal.protocol.replica.options.ReplicaOptions;
 import dev.viewstamped.internal.protocol.replica.port.CapturedState;
@@ -345,9 +346,9 @@ public final class ReplicaRuntime implements NodeRuntime, AutoCloseable {
 		this.mailbox.put((LoopEvent.ForNode) Node::onReady);
 	}
 
-	/** Call {@link Node#onStateUsable} on the loop. Never blocks. */
-	public void onStateUsable(boolean usable) {
-		this.mailbox.put((LoopEvent.ForNode) (node) -> node.onStateUsable(usable));
+	/** Call {@link Node#onStateChecked} on the loop. Never blocks. */
+	public void onStateChecked(StateCheck check) {
+		this.mailbox.put((LoopEvent.ForNode) (node) -> node.onStateChecked(check));
 	}
 
 	/**

@@ -16,6 +16,7 @@ import dev.viewstamped.internal.protocol.model.Holdings;
 import dev.viewstamped.internal.protocol.model.Lifecycle;
 import dev.viewstamped.internal.protocol.model.Obstacle;
 import dev.viewstamped.internal.protocol.model.QuotaSource;
+import dev.viewstamped.internal.protocol.model.StateCheck;
 import dev.viewstamped.internal.protocol.model.Versions;
 import dev.viewstamped.internal.protocol.replica.report.Condition;
 import dev.viewstamped.internal.thread.GroupThreads;
@@ -186,11 +187,12 @@ class ConnectionVersionTests {
 	private static void awaitPing(TransportNode from, TransportNode to) {
 		Header header = new Header(TransportNode.GROUP_ID, 0, 0, from.member().memberId(), 1);
 		eventually().untilAsserted(() -> {
-			from.transport.send(to.member().memberId(), new Ping(header, true, Lifecycle.ELIGIBLE, "", 0, Obstacle.NONE,
-					false, BUILD, Long.MAX_VALUE, QuotaSource.Reason.HEAP, 7, Holdings.UNKNOWN, null));
+			from.transport.send(to.member().memberId(),
+					new Ping(header, true, Lifecycle.ELIGIBLE, StateCheck.PASSED, "", 0, Obstacle.NONE, false, BUILD,
+							Long.MAX_VALUE, QuotaSource.Reason.HEAP, 7, Holdings.UNKNOWN, null));
 			from.transport.flush();
-			assertThat(to.peerMessages).contains(new Ping(header, true, Lifecycle.ELIGIBLE, "", 0, Obstacle.NONE, false,
-					BUILD, Long.MAX_VALUE, QuotaSource.Reason.HEAP, 7, Holdings.UNKNOWN, null));
+			assertThat(to.peerMessages).contains(new Ping(header, true, Lifecycle.ELIGIBLE, StateCheck.PASSED, "", 0,
+					Obstacle.NONE, false, BUILD, Long.MAX_VALUE, QuotaSource.Reason.HEAP, 7, Holdings.UNKNOWN, null));
 		});
 	}
 

@@ -25,8 +25,7 @@ import org.jspecify.annotations.Nullable;
  * @param requestTimeout how long a call waits before it fails with an unknown outcome
  * @param viewChangeTimeout how long the primary may be silent before it is suspected
  * @param layout the areas of the state, with their shares of the quota
- * @param maxParked the maximum number of parked timers, and of parked events for each
- * listener
+ * @param maxParked the maximum number of parked events for each listener
  * @param heap the share of the heap that this group may use
  * @param replica the settings of the local replica, or {@code null} in client mode
  * @param discovery how to find the group, or {@code null} if its addresses are configured

@@ -10,6 +10,7 @@ import dev.viewstamped.internal.json.check.RoundTripCheck;
 import dev.viewstamped.internal.json.check.RoundTripCheck.Purpose;
 import dev.viewstamped.internal.json.mapper.ExactJson;
 import dev.viewstamped.internal.json.mapper.UnknownProperties;
+import dev.viewstamped.internal.json.mapper.UnknownProperties.Omitted;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JavaType;
@@ -74,9 +75,12 @@ final class JsonValueCodec<V> implements ValueCodec<V> {
 		catch (JacksonException | StackOverflowError ex) {
 			String reason = (ex instanceof JacksonException jackson) ? ExactJson.describe(jackson)
 					: "reading it requires a larger thread stack (-Xss)";
-			throw new IllegalArgumentException(("A stored %s cannot be read: %s. Make sure that the class can read "
-					+ "the JSON that earlier and later releases write")
-				.formatted(this.type, reason), ex);
+			throw new IllegalArgumentException(
+					("A stored %s cannot be read: %s. The value is still stored. Make sure that the class can read "
+							+ "the JSON that earlier and later releases write. To change the type of a property, keep it, add one "
+							+ "with a new name, and fill that with migrate()")
+						.formatted(this.type, reason),
+					ex);
 		}
 	}
 
@@ -115,14 +119,11 @@ final class JsonValueCodec<V> implements ValueCodec<V> {
 		V original = decode(before);
 		byte[] json = encode(value);
 		return this.type.translatingFailures(() -> {
-			Set<String> unknown = this.type.unknownProperties(before, 0);
-			if (unknown.isEmpty() || original.getClass() != value.getClass()) {
+			if (original.getClass() != value.getClass()) {
 				return json;
 			}
-			byte[] known = this.type.write(NO_PREFIX, original);
-			byte[] merged = merge(new UnknownProperties(unknown, false), before, known, json);
-			this.type.check(value, merged, 0, Purpose.STORE);
-			return merged;
+			UnknownProperties properties = new UnknownProperties(this.type.unknownProperties(before, 0), Omitted.EMPTY);
+			return merge(properties, before, this.type.write(NO_PREFIX, original), value, json);
 		});
 	}
 
@@ -188,19 +189,25 @@ final class JsonValueCodec<V> implements ValueCodec<V> {
 		if (unknown.isEmpty() && differInOrder(known, before)) {
 			return json;
 		}
-		byte[] merged = merge(new UnknownProperties(unknown, true), before, known, json);
+		return merge(new UnknownProperties(unknown, Omitted.ALL), before, known, value, json);
+	}
+
+	private byte[] merge(UnknownProperties properties, byte[] before, byte[] known, V value, byte[] json) {
+		byte[] merged = merge(properties, before, known, json);
 		if (RoundTripCheck.compare(value, decode(merged)) != null) {
 			// The first merge left out unchanged properties that the stored JSON lacked.
 			// That changed the value (a default may vary), so include them
-			merged = merge(new UnknownProperties(unknown, false), before, known, json);
+			merged = merge(new UnknownProperties(properties.names(), Omitted.NONE), before, known, json);
 			this.type.check(value, merged, 0, Purpose.STORE);
 		}
 		return merged;
 	}
 
 	private byte[] merge(UnknownProperties properties, byte[] before, byte[] known, byte[] json) {
-		return this.mapper.writeValueAsBytes(properties.merge(this.mapper.readTree(before), this.mapper.readTree(known),
-				this.mapper.readTree(json)));
+		JsonNode changed = this.mapper.readTree(json);
+		JsonNode merged = properties.merge(this.mapper.readTree(before), this.mapper.readTree(known), changed);
+		// A tree does not keep the form of every number, such as that of -0.0
+		return merged.equals(changed) ? json : this.mapper.writeValueAsBytes(merged);
 	}
 
 	/**

@@ -1,7 +1,9 @@
 package dev.viewstamped.internal.json;
 
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
@@ -17,7 +19,7 @@ import tools.jackson.databind.deser.bean.BeanDeserializerBase;
 
 /**
  * Finds properties that seem to have been renamed without an alias: stored objects have a
- * property that their class does not read, and all of them lack one that it declares. Not
+ * property that their class does not read, and lack one that it declares. Not
  * thread-safe.
  */
 public final class RenamedProperties {
@@ -25,7 +27,7 @@ public final class RenamedProperties {
 	/** Bounds the memory for objects whose property names are data. */
 	private static final int MAX_PROPERTIES = 100;
 
-	/** For each unread property, the declared ones that no object had beside it. */
+	/** For each unread property, the declared ones that an entry lacked beside it. */
 	private final Map<Unread, Set<String>> absent = new LinkedHashMap<>();
 
 	/** Add a stored value that the codec can read. */
@@ -42,15 +44,21 @@ public final class RenamedProperties {
 		JsonNode tree = json.type().reader().readTree(stored);
 		collector.declared.forEach((unread, declared) -> {
 			if (!derived.contains(unread.name())) {
-				tree.findParents(unread.name()).forEach((object) -> add(unread, declared, object));
+				add(unread, declared, tree.findParents(unread.name()));
 			}
 		});
 	}
 
-	private void add(Unread unread, Map<String, String> declared, JsonNode object) {
+	private void add(Unread unread, Map<String, String> declared, List<JsonNode> objects) {
 		if (this.absent.size() < MAX_PROPERTIES || this.absent.containsKey(unread)) {
-			Set<String> names = this.absent.computeIfAbsent(unread, (key) -> new TreeSet<>(declared.values()));
-			object.propertyNames().stream().filter(declared::containsKey).map(declared::get).forEach(names::remove);
+			Set<String> names = new HashSet<>(declared.values());
+			// Some of the objects may be of another class that has such a property
+			objects.stream()
+				.flatMap((object) -> object.propertyNames().stream())
+				.filter(declared::containsKey)
+				.map(declared::get)
+				.forEach(names::remove);
+			this.absent.computeIfAbsent(unread, (key) -> new TreeSet<>()).addAll(names);
 		}
 	}
 

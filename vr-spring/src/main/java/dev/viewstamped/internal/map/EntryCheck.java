@@ -5,17 +5,26 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 import dev.viewstamped.internal.json.RenamedProperties;
+import dev.viewstamped.internal.json.mapper.ExactJson;
+import dev.viewstamped.internal.protocol.model.StateCheck;
 import dev.viewstamped.internal.protocol.state.Cursor;
 import dev.viewstamped.internal.protocol.state.Tree;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JacksonException;
 
 /**
  * Compares the stored entries of a map with this release's classes and index functions.
  * Its messages contain no keys or values.
  */
 public final class EntryCheck<V> {
+
+	/** Why a stored key that can be read is not found. */
+	public static final String CHANGED_KEY = "The key's constructor changes the stored key. Restore the old constructor, "
+			+ "and move the entries to a new map with migrate()";
 
 	private static final int SAMPLE_ENTRIES = 2000;
 
@@ -29,49 +38,64 @@ public final class EntryCheck<V> {
 
 	private final RenamedProperties renamed = new RenamedProperties();
 
+	private final boolean lacksMigration;
+
 	private long checked;
 
 	private long unreadable;
 
-	private EntryCheck(TypedMap<?, V> map, StateView state, long stride) {
+	/** Where the first unreadable value fails, or an empty string. */
+	private String unreadableProperty = "";
+
+	private long hidden;
+
+	private byte @Nullable [] unreadableKey;
+
+	private EntryCheck(TypedMap<?, V> map, StateView state, long stride, byte @Nullable [] included) {
 		this.map = map;
 		this.state = state;
-		if (map.isOfLibrary() || map.keyProblem(state) != null || awaitsMigration()) {
+		this.lacksMigration = map.missingMigration(state) != null;
+		if (map.isOfLibrary() || map.keyProblem(state) != null || this.lacksMigration) {
 			return;
 		}
 		ExpiryTimes expiry = state.expiry(map);
 		Ownership ownership = state.ownership();
+		boolean migrated = !awaitsMigration();
 		// Choose at random, because a fixed stride can miss a pattern in the keys
 		SplittableRandom random = new SplittableRandom(0);
 		for (Cursor cursor = state.tree(map.name()).cursor(null, null); cursor.next();) {
-			if (random.nextLong(stride) == 0 && !expiry.isExpired(cursor.key())
-					&& !ownership.isForeign(map.partitionAt(cursor.key()))) {
-				check(cursor.key(), cursor.value());
+			if ((random.nextLong(stride) == 0 || (included != null && Arrays.equals(included, cursor.key())))
+					&& !expiry.isExpired(cursor.key()) && !ownership.isForeign(map.partitionAt(cursor.key()))) {
+				check(cursor.key(), cursor.value(), migrated);
 			}
 		}
 	}
 
 	public static EntryCheck<?> ofAll(TypedMap<?, ?> map, StateView state) {
-		return new EntryCheck<>(map, state, 1);
+		return new EntryCheck<>(map, state, 1, null);
 	}
 
-	public static EntryCheck<?> ofSample(TypedMap<?, ?> map, StateView state) {
+	/**
+	 * Check some of the entries.
+	 * @param included a key to check in any case
+	 */
+	public static EntryCheck<?> ofSample(TypedMap<?, ?> map, StateView state, byte @Nullable [] included) {
 		Tree entries = state.tree(map.name());
 		return new EntryCheck<>(map, state,
-				1 + Math.max(entries.size() / SAMPLE_ENTRIES, entries.sizeBytes() / SAMPLE_BYTES));
+				1 + Math.max(entries.size() / SAMPLE_ENTRIES, entries.sizeBytes() / SAMPLE_BYTES), included);
 	}
 
 	public String mapName() {
 		return this.map.name();
 	}
 
-	/** Return whether the map was skipped, because its entries may have an old form. */
+	/** Return whether the entries may have an old form, so they are only read. */
 	public boolean awaitsMigration() {
 		return Stream.concat(this.map.migrations().stream(), this.map.requiredMigrations().stream())
 			.anyMatch((migration) -> !migration.isComplete(this.state));
 	}
 
-	private void check(byte[] key, byte[] stored) {
+	private void check(byte[] key, byte[] stored, boolean migrated) {
 		this.checked++;
 		V value;
 		try {
@@ -79,7 +103,17 @@ public final class EntryCheck<V> {
 			value = this.map.valueCodec().decode(stored);
 		}
 		catch (IllegalArgumentException ex) {
-			this.unreadable++;
+			this.unreadableKey = key;
+			if (this.unreadable++ == 0 && ex.getCause() instanceof JacksonException cause) {
+				this.unreadableProperty = ExactJson.propertyOf(cause);
+			}
+			return;
+		}
+		if (!this.map.keyCodec().finds(key)) {
+			this.hidden++;
+			this.unreadableKey = key;
+		}
+		if (!migrated) {
 			return;
 		}
 		this.renamed.add(this.map.valueCodec(), stored);
@@ -113,13 +147,28 @@ public final class EntryCheck<V> {
 		return this.renamed.warnings(this.map.name());
 	}
 
+	/** Return the key of an entry that this release cannot read or find, if any. */
+	public byte @Nullable [] unreadableKey() {
+		return this.unreadableKey;
+	}
+
+	public StateCheck result() {
+		return this.lacksMigration ? StateCheck.REFUSED
+				: (this.unreadableKey != null) ? StateCheck.UNREADABLE : StateCheck.PASSED;
+	}
+
 	/** Return everything that the check has found. */
 	public Stream<String> warnings() {
-		String failures = ("This release cannot read %s of %s checked entries of '%s'. They are still stored. "
-				+ "To see the reasons, check a backup file with VrBackupCheck")
-			.formatted(this.unreadable, this.checked, this.map.name());
-		return Stream.concat(Stream.ofNullable((this.unreadable > 0) ? failures : null),
-				Stream.concat(renamedProperties(), changedIndexes()));
+		String failures = ("This release cannot read %s of %s checked entries of '%s'%s. They are still stored. Restore the "
+				+ "old type or name, and convert them with migrate(). To see all reasons, check a backup file with VrBackupCheck")
+			.formatted(this.unreadable, this.checked, this.map.name(), this.unreadableProperty.isEmpty() ? ""
+					: ", for example at the property '%s'".formatted(this.unreadableProperty));
+		String misses = "This release cannot find %s of %s checked entries of '%s'. %s".formatted(this.hidden,
+				this.checked, this.map.name(), CHANGED_KEY);
+		return Stream
+			.of(Stream.ofNullable((this.unreadable > 0) ? failures : null),
+					Stream.ofNullable((this.hidden > 0) ? misses : null), renamedProperties(), changedIndexes())
+			.flatMap(Function.identity());
 	}
 
 }

@@ -1,11 +1,14 @@
 package dev.viewstamped.internal.map;
 
 import java.util.List;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 import dev.viewstamped.CommandRejectedException;
 import dev.viewstamped.internal.map.key.KeySchema;
 import dev.viewstamped.internal.protocol.state.Cursor;
+import dev.viewstamped.internal.protocol.state.Tree;
 import dev.viewstamped.internal.spi.HandlerRefusal;
 import org.jspecify.annotations.Nullable;
 
@@ -24,11 +27,51 @@ final class KeyGuard {
 	/** Whether the applied state is known to match, so that calls need no check. */
 	private volatile boolean verified;
 
-	private volatile @Nullable String appliedProblem;
+	/** Why the type or the partitioning of the applied keys does not match. */
+	private volatile @Nullable String typeProblem;
+
+	/** The schema of the applied keys. */
+	private volatile @Nullable KeySchema stored;
+
+	private final MissingConstants constants;
+
+	private boolean watched;
+
+	/** Whether the applied keys were replaced, or changed without being watched. */
+	private boolean replaced = true;
 
 	KeyGuard(TypedMap<?, ?> map) {
 		this.map = map;
 		this.declared = map.keyCodec().schema();
+		this.constants = new MissingConstants(map.keyCodec());
+	}
+
+	/**
+	 * Have each changed key checked from now on, if it may have a missing constant.
+	 * @param watch registers a watcher for a map
+	 * @param onFound asks for {@link #differsFrom} once the change has been applied
+	 */
+	void watch(BiConsumer<String, Consumer<byte[]>> watch, Runnable onFound) {
+		if (!this.watched && this.declared.hasEnum()) {
+			this.watched = true;
+			watch.accept(this.map.name(), (key) -> {
+				if (this.constants.onChange(key)) {
+					onFound.run();
+				}
+			});
+		}
+	}
+
+	void onRestore() {
+		this.replaced = true;
+	}
+
+	/**
+	 * Return the scan of the keys that is due, to run on a later view, if there is one.
+	 */
+	@Nullable Consumer<StateView> dueScan() {
+		Object scan = this.constants.dueScan();
+		return (scan != null) ? (view) -> this.constants.scan(scan, view.tree(this.map.name())) : null;
 	}
 
 	/**
@@ -37,26 +80,54 @@ final class KeyGuard {
 	 * @return whether they differ, which matters only while the map has entries
 	 */
 	boolean differsFrom(StateView applied) {
-		boolean known = this.map.status(applied).keys() != null || hasEntries(applied);
-		this.verified = known && findsKeys(applied);
-		this.appliedProblem = this.verified ? null : problem(applied);
+		KeySchema schema = this.map.status(applied).keys();
+		Tree keys = applied.tree(this.map.name());
+		if (this.replaced) {
+			this.replaced = false;
+			boolean suspect = schema != null && this.declared.finds(schema) && this.declared.mayLackConstantsOf(schema);
+			this.constants.reset(suspect ? keys : null);
+		}
+		this.constants.confirm(keys);
+		this.stored = schema;
+		boolean known = schema != null || hasEntries(applied);
+		boolean found = known && findsKeys(applied);
+		this.typeProblem = found ? null : problem(applied);
+		this.verified = found && appliedProblem() == null;
 		return known && !this.verified;
 	}
 
-	/** Return why the last comparison has refused the map, if it has. */
+	/** Return why this release cannot use the applied map, or not yet. */
 	@Nullable String appliedProblem() {
-		return this.appliedProblem;
+		String refusal = refusal();
+		return (refusal != null || this.constants.dueScan() == null) ? refusal
+				: "The keys of the map '%s' are being checked, because their enum has changed"
+					.formatted(this.map.name());
+	}
+
+	/** Return why this release cannot use the applied map. */
+	@Nullable String refusal() {
+		String problem = this.typeProblem;
+		return (problem == null && this.constants.isFound()) ? describe(this.stored) : problem;
 	}
 
 	/** Refuse a call on the replica's state, or on locked partitions of another group. */
 	void check(StateView view) {
-		String problem = (this.verified && !view.isRemote()) ? null : problem(view);
+		if (this.verified && !view.isRemote()) {
+			return;
+		}
+		String problem = problem(view);
+		if (problem == null && !view.isRemote() && this.constants.isFound()) {
+			problem = refusal();
+		}
 		if (problem != null) {
 			throw new HandlerRefusal(problem, CommandRejectedException.Reason.OTHER);
 		}
+		if (!view.isRemote() && this.constants.dueScan() != null) {
+			throw new HandlerRefusal(String.valueOf(appliedProblem()), CommandRejectedException.Reason.BUSY);
+		}
 	}
 
-	/** Return why this release cannot use the map, if it cannot. */
+	/** Return why the type of the keys in any state does not match, if it does not. */
 	@Nullable String problem(StateView view) {
 		if (this.map.isOfLibrary() || !hasEntries(view) || findsKeys(view)) {
 			return null;
@@ -69,23 +140,24 @@ final class KeyGuard {
 				.formatted(this.map.name(), partitioned ? "partitionedMap()" : "map()",
 						partitioned ? "map()" : "partitionedMap()");
 		}
-		KeySchema stored = this.map.status(view).keys();
+		return describe(this.map.status(view).keys());
+	}
+
+	private String describe(@Nullable KeySchema schema) {
 		return ("The map '%s' cannot be used, because this release declares its keys as %s, but they were stored as %s. "
 				+ "No entry is lost. Declare the old key type again, add a map with a new name for the new type, "
 				+ "and move the entries with migrate(). See 'Changing the type of a key' in docs/guide/releases.md")
-			.formatted(this.map.name(), this.declared.type(), describe(stored));
+			.formatted(this.map.name(), this.declared.type(), describeType(schema));
 	}
 
-	private String describe(@Nullable KeySchema stored) {
-		if (stored == null) {
-			return "another type";
+	private String describeType(@Nullable KeySchema schema) {
+		if (schema == null || !this.declared.finds(schema)) {
+			return (schema != null) ? schema.type() : "another type";
 		}
-		List<String> replaced = this.declared.replacedConstants(stored);
-		if (!replaced.isEmpty()) {
-			return "%s with the constants %s, whose names must stay, if need be in @JsonProperty"
-				.formatted(stored.type(), replaced);
-		}
-		return stored.type() + (this.declared.finds(stored) ? ", with names that no enum constant has" : "");
+		List<String> missing = this.declared.missingConstants(schema);
+		return schema.type() + (missing.isEmpty() ? ", with names that no enum constant has"
+				: " with the constants %s, whose names must stay while a key has them, if need be in @JsonProperty"
+					.formatted(missing));
 	}
 
 	/** Store the declared key type, for a command that adds or updates entries. */
@@ -106,12 +178,15 @@ final class KeyGuard {
 	}
 
 	private boolean findsKeys(StateView view) {
-		KeySchema stored = this.map.status(view).keys();
-		if (differsInPartitioning(view) || (stored != null && !this.declared.finds(stored))) {
+		KeySchema schema = this.map.status(view).keys();
+		if (differsInPartitioning(view)) {
 			return false;
 		}
-		if (stored != null && !this.declared.replacesStringsOf(stored)) {
-			return true;
+		if (schema != null) {
+			// The keys of another group cannot be scanned, so assume that they have a
+			// constant that seems to have been renamed
+			return this.declared.finds(schema) && !(view.isRemote() && !this.declared.missingConstants(schema).isEmpty()
+					&& !schema.missingConstants(this.declared).isEmpty());
 		}
 		// Of another group's entries, only the locked partitions can be read
 		return view.isRemote() || (findsSample(view, false) && findsSample(view, true));

@@ -155,7 +155,7 @@ public sealed class TypedMap<K, V> implements ReplicatedMap<K, V> permits TypedP
 
 	/** Return whether the keys of the applied state have another type. */
 	public boolean isRefused() {
-		return this.keyGuard.appliedProblem() != null;
+		return this.keyGuard.refusal() != null;
 	}
 
 	KeyGuard keyGuard() {

@@ -100,7 +100,7 @@ class HandlerInspectorTests {
 		assertRefused(TakesUnreadable.class, "put(Unreadable)",
 				PACKAGE + "Unreadable cannot be read from JSON because it has no usable constructor", action);
 		assertRefused(ReturnsAbstract.class, "put(PutAbstract)",
-				"at []: " + PACKAGE + "Shape is abstract and cannot be read from JSON", action);
+				"at []: " + PACKAGE + "Shape is abstract and cannot be read from JSON", JsonCheck.ABSTRACT_REMEDY);
 	}
 
 	@Test

@@ -5,6 +5,7 @@ import java.util.Objects;
 import java.util.UUID;
 import java.util.stream.Stream;
 
+import dev.viewstamped.internal.protocol.model.StateCheck;
 import dev.viewstamped.internal.protocol.replica.options.PolicySettings.OnStateLoss;
 import dev.viewstamped.internal.protocol.replica.report.Role;
 import org.jspecify.annotations.Nullable;
@@ -149,13 +150,31 @@ class AutopilotVoterTests extends FleetStories {
 			fleet.template().release++;
 			Instance newer = fleet.start();
 			fleet.until("it has the state", newer::hasState);
-			newer.process().command((node) -> node.onStateUsable(false));
+			newer.process().command((node) -> node.onStateChecked(StateCheck.REFUSED));
 			fleet.later(5);
 			expectVoters(0, 1, 2);
-			newer.process().command((node) -> node.onStateUsable(true));
+			newer.process().command((node) -> node.onStateChecked(StateCheck.PASSED));
 			fleet.until("it leads", () -> newer.report().role() == Role.PRIMARY);
-			newer.process().command((node) -> node.onStateUsable(false));
+			newer.process().command((node) -> node.onStateChecked(StateCheck.REFUSED));
 			fleet.until("it has handed over", () -> newer.report().role() == Role.BACKUP);
+		});
+	}
+
+	@Test
+	void newerReleaseLeadsOnlyIfItReadsTheEntriesAsWellAsThePrimary() {
+		this.fleet.run(3, (fleet) -> {
+			List<Instance> older = List.copyOf(fleet.instances());
+			fleet.template().release++;
+			Instance newer = fleet.start();
+			newer.process().command((node) -> node.onStateChecked(StateCheck.PENDING));
+			fleet.until("it has the state", newer::hasState);
+			fleet.later(8);
+			expect(newer.report().role() != Role.PRIMARY, "it waits for its first check");
+			newer.process().command((node) -> node.onStateChecked(StateCheck.UNREADABLE));
+			fleet.later(8);
+			expect(newer.report().role() != Role.PRIMARY, "it alone finds unreadable entries");
+			older.forEach((it) -> it.process().command((node) -> node.onStateChecked(StateCheck.UNREADABLE)));
+			fleet.until("it leads", () -> newer.report().role() == Role.PRIMARY);
 		});
 	}
 

@@ -60,8 +60,6 @@ final class Application {
 
 	private static final int MAX_BATCH_ENTRIES = 8;
 
-	private static final int MAX_PARKED_TIMERS = 100;
-
 	/** Shared by all runs, because analyzing the classes takes longer than a run. */
 	private static final PayloadMapper MAPPER = new PayloadMapper();
 
@@ -105,7 +103,7 @@ final class Application {
 				Long.MAX_VALUE, nanoTime);
 		this.service
 			.onFatalError(() -> deployment.fail("NOT-STOPPED", "node " + process.node() + " asks for a restart"));
-		Timers timers = Timers.plugInto(this.service, MAX_PARKED_TIMERS);
+		Timers timers = Timers.plugInto(this.service);
 		IdempotencyStore.plugInto(this.service, IdempotencySettings.DEFAULT);
 		EventPublisher.plugInto(this.service);
 		List<CandidateBean> beans = new ArrayList<>(release.beans().apply(this.maps));

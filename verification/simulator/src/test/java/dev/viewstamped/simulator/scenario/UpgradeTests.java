@@ -1,6 +1,9 @@
 package dev.viewstamped.simulator.scenario;
 
+import java.util.List;
+
 import dev.viewstamped.internal.protocol.message.Prepare;
+import dev.viewstamped.internal.protocol.model.StateCheck;
 import dev.viewstamped.internal.protocol.model.Versions;
 import dev.viewstamped.simulator.naive.NaiveRule;
 import dev.viewstamped.simulator.process.Cluster;
@@ -58,6 +61,26 @@ class UpgradeTests {
 	void upgradingWithoutSilentMemberIsCaught() {
 		NaiveRule.replace("support.silent() == null &&", "")
 			.isCaughtBy(getClass(), "upgradeWaitsForSilentMember", "ALL-CAN");
+	}
+
+	@Test
+	void soakWaitsUntilEveryReleaseCanReadTheState() {
+		Story story = replace(Story.bootstrapped(3).writes(3), 1, 2, 0);
+		for (StateCheck check : List.of(StateCheck.REFUSED, StateCheck.PENDING, StateCheck.UNREADABLE)) {
+			story.happens((cluster) -> cluster.replica(2).replica().announce(check))
+				.later(6)
+				.now("a rollback is still possible", (cluster) -> !isAgreed(cluster));
+		}
+		story.happens((cluster) -> cluster.replica(2).replica().announce(StateCheck.PASSED))
+			.eventually("the group upgrades", UpgradeTests::isAgreed)
+			.converges();
+	}
+
+	@Test
+	@Tag("mutation")
+	void soakingWithoutReadingIsCaught() {
+		NaiveRule.replace("boolean allRead = doubting(support) == null;", "boolean allRead = true;")
+			.isCaughtBy(getClass(), "soakWaitsUntilEveryReleaseCanReadTheState", "STORY");
 	}
 
 	@Test

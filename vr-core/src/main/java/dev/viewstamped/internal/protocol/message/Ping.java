@@ -5,6 +5,7 @@ import dev.viewstamped.internal.protocol.model.Holdings;
 import dev.viewstamped.internal.protocol.model.Lifecycle;
 import dev.viewstamped.internal.protocol.model.Obstacle;
 import dev.viewstamped.internal.protocol.model.QuotaSource;
+import dev.viewstamped.internal.protocol.model.StateCheck;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param normal whether the sender's status is normal
  * @param lifecycle whether the sender's application is starting, has been ready or is
  * stopping
+ * @param stateCheck whether the sender's release can read the state
  * @param location the sender's failure domains, or an empty string
  * @param voters how many voters the sender is configured for, or 0 without discovery
  * @param obstacle why the sender does not acknowledge entries
@@ -28,9 +30,10 @@ import org.jspecify.annotations.Nullable;
  * supply
  * @param arbiterCheck the sender's latest check of its arbiter, if any
  */
-public record Ping(Header header, boolean normal, Lifecycle lifecycle, String location, int voters, Obstacle obstacle,
-		boolean stalling, Build build, long stateQuotaBytes, QuotaSource.Reason quotaReason, long sentAtNanos,
-		Holdings holdings, @Nullable ArbiterCheck arbiterCheck) implements PeerMessage {
+public record Ping(Header header, boolean normal, Lifecycle lifecycle, StateCheck stateCheck, String location,
+		int voters, Obstacle obstacle, boolean stalling, Build build, long stateQuotaBytes,
+		QuotaSource.Reason quotaReason, long sentAtNanos, Holdings holdings,
+		@Nullable ArbiterCheck arbiterCheck) implements PeerMessage {
 
 	@Override
 	public Kind kind() {

@@ -14,6 +14,7 @@ import dev.viewstamped.internal.protocol.model.CrashVector;
 import dev.viewstamped.internal.protocol.model.GroupLocation;
 import dev.viewstamped.internal.protocol.model.Lifecycle;
 import dev.viewstamped.internal.protocol.model.Member;
+import dev.viewstamped.internal.protocol.model.StateCheck;
 import dev.viewstamped.internal.protocol.replica.core.Participants;
 import dev.viewstamped.internal.protocol.replica.core.ReplicaState;
 import dev.viewstamped.internal.protocol.replica.options.ReplicaOptions;
@@ -529,6 +530,14 @@ public final class Replica {
 			// they receive any further command from this replica
 			this.protocols.failureDetector.tick();
 		}
+	}
+
+	/**
+	 * Tell the other replicas whether this release can read the state, which by default
+	 * it can.
+	 */
+	public void announce(StateCheck check) {
+		this.protocols.failureDetector.announce(check);
 	}
 
 	/**

@@ -67,13 +67,14 @@ public final class MapWarnings {
 	}
 
 	Stream<String> entryWarnings() {
-		return Stream.concat(Stream.ofNullable(this.maps.keyWatch().problem()),
+		return Stream.concat(Stream.ofNullable(this.maps.keyWatch().refusal()),
 				this.group.extension(ReleaseCheck.class).stream().flatMap((check) -> check.warnings().stream()));
 	}
 
 	/** Work that has not started may wait for a rollout, which is no standstill. */
 	private boolean isStalled() {
-		return this.standstill.isReachedWith(Stream.concat(unfinishedIndexes(), migrations(MigrationState.RUNNING)).toList());
+		return this.standstill
+			.isReachedWith(Stream.concat(unfinishedIndexes(), migrations(MigrationState.RUNNING)).toList());
 	}
 
 	private Stream<IndexSummary> unfinishedIndexes() {

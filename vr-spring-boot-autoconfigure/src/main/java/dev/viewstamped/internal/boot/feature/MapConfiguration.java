@@ -36,9 +36,8 @@ public final class MapConfiguration {
 			if (!group.hasFullReplica()) {
 				return null;
 			}
-			group.maps().keyWatch().onChange(group.replica()::onStateUsable);
 			return new ReleaseCheck(group.maps(), group.operations(), group.monitor(),
-					() -> group.node().report().replica(), group.threads());
+					() -> group.node().report().replica(), group.replica()::onStateChecked, group.threads());
 		};
 	}
 

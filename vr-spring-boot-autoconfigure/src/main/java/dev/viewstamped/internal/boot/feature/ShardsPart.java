@@ -9,7 +9,6 @@ import dev.viewstamped.CommandRejectedException;
 import dev.viewstamped.internal.boot.actuate.GroupOperations;
 import dev.viewstamped.internal.group.Partitioning;
 import dev.viewstamped.internal.group.ReplicaGroup;
-import dev.viewstamped.internal.json.mapper.ExactJson;
 import dev.viewstamped.internal.map.TypedMap;
 import dev.viewstamped.internal.map.key.Partition;
 import dev.viewstamped.internal.spi.actuate.EndpointPart;
@@ -17,6 +16,9 @@ import dev.viewstamped.internal.spi.actuate.ReadRequest;
 import dev.viewstamped.internal.spi.log.NonBlockingLog;
 import org.apache.commons.logging.Log;
 import tools.jackson.core.JacksonException;
+import tools.jackson.databind.cfg.EnumFeature;
+import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.node.StringNode;
 
 import org.springframework.boot.actuate.endpoint.OperationResponseBody;
 import org.springframework.boot.actuate.endpoint.web.WebEndpointResponse;
@@ -70,7 +72,10 @@ final class ShardsPart implements EndpointPart {
 		}
 		int slot;
 		try {
-			Object key = ExactJson.mapper().convertValue(mapAndKey[1], type);
+			Object key = JsonMapper.shared()
+				.readerFor(type)
+				.without(EnumFeature.READ_ENUMS_USING_TO_STRING)
+				.readValue(StringNode.valueOf(mapAndKey[1]));
 			Assert.notNull(key, "The key is null");
 			slot = Partition.of(key).slot();
 		}

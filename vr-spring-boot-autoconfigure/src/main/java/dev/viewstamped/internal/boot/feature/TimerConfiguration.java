@@ -43,14 +43,12 @@ public final class TimerConfiguration {
 			meters.counter("vr.timers.failed", "Attempts of timers that failed while this replica was the primary",
 					timers, Timers::failedAttempts);
 			if (group.hasReplica()) {
-				bindTimers(meters, timers, new Backlog(group));
+				bindTimers(meters, new Backlog(group));
 			}
 		});
 	}
 
-	private static void bindTimers(Meters meters, Timers timers, Backlog backlog) {
-		meters.counter("vr.timers.discarded",
-				"Failed timers that could not be parked while this replica was the primary", timers, Timers::discarded);
+	private static void bindTimers(Meters meters, Backlog backlog) {
 		meters.gauge("vr.timers.pending", "Timers that wait for their first attempt or for a retry",
 				() -> backlog.timers(TimerCounts::pending));
 		meters.gauge("vr.timers.parked", "Timers that have failed and wait for an operator",

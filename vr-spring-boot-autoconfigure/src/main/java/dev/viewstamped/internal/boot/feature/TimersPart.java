@@ -8,20 +8,57 @@ import dev.viewstamped.internal.feature.timer.TimerOperations.CountTimers;
 import dev.viewstamped.internal.feature.timer.TimerOperations.DiscardTimer;
 import dev.viewstamped.internal.feature.timer.TimerOperations.ListTimers;
 import dev.viewstamped.internal.feature.timer.TimerOperations.ListedTimer;
+import dev.viewstamped.internal.feature.timer.TimerOperations.ResolveParked;
+import dev.viewstamped.internal.feature.timer.TimerOperations.ResolvedTimers;
 import dev.viewstamped.internal.feature.timer.TimerOperations.RetryTimer;
+import dev.viewstamped.internal.spi.actuate.EndpointPart;
 import dev.viewstamped.internal.spi.actuate.JsonObject;
 import dev.viewstamped.internal.spi.actuate.ReadRequest;
 import dev.viewstamped.internal.support.Listing;
 import dev.viewstamped.internal.support.OperatorOutcome;
 import org.jspecify.annotations.Nullable;
 
+import org.springframework.boot.actuate.endpoint.OperationResponseBody;
+import org.springframework.boot.actuate.endpoint.web.WebEndpointResponse;
+
 /**
  * Implements {@code /actuator/vr/timers}.
  */
 final class TimersPart extends WorkPart<UUID> {
 
+	private final VrOperations operations;
+
 	TimersPart(VrOperations operations) {
 		super("timer", operations);
+		this.operations = operations;
+	}
+
+	/** Retry one timer, or all parked timers of the command that the item names. */
+	@Override
+	public WebEndpointResponse<OperationResponseBody> write(String item) {
+		return (parseOrNull(item) != null) ? super.write(item) : resolveParked(item, true);
+	}
+
+	/** Discard one timer, or all parked timers of the command that the item names. */
+	@Override
+	public WebEndpointResponse<OperationResponseBody> delete(String item) {
+		return (parseOrNull(item) != null) ? super.delete(item) : resolveParked(item, false);
+	}
+
+	private WebEndpointResponse<OperationResponseBody> resolveParked(String command, boolean retry) {
+		long total = 0;
+		UUID from = null;
+		do {
+			ResolvedTimers batch = this.operations.execute(new ResolveParked(command, retry, from));
+			total += batch.count();
+			from = batch.next();
+		}
+		while (from != null);
+		return (total == 0)
+				? EndpointPart.messageResponse(WebEndpointResponse.STATUS_NOT_FOUND,
+						"The path ends with neither the ID of a timer nor a command that has parked timers")
+				: EndpointPart.messageResponse(WebEndpointResponse.STATUS_OK, "%s parked timers of '%s' %s"
+					.formatted(total, command, retry ? "will be retried" : "were discarded"));
 	}
 
 	@Override

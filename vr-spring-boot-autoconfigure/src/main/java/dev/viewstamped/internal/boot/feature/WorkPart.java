@@ -100,7 +100,7 @@ abstract class WorkPart<K> implements EndpointPart {
 		};
 	}
 
-	private @Nullable K parseOrNull(String key) {
+	final @Nullable K parseOrNull(String key) {
 		try {
 			return parse(key);
 		}

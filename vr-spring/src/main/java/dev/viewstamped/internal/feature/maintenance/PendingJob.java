@@ -33,7 +33,7 @@ public record PendingJob(Job job, long dueNanos, boolean failed, long processed,
 	public static List<PendingJob> in(StateView state, ReplicatedMaps maps) {
 		List<PendingJob> jobs = new ArrayList<>();
 		for (TypedMap<?, ?> map : maps.all()) {
-			if (map.missingMigration(state) != null || map.keyProblem(state) != null) {
+			if (map.missingMigration(state) != null || map.keyProblem(state) != null || map.isRefused()) {
 				continue;
 			}
 			long expiryNanos = state.expiry(map).firstNanos();
@@ -78,7 +78,8 @@ public record PendingJob(Job job, long dueNanos, boolean failed, long processed,
 		for (Migration<?, ?> migration : maps.migrations()) {
 			if (!migration.isComplete(state)) {
 				return (migration.mayRun(state) && !migration.isMissing(state)
-						&& migration.map().keyProblem(state) == null) ? migration : null;
+						&& migration.map().keyProblem(state) == null && !migration.map().isRefused()) ? migration
+								: null;
 			}
 		}
 		return null;

@@ -1,18 +1,27 @@
 package dev.viewstamped.internal.feature.maintenance;
 
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 import dev.viewstamped.GroupMonitor;
 import dev.viewstamped.ReadOptions;
 import dev.viewstamped.VrException;
 import dev.viewstamped.VrOperations;
 import dev.viewstamped.internal.map.EntryCheck;
+import dev.viewstamped.internal.map.KeyWatch;
 import dev.viewstamped.internal.map.MapStatus;
 import dev.viewstamped.internal.map.ReplicatedMaps;
 import dev.viewstamped.internal.map.StateView;
+import dev.viewstamped.internal.protocol.model.StateCheck;
 import dev.viewstamped.internal.protocol.replica.report.ReplicaReport;
 import dev.viewstamped.internal.spi.GroupExtension;
 import dev.viewstamped.internal.spi.log.NonBlockingLog;
@@ -23,13 +32,14 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Compares the state with this release once the local replica has caught up, and logs
- * undeclared maps, waiting migrations, and the results of an {@link EntryCheck}.
+ * refused and undeclared maps, waiting migrations, and the results of an
+ * {@link EntryCheck}. It tells the group whether this release can read the state.
  */
 public final class ReleaseCheck implements GroupExtension {
 
 	private static final Log logger = NonBlockingLog.of(ReleaseCheck.class);
 
-	private static final long RETRY_MILLIS = 500;
+	private static final long RETRY_MILLIS = 100;
 
 	private static final long REPEAT_MILLIS = 60_000;
 
@@ -45,19 +55,40 @@ public final class ReleaseCheck implements GroupExtension {
 
 	private final Set<String> loggedMaps = new HashSet<>();
 
+	/** An unreadable entry of each map, which the next sample could miss. */
+	private final Map<String, byte[]> unreadableKeys = new HashMap<>();
+
 	private volatile List<String> warnings = List.of();
 
 	private List<String> loggedWaits = List.of();
 
 	private boolean hasSkippedMaps;
 
+	private @Nullable String loggedRefusal;
+
+	private StateCheck entries = StateCheck.PENDING;
+
+	private final Consumer<StateCheck> group;
+
+	private final Semaphore keysChanged = new Semaphore(0);
+
 	public ReleaseCheck(ReplicatedMaps maps, VrOperations operations, GroupMonitor monitor,
-			Supplier<@Nullable ReplicaReport> replica, GroupThreads threads) {
+			Supplier<@Nullable ReplicaReport> replica, Consumer<StateCheck> group, GroupThreads threads) {
 		this.replica = replica;
 		this.maps = maps;
 		this.operations = operations;
 		this.monitor = monitor;
 		this.worker = new Worker(threads, "release-check");
+		this.group = group;
+		announce();
+		maps.keyWatch().onChange(() -> {
+			announce();
+			this.keysChanged.release();
+		});
+	}
+
+	private synchronized void announce() {
+		this.group.accept((this.maps.keyWatch().problem() != null) ? StateCheck.REFUSED : this.entries);
 	}
 
 	@Override
@@ -77,13 +108,35 @@ public final class ReleaseCheck implements GroupExtension {
 
 	private void run() throws InterruptedException {
 		whenAvailable(this::reportInventory);
-		whenAvailable(this::checkEntries);
-		// A migration may end, and the application may correct the entries
-		while (this.hasSkippedMaps || !this.warnings.isEmpty()) {
-			Thread.sleep(REPEAT_MILLIS);
-			whenAvailable(() -> reportWaits(readInventory()));
+		while (true) {
+			this.keysChanged.drainPermits();
+			whenAvailable(this::checkKeys);
 			whenAvailable(this::checkEntries);
+			// A migration may end, and the application may correct the entries
+			boolean repeats = this.hasSkippedMaps || !this.warnings.isEmpty();
+			this.keysChanged.tryAcquire(repeats ? REPEAT_MILLIS : Long.MAX_VALUE, TimeUnit.MILLISECONDS);
+			whenAvailable(() -> reportWaits(readInventory()));
 		}
+	}
+
+	/**
+	 * Scan the keys that need it, and log a refusal. The states that the replica has
+	 * passed through while it caught up are not reported.
+	 */
+	private void checkKeys() {
+		KeyWatch keys = this.maps.keyWatch();
+		while (keys.problem() != null && keys.refusal() == null) {
+			Consumer<StateView> scans = keys.dueScans();
+			this.operations.read(ReadOptions.stale(), () -> {
+				scans.accept(this.maps.handlers().forReading(MapStatus.MAP));
+				return null;
+			});
+		}
+		String refusal = keys.refusal();
+		if (refusal != null && !refusal.equals(this.loggedRefusal)) {
+			logger.error(refusal);
+		}
+		this.loggedRefusal = refusal;
 	}
 
 	private void whenAvailable(Runnable read) throws InterruptedException {
@@ -97,17 +150,32 @@ public final class ReleaseCheck implements GroupExtension {
 			StateView state = this.maps.handlers().forReading(MapStatus.MAP);
 			List<EntryCheck<?>> all = this.maps.all()
 				.stream()
-				.<EntryCheck<?>>map((map) -> EntryCheck.ofSample(map, state))
+				.filter((map) -> !map.isRefused())
+				.<EntryCheck<?>>map((map) -> EntryCheck.ofSample(map, state, this.unreadableKeys.get(map.name())))
 				.toList();
 			this.hasSkippedMaps = all.stream().anyMatch(EntryCheck::awaitsMigration);
 			return all;
 		});
 		for (EntryCheck<?> check : checks) {
+			this.unreadableKeys.compute(check.mapName(), (map, earlier) -> check.unreadableKey());
 			if (check.warnings().findAny().isPresent() && this.loggedMaps.add(check.mapName())) {
-				check.warnings().forEach(logger::warn);
+				warningsOf(check).forEach(logger::warn);
 			}
 		}
-		this.warnings = checks.stream().flatMap(EntryCheck::warnings).toList();
+		this.warnings = checks.stream().flatMap(ReleaseCheck::warningsOf).toList();
+		synchronized (this) {
+			this.entries = checks.stream()
+				.map(EntryCheck::result)
+				.max(Comparator.naturalOrder())
+				.orElse(StateCheck.PASSED);
+			announce();
+		}
+	}
+
+	private static Stream<String> warningsOf(EntryCheck<?> check) {
+		return Stream.concat(check.warnings(), Stream.ofNullable((check.result() == StateCheck.UNREADABLE)
+				? "Because of these entries, the group does not prefer this release as its primary to one that reads them, and does not raise the application level by itself"
+				: null));
 	}
 
 	private Inventory readInventory() {
@@ -123,7 +191,8 @@ public final class ReleaseCheck implements GroupExtension {
 		inventory.forgottenMigrations().forEach(logger::warn);
 		inventory.undeclaredMaps()
 			.forEach((map) -> logger
-				.warn(("This release does not declare the replicated map %s. It is kept, and counts "
+				.warn(("This release does not declare the replicated map %s. If you have renamed it, give it "
+						+ "its old name again, because the new name starts empty. It is kept, and counts "
 						+ "towards the state quota. If no release needs it any more, drop it with DELETE /actuator/vr/maps/%s")
 					.formatted(map, map.name())));
 		reportWaits(inventory);

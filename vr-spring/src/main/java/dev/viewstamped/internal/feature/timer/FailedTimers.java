@@ -28,8 +28,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Decides what becomes of a timer whose command failed, and keeps such timers in the
  * replicated state. A timer with attempts left moves to a later position in the
- * {@link TimerQueue}, and any other timer is parked. A timer that cannot be parked is
- * discarded.
+ * {@link TimerQueue}, and any other timer is parked. Only an operator or the application
+ * removes it.
  */
 final class FailedTimers {
 
@@ -37,7 +37,7 @@ final class FailedTimers {
 	 * The size of the largest timer that can be retried or parked. It leaves space in the
 	 * log entry for the reply and the {@link TimerFailure}.
 	 */
-	private static final int MAX_MOVED_BYTES = Entry.MAX_PAYLOAD_BYTES - 64 * 1024;
+	static final int MAX_MOVED_BYTES = Entry.MAX_PAYLOAD_BYTES - 64 * 1024;
 
 	private static final Log logger = NonBlockingLog.of(Timers.class);
 
@@ -54,24 +54,15 @@ final class FailedTimers {
 	 */
 	private final TypedMap<Long, TimerFailure> failures;
 
-	private final TimerOwners owners;
-
 	private final PayloadMapper mapper;
-
-	private final int maxParked;
 
 	private final AtomicLong failed = new AtomicLong();
 
-	private final AtomicLong discarded = new AtomicLong();
-
-	FailedTimers(ReplicatedMaps maps, TypedMap<UUID, ScheduledCommand> queue, TimerOwners owners, PayloadMapper mapper,
-			int maxParked) {
-		this.owners = owners;
+	FailedTimers(ReplicatedMaps maps, TypedMap<UUID, ScheduledCommand> queue, PayloadMapper mapper) {
 		this.queue = queue;
 		this.parked = maps.createMap("vr.timer.parked", UUID.class, ScheduledCommand.class);
 		this.failures = maps.createMap("vr.timer.failures", Long.class, TimerFailure.class);
 		this.mapper = mapper;
-		this.maxParked = maxParked;
 	}
 
 	TypedMap<UUID, ScheduledCommand> parked() {
@@ -88,8 +79,7 @@ final class FailedTimers {
 	 */
 	History historyOf(UUID position, Function<String, Tree> state) {
 		byte[] stored = state.apply(this.failures.name()).get(failureKey(position));
-		return new History((stored != null) ? this.failures.valueCodec().decode(stored) : null, stored,
-				state.apply(this.parked.name()).size());
+		return new History((stored != null) ? this.failures.valueCodec().decode(stored) : null, stored);
 	}
 
 	/**
@@ -111,9 +101,9 @@ final class FailedTimers {
 	}
 
 	/**
-	 * Add the changes that reschedule, park or discard a failed timer to the failed
-	 * command's log entry. The changes are exempt from the quota, because the timer
-	 * already counts towards it.
+	 * Add the changes that reschedule or park a failed timer to the failed command's log
+	 * entry. The changes are exempt from the quota, because the timer already counts
+	 * towards it.
 	 */
 	void fail(DueTimer timer, FailureCause cause, byte[] reply, Invocation invocation, StateQuota quota,
 			WriteSetWriter record) {
@@ -126,13 +116,6 @@ final class FailedTimers {
 		TimerRetries retries = timedOut ? TimerRetries.AFTER_TIMEOUTS : TimerRetries.of(timer.handler());
 		int used = timedOut ? timeouts : attempts - timeouts;
 		boolean retry = used < retries.attempts() && cause != FailureCause.ERROR && timer.loss() == null;
-		if (retry ? isTooLarge(timer) : !canPark(timer)) {
-			this.owners.remove(timer.owner(), timer.id(), record);
-			if (history.stored() != null) {
-				record.remove(this.failures.name(), failureKey(timer.id()), history.stored());
-			}
-			return;
-		}
 		Instant now = Instant.ofEpochSecond(0, invocation.timestampNanos());
 		UUID position = retry ? TimerQueue.position(now.plus(retries.delayAfter(used)), timer.id()) : null;
 		if (position != null) {
@@ -144,14 +127,6 @@ final class FailedTimers {
 		TimerFailure failure = new TimerFailure(timer.id(), position, attempts, describe(reply, now, quota), timeouts);
 		record.put(this.failures.name(), failureKey(timer.id()), this.failures.valueCodec().encode(failure),
 				history.stored());
-	}
-
-	boolean canPark(DueTimer timer) {
-		return !isTooLarge(timer) && timer.history().parked() < this.maxParked;
-	}
-
-	private static boolean isTooLarge(DueTimer timer) {
-		return timer.stored().length > MAX_MOVED_BYTES;
 	}
 
 	private FailedAttempt describe(byte[] reply, Instant now, StateQuota quota) {
@@ -175,18 +150,14 @@ final class FailedTimers {
 			return;
 		}
 		this.failed.incrementAndGet();
-		TimerFailure kept = historyOf(timer.id(), state).failure();
-		UUID position = (kept != null) ? kept.position() : null;
+		TimerFailure kept = Objects.requireNonNull(historyOf(timer.id(), state).failure());
+		UUID position = kept.position();
 		String consequence;
 		String advice;
-		if (kept == null) {
-			this.discarded.incrementAndGet();
-			consequence = "will not run again";
-			advice = "It was discarded, because " + whyNotParked(timer);
-		}
-		else if (position == null) {
+		if (position == null) {
 			consequence = "is parked";
-			advice = "Retry it with POST /actuator/vr/timers/%s, or discard it with DELETE".formatted(timer.id());
+			advice = "Retry it with POST /actuator/vr/timers/%s, or discard it with DELETE. For all parked timers of the command, use its name in place of the ID"
+				.formatted(timer.id());
 		}
 		else {
 			consequence = "will be retried at " + TimerQueue.due(position);
@@ -195,16 +166,10 @@ final class FailedTimers {
 					: "This was attempt %s of at most %s".formatted(kept.attempts(),
 							TimerRetries.of(timer.handler()).attempts());
 		}
-		this.throttled.warn(List.of(timer.handler().name(), failure.getCode(), position == null), "Timer %s failed at op-number %s and %s: command '%s', reason %s (%s). %s".formatted(timer.id(),
-				opNumber, consequence, timer.handler().name(), failure.getCode(), failure.getMessage(), advice), null);
-	}
-
-	private String whyNotParked(DueTimer timer) {
-		if (timer.history().parked() >= this.maxParked) {
-			return "%s timers are already parked. Retry or discard them, or increase vr.limits.parked"
-				.formatted(timer.history().parked());
-		}
-		return "it is too large to be parked";
+		this.throttled.warn(List.of(timer.handler().name(), failure.getCode(), position == null),
+				"Timer %s failed at op-number %s and %s: command '%s', reason %s (%s). %s".formatted(timer.id(),
+						opNumber, consequence, timer.handler().name(), failure.getCode(), failure.getMessage(), advice),
+				null);
 	}
 
 	/**
@@ -270,21 +235,12 @@ final class FailedTimers {
 	}
 
 	/**
-	 * Return how many failed timers could not be parked while this replica was the
-	 * primary. May be called from any thread.
-	 */
-	long discarded() {
-		return this.discarded.get();
-	}
-
-	/**
-	 * A timer's earlier failures and the number of parked timers, read before an attempt.
+	 * A timer's earlier failures, read before an attempt.
 	 *
 	 * @param failure the record of the timer, or {@code null} if it has never failed
 	 * @param stored the encoded form of that record
-	 * @param parked the number of parked timers
 	 */
-	record History(@Nullable TimerFailure failure, byte @Nullable [] stored, long parked) {
+	record History(@Nullable TimerFailure failure, byte @Nullable [] stored) {
 
 	}
 

@@ -33,7 +33,7 @@ public final class TimerExtension implements GroupExtension {
 
 	public TimerExtension(ServiceStateMachine service, GroupSettings settings, NodeRuntime node,
 			LongSupplier groupTimeNanos, GroupThreads threads) {
-		this.timers = Timers.plugInto(service, settings.maxParked());
+		this.timers = Timers.plugInto(service);
 		this.dispatcher = (settings.replica() != null) ? new TimerDispatcher(node.client(), settings.requestTimeout(),
 				() -> node.monitor().status().isPrimary(), groupTimeNanos) : null;
 		if (this.dispatcher != null) {

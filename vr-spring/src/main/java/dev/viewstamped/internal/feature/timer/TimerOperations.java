@@ -1,6 +1,7 @@
 package dev.viewstamped.internal.feature.timer;
 
 import java.time.Instant;
+import java.util.Iterator;
 import java.util.Objects;
 import java.util.UUID;
 
@@ -26,6 +27,10 @@ import org.jspecify.annotations.Nullable;
  * The queries and commands with which operators inspect, retry and discard timers.
  */
 public final class TimerOperations {
+
+	private static final int MAX_BATCH_TIMERS = 250;
+
+	private static final int MAX_BATCH_BYTES = 512 * 1024;
 
 	private final TypedMap<UUID, ScheduledCommand> queue;
 
@@ -115,6 +120,28 @@ public final class TimerOperations {
 		return OperatorOutcome.DONE;
 	}
 
+	/** Retry or discard those of the next parked timers that have a command. */
+	@ReplicatedCommand("vr.timer.resolve")
+	ResolvedTimers resolve(ResolveParked request, CommandContext context) {
+		int resolved = 0;
+		int seen = 0;
+		long bytes = 0;
+		for (Iterator<UUID> ids = this.failed.parked().range(request.from(), null).keys().iterator(); ids.hasNext();) {
+			UUID id = ids.next();
+			byte[] command = Objects.requireNonNull(this.failed.parked().get(id)).command();
+			bytes += command.length;
+			if (++seen > MAX_BATCH_TIMERS || (seen > 1 && bytes > MAX_BATCH_BYTES)) {
+				return new ResolvedTimers(resolved, id);
+			}
+			if (request.command().equals(PayloadMapper.nameIn(command))) {
+				OperatorOutcome outcome = request.retry() ? retry(new RetryTimer(id), context)
+						: discard(new DiscardTimer(id));
+				resolved += (outcome == OperatorOutcome.DONE) ? 1 : 0;
+			}
+		}
+		return new ResolvedTimers(resolved, null);
+	}
+
 	/**
 	 * Return the partition that a timer belongs to.
 	 * @throws HandlerRefusal if this group must not change that partition now
@@ -174,6 +201,22 @@ public final class TimerOperations {
 
 	public record RetryTimer(UUID id) implements Command<OperatorOutcome> {
 
+	}
+
+	/**
+	 * Retries or discards one batch of a command's parked timers.
+	 *
+	 * @param from where the previous batch has ended, or {@code null} for the first
+	 */
+	public record ResolveParked(String command, boolean retry, @Nullable UUID from) implements Command<ResolvedTimers> {
+	}
+
+	/**
+	 * The result of a batch.
+	 *
+	 * @param next where the next batch starts, or {@code null} if this was the last
+	 */
+	public record ResolvedTimers(int count, @Nullable UUID next) {
 	}
 
 	public record DiscardTimer(UUID id) implements Command<OperatorOutcome> {

@@ -5,7 +5,6 @@ import java.util.UUID;
 import dev.viewstamped.internal.map.ReplicatedMaps;
 import dev.viewstamped.internal.map.TypedMap;
 import dev.viewstamped.internal.map.key.Partition;
-import dev.viewstamped.internal.protocol.state.WriteSetWriter;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,17 +35,6 @@ final class TimerOwners {
 	void remove(@Nullable Partition owner, UUID timer) {
 		if (owner != null) {
 			this.timers.remove(new Key(owner, timer));
-		}
-	}
-
-	/**
-	 * Variant of {@link #remove(Partition, UUID)} that writes the removal directly to the
-	 * log entry, because a command that has failed can no longer access the state.
-	 */
-	void remove(@Nullable Partition owner, UUID timer, WriteSetWriter record) {
-		if (owner != null) {
-			record.remove(MAP, this.timers.keyCodec().encode(new Key(owner, timer)),
-					this.timers.valueCodec().encode(true));
 		}
 	}
 

@@ -9,9 +9,11 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 import dev.viewstamped.Command;
+import dev.viewstamped.CommandRejectedException;
 import dev.viewstamped.internal.handler.Handler;
 import dev.viewstamped.internal.handler.HandlerKind;
 import dev.viewstamped.internal.handler.HandlerRegistry;
+import dev.viewstamped.internal.handler.PayloadMapper;
 import dev.viewstamped.internal.handler.execution.AttachedEntries;
 import dev.viewstamped.internal.handler.execution.AttachedEntries.StoredKey;
 import dev.viewstamped.internal.handler.execution.CallIds;
@@ -23,9 +25,9 @@ import dev.viewstamped.internal.map.StateView;
 import dev.viewstamped.internal.map.TypedMap;
 import dev.viewstamped.internal.map.UnitOfWork;
 import dev.viewstamped.internal.map.key.Partition;
-import dev.viewstamped.internal.support.LibraryNames;
-import dev.viewstamped.internal.handler.PayloadMapper;
 import dev.viewstamped.internal.protocol.state.Tree;
+import dev.viewstamped.internal.spi.HandlerRefusal;
+import dev.viewstamped.internal.support.LibraryNames;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.util.Assert;
@@ -42,6 +44,9 @@ final class TimerQueue implements AttachedEntries {
 	 * The 48 bits above them hold the low bits of that command's op-number.
 	 */
 	private static final int NUMBER_BITS = 14;
+
+	/** What a stored timer has beside its command and its owner, at most. */
+	private static final int OTHER_TIMER_BYTES = 1024;
 
 	private static final Instant END_OF_TIME = Instant.ofEpochSecond(0, Long.MAX_VALUE);
 
@@ -61,11 +66,10 @@ final class TimerQueue implements AttachedEntries {
 
 	private final int maxCommandBytes;
 
-	TimerQueue(ReplicatedMaps maps, HandlerRegistry registry, PayloadMapper mapper, int maxCommandBytes,
-			int maxParked) {
+	TimerQueue(ReplicatedMaps maps, HandlerRegistry registry, PayloadMapper mapper, int maxCommandBytes) {
 		this.timers = maps.createMap("vr.timers", UUID.class, ScheduledCommand.class);
 		this.owners = new TimerOwners(maps);
-		this.failed = new FailedTimers(maps, this.timers, this.owners, mapper, maxParked);
+		this.failed = new FailedTimers(maps, this.timers, mapper);
 		this.registry = registry;
 		this.mapper = mapper;
 		this.maxCommandBytes = maxCommandBytes;
@@ -133,12 +137,23 @@ final class TimerQueue implements AttachedEntries {
 		StateView view = viewOf(owner, handler.name());
 		byte[] payload = this.mapper.encode(handler.name(), handler.type(), command);
 		PayloadMapper.checkSize(HandlerKind.COMMAND, handler.name(), payload, this.maxCommandBytes);
+		checkParkable(handler.name(), payload.length + ((owner != null) ? owner.prefix().length : 0));
 		UUID id = position(when, (opNumber << NUMBER_BITS) | number);
 		return this.timers.handlers().read(view, () -> {
 			this.timers.put(id, new ScheduledCommand(payload, (owner != null) ? owner.prefix() : null, cause));
 			this.owners.add(owner, id);
 			return id;
 		});
+	}
+
+	/** Refuse a timer that could not be parked, because it is stored in Base64. */
+	static void checkParkable(String command, int bytes) {
+		int maxBytes = (FailedTimers.MAX_MOVED_BYTES - OTHER_TIMER_BYTES) / 4 * 3;
+		if (bytes > maxBytes) {
+			throw new HandlerRefusal(("The timer for '%s' has %s bytes, but at most %s can be kept if it fails. "
+					+ "Store the data in a map, and schedule a command with its key")
+				.formatted(command, bytes, maxBytes), CommandRejectedException.Reason.TOO_LARGE);
+		}
 	}
 
 	/**

@@ -213,9 +213,8 @@ final class TimerSelector {
 					decodes ? this.mapper.lossInCommand(command, handler.type()) : null,
 					this.waiting.sinceNanos(id, nowNanos), TimerQueue.dueNanos(id) <= this.viewStartNanos, history);
 			// If this release cannot read all of the command, running the timer makes it
-			// fail. Allow that only if it can be parked and no member runs a newer
-			// release
-			if (timer.loss() == null || (!invocation.newerElsewhere() && this.failed.canPark(timer))) {
+			// fail. Allow that only if no member runs a newer release
+			if (timer.loss() == null || !invocation.newerElsewhere()) {
 				return timer;
 			}
 			// Delay the next scan from the head of the queue, so that this scan can reach

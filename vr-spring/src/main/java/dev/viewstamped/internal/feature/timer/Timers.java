@@ -52,10 +52,9 @@ public final class Timers implements CommandScheduler {
 
 	private final TimerSelector selector;
 
-	private Timers(ServiceStateMachine service, int maxParked) {
+	private Timers(ServiceStateMachine service) {
 		this.service = service;
-		this.queue = new TimerQueue(service.maps(), service.registry(), service.mapper(), service.maxCommandBytes(),
-				maxParked);
+		this.queue = new TimerQueue(service.maps(), service.registry(), service.mapper(), service.maxCommandBytes());
 		this.selector = new TimerSelector(this.queue, service);
 	}
 
@@ -66,15 +65,16 @@ public final class Timers implements CommandScheduler {
 		// The quota is not checked for timers that expire sessions and lock leases,
 		// because the number of sessions and leases is already limited
 		return List.of(new Maps("vr.timer", new StateArea(3, "timers", percent, Reserve.ON_REMOVAL, true,
-				StateArea.REJECTED, "Cancel timers, retry or discard parked ones"), true));
+				StateArea.REJECTED,
+				"Parked timers and their failures count towards this share, so retry or discard them through /actuator/vr/timers. Otherwise cancel timers"),
+				true));
 	}
 
 	/**
 	 * Add timers to a service that has not started.
-	 * @param maxParked the maximum number of parked timers
 	 */
-	public static Timers plugInto(ServiceStateMachine service, int maxParked) {
-		Timers timers = new Timers(service, maxParked);
+	public static Timers plugInto(ServiceStateMachine service) {
+		Timers timers = new Timers(service);
 		service.plugins().setScheduler(timers);
 		service.plugins().attach(TimerOwners.MAP, timers.queue);
 		return timers;
@@ -126,14 +126,6 @@ public final class Timers implements CommandScheduler {
 	 */
 	public long failedAttempts() {
 		return this.queue.failed().failedAttempts();
-	}
-
-	/**
-	 * Return how many failed timers could not be parked while this replica was the
-	 * primary. May be called on any thread.
-	 */
-	public long discarded() {
-		return this.queue.failed().discarded();
 	}
 
 	@Override

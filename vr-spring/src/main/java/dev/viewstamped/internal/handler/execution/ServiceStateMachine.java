@@ -301,13 +301,14 @@ public final class ServiceStateMachine implements StateMachine {
 		this.applied.restore(snapshot);
 		this.cachedSnapshot = null;
 		this.changes.restored(opNumber);
-		this.maps.keyWatch().onStatusChanged();
+		this.maps.keyWatch().onRestore();
 		checkKeys();
 	}
 
 	private void checkKeys() {
 		this.maps.keyWatch()
-			.check(new StateView(this.applied::entries, this.changes.timeNanos(), this.changes.versions()));
+			.check(new StateView(this.applied::entries, this.changes.timeNanos(), this.changes.versions()),
+					this.changes::watch);
 	}
 
 	/**

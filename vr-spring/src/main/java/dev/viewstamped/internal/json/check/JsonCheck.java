@@ -39,6 +39,13 @@ public final class JsonCheck {
 	public static final String KOTLIN_RESULT_REMEDY = "Use the type of the value itself. "
 			+ "Let the handler throw its exception, and put runCatching around the call";
 
+	/** The suggested fix for a type whose values are of other classes. */
+	public static final String ABSTRACT_REMEDY = "Declare a concrete class, or a sealed type that permits the classes, "
+			+ "or annotate the type with @JsonTypeInfo";
+
+	private static final String MAP_KEY_REMEDY = "JSON stores the keys of a Map as strings. Give the class of the keys a "
+			+ "@JsonValue method that returns a String, and a static @JsonCreator method that takes it. Or use a List of records";
+
 	private static final String KOTLIN_RESULT = "kotlin.Result";
 
 	/** Limits the types visited, because generic types can expand indefinitely. */
@@ -51,6 +58,8 @@ public final class JsonCheck {
 	private boolean foundObject;
 
 	private @Nullable Class<?> refused;
+
+	private String remedy = REMEDY;
 
 	public JsonCheck(JsonMapper mapper) {
 		this.mapper = mapper;
@@ -81,7 +90,12 @@ public final class JsonCheck {
 		return name.startsWith("org.springframework.data.domain.")
 				? "In place of a Pageable, use a PageRequest, or a cursor and a limit. "
 						+ "In place of a Page or Slice, use a CursorPage, a List or a record of your own"
-				: REMEDY;
+				: this.remedy;
+	}
+
+	/** Return the suggested fix for a failure of Jackson. */
+	public static String remedyFor(Exception failure) {
+		return String.valueOf(failure.getMessage()).contains("Key deserializer") ? MAP_KEY_REMEDY : REMEDY;
 	}
 
 	private @Nullable Problem find(JavaType type) {
@@ -97,6 +111,7 @@ public final class JsonCheck {
 			return new Problem("", "kotlin.Result does not keep the type of its value or exception in JSON");
 		}
 		if (type.hasRawClass(Object.class)) {
+			this.remedy = ABSTRACT_REMEDY;
 			return new Problem("", "Object is not specific enough to be read from JSON");
 		}
 		if (!this.visited.add(type) || this.visited.size() > MAX_TYPES) {
@@ -116,6 +131,7 @@ public final class JsonCheck {
 			return problemWithReading(type, this.mapper._deserializationContext().findRootValueDeserializer(type));
 		}
 		catch (JacksonException | IllegalArgumentException ex) {
+			this.remedy = remedyFor(ex);
 			String message = (ex instanceof JacksonException jackson) ? jackson.getOriginalMessage() : ex.getMessage();
 			return new Problem("",
 					"%s cannot be written to and read from JSON: %s".formatted(type.toCanonical(), message));
@@ -162,7 +178,8 @@ public final class JsonCheck {
 		return problemAt(property.getName(), type);
 	}
 
-	private static String abstractTypeProblem(JavaType type) {
+	private String abstractTypeProblem(JavaType type) {
+		this.remedy = ABSTRACT_REMEDY;
 		return "%s is abstract and cannot be read from JSON".formatted(type.getRawClass().getName());
 	}
 

@@ -53,7 +53,9 @@ final class InstantCodec implements DirectCodec {
 	public Object read(JsonInput in) throws NotDirectException {
 		String text = in.readUnescaped();
 		if (!matchesPattern(text)) {
-			return Instant.parse(text);
+			Instant instant = Instant.parse(text);
+			NotDirectException.require(instant.toString().equals(text));
+			return instant;
 		}
 		return LocalDateTime
 			.of(number(text, 0, 4), number(text, 5, 7), number(text, 8, 10), number(text, 11, 13), number(text, 14, 16),

@@ -78,8 +78,9 @@ enum ScalarCodec implements DirectCodec {
 		@Override
 		public Object read(JsonInput in) throws NotDirectException {
 			String text = in.readUnescaped();
-			NotDirectException.require(text.length() == UUID_LENGTH);
-			return UUID.fromString(text);
+			UUID id = UUID.fromString(text);
+			NotDirectException.require(id.toString().equals(text));
+			return id;
 		}
 	},
 
@@ -105,13 +106,13 @@ enum ScalarCodec implements DirectCodec {
 		@Override
 		public Object read(JsonInput in) throws NotDirectException {
 			String text = in.readUnescaped();
-			// Jackson requires the padding
-			NotDirectException.require(text.length() % 4 == 0);
-			return Base64.getDecoder().decode(text);
+			byte[] bytes = Base64.getDecoder().decode(text);
+			// The decoder accepts other padding than the encoder writes
+			byte[] rest = Arrays.copyOfRange(bytes, bytes.length - bytes.length % 3, bytes.length);
+			NotDirectException.require(text.endsWith(Base64.getEncoder().encodeToString(rest)));
+			return bytes;
 		}
 	};
-
-	private static final int UUID_LENGTH = 36;
 
 	private final Class<?> type;
 

@@ -3,9 +3,13 @@ package dev.viewstamped.internal.json.mapper;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 import com.fasterxml.jackson.annotation.JsonAutoDetect.Visibility;
 import dev.viewstamped.internal.json.check.JsonCheck;
@@ -21,6 +25,8 @@ import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.JavaType;
 import tools.jackson.databind.MapperFeature;
 import tools.jackson.databind.SerializationFeature;
+import tools.jackson.databind.cfg.CoercionAction;
+import tools.jackson.databind.cfg.CoercionInputShape;
 import tools.jackson.databind.cfg.DateTimeFeature;
 import tools.jackson.databind.cfg.EnumFeature;
 import tools.jackson.databind.cfg.JsonNodeFeature;
@@ -31,6 +37,8 @@ import tools.jackson.databind.introspect.AnnotatedClass;
 import tools.jackson.databind.introspect.DefaultAccessorNamingStrategy;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.module.SimpleModule;
+
+import org.springframework.util.function.SingletonSupplier;
 
 /**
  * Factory for the library's own Jackson mapper, which is configured for lossless round
@@ -59,16 +67,24 @@ public final class ExactJson {
 	}
 
 	public static JsonMapper mapper() {
-		return builder().build();
+		AtomicReference<JsonMapper> built = new AtomicReference<>();
+		JsonMapper mapper = builder(List.of(() -> Objects.requireNonNull(built.get()))).build();
+		built.set(mapper);
+		return mapper;
 	}
 
 	/**
 	 * Create a mapper to which the application's customizers are applied.
 	 */
 	public static JsonMapper mapper(List<Consumer<JsonMapper.Builder>> customizers) {
-		JsonMapper.Builder builder = builder();
+		AtomicReference<JsonMapper> built = new AtomicReference<>();
+		// The state may be older than the customizers
+		JsonMapper.Builder builder = builder(
+				List.of(() -> Objects.requireNonNull(built.get()), SingletonSupplier.of(ExactJson::mapper)::obtain));
 		customizers.forEach((customizer) -> customizer.accept(builder));
-		return new CustomizedMapper(builder);
+		JsonMapper mapper = new CustomizedMapper(builder);
+		built.set(mapper);
+		return mapper;
 	}
 
 	/**
@@ -80,7 +96,7 @@ public final class ExactJson {
 		return mapper instanceof CustomizedMapper;
 	}
 
-	private static JsonMapper.Builder builder() {
+	private static JsonMapper.Builder builder(List<Supplier<JsonMapper>> writers) {
 		SimpleModule module = new SimpleModule("viewstamped");
 		module.addAbstractTypeMapping(Set.class, LinkedHashSet.class);
 		module.setDeserializers(new EnumKeyedMaps());
@@ -100,6 +116,12 @@ public final class ExactJson {
 			.build();
 		return JsonMapper.builder(factory)
 			.addModule(module)
+			.addModule(new SimpleModule("viewstamped-scalars").setDeserializerModifier(new ExactScalars(writers)))
+			.withCoercionConfig(String.class,
+					(strings) -> strings.setCoercion(CoercionInputShape.Integer, CoercionAction.Fail)
+						.setCoercion(CoercionInputShape.Float, CoercionAction.Fail)
+						.setCoercion(CoercionInputShape.Boolean, CoercionAction.Fail))
+			.disable(DeserializationFeature.ACCEPT_FLOAT_AS_INT)
 			.defaultLocale(Locale.ROOT)
 			.annotationIntrospector(new ExactAnnotations())
 			.accessorNaming(new NoRecordGetters())
@@ -132,6 +154,18 @@ public final class ExactJson {
 		return path.toString();
 	}
 
+	/**
+	 * Return the properties that lead to a failure, without the keys of maps, which are
+	 * data.
+	 */
+	public static String propertyOf(JacksonException ex) {
+		return ex.getPath()
+			.stream()
+			.filter((step) -> step.getPropertyName() != null && !(step.from() instanceof Map))
+			.map(JacksonException.Reference::getPropertyName)
+			.collect(Collectors.joining("."));
+	}
+
 	public static String describe(JacksonException ex) {
 		String path = pathOf(ex);
 		return path.isEmpty() ? ex.getOriginalMessage() : path + ": " + ex.getOriginalMessage();
@@ -144,7 +178,7 @@ public final class ExactJson {
 		if (failure instanceof JacksonException ex && !(failure instanceof StreamConstraintsException)) {
 			JavaType type = (ex instanceof InvalidDefinitionException definition) ? definition.getType() : null;
 			String missingNames = (type != null) ? JsonCheck.missingNames(type.getRawClass()) : "";
-			return "%s%s. %s".formatted(describe(ex), missingNames, JsonCheck.REMEDY);
+			return "%s%s. %s".formatted(describe(ex), missingNames, JsonCheck.remedyFor(ex));
 		}
 		return "it contains itself or is nested more than %s levels deep. Refer to objects by their IDs"
 			.formatted(MAX_DEPTH);

@@ -25,9 +25,9 @@ import tools.jackson.databind.node.ObjectNode;
  * between the same neighbours, provided that their number is the same.
  *
  * @param names the names of all properties that some class did not know
- * @param omitAbsent whether to omit properties that were absent and are unchanged
+ * @param omitted which properties to omit if they were absent and are unchanged
  */
-public record UnknownProperties(Set<String> names, boolean omitAbsent) {
+public record UnknownProperties(Set<String> names, Omitted omitted) {
 
 	/**
 	 * Merge the unknown properties into the new value.
@@ -58,16 +58,31 @@ public record UnknownProperties(Set<String> names, boolean omitAbsent) {
 			}
 		});
 		// A property stored under an alias must be written under its current name
-		boolean hasAlias = stored.propertyNames()
+		List<JsonNode> aliased = stored.propertyNames()
 			.stream()
-			.anyMatch((name) -> !known.has(name) && !this.names.contains(name));
+			.filter((name) -> !known.has(name) && !this.names.contains(name))
+			.map(stored::get)
+			.toList();
 		changed.forEachEntry((name, value) -> {
 			boolean absentAndUnchanged = !stored.has(name) && value.equals(known.get(name));
-			if (!this.omitAbsent || !absentAndUnchanged || (hasAlias && !value.isNull())) {
+			if (!absentAndUnchanged || !omits(value, aliased)) {
 				merged.set(name, merge(stored.path(name), known.path(name), value));
 			}
 		});
 		return merged;
+	}
+
+	/**
+	 * Return whether to omit a property that was absent under its name.
+	 * @param aliased the stored values that may belong to it under an alias
+	 */
+	private boolean omits(JsonNode value, List<JsonNode> aliased) {
+		boolean empty = value.isNull() || (isZeroOrFalse(value) && !aliased.contains(value));
+		return this.omitted != Omitted.NONE && (empty || (this.omitted == Omitted.ALL && aliased.isEmpty()));
+	}
+
+	private static boolean isZeroOrFalse(JsonNode value) {
+		return value.isNumber() ? value.decimalValue().signum() == 0 : value.isBoolean() && !value.booleanValue();
 	}
 
 	/**
@@ -139,6 +154,21 @@ public record UnknownProperties(Set<String> names, boolean omitAbsent) {
 			}
 		}
 		return origins;
+	}
+
+	/** Which absent and unchanged properties stay absent. */
+	public enum Omitted {
+
+		NONE,
+
+		/**
+		 * Those that are {@code null}, zero or {@code false}. Stored, they would hide the
+		 * value of a renamed property from an alias that is added later.
+		 */
+		EMPTY,
+
+		ALL
+
 	}
 
 }

@@ -54,8 +54,9 @@ public final class EnumNames {
 		return new KeyScalar<>((value, out) -> out.writeString(names.get(value.ordinal())), (in) -> {
 			String name = in.readString();
 			Enum<?> constant = constants.get(name);
-			Assert.notNull(constant,
-					() -> "no constant of %s has the stored name '%s'".formatted(type.getName(), name));
+			if (constant == null) {
+				throw new EnumConstantNotPresentException(type.asSubclass(Enum.class), name);
+			}
 			return constant;
 		});
 	}

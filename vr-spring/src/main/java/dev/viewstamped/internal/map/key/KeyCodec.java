@@ -110,6 +110,17 @@ public final class KeyCodec<K> implements RangeDecoder<K> {
 		}
 	}
 
+	/** Return whether a stored key has a name that no constant of its enum has. */
+	public boolean lacksConstantOf(byte[] stored) {
+		try {
+			decode(stored);
+			return false;
+		}
+		catch (IllegalArgumentException ex) {
+			return ex.getCause() instanceof EnumConstantNotPresentException;
+		}
+	}
+
 	public boolean isRecord() {
 		return this.type.isRecord();
 	}
@@ -234,7 +245,10 @@ public final class KeyCodec<K> implements RangeDecoder<K> {
 			return key;
 		}
 		catch (RuntimeException ex) {
-			String reason = (ex instanceof BufferUnderflowException) ? "it had fewer components" : ex.getMessage();
+			String reason = (ex instanceof EnumConstantNotPresentException missing)
+					? "no constant of %s has the stored name '%s'".formatted(missing.enumType().getName(),
+							missing.constantName())
+					: (ex instanceof BufferUnderflowException) ? "it had fewer components" : ex.getMessage();
 			throw new IllegalArgumentException(("A key cannot be read because it was written by a release with a "
 					+ "different %s: %s. Do not change the enum constants or record components of a key type, or "
 					+ "migrate the entries to a new map")

@@ -4,6 +4,7 @@ import java.lang.reflect.RecordComponent;
 import java.util.List;
 import java.util.stream.Collectors;
 
+import org.springframework.core.KotlinDetector;
 import org.springframework.util.ClassUtils;
 
 /**
@@ -32,15 +33,16 @@ interface KeyFormat<T> {
 		if (type.isRecord() && !recursive) {
 			return KeyRecord.of(type, path);
 		}
-		String reason = recursive ? "which contains itself" : "which has no deterministic order across replicas";
+		String reason = recursive ? "which contains itself" : "which is neither a record nor a supported scalar";
 		String keys = "keys of " + type.getTypeName();
 		if (!path.isEmpty()) {
 			keys = "keys of %s: '%s' has the type %s".formatted(path.get(0).getDeclaringRecord().getName(),
 					path.stream().map(RecordComponent::getName).collect(Collectors.joining(".")), type.getTypeName());
 		}
 		throw new IllegalArgumentException(("A replicated map cannot have %s, %s. Use strings, numbers, booleans, "
-				+ "UUID, Instant, LocalDate, enums, or records of these")
-			.formatted(keys, reason));
+				+ "UUID, Instant, LocalDate, LocalDateTime, YearMonth, enums, or records of these%s")
+			.formatted(keys, reason,
+					KotlinDetector.isKotlinType(type) ? ". Make it a data class with @JvmRecord" : ""));
 	}
 
 }

@@ -4,6 +4,9 @@ import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.time.Instant;
 import java.time.LocalDate;
+import java.time.LocalDateTime;
+import java.time.LocalTime;
+import java.time.YearMonth;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.UUID;
@@ -39,6 +42,14 @@ record KeyScalar<T>(BiConsumer<T, KeyOutput> writer, Function<KeyInput, T> reade
 		}, (in) -> Instant.ofEpochSecond(in.readLong(), in.readLong()));
 		add(LocalDate.class, (value, out) -> out.writeNumber(value.toEpochDay()),
 				(in) -> LocalDate.ofEpochDay(in.readLong()));
+		add(LocalDateTime.class, (value, out) -> {
+			out.writeNumber(value.toLocalDate().toEpochDay());
+			out.writeNumber(value.toLocalTime().toNanoOfDay());
+		}, (in) -> LocalDate.ofEpochDay(in.readLong()).atTime(LocalTime.ofNanoOfDay(in.readLong())));
+		add(YearMonth.class, (value, out) -> {
+			out.writeNumber(value.getYear());
+			out.writeNumber(value.getMonthValue());
+		}, (in) -> YearMonth.of(Math.toIntExact(in.readLong()), Math.toIntExact(in.readLong())));
 	}
 
 	private static <T> void add(Class<T> type, BiConsumer<T, KeyOutput> writer, Function<KeyInput, T> reader) {

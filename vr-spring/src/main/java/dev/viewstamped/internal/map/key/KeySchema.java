@@ -2,7 +2,6 @@ package dev.viewstamped.internal.map.key;
 
 import java.lang.reflect.RecordComponent;
 import java.math.BigInteger;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
@@ -41,38 +40,33 @@ public record KeySchema(String type, String encoding, List<String> components, L
 	 * component may get a new name, but not the former name of another one.
 	 */
 	public boolean finds(KeySchema stored) {
-		return this.encoding.equals(stored.encoding) && replacedConstants(stored).isEmpty()
-				&& this.components.stream()
-					.filter(stored.components::contains)
-					.allMatch((path) -> stored.components.indexOf(path) == this.components.indexOf(path));
+		return this.encoding.equals(stored.encoding) && this.components.stream()
+			.filter(stored.components::contains)
+			.allMatch((path) -> stored.components.indexOf(path) == this.components.indexOf(path));
+	}
+
+	public boolean hasEnum() {
+		return this.constants.stream().anyMatch((names) -> !names.isEmpty());
+	}
+
+	/** Return the constants of a schema with the same encoding that this one lacks. */
+	public List<String> missingConstants(KeySchema stored) {
+		return enums()
+			.flatMap((i) -> stored.constants.get(i).stream().filter((name) -> !this.constants.get(i).contains(name)))
+			.toList();
 	}
 
 	/**
-	 * Return the stored constants that seem to have been renamed, because their enum has
-	 * both lost them and gained others.
+	 * Return whether keys that were stored with the same encoding may have a name that no
+	 * constant has, because a constant is gone or an enum has replaced a string.
 	 */
-	public List<String> replacedConstants(KeySchema stored) {
-		if (!this.encoding.equals(stored.encoding)) {
-			return List.of();
-		}
-		List<String> replaced = new ArrayList<>();
-		for (int i = 0; i < this.constants.size(); i++) {
-			List<String> before = stored.constants.get(i);
-			List<String> after = this.constants.get(i);
-			if (!before.containsAll(after)) {
-				before.stream().filter((name) -> !after.contains(name)).forEach(replaced::add);
-			}
-		}
-		return replaced;
+	public boolean mayLackConstantsOf(KeySchema stored) {
+		return !missingConstants(stored).isEmpty() || enums().anyMatch((i) -> stored.constants.get(i).isEmpty());
 	}
 
-	/**
-	 * Return whether an enum has taken the place of a string in a schema with the same
-	 * encoding. Only the stored keys can show whether that hides any.
-	 */
-	public boolean replacesStringsOf(KeySchema stored) {
-		return IntStream.range(0, this.constants.size())
-			.anyMatch((i) -> stored.constants.get(i).isEmpty() && !this.constants.get(i).isEmpty());
+	/** Return the positions of the enums among the scalars. */
+	private Stream<Integer> enums() {
+		return IntStream.range(0, this.constants.size()).filter((i) -> !this.constants.get(i).isEmpty()).boxed();
 	}
 
 	private static Stream<List<String>> constantsOf(Class<?> type) {

@@ -1,14 +1,18 @@
 package dev.viewstamped.internal.feature.maintenance;
 
+import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.time.DayOfWeek;
 import java.time.Duration;
 import java.time.LocalDate;
+import java.time.LocalDateTime;
+import java.time.YearMonth;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -17,18 +21,23 @@ import com.fasterxml.jackson.annotation.JsonAlias;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
+import dev.viewstamped.Command;
 import dev.viewstamped.CommandRejectedException;
+import dev.viewstamped.ReplicatedCommand;
 import dev.viewstamped.ReplicatedMap;
 import dev.viewstamped.ReplicatedValue;
+import dev.viewstamped.internal.handler.execution.ServiceReplica;
 import dev.viewstamped.internal.map.EntryCheck;
 import dev.viewstamped.internal.map.MapStatus;
 import dev.viewstamped.internal.map.StateView;
 import dev.viewstamped.internal.map.TypedMap;
+import dev.viewstamped.internal.protocol.model.StateCheck;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -95,10 +104,122 @@ class ChangedModelTests {
 	}
 
 	@Test
-	void constantMayBeAddedOnceAWriteHasRecordedThatAnotherWasRemoved() {
-		store(Status.CANCELED, "first");
-		store(ShorterStatus.CANCELED, "kept");
+	void constantThatNoKeyHasMayBeRemovedOrReplaced() {
+		store(Status.CANCELED, "kept");
 		assertFinds(RenamedStatus.CANCELED);
+		assertFinds(ShorterStatus.CANCELED);
+	}
+
+	@Test
+	void removedConstantIsRefusedWhileAKeyHasIt() {
+		store(Status.OPEN, "kept");
+		deploy(ShorterStatus.CANCELED, String.class);
+		assertThat(problem()).contains("[OPEN]");
+		this.service.command(deploy(Status.OPEN, String.class)::clear);
+		store(ShorterStatus.CANCELED, "kept");
+		assertFinds(ShorterStatus.CANCELED);
+	}
+
+	@ParameterizedTest
+	@EnumSource
+	void largeMapIsScannedOffTheLoopBeforeItIsUsed(Status last) {
+		ReplicatedMap<Object, Object> map = store(new Ticket(5000, last), "last");
+		this.service
+			.command(() -> IntStream.range(0, 2000).forEach((i) -> map.put(new Ticket(i, Status.CANCELED), "")));
+		RenamedTicket key = new RenamedTicket(1, RenamedStatus.CANCELED);
+		ReplicatedMap<Object, Object> changed = deploy(key, String.class);
+		assertThat(problem()).contains("being checked");
+		assertThatExceptionOfType(CommandRejectedException.class)
+			.isThrownBy(() -> this.service.command(() -> changed.put(key, "")))
+			.matches(CommandRejectedException::isRetryable);
+		this.service.replica().maps().keyWatch().dueScans().accept(this.service.view());
+		if (last == Status.OPEN) {
+			assertThat(problem()).contains("[OPEN]");
+		}
+		else {
+			assertThat(problem()).isNull();
+			this.service.command(() -> changed.put(key, ""));
+		}
+	}
+
+	@Test
+	void keyThatAnotherReleaseWritesIsCheckedUntilItIsRemoved() {
+		ServiceReplica primary = new ServiceReplica(
+				(state) -> new Tickets<>(state.map("m", Status.class, String.class), Status::valueOf));
+		ServiceReplica backup = new ServiceReplica(
+				(state) -> new Tickets<>(state.map("m", ShorterStatus.class, String.class), ShorterStatus::valueOf));
+		backup.apply(1, primary.execute(1, new Toggle("CANCELED")));
+		assertThat(backup.maps().keyWatch().problem()).isNull();
+		backup.apply(2, primary.execute(2, new Toggle("OPEN")));
+		assertThat(backup.maps().keyWatch().problem()).contains("[OPEN]");
+		backup.apply(3, primary.execute(3, new Toggle("OPEN")));
+		assertThat(backup.maps().keyWatch().problem()).isNull();
+	}
+
+	@Test
+	void keyWhoseConstructorNowChangesItIsReported() {
+		store(new Line("Ann", "tea"), "hidden");
+		deploy(new LowerCaseLine("ann", "tea"), String.class);
+		assertThat(warnings()).singleElement().asString().contains("cannot find 1 of 1", "constructor");
+	}
+
+	static Stream<Object> timesAsKeys() {
+		return Stream.of(LocalDateTime.MAX, LocalDateTime.of(-5, 1, 2, 3, 4, 5, 6), YearMonth.of(2027, 12));
+	}
+
+	@ParameterizedTest
+	@MethodSource("timesAsKeys")
+	void timeIsAKey(Object key) {
+		ReplicatedMap<Object, Object> map = store(key, "kept");
+		assertThat(this.service.query(() -> map.keys().toList())).containsExactly(key);
+		assertFinds(key);
+	}
+
+	@Test
+	void retypedPropertyIsNamedEvenIfAMigrationWaits() {
+		store(1, new Price(new BigDecimal("19.99")));
+		this.service.deploy((state) -> state.map("m", Integer.class, WholePrice.class).migrate("a", 9, (id, it) -> it));
+		assertThat(warnings()).singleElement().asString().contains("cannot read 1 of 1", "'amount'", "migrate()");
+	}
+
+	@Test
+	void migrationKeepsANegativeZero() {
+		store(1, new Level(-0.0));
+		ReplicatedMap<Integer, LabelledLevel> map = this.service
+			.deploy((state) -> state.map("m", Integer.class, LabelledLevel.class)
+				.migrate("label", 1, (id, it) -> new LabelledLevel(it.value(), "a")));
+		this.service.settle();
+		assertThat(this.service.query(() -> map.get(1))).isEqualTo(new LabelledLevel(-0.0, "a"));
+	}
+
+	@Test
+	void releaseThatLacksARequiredMigrationIsRefused() {
+		store(1, "kept");
+		ReplicatedMap<?, ?> map = this.service
+			.deploy((state) -> state.map("m", Integer.class, String.class).requireMigration("a", 1));
+		assertThat(EntryCheck.ofSample((TypedMap<?, ?>) map, this.service.view(), null).result())
+			.isEqualTo(StateCheck.REFUSED);
+	}
+
+	@Test
+	void migrationLeavesARenamedPropertyToItsAlias() {
+		store(1, new Account("a@b", 3, true, " note "));
+		this.service.deploy((state) -> state.map("m", Integer.class, RenamedAccount.class)
+			.migrate("trim", 1,
+					(id, it) -> new RenamedAccount(it.email(), it.logins(), it.enabled(), it.note().strip())));
+		this.service.settle();
+		assertThat(warnings()).hasSize(3).allMatch((warning) -> warning.contains("[email, enabled, logins]"));
+		ReplicatedMap<Object, Object> map = deploy(1, AliasedAccount.class);
+		assertThat(this.service.query(() -> map.get(1))).isEqualTo(new AliasedAccount("a@b", 3, true, "note"));
+	}
+
+	@Test
+	void renamedPropertyIsReportedWhileAnyEntryHasOnlyTheOldName() {
+		store(1, new User("ann", "a@b", List.of()));
+		store(2, new User("bob", "b@b", List.of()));
+		ReplicatedMap<Object, Object> map = deploy(1, RenamedMail.class);
+		this.service.command(() -> map.compute(1, (id, user) -> new RenamedMail("ann", "new@b", List.of())));
+		assertThat(warnings()).singleElement().asString().contains("[email]");
 	}
 
 	@Test
@@ -207,6 +328,7 @@ class ChangedModelTests {
 				Arguments.of(new Added("ann", "a@b", List.of(), null), NameAndPhone.class),
 				Arguments.of(new RenamedMail("ann", "a@b", List.of()), RenameStep2.class),
 				Arguments.of(new RenameStep2("ann", "a@b"), AliasedAndRemoved.class),
+				Arguments.of(new Cart("tea", List.of(new Line("ann", "tea"))), ShorterCart.class),
 				Arguments.of(new Visits(1), ManyVisits.class), Arguments.of(Status.CANCELED, LaterStatus.class),
 				Arguments.of(new Wallet(new Payment.Card("1")), LaterWallet.class));
 	}
@@ -290,12 +412,64 @@ class ChangedModelTests {
 	}
 
 	private List<String> warnings() {
-		return EntryCheck.ofSample(Objects.requireNonNull(this.service.replica().maps().find("m")), this.service.view())
+		return EntryCheck
+			.ofSample(Objects.requireNonNull(this.service.replica().maps().find("m")), this.service.view(), null)
 			.warnings()
 			.toList();
 	}
 
 	record Line(String customer, String item) {
+	}
+
+	record LowerCaseLine(String customer, String item) {
+
+		LowerCaseLine {
+			customer = customer.toLowerCase(Locale.ROOT);
+		}
+
+	}
+
+	record Cart(String item, List<Line> lines) {
+	}
+
+	record ShorterCart(String item, List<ShorterLine> lines) {
+	}
+
+	record ShorterLine(String customer) {
+	}
+
+	record Level(double value) {
+	}
+
+	record LabelledLevel(double value, String label) {
+	}
+
+	record Price(BigDecimal amount) {
+	}
+
+	record WholePrice(long amount) {
+	}
+
+	record Account(String mail, int visits, boolean active, String note) {
+	}
+
+	record RenamedAccount(String email, int logins, boolean enabled, String note) {
+	}
+
+	record AliasedAccount(@JsonAlias("mail") String email, @JsonAlias("visits") int logins,
+			@JsonAlias("active") boolean enabled, String note) {
+	}
+
+	record Toggle(String name) implements Command<Void> {
+	}
+
+	record Tickets<K>(ReplicatedMap<K, String> map, Function<String, K> keys) {
+
+		@ReplicatedCommand
+		void toggle(Toggle command) {
+			this.map.compute(this.keys.apply(command.name()), (key, value) -> (value == null) ? "" : null);
+		}
+
 	}
 
 	record Swapped(String item, String customer) {

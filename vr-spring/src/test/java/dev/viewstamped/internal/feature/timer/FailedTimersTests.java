@@ -18,11 +18,14 @@ import dev.viewstamped.internal.feature.timer.TimerOperations.CountTimers;
 import dev.viewstamped.internal.feature.timer.TimerOperations.DiscardTimer;
 import dev.viewstamped.internal.feature.timer.TimerOperations.ListTimers;
 import dev.viewstamped.internal.feature.timer.TimerOperations.ListedTimer;
+import dev.viewstamped.internal.feature.timer.TimerOperations.ResolveParked;
+import dev.viewstamped.internal.feature.timer.TimerOperations.ResolvedTimers;
 import dev.viewstamped.internal.feature.timer.TimerOperations.RetryTimer;
 import dev.viewstamped.internal.feature.timer.TimerOperations.TimerCounts;
 import dev.viewstamped.internal.handler.execution.CommandWatchdog;
 import dev.viewstamped.internal.handler.execution.ServiceReplica;
 import dev.viewstamped.internal.handler.execution.ServiceStateMachine;
+import dev.viewstamped.internal.json.mapper.ExactJson;
 import dev.viewstamped.internal.protocol.model.QuotaSource;
 import dev.viewstamped.internal.protocol.model.Versions;
 import dev.viewstamped.internal.protocol.state.Invocation;
@@ -230,21 +233,47 @@ class FailedTimersTests {
 	}
 
 	@Test
-	void timerIsDiscardedLoudlyAtTheLimit(CapturedOutput output) {
-		for (int i = 0; i < ServiceReplica.MAX_PARKED; i++) {
-			schedule("once");
+	void anyNumberOfTimersIsParkedAndResolvedInBatches() {
+		for (int i = 0; i < 1100; i++) {
+			schedule((i % 11 == 0) ? "own" : "once");
 			runAfter(Duration.ZERO);
 		}
-		UUID timer = schedule("thrice");
+		schedule("thrice");
 		for (int i = 0; i < 3; i++) {
 			runAfter(DAY);
 		}
-		assertThat(this.attempts).endsWith(timer, timer, timer);
-		assertThat(counts()).isEqualTo(new TimerCounts(0, ServiceReplica.MAX_PARKED, null));
-		assertThat(this.replica.timers().discarded()).isOne();
-		assertThat(output).containsPattern("Timer " + timer + ".*will not run again.*vr.limits.parked");
-		list(true, false).forEach((parked) -> run(new DiscardTimer(parked.id())));
+		assertThat(counts()).isEqualTo(new TimerCounts(0, 1001, null));
+		this.replica.quotaBytes = 1000;
+		assertThatExceptionOfType(CommandRejectedException.class).isThrownBy(() -> schedule("once"));
+		assertThat(resolve("Once", true)).isEqualTo(1000);
+		assertThat(counts().parked()).isOne();
+		assertThat(resolve("Thrice", false)).isOne();
+		this.replica.quotaBytes = Long.MAX_VALUE;
+		succeed();
+		for (int i = 0; i < 500; i++) {
+			runAfter(Duration.ZERO);
+		}
 		assertStateIsEmpty();
+	}
+
+	@Test
+	void largestTimerThatIsAcceptedCanBeParked() {
+		int bytes = 12_532_992;
+		TimerQueue.checkParkable("large", bytes);
+		assertThat(ExactJson.mapper().writeValueAsBytes(new ScheduledCommand(new byte[bytes], null, "a".repeat(51))))
+			.hasSizeLessThan(FailedTimers.MAX_MOVED_BYTES);
+		assertThatExceptionOfType(HandlerRefusal.class).isThrownBy(() -> TimerQueue.checkParkable("large", bytes + 1))
+			.withMessageContaining("Store the data in a map");
+	}
+
+	private int resolve(String command, boolean retry) {
+		ResolvedTimers batch = run(new ResolveParked(command, retry, null));
+		int total = batch.count();
+		while (batch.next() != null) {
+			batch = run(new ResolveParked(command, retry, batch.next()));
+			total += batch.count();
+		}
+		return total;
 	}
 
 	@Test

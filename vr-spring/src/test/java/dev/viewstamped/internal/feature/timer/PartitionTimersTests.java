@@ -65,14 +65,6 @@ class PartitionTimersTests {
 		assertStateIsEmpty();
 	}
 
-	@Test
-	void timerThatCannotBeParkedIsNoLongerListed() {
-		for (int i = 0; i <= ServiceReplica.MAX_PARKED; i++) {
-			scheduleAndRun(2);
-		}
-		assertThat(this.replica.service().snapshot().map(TimerOwners.MAP).size()).isEqualTo(ServiceReplica.MAX_PARKED);
-	}
-
 	private UUID scheduleAndRun(int attempts) {
 		UUID timer = run(new Schedule("ann"));
 		IntStream.range(0, attempts).forEach((attempt) -> runDue());

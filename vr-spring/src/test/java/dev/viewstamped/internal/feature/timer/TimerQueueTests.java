@@ -79,7 +79,6 @@ class TimerQueueTests {
 		assertThatExceptionOfType(CommandFailedException.class).isThrownBy(() -> this.group.execute(new Note("fail")));
 		this.group.execute(new Cancel(schedule(99, new Note("cancelled"))));
 		assertThat(this.group.replica(0).timers().failedAttempts()).isOne();
-		assertThat(this.group.replica(0).timers().discarded()).isZero();
 		assertThat(this.group.execute(new Cancel(timer))).as("parked").isTrue();
 	}
 
@@ -166,26 +165,13 @@ class TimerQueueTests {
 	void timersThatUseAMapWithAMissingMigrationWaitForAReleaseThatHasIt() {
 		ServiceGroup releases = new ServiceGroup((state) -> new Counter(state.map("m", String.class, Integer.class)),
 				(state) -> new Counter(state.map("m", String.class, Integer.class).requireMigration("a", 1)));
-		int timers = ServiceReplica.MAX_PARKED + 1;
+		int timers = 4;
 		releases.execute(new Count(timers));
 		releases.makePrimary(1);
 		IntStream.range(0, timers).forEach((i) -> releases.execute(Timers.runCommand()));
 		releases.makePrimary(0);
 		IntStream.range(0, timers).forEach((i) -> releases.execute(Timers.runCommand()));
 		assertThat(releases.execute(new Count(0))).isEqualTo(timers + 2);
-	}
-
-	@Test
-	void commandsThatWouldLoseAPropertyWaitWhenTooManyAreParked() {
-		for (int i = 0; i <= ServiceReplica.MAX_PARKED; i++) {
-			schedule(0, new Fresh("new"));
-		}
-		this.group.restart(1, (state) -> new PartialNotes(state, this.toSchedule::get));
-		this.group.makePrimary(1);
-		assertThat(runTimers(ServiceReplica.MAX_PARKED + 2)).isEmpty();
-		assertThat(this.group.replica(1).timers().discarded()).isZero();
-		this.group.makePrimary(0);
-		assertThat(runTimers(1)).hasSize(1);
 	}
 
 	@Test

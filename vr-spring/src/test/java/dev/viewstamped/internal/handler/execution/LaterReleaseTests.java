@@ -7,6 +7,7 @@ import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import dev.viewstamped.Command;
 import dev.viewstamped.CommandFailedException;
+import dev.viewstamped.CommandRejectedException;
 import dev.viewstamped.Query;
 import dev.viewstamped.ReplicatedCommand;
 import dev.viewstamped.ReplicatedMap;
@@ -55,7 +56,7 @@ class LaterReleaseTests {
 	void queryOnOldReleaseReportsUnreadableKey() {
 		this.group.execute(new Count(NewStatus.SHIPPED));
 		assertThat(this.group.replica(0).query(new Counts())).isEqualTo("[SHIPPED]");
-		assertThatExceptionOfType(CommandFailedException.class)
+		assertThatExceptionOfType(CommandRejectedException.class)
 			.isThrownBy(() -> this.group.replica(1).query(new Counts()))
 			.withMessageContaining("SHIPPED");
 	}

@@ -45,9 +45,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ServiceReplica {
 
-	/** The maximum number of parked timers. */
-	public static final int MAX_PARKED = 3;
-
 	private static final long MAX_HELD_BYTES = 64L << 20;
 
 	private static final UUID CLIENT = new UUID(0xC11E47, 1);
@@ -128,7 +125,7 @@ public final class ServiceReplica {
 		this.service = new ServiceStateMachine(this.registry, this.mapper, this.maps, 0, 1 << 20,
 				new StateMaps(StandardLayout.DEFAULT, OldPages.unbounded()), inlineHandlers, maxHeldBytes, nanoTime);
 		this.service.onFatalError(this.fatalErrors::incrementAndGet);
-		this.timers = Timers.plugInto(this.service, MAX_PARKED);
+		this.timers = Timers.plugInto(this.service);
 		this.idempotency = IdempotencyStore.plugInto(this.service, idempotency);
 		this.events = EventPublisher.plugInto(this.service);
 		List<CandidateBean> beans = new ArrayList<>();

@@ -20,8 +20,10 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
+import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonFormat;
 import com.fasterxml.jackson.annotation.JsonIgnore;
+import com.fasterxml.jackson.annotation.JsonValue;
 import dev.viewstamped.ValueType;
 import dev.viewstamped.internal.json.ValueCodec;
 import dev.viewstamped.internal.json.mapper.ExactJson;
@@ -108,7 +110,7 @@ class ValueLossTests {
 	@Test
 	void valueThatJacksonCannotHandleIsRejectedWithPath() {
 		assertThatIllegalArgumentException().isThrownBy(() -> ValueCodec.of(Zoo.class, MAPPER))
-			.withMessageContainingAll("at animals[]: ", "is abstract", "add Jackson annotations");
+			.withMessageContainingAll("at animals[]: ", "is abstract", "a sealed type");
 		assertRefused(new Broken(), "name: ", "out of order");
 		Map<@Nullable String, Object> withNullKey = new HashMap<>();
 		withNullKey.put(null, 1);
@@ -154,8 +156,41 @@ class ValueLossTests {
 		for (Type type : List.of(Runnable.class, Animal.class, new ValueType<List<Animal>>() {
 		}.type(), Unmakeable.class)) {
 			assertThatIllegalArgumentException().isThrownBy(() -> ValueCodec.of(type, MAPPER))
-				.withMessageContaining("Make it a record");
+				.withMessageContaining("a sealed type");
 		}
+	}
+
+	@Test
+	void mapWithTypedKeysGetsAFixThatWorks() {
+		assertThatIllegalArgumentException().isThrownBy(() -> ValueCodec.of(Visits.class, MAPPER))
+			.withMessageContainingAll("@JsonValue", "@JsonCreator")
+			.withMessageNotContaining("Make it a record");
+		ValueCodec<FixedVisits> codec = ValueCodec.of(FixedVisits.class, MAPPER);
+		FixedVisits visits = new FixedVisits(Map.of(new FixedId(7), 1));
+		assertThat(codec.decode(codec.encode(visits))).isEqualTo(visits);
+	}
+
+	record CustomerId(long number) {
+	}
+
+	record Visits(Map<CustomerId, Integer> counts) {
+	}
+
+	record FixedId(long number) {
+
+		@JsonValue
+		String text() {
+			return Long.toString(this.number);
+		}
+
+		@JsonCreator
+		static FixedId of(String text) {
+			return new FixedId(Long.parseLong(text));
+		}
+
+	}
+
+	record FixedVisits(Map<FixedId, Integer> counts) {
 	}
 
 	enum Color {

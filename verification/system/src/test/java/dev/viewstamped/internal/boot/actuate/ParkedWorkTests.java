@@ -199,7 +199,7 @@ class ParkedWorkTests {
 	void malformedRequestsAreRefused() {
 		for (String part : List.of("/actuator/vr/timers/", "/actuator/vr/events/")) {
 			assertThat(web().get().uri(part + "pending?from=x")).hasStatus(400);
-			assertThat(web().delete().uri(part + "1-1-x")).hasStatus(400);
+			assertThat(web().delete().uri(part + "1-1-x")).hasStatus(part.contains("timers") ? 404 : 400);
 			assertThat(web().get().uri(part + "other")).hasStatus(404);
 		}
 	}

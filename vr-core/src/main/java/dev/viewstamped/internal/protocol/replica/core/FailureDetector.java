@@ -10,6 +10,7 @@ import dev.viewstamped.internal.protocol.message.Pong;
 import dev.viewstamped.internal.protocol.model.Lifecycle;
 import dev.viewstamped.internal.protocol.model.Member;
 import dev.viewstamped.internal.protocol.model.Obstacle;
+import dev.viewstamped.internal.protocol.model.StateCheck;
 import dev.viewstamped.internal.protocol.replica.options.PolicyTiming;
 import dev.viewstamped.internal.protocol.replica.report.MemberHealth;
 import dev.viewstamped.internal.protocol.replica.report.PeerReport;
@@ -48,6 +49,8 @@ public final class FailureDetector {
 	private final ReplicaState state;
 
 	private Lifecycle ownLifecycle = Lifecycle.ELIGIBLE;
+
+	private StateCheck ownStateCheck = StateCheck.PASSED;
 
 	/** When this replica last sent a ping to the standbys. */
 	private long lastStandbyPingNanos = NEVER;
@@ -122,6 +125,15 @@ public final class FailureDetector {
 		this.ownLifecycle = lifecycle;
 		this.lastStandbyPingNanos = NEVER;
 		this.lastPingNanos = NEVER;
+	}
+
+	/** Record whether this replica's release can read the state, for the next ping. */
+	public void announce(StateCheck check) {
+		this.ownStateCheck = check;
+	}
+
+	public StateCheck stateCheck(int memberId) {
+		return (memberId == this.state.self()) ? this.ownStateCheck : peer(memberId).stateCheck;
 	}
 
 	public Lifecycle lifecycle(int memberId) {
@@ -319,6 +331,7 @@ public final class FailureDetector {
 
 		peer.pingNanos = this.state.nowNanos();
 		peer.lifecycle = ping.lifecycle();
+		peer.stateCheck = ping.stateCheck();
 		peer.obstacle = ping.obstacle();
 		peer.stalling = ping.stalling();
 		peer.normalView = ping.normal() ? ping.header().view() : -1;
@@ -362,7 +375,7 @@ public final class FailureDetector {
 	private Ping ping() {
 		ReportedSettings settings = this.state.reported();
 		long quotaBytes = this.state.kind().keepsState() ? settings.ownQuotaBytes() : Long.MAX_VALUE;
-		return new Ping(this.state.header(), this.state.isNormal(), this.ownLifecycle,
+		return new Ping(this.state.header(), this.state.isNormal(), this.ownLifecycle, this.ownStateCheck,
 				settings.location(this.state.self()), settings.ownVoters(), this.ownObstacle,
 				isStalling(this.state.self()), this.state.options().upgrades().build(), quotaBytes,
 				settings.ownQuotaReason(), this.state.nowNanos(), this.state.witnesses().own(),

@@ -6,6 +6,7 @@ import dev.viewstamped.internal.protocol.model.Holdings;
 import dev.viewstamped.internal.protocol.model.Lifecycle;
 import dev.viewstamped.internal.protocol.model.Obstacle;
 import dev.viewstamped.internal.protocol.model.QuotaSource;
+import dev.viewstamped.internal.protocol.model.StateCheck;
 import dev.viewstamped.internal.protocol.replica.clock.RateMeter;
 import dev.viewstamped.internal.protocol.replica.clock.WallClockSamples;
 import dev.viewstamped.internal.protocol.replica.options.ReplicaTiming;
@@ -58,6 +59,9 @@ public final class Peer {
 
 	/** The lifecycle stage of the peer's application at its last ping. */
 	Lifecycle lifecycle = Lifecycle.ELIGIBLE;
+
+	/** Whether the peer's release could read the state at its last ping. */
+	StateCheck stateCheck = StateCheck.PASSED;
 
 	/** The failure domains in the peer's last ping. */
 	String location = "";

@@ -8,6 +8,7 @@ import dev.viewstamped.internal.protocol.model.Build;
 import dev.viewstamped.internal.protocol.model.Lifecycle;
 import dev.viewstamped.internal.protocol.model.Member;
 import dev.viewstamped.internal.protocol.model.Standby;
+import dev.viewstamped.internal.protocol.model.StateCheck;
 
 /**
  * Compares the members' application releases to determine whether another member is newer
@@ -35,12 +36,20 @@ public final class Releases {
 	}
 
 	/**
-	 * Compare the releases of two members.
-	 * @return a positive value if the first is newer, a negative value if the second is
-	 * newer, or 0 if they are equal or not comparable
+	 * Compare two members as primaries. The newer release is preferred once it has
+	 * checked the state, unless it alone finds unreadable entries.
+	 * @return a positive value if the first is preferred, a negative value if the second
+	 * is, or else 0
 	 */
 	public int compare(int memberId, int other) {
-		return compare(of(memberId), of(other));
+		int order = compare(of(memberId), of(other));
+		StateCheck newer = this.failureDetector.stateCheck((order > 0) ? memberId : other);
+		StateCheck older = this.failureDetector.stateCheck((order > 0) ? other : memberId);
+		return (newer == StateCheck.PASSED || (newer == StateCheck.UNREADABLE && newer == older)) ? order : 0;
+	}
+
+	private boolean isNewerThanOwn(int other) {
+		return compare(of(other), of(this.state.self())) > 0;
 	}
 
 	/**
@@ -107,7 +116,7 @@ public final class Releases {
 	 */
 	private boolean isNewer(int other) {
 		return other != this.state.self() && this.failureDetector.isInContact(other)
-				&& this.failureDetector.isEligible(other) && compare(other, this.state.self()) > 0;
+				&& this.failureDetector.isEligible(other) && isNewerThanOwn(other);
 	}
 
 	/**
@@ -115,7 +124,7 @@ public final class Releases {
 	 * been ready. Such a replica is not expected to take over as the primary.
 	 */
 	public boolean isNewerButStarting(int other) {
-		return this.failureDetector.lifecycle(other) == Lifecycle.STARTING && compare(other, this.state.self()) > 0;
+		return this.failureDetector.lifecycle(other) == Lifecycle.STARTING && isNewerThanOwn(other);
 	}
 
 	/**

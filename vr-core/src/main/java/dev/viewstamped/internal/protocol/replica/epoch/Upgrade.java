@@ -6,6 +6,7 @@ import java.util.List;
 import dev.viewstamped.internal.protocol.message.OperatorReply.Outcome;
 import dev.viewstamped.internal.protocol.model.Membership;
 import dev.viewstamped.internal.protocol.model.Operation;
+import dev.viewstamped.internal.protocol.model.StateCheck;
 import dev.viewstamped.internal.protocol.model.Versions;
 import dev.viewstamped.internal.protocol.replica.core.FailureDetector;
 import dev.viewstamped.internal.protocol.replica.core.LogApplier;
@@ -79,7 +80,8 @@ public final class Upgrade {
 	/**
 	 * Check which versions the other replicas support. The soak time restarts when the
 	 * primary changes, and whenever a replica is rolled back or is absent, even just for
-	 * a restart. A release that keeps crashing can thus still be rolled back.
+	 * a restart. It does not run until each replica has found that it can read the state.
+	 * A release that keeps crashing or misreads the state can thus still be rolled back.
 	 */
 	public void tick() {
 		this.due = false;
@@ -89,16 +91,25 @@ public final class Upgrade {
 		}
 		VersionSupport support = new VersionSupport(this.state, this.failureDetector);
 		Versions common = support.common();
-		boolean allStable = support.silent() == null && support.stopping() == null;
+		boolean allStable = support.silent() == null && support.stopping() == null && refusing(support) == null;
+		boolean allRead = doubting(support) == null;
 		boolean same = this.epoch == this.state.epoch() && this.view == this.state.view();
-		if (!same || !allStable || !common.equals(this.possible)) {
+		if (!same || !allStable || !allRead || !common.equals(this.possible)) {
 			this.epoch = this.state.epoch();
 			this.view = this.state.view();
 			this.possible = common;
 			this.sinceNanos = this.state.nowNanos();
 		}
-		boolean soaked = !this.waiting.isEmpty() || remainingNanos() == 0;
+		boolean soaked = !this.waiting.isEmpty() || (allRead && remainingNanos() == 0);
 		this.due = soaked && !agreed().cover(common) && allStable;
+	}
+
+	private static @Nullable String refusing(VersionSupport support) {
+		return support.withStateCheck((check) -> check == StateCheck.REFUSED);
+	}
+
+	private static @Nullable String doubting(VersionSupport support) {
+		return support.withStateCheck((check) -> check != StateCheck.PASSED);
 	}
 
 	/**
@@ -184,6 +195,10 @@ public final class Upgrade {
 			return (behind != null) ? "The group remains on " + agreed() + ": " + behind
 					+ ". Upgrade the outdated replicas and retry the request." : null;
 		}
+		String refusing = refusing(support);
+		if (refusing != null) {
+			return "The release of " + refusing + " cannot use the state. Roll it back, or deploy a fixed one.";
+		}
 		String silent = support.silent();
 		return (silent != null)
 				? "There is no contact with " + silent + ". After the upgrade, a replica with an "
@@ -249,6 +264,10 @@ public final class Upgrade {
 		String stopping = support.stopping();
 		if (stopping != null) {
 			return "all members and standbys to keep running; about to stop: " + stopping;
+		}
+		String doubting = doubting(support);
+		if (doubting != null) {
+			return "all members and standbys to find that they can read the state; see the health of " + doubting;
 		}
 		if (!this.state.isPrimary()) {
 			return "the primary to upgrade the group to " + next;

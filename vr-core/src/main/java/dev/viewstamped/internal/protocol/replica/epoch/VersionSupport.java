@@ -8,6 +8,7 @@ import dev.viewstamped.internal.protocol.model.GroupAncestry;
 import dev.viewstamped.internal.protocol.model.Member;
 import dev.viewstamped.internal.protocol.model.Membership;
 import dev.viewstamped.internal.protocol.model.Standby;
+import dev.viewstamped.internal.protocol.model.StateCheck;
 import dev.viewstamped.internal.protocol.model.Versions;
 import dev.viewstamped.internal.protocol.replica.core.FailureDetector;
 import dev.viewstamped.internal.protocol.replica.core.ReplicaState;
@@ -87,6 +88,14 @@ final class VersionSupport {
 	 */
 	@Nullable String stopping() {
 		return names(Participant::isStopping);
+	}
+
+	/**
+	 * Describe the replicas whose check of the state has such a result.
+	 * @return the description, or {@code null} if there are none
+	 */
+	@Nullable String withStateCheck(Predicate<StateCheck> result) {
+		return names((participant) -> result.test(this.failureDetector.stateCheck(participant.process().memberId())));
 	}
 
 	private @Nullable String names(Predicate<Participant> filter) {

@@ -5,6 +5,7 @@ import java.util.Set;
 import dev.viewstamped.internal.protocol.model.Lifecycle;
 import dev.viewstamped.internal.protocol.model.Member;
 import dev.viewstamped.internal.protocol.model.Obstacle;
+import dev.viewstamped.internal.protocol.model.StateCheck;
 import dev.viewstamped.internal.protocol.replica.core.FailureDetector;
 import dev.viewstamped.internal.protocol.replica.core.Releases;
 import dev.viewstamped.internal.protocol.replica.core.ReplicaState;
@@ -165,8 +166,9 @@ public final class LeadershipTransfer {
 	/**
 	 * Return the best successor among the full members that are in contact, are eligible
 	 * and wait for neither disk nor memory, or {@link #NONE} if there is none. Backups
-	 * that keep up rank first, then those with the newest release, then those whose
-	 * process does not stall, then those that have acknowledged the most entries.
+	 * that keep up rank first, then those with the preferred release, then those that
+	 * read all entries, then those whose process does not stall, then those that have
+	 * acknowledged the most entries.
 	 */
 	int candidate() {
 		return best(Lifecycle.ELIGIBLE);
@@ -221,10 +223,17 @@ public final class LeadershipTransfer {
 		if (newer != 0) {
 			return newer > 0;
 		}
+		if (findsUnreadable(backup) != findsUnreadable(other)) {
+			return findsUnreadable(other);
+		}
 		if (this.failureDetector.isStalling(backup) != this.failureDetector.isStalling(other)) {
 			return this.failureDetector.isStalling(other);
 		}
 		return this.normalCase.lag(backup) < this.normalCase.lag(other);
+	}
+
+	private boolean findsUnreadable(int backup) {
+		return this.failureDetector.stateCheck(backup) == StateCheck.UNREADABLE;
 	}
 
 	private boolean isNewer(int backup) {

@@ -12,6 +12,7 @@ import dev.viewstamped.internal.protocol.model.Holdings;
 import dev.viewstamped.internal.protocol.model.Lifecycle;
 import dev.viewstamped.internal.protocol.model.Obstacle;
 import dev.viewstamped.internal.protocol.model.QuotaSource;
+import dev.viewstamped.internal.protocol.model.StateCheck;
 import dev.viewstamped.internal.protocol.replica.DirectGroup;
 import dev.viewstamped.internal.protocol.replica.Replica;
 import dev.viewstamped.internal.protocol.replica.report.Status;
@@ -179,9 +180,9 @@ class GroupFenceTests {
 	 */
 	private void receiveForeignPings(Replica replica, long durationNanos) {
 		for (long passed = 0; passed < durationNanos; passed += TIMEOUT_NANOS / 10) {
-			replica.onMessage(
-					new Ping(new Header(new UUID(7, 7), 0, 0, 2, 0), true, Lifecycle.ELIGIBLE, "", 0, Obstacle.NONE,
-							false, Build.OLDEST, Long.MAX_VALUE, QuotaSource.Reason.HEAP, 0, Holdings.UNKNOWN, null));
+			replica.onMessage(new Ping(new Header(new UUID(7, 7), 0, 0, 2, 0), true, Lifecycle.ELIGIBLE,
+					StateCheck.PASSED, "", 0, Obstacle.NONE, false, Build.OLDEST, Long.MAX_VALUE,
+					QuotaSource.Reason.HEAP, 0, Holdings.UNKNOWN, null));
 			this.group.run(TIMEOUT_NANOS / 10);
 		}
 	}
