@@ -24,13 +24,18 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalDouble;
+import java.util.OptionalInt;
+import java.util.OptionalLong;
 import java.util.UUID;
 import java.util.stream.Stream;
 
 import com.fasterxml.jackson.annotation.JsonAlias;
+import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonFormat;
 import com.fasterxml.jackson.annotation.JsonValue;
 import dev.viewstamped.internal.json.mapper.ExactJson;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -153,7 +158,10 @@ class RetypedValueTests {
 				Arguments.of("\"2027-01-03T11:15:30.1+02:00[Europe/Berlin]\"", TIME.atZone(ZoneId.of("Europe/Berlin"))),
 				Arguments.of("[1,2]", new double[] { 1, 2 }), Arguments.of("[\"NaN\"]", new float[] { Float.NaN }),
 				Arguments.of("\"CANCELED\"", Status.CANCELLED), Arguments.of("7", Coded.SEVEN),
-				Arguments.of("{}", new Count(0)));
+				Arguments.of("{}", new Count(0)), Arguments.of("1067", new Id(1067)), Arguments.of("2", new Weight(2)),
+				Arguments.of("{\"id\":\"5\"}", new QuotedId(new Id(5))), Arguments.of("0.1", new Weight(0.1)),
+				Arguments.of("\"NaN\"", OptionalDouble.of(Double.NaN)), Arguments.of("5", OptionalLong.of(5)),
+				Arguments.of("null", OptionalInt.empty()), Arguments.of("{\"count\":5}", new AsText(null, 5, null)));
 	}
 
 	@ParameterizedTest
@@ -167,7 +175,13 @@ class RetypedValueTests {
 				Arguments.of("[200]", byte[].class), Arguments.of("[null]", int[].class),
 				Arguments.of("[5]", String[].class), Arguments.of("[2027,1,3]", LocalDate.class),
 				Arguments.of("{\"value\":null}", Count.class), Arguments.of("{\"value\":\"01067\"}", Count.class),
-				Arguments.of("\"0\"", Status.class));
+				Arguments.of("\"0\"", Status.class), Arguments.of("\"01067\"", Id.class),
+				Arguments.of("19.99", Id.class), Arguments.of("9007199254740993", Weight.class),
+				Arguments.of("0.12345678901234567891", Weight.class), Arguments.of("\"01067\"", OptionalInt.class),
+				Arguments.of("9007199254740993", OptionalDouble.class),
+				Arguments.of("{\"time\":1700000000000}", AsText.class),
+				Arguments.of("{\"count\":\"01067\"}", AsText.class), Arguments.of("{\"count\":null}", AsText.class),
+				Arguments.of("{\"day\":5}", AsText.class));
 	}
 
 	@ParameterizedTest
@@ -214,6 +228,30 @@ class RetypedValueTests {
 	}
 
 	record Count(int value) {
+	}
+
+	record Id(@JsonValue long value) {
+
+		@JsonCreator
+		Id {
+		}
+
+	}
+
+	record QuotedId(@JsonFormat(shape = JsonFormat.Shape.STRING) Id id) {
+	}
+
+	record Weight(@JsonValue double value) {
+
+		@JsonCreator
+		Weight {
+		}
+
+	}
+
+	record AsText(@JsonFormat(shape = JsonFormat.Shape.STRING) @Nullable Instant time,
+			@JsonFormat(shape = JsonFormat.Shape.STRING) long count,
+			@JsonFormat(pattern = "dd.MM.uuuu") @Nullable LocalDate day) {
 	}
 
 	record Formatted(@JsonFormat(shape = JsonFormat.Shape.NUMBER) Instant time,

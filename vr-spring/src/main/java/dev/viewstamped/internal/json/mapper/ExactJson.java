@@ -116,7 +116,7 @@ public final class ExactJson {
 			.build();
 		return JsonMapper.builder(factory)
 			.addModule(module)
-			.addModule(new SimpleModule("viewstamped-scalars").setDeserializerModifier(new ExactScalars(writers)))
+			.addModule(new ExactScalars(writers).toModule())
 			.withCoercionConfig(String.class,
 					(strings) -> strings.setCoercion(CoercionInputShape.Integer, CoercionAction.Fail)
 						.setCoercion(CoercionInputShape.Float, CoercionAction.Fail)

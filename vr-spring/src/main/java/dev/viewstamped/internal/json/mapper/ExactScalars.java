@@ -3,10 +3,14 @@ package dev.viewstamped.internal.json.mapper;
 import java.lang.reflect.Array;
 import java.math.BigDecimal;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.ZonedDateTime;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalDouble;
+import java.util.OptionalInt;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
@@ -27,11 +31,18 @@ import tools.jackson.databind.ValueDeserializer;
 import tools.jackson.databind.annotation.JsonSerialize;
 import tools.jackson.databind.deser.ContextualKeyDeserializer;
 import tools.jackson.databind.deser.ValueDeserializerModifier;
+import tools.jackson.databind.deser.ValueInstantiator;
+import tools.jackson.databind.deser.bean.BeanDeserializerBase;
 import tools.jackson.databind.deser.jdk.EnumDeserializer;
 import tools.jackson.databind.deser.std.DelegatingDeserializer;
+import tools.jackson.databind.ext.jdk8.OptionalDoubleDeserializer;
+import tools.jackson.databind.ext.jdk8.OptionalIntDeserializer;
+import tools.jackson.databind.ext.jdk8.OptionalLongDeserializer;
 import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.module.SimpleModule;
 import tools.jackson.databind.type.ArrayType;
 import tools.jackson.databind.type.LogicalType;
+import tools.jackson.databind.type.ReferenceType;
 import tools.jackson.databind.util.TokenBuffer;
 
 /**
@@ -47,6 +58,9 @@ final class ExactScalars extends ValueDeserializerModifier {
 
 	private static final Set<LogicalType> SCALARS = EnumSet.of(LogicalType.Integer, LogicalType.Float,
 			LogicalType.Boolean, LogicalType.DateTime, LogicalType.Enum, LogicalType.OtherScalar);
+
+	private static final Set<Class<?>> OPTIONAL_NUMBERS = Set.of(OptionalInt.class, OptionalLong.class,
+			OptionalDouble.class);
 
 	/** The types of times pad the fraction of a second differently. */
 	private static final Pattern FRACTION_PADDING = Pattern.compile("(?<=:\\d\\d)(?:\\.0+|(\\.\\d*[1-9])0+)(?!\\d)");
@@ -65,6 +79,14 @@ final class ExactScalars extends ValueDeserializerModifier {
 		this.writers = writers;
 	}
 
+	SimpleModule toModule() {
+		// Jackson passes these deserializers to a modifier only if they are registered
+		return new SimpleModule("viewstamped-scalars").setDeserializerModifier(this)
+			.addDeserializer(OptionalInt.class, new OptionalIntDeserializer())
+			.addDeserializer(OptionalLong.class, new OptionalLongDeserializer())
+			.addDeserializer(OptionalDouble.class, new OptionalDoubleDeserializer());
+	}
+
 	@Override
 	public ValueDeserializer<?> modifyDeserializer(DeserializationConfig config, BeanDescription.Supplier description,
 			ValueDeserializer<?> deserializer) {
@@ -73,7 +95,19 @@ final class ExactScalars extends ValueDeserializerModifier {
 		boolean scalar = type != Number.class && type != Path.class
 				&& (type.isPrimitive() || RoundTripCheck.isJdkClass(type))
 				&& SCALARS.contains(deserializer.logicalType());
-		return (scalar && isStandard(deserializer)) ? new Checked(deserializer, type) : deserializer;
+		return ((scalar || wrapsNumber(deserializer)) && isStandard(deserializer)) ? new Checked(deserializer, type)
+				: deserializer;
+	}
+
+	/** Return whether a class, such as a typed ID, is created from a number only. */
+	private static boolean wrapsNumber(ValueDeserializer<?> deserializer) {
+		if (!(deserializer instanceof BeanDeserializerBase bean)) {
+			return false;
+		}
+		ValueInstantiator creators = bean.getValueInstantiator();
+		return (creators.canCreateFromInt() || creators.canCreateFromLong() || creators.canCreateFromDouble())
+				&& !(creators.canCreateFromString() || creators.canCreateFromObjectWith()
+						|| creators.canCreateUsingDefault() || creators.canCreateUsingDelegate());
 	}
 
 	@Override
@@ -91,6 +125,13 @@ final class ExactScalars extends ValueDeserializerModifier {
 	}
 
 	@Override
+	public ValueDeserializer<?> modifyReferenceDeserializer(DeserializationConfig config, ReferenceType type,
+			BeanDescription.Supplier description, ValueDeserializer<?> deserializer) {
+		return (OPTIONAL_NUMBERS.contains(type.getRawClass()) && isStandard(deserializer))
+				? new Checked(deserializer, type.getRawClass()) : deserializer;
+	}
+
+	@Override
 	public KeyDeserializer modifyKeyDeserializer(DeserializationConfig config, JavaType type,
 			KeyDeserializer deserializer) {
 		boolean converted = !type.getRawClass().isAssignableFrom(String.class)
@@ -103,15 +144,22 @@ final class ExactScalars extends ValueDeserializerModifier {
 		return deserializer.getClass().getName().startsWith("tools.jackson.databind.");
 	}
 
-	private static boolean declaresFormat(DeserializationContext context, @Nullable BeanProperty property,
-			Class<?> type) {
+	private static Format formatOf(DeserializationContext context, @Nullable BeanProperty property, Class<?> type) {
 		if (property == null) {
-			return false;
+			return Format.STANDARD;
 		}
 		JsonFormat.Value format = property.findPropertyFormat(context.getConfig(), type);
-		return format.hasShape() || format.hasPattern() || format.hasTimeZone()
+		// The pattern of a duration is the unit of a number
+		if ((format.hasShape() && format.getShape() != JsonFormat.Shape.STRING)
+				|| (format.hasPattern() && type == Duration.class)
 				|| !format.getFeatures().equals(JsonFormat.Features.empty())
-				|| property.getAnnotation(JsonSerialize.class) != null;
+				|| property.getAnnotation(JsonSerialize.class) != null) {
+			return Format.OWN;
+		}
+		if (format.hasPattern() || format.hasTimeZone()) {
+			return Format.OWN_TEXT;
+		}
+		return format.hasShape() ? Format.QUOTED : Format.STANDARD;
 	}
 
 	private boolean isExact(@Nullable Object value, JsonToken token, String text) {
@@ -165,24 +213,48 @@ final class ExactScalars extends ValueDeserializerModifier {
 				type.getSimpleName());
 	}
 
+	/** What the application has declared about the JSON of a property. */
+	private enum Format {
+
+		STANDARD,
+
+		/** A number may be in a string. */
+		QUOTED,
+
+		/** Any string that the declared pattern accepts is read. */
+		OWN_TEXT,
+
+		/** Anything that the declared format accepts is read. */
+		OWN
+
+	}
+
 	private final class Checked extends DelegatingDeserializer {
 
 		private final Class<?> type;
 
+		private final Format format;
+
 		Checked(ValueDeserializer<?> standard, Class<?> type) {
+			this(standard, type, Format.STANDARD);
+		}
+
+		private Checked(ValueDeserializer<?> standard, Class<?> type, Format format) {
 			super(standard);
 			this.type = type;
+			this.format = format;
 		}
 
 		@Override
 		protected ValueDeserializer<?> newDelegatingInstance(ValueDeserializer<?> standard) {
-			return new Checked(standard, this.type);
+			return new Checked(standard, this.type, this.format);
 		}
 
 		@Override
 		public ValueDeserializer<?> createContextual(DeserializationContext context, @Nullable BeanProperty property) {
-			ValueDeserializer<?> checked = super.createContextual(context, property);
-			return declaresFormat(context, property, this.type) ? checked.getDelegatee() : checked;
+			ValueDeserializer<?> standard = super.createContextual(context, property).getDelegatee();
+			Format declared = formatOf(context, property, this.type);
+			return (declared == Format.OWN) ? standard : new Checked(standard, this.type, declared);
 		}
 
 		@Override
@@ -194,8 +266,24 @@ final class ExactScalars extends ValueDeserializerModifier {
 			String text = parser.getString();
 			Object value = super.deserialize(parser, context);
 			boolean exact = token.isStructStart() ? isWrittenAsStructure(value)
-					: token == JsonToken.VALUE_EMBEDDED_OBJECT || isExact(value, token, text);
+					: token == JsonToken.VALUE_EMBEDDED_OBJECT || accepts(value, token, text);
 			return exact ? value : refuse(context, this.type);
+		}
+
+		private boolean accepts(@Nullable Object value, JsonToken token, String text) {
+			boolean declared = token == JsonToken.VALUE_STRING && value != null
+					&& (this.format == Format.OWN_TEXT || (this.format == Format.QUOTED && isPrintedAs(value, text)));
+			// Jackson refuses an overflow, so a typed ID need not be written to compare
+			// it
+			boolean wrappedInteger = token == JsonToken.VALUE_NUMBER_INT
+					&& getDelegatee() instanceof BeanDeserializerBase bean
+					&& !bean.getValueInstantiator().canCreateFromDouble();
+			return declared || wrappedInteger || isExact(value, token, text);
+		}
+
+		private boolean isPrintedAs(Object value, String text) {
+			return value.toString().equals(text) || ExactScalars.this.writers.stream()
+				.anyMatch((mapper) -> mapper.get().writeValueAsString(value).equals(text));
 		}
 
 		/** Jackson would read a list of three numbers as a date. */
@@ -209,7 +297,7 @@ final class ExactScalars extends ValueDeserializerModifier {
 			JsonParser elements = buffer.asParserOnFirstToken(context);
 			for (int i = 0; elements.nextToken() != JsonToken.END_ARRAY; i++) {
 				if (i == Array.getLength(array)
-						|| !isExact(Array.get(array, i), elements.currentToken(), elements.getString())) {
+						|| !accepts(Array.get(array, i), elements.currentToken(), elements.getString())) {
 					return refuse(context, this.type);
 				}
 			}
@@ -242,7 +330,7 @@ final class ExactScalars extends ValueDeserializerModifier {
 
 		@Override
 		public KeyDeserializer createContextual(DeserializationContext context, @Nullable BeanProperty property) {
-			return declaresFormat(context, property, this.type) ? this.standard : this;
+			return (formatOf(context, property, this.type) == Format.STANDARD) ? this : this.standard;
 		}
 
 		@Override
