@@ -49,7 +49,7 @@ final class KeyGuard {
 	/**
 	 * Have each changed key checked from now on, if it may have a missing constant.
 	 * @param watch registers a watcher for a map
-	 * @param onFound asks for {@link #differsFrom} once the change has been applied
+	 * @param onFound asks for {@link #compareWith} once the change has been applied
 	 */
 	void watch(BiConsumer<String, Consumer<byte[]>> watch, Runnable onFound) {
 		if (!this.watched && this.declared.hasEnum()) {
@@ -79,7 +79,7 @@ final class KeyGuard {
 	 * calls can skip their check.
 	 * @return whether they differ, which matters only while the map has entries
 	 */
-	boolean differsFrom(StateView applied) {
+	boolean compareWith(StateView applied) {
 		KeySchema schema = this.map.status(applied).keys();
 		Tree keys = applied.tree(this.map.name());
 		if (this.replaced) {
@@ -99,9 +99,7 @@ final class KeyGuard {
 	/** Return why this release cannot use the applied map, or not yet. */
 	@Nullable String appliedProblem() {
 		String refusal = refusal();
-		return (refusal != null || this.constants.dueScan() == null) ? refusal
-				: "The keys of the map '%s' are being checked, because their enum has changed"
-					.formatted(this.map.name());
+		return (refusal != null || this.constants.dueScan() == null) ? refusal : describeScan();
 	}
 
 	/** Return why this release cannot use the applied map. */
@@ -123,8 +121,21 @@ final class KeyGuard {
 			throw new HandlerRefusal(problem, CommandRejectedException.Reason.OTHER);
 		}
 		if (!view.isRemote() && this.constants.dueScan() != null) {
-			throw new HandlerRefusal(String.valueOf(appliedProblem()), CommandRejectedException.Reason.BUSY);
+			checkBeforeScan(view.tree(this.map.name()));
 		}
+	}
+
+	private void checkBeforeScan(Tree keys) {
+		if (keys.size() > MissingConstants.KEYS_IN_CALL) {
+			throw new HandlerRefusal(describeScan(), CommandRejectedException.Reason.BUSY);
+		}
+		if (this.constants.isIn(keys)) {
+			throw new HandlerRefusal(describe(this.stored), CommandRejectedException.Reason.OTHER);
+		}
+	}
+
+	private String describeScan() {
+		return "The keys of the map '%s' are being checked, because their enum has changed".formatted(this.map.name());
 	}
 
 	/** Return why the type of the keys in any state does not match, if it does not. */

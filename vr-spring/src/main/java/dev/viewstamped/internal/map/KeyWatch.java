@@ -60,7 +60,7 @@ public final class KeyWatch {
 	 */
 	public void check(StateView applied, BiConsumer<String, Consumer<byte[]>> watch) {
 		this.due.forEach((guard) -> guard.watch(watch, this::onStatusChanged));
-		this.due = this.due.stream().filter((guard) -> guard.differsFrom(applied)).toList();
+		this.due = this.due.stream().filter((guard) -> guard.compareWith(applied)).toList();
 		publish();
 	}
 

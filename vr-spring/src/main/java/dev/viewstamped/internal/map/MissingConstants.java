@@ -15,6 +15,9 @@ final class MissingConstants {
 	/** A map of this size is scanned at once, on the replica's loop. */
 	static final int KEYS_ON_LOOP = 1000;
 
+	/** A call scans a map of this size itself, if it comes before the scan has ended. */
+	static final int KEYS_IN_CALL = 100_000;
+
 	private final KeyCodec<?> codec;
 
 	/** A stored key with such a constant. */
@@ -71,6 +74,11 @@ final class MissingConstants {
 				this.found = (this.found != null) ? this.found : key;
 			}
 		}
+	}
+
+	/** Scan the keys that one call sees, without recording the result. */
+	boolean isIn(Tree keys) {
+		return find(keys, Long.MAX_VALUE) != null;
 	}
 
 	private byte @Nullable [] find(Tree keys, long limit) {

@@ -33,6 +33,7 @@ import dev.viewstamped.internal.map.StateView;
 import dev.viewstamped.internal.map.TypedMap;
 import dev.viewstamped.internal.protocol.model.StateCheck;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -122,24 +123,39 @@ class ChangedModelTests {
 
 	@ParameterizedTest
 	@EnumSource
-	void largeMapIsScannedOffTheLoopBeforeItIsUsed(Status last) {
-		ReplicatedMap<Object, Object> map = store(new Ticket(5000, last), "last");
-		this.service
-			.command(() -> IntStream.range(0, 2000).forEach((i) -> map.put(new Ticket(i, Status.CANCELED), "")));
-		RenamedTicket key = new RenamedTicket(1, RenamedStatus.CANCELED);
-		ReplicatedMap<Object, Object> changed = deploy(key, String.class);
+	void largeMapIsScannedOffTheLoopBeforeReadiness(Status last) {
+		ReplicatedMap<Object, Object> changed = deployWithRenamedConstant(2000, last);
 		assertThat(problem()).contains("being checked");
-		assertThatExceptionOfType(CommandRejectedException.class)
-			.isThrownBy(() -> this.service.command(() -> changed.put(key, "")))
+		Runnable put = () -> this.service.command(() -> changed.put(new RenamedTicket(1, RenamedStatus.CANCELED), ""));
+		for (int i = 0; i < 2; i++) {
+			// A call before the scan, as from an ApplicationRunner, has the same outcome
+			if (last == Status.OPEN) {
+				assertThatExceptionOfType(CommandRejectedException.class).isThrownBy(put::run)
+					.withMessageContaining("[OPEN]");
+			}
+			else {
+				put.run();
+			}
+			this.service.replica().maps().keyWatch().dueScans().accept(this.service.view());
+			assertThat(problem() != null).isEqualTo(last == Status.OPEN);
+		}
+	}
+
+	@Test
+	@Tag("thorough")
+	void callIsRejectedAsRetryableWhileAHugeMapIsScanned() {
+		ReplicatedMap<Object, Object> changed = deployWithRenamedConstant(102_000, Status.CANCELED);
+		assertThatExceptionOfType(CommandRejectedException.class).isThrownBy(() -> this.service.command(changed::size))
 			.matches(CommandRejectedException::isRetryable);
-		this.service.replica().maps().keyWatch().dueScans().accept(this.service.view());
-		if (last == Status.OPEN) {
-			assertThat(problem()).contains("[OPEN]");
+	}
+
+	private ReplicatedMap<Object, Object> deployWithRenamedConstant(int keys, Status last) {
+		ReplicatedMap<Object, Object> map = store(new Ticket(keys, last), "last");
+		for (int from = 0; from < keys; from += 2000) {
+			IntStream numbers = IntStream.range(from, from + 2000);
+			this.service.command(() -> numbers.forEach((i) -> map.put(new Ticket(i, Status.CANCELED), "")));
 		}
-		else {
-			assertThat(problem()).isNull();
-			this.service.command(() -> changed.put(key, ""));
-		}
+		return deploy(new RenamedTicket(1, RenamedStatus.CANCELED), String.class);
 	}
 
 	@Test
