@@ -126,6 +126,7 @@ class AlertVerification {
 		List<Integer> gone = lost.stream().map(job::memberId).toList();
 		job.kill(lost);
 		job.awaitFiring("VrNoPrimary");
+		assertThat(prometheus.query("vr_warning{job='%s', kind='timer'} >= 0".formatted(name))).as("unknown").isEmpty();
 		ExecutorService threads = Executors.newFixedThreadPool(100);
 		List<CompletableFuture<Integer>> statuses = IntStream.range(0, 1000)
 			.mapToObj((call) -> CompletableFuture.supplyAsync(() -> job.post(survivor, "/book?seats=1").status(),

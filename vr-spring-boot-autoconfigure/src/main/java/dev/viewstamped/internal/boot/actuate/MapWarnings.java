@@ -44,7 +44,7 @@ public final class MapWarnings {
 		return sample().flatMap(Inventory::undeclaredMaps).map((map) -> "This release does not declare the map " + map);
 	}
 
-	/** Describe the index builds and migrations that are under way. */
+	/** Describe the index builds and migrations that are in progress. */
 	Stream<String> progress() {
 		return Stream.concat(unfinishedIndexes().filter((index) -> index.failure() == null).map(MapWarnings::describe),
 				migrations(MigrationState.RUNNING).map(MapWarnings::describe));

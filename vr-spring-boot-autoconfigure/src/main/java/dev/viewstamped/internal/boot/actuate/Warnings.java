@@ -1,8 +1,10 @@
 package dev.viewstamped.internal.boot.actuate;
 
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -34,6 +36,9 @@ public final class Warnings implements MeterContributor {
 	private final Map<String, Supplier<Stream<String>>> warnings = new LinkedHashMap<>();
 
 	private final Map<String, Supplier<Stream<String>>> notes = new LinkedHashMap<>();
+
+	/** The kinds that are unknown while the group is unavailable. */
+	private final Set<String> kindsOfWork = new HashSet<>();
 
 	private final VrNode node;
 
@@ -78,14 +83,19 @@ public final class Warnings implements MeterContributor {
 	private void addState(ReplicaGroup group) {
 		Backlog backlog = new Backlog(group);
 		MapWarnings maps = new MapWarnings(group);
-		this.warnings.put("timer", whileAvailable(backlog::timerWarnings));
-		this.warnings.put("outbox", whileAvailable(backlog::outboxWarnings));
-		this.warnings.put("index", whileAvailable(maps::indexWarnings));
-		this.warnings.put("migration", whileAvailable(maps::migrationWarnings));
+		addWork("timer", backlog::timerWarnings);
+		addWork("outbox", backlog::outboxWarnings);
+		addWork("index", maps::indexWarnings);
+		addWork("migration", maps::migrationWarnings);
 		this.warnings.put("entry", maps::entryWarnings);
 		this.warnings.put("handler", () -> group.service().stalledHandlers().warnings().stream());
 		this.notes.put("progress", whileAvailable(maps::progress));
 		this.notes.put("undeclaredMaps", whileAvailable(maps::undeclaredMaps));
+	}
+
+	private void addWork(String kind, Supplier<Stream<String>> source) {
+		this.warnings.put(kind, whileAvailable(source));
+		this.kindsOfWork.add(kind);
 	}
 
 	private Supplier<Stream<String>> ofReplica(Function<ReplicaReport, @Nullable String> source) {
@@ -117,7 +127,11 @@ public final class Warnings implements MeterContributor {
 	public void bindTo(Meters meters) {
 		this.warnings.forEach((kind, source) -> meters.tagged("kind", kind)
 			.gauge("vr.warning", "Whether the health details have this kind of warning",
-					() -> source.get().findAny().isPresent() ? 1 : 0));
+					() -> isUnknown(kind) ? Double.NaN : source.get().findAny().isPresent() ? 1 : 0));
+	}
+
+	private boolean isUnknown(String kind) {
+		return this.kindsOfWork.contains(kind) && !this.node.report().isAvailable();
 	}
 
 }

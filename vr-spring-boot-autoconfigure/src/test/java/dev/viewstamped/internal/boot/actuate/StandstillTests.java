@@ -14,7 +14,7 @@ class StandstillTests {
 	private final Standstill standstill = new Standstill(() -> this.nowNanos);
 
 	@Test
-	void onlyUnfinishedWorkWithoutProgressStandsStill() {
+	void onlyUnfinishedWorkWithoutProgressStalls() {
 		assertThat(after(0)).isFalse();
 		assertThat(after(600)).isFalse();
 		assertThat(after(600, "1%")).isFalse();
