@@ -260,21 +260,50 @@ class UnmountedVolumeStoryTests extends FleetStories {
 			fleet.instances().forEach(this::takeVolume);
 			List<Instance> rolledBack = older.stream().map(fleet::resume).toList();
 			fleet.until("the older snapshots serve", rolledBack.get(0)::isReady);
-			for (int i = 0; i < 30; i++) {
-				// These reuse the op-numbers of the lost writes, so no checker may see
-				// them
-				rolledBack.get(0)
-					.replica()
-					.client()
-					.submit(("put key again" + i).getBytes(StandardCharsets.UTF_8), FleetOptions.SECOND,
-							new ProcessClient.Outcome<>());
-			}
+			writeUnchecked(rolledBack.get(0), 30);
 			fleet.until("the standby votes", rolledBack.get(2).replica().replica()::isMember);
 			Instance late = fleet.resume(newest);
 			fleet.until("it stops or asks for a new ID", () -> late.state() instanceof NodeState.AwaitingRepair
 					|| late.state() instanceof NodeState.Joining);
 			expect(late.condition() instanceof Condition.LogMismatch, "it keeps its data");
 		});
+	}
+
+	@Test
+	void newestVolumeKeepsItsWritesAlthoughOldSnapshotsHaveReachedItsView() {
+		this.fleet.run(3, (fleet) -> {
+			fleet.settle();
+			List<Instance> real = Stream.of(0, 1, 2).map(fleet::member).toList();
+			List<Volume> older = real.stream().limit(2).map(fleet.volumes()::copyOf).toList();
+			fleet.settle();
+			real.get(0).crash();
+			fleet.until("the others have changed the view", () -> real.get(2).report().view() == 1);
+			fleet.later(2);
+			Volume newest = fleet.volumes().copyOf(real.get(2));
+			fleet.volumes().detach(real.get(0).host());
+			fleet.instances().forEach(this::takeVolume);
+			Instance first = fleet.resumeAt(real.get(0).host(), older.get(0));
+			fleet.resumeAt(real.get(1).host(), older.get(1));
+			fleet.until("the older snapshots serve", first::isReady);
+			for (int i = 0; i < 10; i++) {
+				writeUnchecked(first, 8);
+				fleet.later(0.5);
+			}
+			expect(first.report().view() == 1 && first.report().configuration().epoch() == 0, "the view is the same");
+			Instance late = fleet.resumeAt(real.get(2).host(), newest);
+			fleet.later(5);
+			expect(late.condition() instanceof Condition.LogMismatch, "it keeps its data");
+		});
+	}
+
+	/** These writes reuse the op-numbers of lost ones, so no checker may see them. */
+	private static void writeUnchecked(Instance instance, int count) {
+		for (int i = 0; i < count; i++) {
+			instance.replica()
+				.client()
+				.submit(("put key again" + i).getBytes(StandardCharsets.UTF_8), FleetOptions.SECOND,
+						new ProcessClient.Outcome<>());
+		}
 	}
 
 }

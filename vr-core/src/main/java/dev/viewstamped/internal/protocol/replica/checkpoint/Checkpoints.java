@@ -253,7 +253,8 @@ public final class Checkpoints {
 	 * state and the client table, and advances the applied op-number, the commit-number
 	 * and the base of the log. Later log entries are retained if they continue from the
 	 * checkpoint. Has no effect if this replica has already applied that far. If the
-	 * checkpoint cannot be read or belongs to another kind of member, the replica stops.
+	 * checkpoint cannot be read, belongs to another kind of member or lacks an entry that
+	 * is committed here, the replica stops.
 	 */
 	public void install(Checkpoint checkpoint) {
 		if (checkpoint.opNumber() <= this.applier.appliedNumber()) {
@@ -266,6 +267,12 @@ public final class Checkpoints {
 		}
 		try {
 			ProtocolSection section = section(checkpoint);
+			long common = this.state.log().history().commonWith(section.history(), this.state.commitNumber());
+			if (common < this.state.commitNumber()) {
+				// The others have resumed from old copies, and used the same view numbers
+				this.state.stop(new Condition.LogMismatch(this.state.view(), common + 1));
+				return;
+			}
 			this.stateMachine.restore(checkpoint.opNumber(), checkpoint.snapshot());
 			this.stateMachine.reached(section.timestampNanos(), section.membership().versions());
 			rebase(section.base());
