@@ -46,10 +46,13 @@ public final class BackupExtension implements GroupExtension {
 
 	private final Worker worker;
 
+	private final Worker watchdog;
+
 	public BackupExtension(BackupSettings settings, GroupSettings group, Backups backups, Partitioning partitioning,
 			GroupMonitor monitor, Time time, GroupThreads threads) {
 		this.monitor = monitor;
 		this.worker = new Worker(threads, "backup");
+		this.watchdog = new Worker(threads, "backup-watch");
 		this.backups = backups;
 		this.export = new PartExport(backups, time, threads);
 		partitioning.answerFeatureQueriesWith((query, applied) -> PartQueries.answer(this.export, query, applied));
@@ -109,6 +112,7 @@ public final class BackupExtension implements GroupExtension {
 				last.warnIfEmpty(this.backups.runtime().report().replica(), scheduled.files());
 				return pause;
 			});
+			this.watchdog.startRepeating(scheduled::logIfHanging);
 		}
 	}
 
@@ -117,6 +121,7 @@ public final class BackupExtension implements GroupExtension {
 		if (this.schedule != null) {
 			this.schedule.stop();
 		}
+		this.watchdog.stop(STOP_TIMEOUT);
 		this.backups.close();
 		this.export.close();
 		// Wait for the backup thread, so that it can delete its partial file

@@ -48,6 +48,8 @@ public final class BackupSchedule {
 	 */
 	private static final Duration TOLERANCE = Duration.ofMinutes(1);
 
+	private static final Duration MAX_STANDSTILL = Duration.ofMinutes(1);
+
 	private final BackupDirectory directory;
 
 	private final Duration interval;
@@ -68,6 +70,11 @@ public final class BackupSchedule {
 
 	private volatile boolean stopped;
 
+	/** When the running call last made progress, or {@code null} between calls. */
+	private volatile @Nullable Instant progressAt;
+
+	private @Nullable Instant loggedHang;
+
 	/** Whether the replica has been able to serve since it started. */
 	private boolean hasServed;
 
@@ -87,6 +94,20 @@ public final class BackupSchedule {
 	 * @return how long to wait before the next call
 	 */
 	Duration runIfDue() {
+		recordProgress();
+		try {
+			return run();
+		}
+		finally {
+			this.progressAt = null;
+		}
+	}
+
+	private void recordProgress() {
+		this.progressAt = this.clock.get();
+	}
+
+	private Duration run() {
 		if (!this.prepared && !prepare()) {
 			return min(this.interval, MAX_RETRY_WAIT);
 		}
@@ -158,7 +179,8 @@ public final class BackupSchedule {
 					|| untilDue(replica.groupId()).compareTo(Duration.ZERO) > 0) {
 				return false;
 			}
-			header = this.source.take(draft::publish);
+			header = this.source.take((taken, content) -> draft.publish(taken,
+					(out) -> content.writeTo(new Backups.ProgressStream(out, (bytes) -> recordProgress()))));
 		}
 		this.lastFailure = null;
 		logger.info("Wrote the backup %s (%s bytes)"
@@ -182,6 +204,29 @@ public final class BackupSchedule {
 		this.lastFailure = new Failure(this.clock.get(), message);
 		this.failures.incrementAndGet();
 		logger.warn(message, (ex instanceof VrException || ex instanceof IOException) ? null : ex);
+	}
+
+	/**
+	 * Log once that {@link #runIfDue()} hangs. Only one other thread may call this.
+	 * @return how long to wait before the next call
+	 */
+	Duration logIfHanging() {
+		Failure hang = hang();
+		if (hang != null && !hang.time().equals(this.loggedHang)) {
+			this.loggedHang = hang.time();
+			logger.warn(hang.message());
+		}
+		return MAX_WAIT;
+	}
+
+	private @Nullable Failure hang() {
+		Instant since = this.progressAt;
+		if (since == null || this.clock.get().isBefore(since.plus(MAX_STANDSTILL))) {
+			return null;
+		}
+		return new Failure(since,
+				"The scheduled backup to %s has made no progress since %s. Check the mount of 'vr.backup.directory'"
+					.formatted(this.directory.path(), since));
 	}
 
 	private static Duration min(Duration first, Duration second) {
@@ -218,11 +263,15 @@ public final class BackupSchedule {
 	}
 
 	/**
-	 * Return the latest failure on this replica.
+	 * Return the latest failure on this replica, which includes a backup that hangs.
 	 * @return the failure, or {@code null} if there is none or any replica has written a
 	 * backup since
 	 */
 	public @Nullable Failure lastFailure() {
+		Failure hang = hang();
+		if (hang != null) {
+			return hang;
+		}
 		Failure failure = this.lastFailure;
 		// Another replica may have taken the backup since
 		return (failure != null

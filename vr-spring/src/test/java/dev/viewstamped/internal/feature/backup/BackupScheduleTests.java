@@ -8,6 +8,7 @@ import java.nio.file.attribute.FileTime;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
@@ -21,10 +22,14 @@ import dev.viewstamped.internal.protocol.state.BackupFile;
 import dev.viewstamped.internal.protocol.state.BackupHeader;
 import dev.viewstamped.internal.protocol.state.Checkpoint;
 import dev.viewstamped.internal.protocol.state.Snapshot;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -197,6 +202,24 @@ class BackupScheduleTests {
 		advance(Duration.ofDays(-365));
 		runIntervals(schedule, 2);
 		assertThat(schedule.files()).map(BackupHeader::opNumber).containsExactly(4L, 3L);
+	}
+
+	@Test
+	@ExtendWith(OutputCaptureExtension.class)
+	void hangingBackupIsReportedAndLoggedOnce(CapturedOutput output) {
+		BackupSchedule schedule = schedule(0);
+		List<BackupSchedule.@Nullable Failure> reported = new ArrayList<>();
+		this.whileWriting = () -> {
+			for (int i = 0; i < 3; i++) {
+				advance(Duration.ofSeconds(40));
+				schedule.logIfHanging();
+				reported.add(schedule.lastFailure());
+			}
+		};
+		schedule.runIfDue();
+		assertThat(reported).map(Objects::nonNull).containsExactly(false, true, true);
+		assertThat(output).containsOnlyOnce("has made no progress");
+		assertThat(schedule.lastFailure()).isNull();
 	}
 
 	private void runIntervals(BackupSchedule schedule, int count) {
