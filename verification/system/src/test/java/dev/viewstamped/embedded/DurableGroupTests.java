@@ -102,7 +102,8 @@ class DurableGroupTests {
 			first.start();
 			assertThatException().isThrownBy(second::start).withRootCauseInstanceOf(StorageException.class);
 			assertThat(output).contains("APPLICATION FAILED TO START")
-				.contains("(vr.storage.directory) is in use by another replica. Nothing in the directory was changed")
+				.contains(
+						"(vr.storage.directory) is in use by another replica. The data in the directory was not changed")
 				.contains("a separate directory for each replica");
 			operations(first, 0).execute(new Put("a", "1"));
 		}

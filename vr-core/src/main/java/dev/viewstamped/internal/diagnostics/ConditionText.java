@@ -19,10 +19,12 @@ import dev.viewstamped.internal.protocol.replica.report.TransferReport;
 public final class ConditionText {
 
 	/** The way to the data of a directory that no replica can use. */
-	public static final String SAVE_DIRECTORY = "To get at the data of a storage directory, keep it or a copy, and start one instance without peers, with vr.restore.from set to its path and with a new vr.storage.directory";
+	public static final String SAVE_DIRECTORY = "To get at the data of a storage directory, keep it or a copy, and start one instance without peers, with vr.bootstrap=auto, vr.restore.from set to its path and a new vr.storage.directory";
 
 	/** The first step after any start without data in durable mode. */
 	public static final String CHECK_MOUNT = "Unless this is the first start, check that the volume is mounted at vr.storage.directory on every instance, because the data may still be on it";
+
+	private static final String NEVER_RESTORES = "vr.bootstrap=never also forbids a restore, so set it to auto while you use vr.restore.from";
 
 	private final boolean durable;
 
@@ -109,7 +111,7 @@ public final class ConditionText {
 					+ ". An instance refuses if vr.bootstrap=never is set, or if it has had state. "
 					+ (this.durable ? "First check that all volumes are mounted, and that" : "First check that")
 					+ " discovery (normally vr.discovery.dns) lists all instances, because the data may still exist"
-					+ ((this.durable && condition.needed() == 1) ? "" : ". " + newGroupAdvice(subjects));
+					+ ". " + ((this.durable && condition.needed() == 1) ? NEVER_RESTORES : newGroupAdvice(subjects));
 			case TOO_FEW -> "The first group needs " + condition.needed() + " instances, and has only " + subjects
 					+ ". " + volumeAdvice() + "To form it, start more instances, or lower vr.discovery.min-instances";
 			case SILENT_REPLICAS -> "The last group's replicas at " + subjects
@@ -209,7 +211,7 @@ public final class ConditionText {
 	private String afterStateLoss(Condition.StateLost condition) {
 		if (condition.ownCommitNumber() < 0) {
 			return "This replica has no state either. If possible, bring back a member that has it. Otherwise, run the "
-					+ "command that a survivor's condition gives, or restore a backup with vr.restore.from";
+					+ "command that a survivor's condition gives, or restore a backup with vr.restore.from and vr.bootstrap=auto";
 		}
 		String waits = this.durable ? "Go on only if those members' directories are lost"
 				: "The group waits for you, because vr.on-state-loss is 'wait'";
@@ -271,7 +273,8 @@ public final class ConditionText {
 		if (this.durable && condition.size() == 1) {
 			return (condition.diskProblem() != null) ? condition.diskProblem() + ". " + recovery(
 					"This is the only instance. To continue with the part of the log that is still readable, copy the directory for safety. Then")
-					: "This instance has found no data, and does not start empty, because vr.bootstrap=never is set. Mount its volume at vr.storage.directory, and restart it";
+					: "This instance has found no data, and does not start empty, because vr.bootstrap=never is set. Mount its volume at vr.storage.directory, and restart it. "
+							+ NEVER_RESTORES;
 		}
 		List<Integer> ids = condition.refusing();
 		String refusing = (ids.size() == 1) ? "member " + ids.get(0) : "members " + ids;

@@ -130,9 +130,11 @@ public final class ConflictText {
 	}
 
 	private static String contents(GroupFacts facts) {
-		return !facts.hasWrites() ? "has never had a write, and holds no data"
-				: "had its last write at %s, and holds about %s"
-					.formatted(Instant.ofEpochMilli(facts.lastWriteNanos() / 1_000_000), size(facts.sizeBytes()));
+		if (!facts.hasWrites()) {
+			return "has never had a write, and holds no data";
+		}
+		return "had its last write at " + Instant.ofEpochMilli(facts.lastWriteNanos() / 1_000_000)
+				+ ((facts.sizeBytes() > 0) ? ", and holds about " + size(facts.sizeBytes()) : "");
 	}
 
 	public static String size(long bytes) {

@@ -16,7 +16,7 @@ import dev.viewstamped.internal.protocol.replica.report.RecoveryOutcome;
  */
 public final class RecoveryText {
 
-	private static final String RESTORE = "restore a backup with vr.restore.from";
+	private static final String RESTORE = "restore a backup with vr.restore.from and vr.bootstrap=auto";
 
 	private RecoveryText() {
 	}

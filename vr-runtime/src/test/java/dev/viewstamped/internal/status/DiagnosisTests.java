@@ -97,8 +97,9 @@ public class DiagnosisTests {
 	@Test
 	void singleInstanceWithoutUsableDataIsOfferedOneStep() {
 		ConditionText text = new ConditionText(true, OperatorCommands.GENERIC);
-		assertThat(text.of(new Condition.BootstrapRefused(List.of(0), 1, null))).contains("Mount its volume")
-			.doesNotContain("vr.restore.from", "vr.join", "vr.bootstrap=auto", "recovery");
+		assertThat(text.of(new Condition.BootstrapRefused(List.of(0), 1, null)))
+			.contains("Mount its volume", "also forbids a restore")
+			.doesNotContain("vr.join", "vr.bootstrap=auto", "recovery");
 		assertThat(text.of(new Condition.BootstrapRefused(List.of(0), 1, "damaged"))).contains("recovery")
 			.doesNotContain("vr.restore.from", "vr.join", "vr.bootstrap=auto");
 	}

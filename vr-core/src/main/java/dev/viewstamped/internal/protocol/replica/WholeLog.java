@@ -75,20 +75,17 @@ public final class WholeLog {
 	}
 
 	/**
-	 * Describe what a disk holds, without applying its log. The size includes the
-	 * commands in that log.
+	 * Describe what a disk holds. Its size is unknown until its log has been applied.
 	 */
 	public static GroupFacts factsOf(StoredState stored) {
 		Checkpoint checkpoint = stored.checkpoint();
 		long lastWriteNanos = (checkpoint != null) ? Checkpoints.section(checkpoint).lastWriteNanos() : 0;
-		long sizeBytes = (checkpoint != null) ? checkpoint.snapshot().encodedBytes() : 0;
 		for (Entry entry : stored.entries()) {
 			if (entry.operation() == Operation.COMMAND) {
 				lastWriteNanos = entry.timestampNanos();
-				sizeBytes += entry.payload().length;
 			}
 		}
-		return new GroupFacts(stored.persistentState().groupId(), lastWriteNanos, sizeBytes);
+		return new GroupFacts(stored.persistentState().groupId(), lastWriteNanos, 0);
 	}
 
 }

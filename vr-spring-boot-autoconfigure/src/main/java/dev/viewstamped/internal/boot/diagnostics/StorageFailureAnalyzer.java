@@ -12,7 +12,7 @@ class StorageFailureAnalyzer extends AbstractFailureAnalyzer<StorageException> {
 
 	@Override
 	protected FailureAnalysis analyze(Throwable rootFailure, StorageException cause) {
-		return new FailureAnalysis(cause.getMessage() + ". Nothing in the directory was changed",
+		return new FailureAnalysis(cause.getMessage() + ". The data in the directory was not changed",
 				cause.getRemedy() + ".", cause);
 	}
 

@@ -183,7 +183,7 @@ final class LastBackup {
 		else if (!earlier.isEmpty()) {
 			logger.warn("This group has formed empty, but the previous one has left the backup " + earlier.get(0)
 					+ ". Later writes may be missing from it. "
-					+ "To continue with its data, stop all instances, and start them without state and with 'vr.restore.from' set to that file"
+					+ "To continue with its data, stop all instances, and start them without state, with 'vr.bootstrap=auto' and with 'vr.restore.from' set to that file"
 					+ ((earlier.size() > 1) ? ". If that group had formed empty too, use the backup of an earlier one: "
 							+ String.join("; ", earlier.subList(1, earlier.size())) : ""));
 		}

@@ -7,7 +7,7 @@ import java.util.UUID;
  *
  * @param groupId the ID of the group, which says when it was formed
  * @param lastWriteNanos the replicated time of the last command, or 0 if there was none
- * @param sizeBytes the approximate size of the data
+ * @param sizeBytes the size of the data as the quota counts it, or 0 if it is unknown
  */
 public record GroupFacts(UUID groupId, long lastWriteNanos, long sizeBytes) {
 
