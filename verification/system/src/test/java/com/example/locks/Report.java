@@ -11,7 +11,7 @@ import org.springframework.scheduling.annotation.Scheduled;
 @EnableSchedulerLock(defaultLockAtMostFor = "10m")
 class Report {
 
-	@Scheduled(cron = "0 0 3 * * *")
+	@Scheduled(cron = "0 0 3 * * *", zone = "UTC")
 	@SchedulerLock(name = "report", lockAtLeastFor = "1m")
 	void print() {
 		System.out.println("Once a night, on one instance");
