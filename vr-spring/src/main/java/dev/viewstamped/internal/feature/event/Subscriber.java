@@ -222,7 +222,7 @@ final class Subscriber implements Runnable {
 	}
 
 	private void deliver(ChangeRecord changeRecord) {
-		if (changeRecord.change().hasForeignKeyType()) {
+		if (changeRecord.change().hasIncompatibleKeyType()) {
 			return;
 		}
 		String map = changeRecord.map();

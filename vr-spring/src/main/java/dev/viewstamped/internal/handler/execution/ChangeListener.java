@@ -129,7 +129,7 @@ public interface ChangeListener<K, V> {
 		/**
 		 * Return whether this release would misread the key, because its type differs.
 		 */
-		public boolean hasForeignKeyType() {
+		public boolean hasIncompatibleKeyType() {
 			return this.map.isRefused();
 		}
 

@@ -47,7 +47,7 @@ public final class ClientReads {
 	private final BackgroundExecutor background;
 
 	/** One queue for each kind of query, so that a slow kind delays only itself. */
-	private final Map<String, SlowQueries> slowQueries = new LinkedHashMap<>();
+	private final Map<String, QueryQueue> queues = new LinkedHashMap<>();
 
 	/** How often this replica has refused a query as busy. */
 	private long refusals;
@@ -80,30 +80,30 @@ public final class ClientReads {
 	 */
 	public void forget(long origin) {
 		this.reads.forget(origin);
-		this.slowQueries.values().forEach((queue) -> queue.forget(origin));
+		this.queues.values().forEach((queue) -> queue.forget(origin));
 	}
 
 	public void tick() {
-		this.slowQueries.values().forEach(SlowQueries::tick);
+		this.queues.values().forEach(QueryQueue::tick);
 	}
 
 	/**
 	 * Return how long the event loop may sleep before it must call {@link #tick()}.
 	 */
 	public long idleNanos() {
-		return this.slowQueries.values().stream().allMatch(SlowQueries::isEmpty) ? this.reads.idleNanos() : 0;
+		return this.queues.values().stream().allMatch(QueryQueue::isEmpty) ? this.reads.idleNanos() : 0;
 	}
 
 	public QueueReport report() {
-		return this.slowQueries.values()
+		return this.queues.values()
 			.stream()
-			.map(SlowQueries::report)
+			.map(QueryQueue::report)
 			.reduce(new QueueReport(0, 0, this.refusals), QueueReport::plus);
 	}
 
-	private SlowQueries queueFor(QueryRequest request) {
-		return this.slowQueries.computeIfAbsent(this.applier.calls().nameOf(request.payload()),
-				(kind) -> new SlowQueries(this.state, this.routes, this.background.forQueries()));
+	private QueryQueue queueFor(QueryRequest request) {
+		return this.queues.computeIfAbsent(this.applier.calls().nameOf(request.payload()),
+				(kind) -> new QueryQueue(this.state, this.routes, this.background.forQueries()));
 	}
 
 	private void reply(long origin, QueryRequest request, long epoch, long view, long opNumber, byte[] result) {

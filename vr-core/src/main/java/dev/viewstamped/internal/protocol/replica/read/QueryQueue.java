@@ -22,7 +22,7 @@ import dev.viewstamped.internal.protocol.replica.report.QueueReport;
  * drops the queries of disconnected clients, and refuses a query early if it cannot run
  * in time.
  */
-final class SlowQueries {
+final class QueryQueue {
 
 	/**
 	 * How much work to submit in advance, so that no thread has to wait for the event
@@ -56,7 +56,7 @@ final class SlowQueries {
 
 	private long lastKeepAliveNanos;
 
-	SlowQueries(ReplicaState state, ReplyRoutes routes, BackgroundExecutor background) {
+	QueryQueue(ReplicaState state, ReplyRoutes routes, BackgroundExecutor background) {
 		this.state = state;
 		this.routes = routes;
 		this.background = background;

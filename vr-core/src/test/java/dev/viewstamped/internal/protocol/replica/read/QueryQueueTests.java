@@ -36,9 +36,9 @@ import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests for {@link SlowQueries} with a single thread and queries that take 20 ms each.
+ * Tests for {@link QueryQueue} with a single thread and queries that take 20 ms each.
  */
-class SlowQueriesTests implements CallClassifier, Network, Time, EchoService, BackgroundExecutor {
+class QueryQueueTests implements CallClassifier, Network, Time, EchoService, BackgroundExecutor {
 
 	private static final UUID CLIENT = new UUID(0, 1);
 
@@ -60,7 +60,7 @@ class SlowQueriesTests implements CallClassifier, Network, Time, EchoService, Ba
 			new ReplicaLimits(8192, 512, 1 << 19, 8192, 8, 1 << 26, 0, 1 << 16, 2_000_000_000), Checkpointing.never()),
 			this, this, new Random(1), this, this, Storage.NONE);
 
-	SlowQueriesTests() {
+	QueryQueueTests() {
 		this.replica.start();
 		advance(10);
 	}
