@@ -2,6 +2,7 @@ package dev.viewstamped.internal.storage;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.Set;
 import java.util.zip.CRC32C;
 
 import dev.viewstamped.internal.spi.codec.ByteReader;
@@ -27,11 +28,11 @@ final class SuperblockFile {
 
 	private static final String TEMP_FILE = FILE + ".tmp";
 
-	/** The ASCII bytes of "VRSTORED", with which each copy of the superblock starts. */
-	private static final long MAGIC = 0x5652_5354_4F52_4544L;
+	/** The ASCII bytes of "VRVOLUME", with which each copy of the superblock starts. */
+	private static final long MAGIC = 0x5652_564F_4C55_4D45L;
 
-	/** The ASCII bytes of "VRSUPERB", the magic of pre-release development builds. */
-	private static final long PRERELEASE_MAGIC = 0x5652_5355_5045_5242L;
+	/** "VRSUPERB" and "VRSTORED", the magic of pre-release development builds. */
+	private static final Set<Long> PRERELEASE_MAGIC = Set.of(0x5652_5355_5045_5242L, 0x5652_5354_4F52_4544L);
 
 	private static final int HEADER_BYTES = Long.BYTES + 4 * Integer.BYTES;
 
@@ -64,7 +65,7 @@ final class SuperblockFile {
 		for (int copy = 0; copy < COPIES; copy++) {
 			ByteBuffer block = ByteBuffer.allocate(BLOCK_BYTES);
 			this.directory.read(FILE, (long) copy * BLOCK_BYTES, block);
-			if (block.getLong(0) == PRERELEASE_MAGIC) {
+			if (PRERELEASE_MAGIC.contains(block.getLong(0))) {
 				throw prerelease();
 			}
 			ByteReader body = body(block);

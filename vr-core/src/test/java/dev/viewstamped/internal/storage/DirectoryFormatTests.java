@@ -24,6 +24,7 @@ import dev.viewstamped.internal.storage.ScriptedRun.Expected;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -80,9 +81,10 @@ class DirectoryFormatTests {
 					"Run the application with vr-spring-boot 9.9.9 or later, or set vr.storage.directory to another directory");
 	}
 
-	@Test
-	void directoryOfADevelopmentBuildIsRejectedAndLeftUnchanged() throws IOException {
-		MemoryDirectory directory = directory(read("prerelease.txt"));
+	@ParameterizedTest
+	@ValueSource(strings = { "prerelease.txt", "prerelease-2.txt" })
+	void directoryOfADevelopmentBuildIsRejectedAndLeftUnchanged(String resource) throws IOException {
+		MemoryDirectory directory = directory(read(resource));
 		Map<String, String> before = directory.contents();
 		List<Runnable> uses = List.of(new ScriptedRun(directory, Expected.NOTHING)::open,
 				() -> StorageIdentity.peek(directory), () -> StorageIdentity.markLost(directory),

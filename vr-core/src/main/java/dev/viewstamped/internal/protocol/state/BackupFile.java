@@ -10,6 +10,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Set;
 import java.util.UUID;
 import java.util.zip.CRC32C;
 import java.util.zip.CheckedOutputStream;
@@ -23,7 +24,7 @@ import dev.viewstamped.internal.spi.codec.MalformedDataException;
  * A backup of a group, and its format. Numbers are big-endian.
  *
  * <pre>
- * 8 bytes  "VRBKFILE"
+ * 8 bytes  "VRBKDATA"
  * 4 bytes  the format
  * 2 bytes  the length of the header
  *          the header
@@ -44,10 +45,10 @@ import dev.viewstamped.internal.spi.codec.MalformedDataException;
  */
 public record BackupFile(BackupHeader header, Checkpoint checkpoint) {
 
-	private static final byte[] MAGIC = "VRBKFILE".getBytes(StandardCharsets.US_ASCII);
+	private static final byte[] MAGIC = "VRBKDATA".getBytes(StandardCharsets.US_ASCII);
 
 	/** The magic bytes of backups taken by pre-release development builds. */
-	private static final byte[] PRERELEASE_MAGIC = "VRBACKUP".getBytes(StandardCharsets.US_ASCII);
+	private static final Set<String> PRERELEASE_MAGIC = Set.of("VRBACKUP", "VRBKFILE");
 
 	private static final int FORMAT = 1;
 
@@ -161,13 +162,13 @@ public record BackupFile(BackupHeader header, Checkpoint checkpoint) {
 			throw new InvalidBackupException("The file is empty. Take the backup again, and check its HTTP status");
 		}
 		int known = Math.min(prefix.length, MAGIC.length);
-		if (Arrays.equals(Arrays.copyOf(prefix, known), PRERELEASE_MAGIC)) {
+		if (PRERELEASE_MAGIC.contains(new String(prefix, 0, known, StandardCharsets.US_ASCII))) {
 			throw new InvalidBackupException(
 					"The backup was taken by a development build from before the first release, "
 							+ "whose format is not supported. Remove vr.restore.from to start empty. To keep the data, restore it with that build and read it with the application's queries");
 		}
 		if (!Arrays.equals(prefix, 0, known, MAGIC, 0, known)) {
-			throw new InvalidBackupException("The file is not a backup: it does not start with 'VRBKFILE'. "
+			throw new InvalidBackupException("The file is not a backup: it does not start with 'VRBKDATA'. "
 					+ "It may be compressed, or hold an error response that was saved in place of the backup");
 		}
 		if (prefix.length < PREFIX_BYTES) {

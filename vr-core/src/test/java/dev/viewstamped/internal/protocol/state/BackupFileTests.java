@@ -19,6 +19,8 @@ import dev.viewstamped.Viewstamp;
 import dev.viewstamped.internal.protocol.model.Versions;
 import org.assertj.core.api.ThrowableAssertAlternative;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
@@ -106,9 +108,10 @@ class BackupFileTests {
 		assertThatRefusalOf("{\"status\":405}".getBytes(StandardCharsets.UTF_8)).withMessageContaining("not a backup");
 	}
 
-	@Test
-	void refusesTheBackupOfADevelopmentBuild() throws IOException {
-		assertThatRefusalOf(HexFormat.of().parseHex(hexIn("prerelease-backup.txt")))
+	@ParameterizedTest
+	@ValueSource(strings = { "prerelease-backup.txt", "prerelease-backup-2.txt" })
+	void refusesTheBackupOfADevelopmentBuild(String resource) throws IOException {
+		assertThatRefusalOf(HexFormat.of().parseHex(hexIn(resource)))
 			.withMessageStartingWith("The backup was taken by a development build from before the first release");
 	}
 
