@@ -42,6 +42,16 @@ final class NextRelease {
 	}
 
 	/**
+	 * Replace a folder with the sources of a commit.
+	 */
+	static void writeSourcesOf(String commit, Path folder) throws IOException, InterruptedException {
+		FileSystemUtils.deleteRecursively(folder);
+		Path archive = Files.createDirectories(folder).resolve("sources.tar");
+		run(ROOT, "git", "archive", "--output=" + archive, commit);
+		run(folder, "tar", "--extract", "--file=" + archive);
+	}
+
+	/**
 	 * Run a command that must succeed, and return its output.
 	 */
 	static String run(Path folder, String... command) throws IOException, InterruptedException {

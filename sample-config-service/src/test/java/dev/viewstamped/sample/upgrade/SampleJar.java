@@ -14,6 +14,20 @@ record SampleJar(String name, Path path) {
 	private static final Path BUILT = Path.of("target", "sample-config-service.jar");
 
 	/**
+	 * Return the jar to start from: that of the commit in {@code -Dupgrade.from}, or else
+	 * of the current sources.
+	 */
+	static SampleJar first() throws IOException, InterruptedException {
+		String commit = System.getProperty("upgrade.from");
+		if (commit == null) {
+			return current();
+		}
+		Path folder = Path.of("target", "upgrade", "earlier-release").toAbsolutePath();
+		NextRelease.writeSourcesOf(commit, folder);
+		return build("commit " + commit, folder);
+	}
+
+	/**
 	 * Return the jar built from the current sources.
 	 */
 	static SampleJar current() {
@@ -22,14 +36,19 @@ record SampleJar(String name, Path path) {
 
 	/**
 	 * Build the jar of an invented next release, which is a copy of the working tree with
-	 * {@link NextRelease its patch}. The build skips all checks, and installs nothing.
+	 * {@link NextRelease its patch}.
 	 */
 	static SampleJar next() throws IOException, InterruptedException {
 		Path folder = Path.of("target", "upgrade", "next-release").toAbsolutePath();
 		NextRelease.writeSources(folder);
-		NextRelease.run(folder, System.getProperty("upgrade.maven"), "--quiet", "--batch-mode", "--offline", "-Pquick",
+		return build("the next release", folder);
+	}
+
+	/** The build skips all checks, and installs nothing. */
+	private static SampleJar build(String name, Path folder) throws IOException, InterruptedException {
+		NextRelease.run(folder, System.getProperty("upgrade.maven"), "--quiet", "--batch-mode", "-Pquick",
 				"-Dmaven.test.skip", "--also-make", "--projects=:sample-config-service", "package");
-		return new SampleJar("the next release", folder.resolve("sample-config-service").resolve(BUILT));
+		return new SampleJar(name, folder.resolve("sample-config-service").resolve(BUILT));
 	}
 
 	@Override

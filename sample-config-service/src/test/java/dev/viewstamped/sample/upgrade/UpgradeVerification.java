@@ -21,9 +21,9 @@ import org.springframework.util.FileSystemUtils;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Upgrades a group from the current sources to an {@linkplain NextRelease invented next
- * release}, rolls it back, and upgrades it again, while clients write and read. The group
- * in memory then gains a witness and a smaller replication quorum. See
+ * Upgrades a group from the current sources or a commit to an {@linkplain NextRelease
+ * invented next release}, rolls it back, and upgrades it again, while clients write and
+ * read. The group in memory then gains a witness and a smaller replication quorum. See
  * {@code verification/README.md}.
  */
 class UpgradeVerification {
@@ -47,9 +47,9 @@ class UpgradeVerification {
 
 	private static final String RECONFIGURATION = "/actuator/vr/reconfiguration";
 
-	private static final SampleJar CURRENT = SampleJar.current();
+	private static SampleJar first = SampleJar.current();
 
-	private static SampleJar next = CURRENT;
+	private static SampleJar next = first;
 
 	private final WriteGaps gaps = new WriteGaps();
 
@@ -59,6 +59,7 @@ class UpgradeVerification {
 
 	@BeforeAll
 	static void build() throws IOException, InterruptedException {
+		first = SampleJar.first();
 		next = SampleJar.next();
 	}
 
@@ -77,8 +78,8 @@ class UpgradeVerification {
 		FileSystemUtils.deleteRecursively(folder);
 		try (Deployment group = new Deployment(folder, PORT, MEMBERS, mode.equals("durable"));
 				Clients clients = new Clients(group::urls, this.history, this.gaps, CLIENT_TIMEOUT, PAUSE_MILLIS)) {
-			group.start(CURRENT);
-			group.startClient(CURRENT);
+			group.start(first);
+			group.startClient(first);
 			JsonNode early = Http.json(new Http(group.member(0).url()).putBody(EARLY_ENTRY,
 					"{\"value\":\"été\\n\",\"comment\":\"before the upgrade\"}"));
 			clients.start(WRITERS);
@@ -87,9 +88,9 @@ class UpgradeVerification {
 			int current = group.awaitSame("/versions/protocol").asInt();
 			roll(group, order, next, crash, "--vr.upgrade.soak=never");
 			JsonNode supported = group.awaitSame("/build/protocol");
-			assertThat(supported.asInt()).isEqualTo(current + 1);
+			assertThat(supported.asInt()).isGreaterThan(current);
 			assertThat(group.awaitSame("/versions/protocol").asInt()).isEqualTo(current);
-			roll(group, order, CURRENT, false);
+			roll(group, order, first, false);
 			roll(group, order, next, false, "--vr.upgrade.soak=0s");
 			step("upgrade to protocol version " + supported, () -> group.awaitAgreement(supported));
 			assertThat(group.member(0).process().readLog()).contains("Received a message of the next protocol version");
@@ -213,9 +214,9 @@ class UpgradeVerification {
 	 */
 	private void verifyOldBuildIsRejected(Deployment group, String reason) throws Exception {
 		int id = (group.primary() + 1) % MEMBERS;
-		step("stop " + id + ", fail to start " + CURRENT, () -> {
+		step("stop " + id + ", fail to start " + first, () -> {
 			group.member(id).process().stop();
-			SampleProcess refused = group.restart(id, CURRENT);
+			SampleProcess refused = group.restart(id, first);
 			group.await("refusal of " + refused, () -> refused.process().readLog().contains(reason));
 			refused.process()
 				.readLog()
