@@ -8,8 +8,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Base64;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -24,8 +27,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Compares the encoding of every message with recorded digests, for each supported
- * protocol version.
+ * Compares the encoding of every message with recorded digests and frames, for each
+ * supported protocol version.
  */
 class MessageFormatTests {
 
@@ -46,15 +49,46 @@ class MessageFormatTests {
 		Path written = Files.writeString(Files.createDirectories(Path.of("target")).resolve(resource(version)),
 				formats);
 		assertThat(formats).as("If no release uses this version yet, copy %s to the resources of this test", written)
-			.isEqualTo(recordedDigests(version));
+			.isEqualTo(recorded(resource(version)));
+	}
+
+	@ParameterizedTest
+	@MethodSource("versions")
+	void recordedFrameOfEachMessageIsRead(int version) throws IOException {
+		assertReadsFrames(new MessageCodec<>(PeerMessageCodec.types()).of(version), PeerMessage.class, version);
+		assertReadsFrames(new MessageCodec<>(ClientMessageCodec.types()).of(version), ClientMessage.class, version);
+	}
+
+	private static <M extends Message> void assertReadsFrames(MessageCodec<M> codec, Class<M> family, int version)
+			throws IOException {
+		List<? extends Class<? extends M>> types = Arrays.stream(family.getPermittedSubclasses())
+			.filter((type) -> RandomMessages.isIn(version, type))
+			.map((type) -> type.asSubclass(family))
+			.toList();
+		String resource = "%s-%s.txt".formatted(family.getSimpleName(), version);
+		Path written = Files.write(Path.of("target", resource),
+				types.stream().map((type) -> line(codec, new RandomMessages(0, version).next(type))).sorted().toList());
+		List<Class<?>> read = new ArrayList<>();
+		for (String line : recorded(resource).lines().toList()) {
+			M message = codec.read(ByteBuffer.wrap(Base64.getDecoder().decode(line.split(" ")[1]))).get(0);
+			assertThat(line(codec, message)).isEqualTo(line);
+			read.add(message.getClass());
+		}
+		assertThat(read).as("If no release uses this version yet, copy %s to the resources of this test", written)
+			.containsExactlyInAnyOrderElementsOf(types);
+	}
+
+	private static <M extends Message> String line(MessageCodec<M> codec, M message) {
+		return message.getClass().getSimpleName() + " "
+				+ StandardCharsets.US_ASCII.decode(Base64.getEncoder().encode(frame(codec, message)));
 	}
 
 	static IntStream versions() {
 		return IntStream.rangeClosed(Versions.OLDEST_PROTOCOL, Versions.NEWEST_PROTOCOL);
 	}
 
-	private static String recordedDigests(int version) throws IOException {
-		try (InputStream file = MessageFormatTests.class.getResourceAsStream(resource(version))) {
+	private static String recorded(String resource) throws IOException {
+		try (InputStream file = MessageFormatTests.class.getResourceAsStream(resource)) {
 			return (file != null) ? new String(file.readAllBytes(), StandardCharsets.US_ASCII) : "";
 		}
 	}

@@ -1,0 +1,7 @@
+/**
+ * Tests that keep the released formats readable.
+ */
+@NullMarked
+package dev.viewstamped.format;
+
+import org.jspecify.annotations.NullMarked;
