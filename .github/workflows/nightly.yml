@@ -8,6 +8,12 @@ on:
 permissions:
   contents: read
 
+# .ci/nightly runs the same jobs on one machine.
+env:
+  SEEDS: 5000
+  CHAOS_MINUTES: 30
+  FUZZ_SECONDS: 1200
+
 jobs:
   simulator:
     name: ${{ matrix.test || 'Random runs, searches and mutations' }}
@@ -24,12 +30,12 @@ jobs:
           distribution: temurin
           java-version: 17
           cache: maven
-      - name: Run 5,000 seeds that no earlier night has run, or every pair of events
+      - name: Run seeds that no earlier night has run, or every pair of events
         env:
           TEST: ${{ matrix.test }}
         run: >-
           mvn -B -ntp -pl verification/simulator -am -Psimulate verify
-          -Dseeds=5000 -DfirstSeed=$((GITHUB_RUN_NUMBER * 5000 + 1)) ${TEST:+"-Dtest=$TEST"}
+          -Dseeds=$SEEDS -DfirstSeed=$((GITHUB_RUN_NUMBER * SEEDS + 1)) ${TEST:+"-Dtest=$TEST"}
 
   stacks:
     name: ${{ matrix.name }}
@@ -41,7 +47,7 @@ jobs:
         include:
           # The logins need Node.js, which the runner has
           - { name: Web stacks and logins, options: -Pstacks }
-          - { name: Fuzzing, options: -pl vr-runtime -am -Pfuzz -DskipTests -Dfuzz.seconds=1200 }
+          - { name: Fuzzing, options: -pl vr-runtime -am -Pfuzz -DskipTests -Dfuzz.seconds=$FUZZ_SECONDS }
     steps:
       - uses: actions/checkout@v5
       - uses: actions/setup-java@v5
@@ -120,7 +126,7 @@ jobs:
           distribution: temurin
           java-version: 17
           cache: maven
-      - run: verification/chaos 30 ${{ matrix.storage }}
+      - run: verification/chaos $CHAOS_MINUTES ${{ matrix.storage }}
       - name: Check that a build that loses writes is caught
         run: |
           if verification/chaos --broken 1 ${{ matrix.storage }}; then exit 1; fi
@@ -143,7 +149,7 @@ jobs:
           java-version: 17
           cache: maven
       - run: sudo apt-get update && sudo apt-get install -y postgresql dnsmasq-base
-      - run: sudo -E env "PATH=$PATH" verification/chaos 30 arbiter
+      - run: sudo -E env "PATH=$PATH" verification/chaos $CHAOS_MINUTES arbiter
       - if: failure()
         uses: actions/upload-artifact@v4
         with:
