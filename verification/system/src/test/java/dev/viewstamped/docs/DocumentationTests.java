@@ -29,7 +29,8 @@ class DocumentationTests {
 
 	@Test
 	void readmeIsShort() {
-		assertThat(Page.of("README.md").text().lines().count()).isLessThanOrEqualTo(130);
+		String prose = Page.of("README.md").text().replaceAll("(?s)```.*?```", "");
+		assertThat(new Page("README.md", prose).words()).isLessThanOrEqualTo(900);
 	}
 
 	@Test
