@@ -159,6 +159,7 @@ class RetypedValueTests {
 				Arguments.of("[1,2]", new double[] { 1, 2 }), Arguments.of("[\"NaN\"]", new float[] { Float.NaN }),
 				Arguments.of("\"CANCELED\"", Status.CANCELLED), Arguments.of("7", Coded.SEVEN),
 				Arguments.of("{}", new Count(0)), Arguments.of("1067", new Id(1067)), Arguments.of("2", new Weight(2)),
+				Arguments.of("{\"value\":\"5\"}", new QuotedDouble(5)),
 				Arguments.of("{\"id\":\"5\"}", new QuotedId(new Id(5))), Arguments.of("0.1", new Weight(0.1)),
 				Arguments.of("\"NaN\"", OptionalDouble.of(Double.NaN)), Arguments.of("5", OptionalLong.of(5)),
 				Arguments.of("null", OptionalInt.empty()), Arguments.of("{\"count\":5}", new AsText(null, 5, null)));
@@ -239,6 +240,9 @@ class RetypedValueTests {
 	}
 
 	record QuotedId(@JsonFormat(shape = JsonFormat.Shape.STRING) Id id) {
+	}
+
+	record QuotedDouble(@JsonFormat(shape = JsonFormat.Shape.STRING) double value) {
 	}
 
 	record Weight(@JsonValue double value) {

@@ -65,6 +65,8 @@ final class ExactScalars extends ValueDeserializerModifier {
 	/** The types of times pad the fraction of a second differently. */
 	private static final Pattern FRACTION_PADDING = Pattern.compile("(?<=:\\d\\d)(?:\\.0+|(\\.\\d*[1-9])0+)(?!\\d)");
 
+	private static final Pattern JSON_NUMBER = Pattern.compile("-?(0|[1-9]\\d*)(\\.\\d+)?(E[-+]?\\d{1,3})?");
+
 	private static final Pattern SCIENTIFIC = Pattern.compile("-?\\d\\.\\d+E-?\\d{1,3}");
 
 	private static final Pattern NO_CONSTANT_NAME = Pattern.compile("\\d*|\\s.*|.*\\s");
@@ -282,8 +284,8 @@ final class ExactScalars extends ValueDeserializerModifier {
 		}
 
 		private boolean isPrintedAs(Object value, String text) {
-			return value.toString().equals(text) || ExactScalars.this.writers.stream()
-				.anyMatch((mapper) -> mapper.get().writeValueAsString(value).equals(text));
+			return value.toString().equals(text)
+					|| (JSON_NUMBER.matcher(text).matches() && isExact(value, JsonToken.VALUE_NUMBER_FLOAT, text));
 		}
 
 		/** Jackson would read a list of three numbers as a date. */
