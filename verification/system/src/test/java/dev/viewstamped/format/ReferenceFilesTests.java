@@ -23,7 +23,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * Starts from the files that release 0.2.0 has written, and uses their contents. Those
- * files are never rewritten: see {@code CONTRIBUTING.md}.
+ * files are never rewritten: see {@code CONTRIBUTING.md}. Once a later format has files
+ * of its own, only those need to have each type.
  */
 class ReferenceFilesTests {
 

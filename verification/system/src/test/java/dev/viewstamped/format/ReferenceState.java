@@ -110,7 +110,7 @@ final class ReferenceState implements AutoCloseable {
 	}
 
 	private boolean hasCheckpointFile() throws IOException {
-		try (Stream<Path> files = Files.walk(this.directory)) {
+		try (Stream<Path> files = Files.list(this.directory.resolve("member-0"))) {
 			return files.anyMatch((file) -> file.getFileName().toString().matches("checkpoint-[\\d-]+"));
 		}
 	}

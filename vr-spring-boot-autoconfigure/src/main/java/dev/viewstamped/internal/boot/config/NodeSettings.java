@@ -310,7 +310,7 @@ class NodeSettings {
 		if (isOwnStorage(from)) {
 			throw StartupException.ofProperty("vr.restore.from", from,
 					"it is this replica's own 'vr.storage.directory'",
-					"To restore from it, give the new group another, empty 'vr.storage.directory'. To resume from it, remove 'vr.restore.from'.");
+					"To restore from it, give the new group 'vr.bootstrap=auto' and another, empty 'vr.storage.directory'. To resume from it, remove 'vr.restore.from'.");
 		}
 		return new RestoreSource(new RestoreFile(from.toAbsolutePath(), this.properties.groups().number(),
 				upgrades().build().newest(), this.heap, restore.resetTime()), restore.salvage(),
