@@ -28,7 +28,7 @@ final class SuperblockFile {
 
 	private static final String TEMP_FILE = FILE + ".tmp";
 
-	/** The ASCII bytes of "VRVOLUME", with which each copy of the superblock starts. */
+	/** The ASCII bytes of "VRVOLUME", with which each superblock slot starts. */
 	private static final long MAGIC = 0x5652_564F_4C55_4D45L;
 
 	/** "VRSUPERB" and "VRSTORED", the magic of pre-release development builds. */

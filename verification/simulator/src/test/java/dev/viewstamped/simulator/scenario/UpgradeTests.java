@@ -79,7 +79,7 @@ class UpgradeTests {
 	@Test
 	@Tag("mutation")
 	void soakingWithoutReadingIsCaught() {
-		NaiveRule.replace("boolean allRead = doubting(support) == null;", "boolean allRead = true;")
+		NaiveRule.replace("boolean allRead = notPassed(support) == null;", "boolean allRead = true;")
 			.isCaughtBy(getClass(), "soakWaitsUntilEveryReleaseCanReadTheState", "STORY");
 	}
 

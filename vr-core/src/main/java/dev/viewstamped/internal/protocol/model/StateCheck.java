@@ -2,7 +2,7 @@ package dev.viewstamped.internal.protocol.model;
 
 /**
  * What a replica's application has found by comparing the state with its release. The
- * results are ordered from good to bad.
+ * results after {@link #PENDING} are ordered from good to bad.
  */
 public enum StateCheck {
 

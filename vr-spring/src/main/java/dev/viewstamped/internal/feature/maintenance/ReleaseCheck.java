@@ -66,20 +66,20 @@ public final class ReleaseCheck implements GroupExtension {
 
 	private @Nullable String loggedRefusal;
 
-	private StateCheck entries = StateCheck.PENDING;
+	private StateCheck entriesResult = StateCheck.PENDING;
 
-	private final Consumer<StateCheck> group;
+	private final Consumer<StateCheck> announcer;
 
 	private final Semaphore keysChanged = new Semaphore(0);
 
 	public ReleaseCheck(ReplicatedMaps maps, VrOperations operations, GroupMonitor monitor,
-			Supplier<@Nullable ReplicaReport> replica, Consumer<StateCheck> group, GroupThreads threads) {
+			Supplier<@Nullable ReplicaReport> replica, Consumer<StateCheck> announcer, GroupThreads threads) {
 		this.replica = replica;
 		this.maps = maps;
 		this.operations = operations;
 		this.monitor = monitor;
 		this.worker = new Worker(threads, "release-check");
-		this.group = group;
+		this.announcer = announcer;
 		announce();
 		maps.keyWatch().onChange(() -> {
 			announce();
@@ -88,7 +88,7 @@ public final class ReleaseCheck implements GroupExtension {
 	}
 
 	private synchronized void announce() {
-		this.group.accept((this.maps.keyWatch().problem() != null) ? StateCheck.REFUSED : this.entries);
+		this.announcer.accept((this.maps.keyWatch().problem() != null) ? StateCheck.REFUSED : this.entriesResult);
 	}
 
 	@Override
@@ -164,7 +164,7 @@ public final class ReleaseCheck implements GroupExtension {
 		}
 		this.warnings = checks.stream().flatMap(ReleaseCheck::warningsOf).toList();
 		synchronized (this) {
-			this.entries = checks.stream()
+			this.entriesResult = checks.stream()
 				.map(EntryCheck::result)
 				.max(Comparator.naturalOrder())
 				.orElse(StateCheck.PASSED);

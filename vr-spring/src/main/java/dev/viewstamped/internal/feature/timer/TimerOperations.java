@@ -120,7 +120,7 @@ public final class TimerOperations {
 		return OperatorOutcome.DONE;
 	}
 
-	/** Retry or discard those of the next parked timers that have a command. */
+	/** Retry or discard one batch of the parked timers of a command. */
 	@ReplicatedCommand("vr.timer.resolve")
 	ResolvedTimers resolve(ResolveParked request, CommandContext context) {
 		int resolved = 0;

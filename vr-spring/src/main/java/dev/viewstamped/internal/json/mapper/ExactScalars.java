@@ -178,14 +178,19 @@ final class ExactScalars extends ValueDeserializerModifier {
 			return true;
 		}
 		return (!quoted && isPrintedByAnotherJdk(value, text))
-				|| this.writers.stream().map(Supplier::get).anyMatch((mapper) -> {
-					String json = mapper.writeValueAsString(value);
-					JsonNode written = mapper.readTree(json);
-					return quoted ? written.isString() && isSameText(value, written.asString(), text)
-							: token.isNumeric()
-									? written.isNumber() && new BigDecimal(json).compareTo(new BigDecimal(text)) == 0
-									: json.equals(text);
-				});
+				|| this.writers.stream().anyMatch((mapper) -> writesSameJson(mapper.get(), value, token, text));
+	}
+
+	private static boolean writesSameJson(JsonMapper mapper, Object value, JsonToken token, String text) {
+		String json = mapper.writeValueAsString(value);
+		JsonNode written = mapper.readTree(json);
+		if (token == JsonToken.VALUE_STRING) {
+			return written.isString() && isSameText(value, written.asString(), text);
+		}
+		if (token.isNumeric()) {
+			return written.isNumber() && new BigDecimal(json).compareTo(new BigDecimal(text)) == 0;
+		}
+		return json.equals(text);
 	}
 
 	private static boolean isSameText(Object value, String written, String stored) {

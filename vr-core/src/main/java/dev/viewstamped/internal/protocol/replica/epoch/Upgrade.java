@@ -92,7 +92,7 @@ public final class Upgrade {
 		VersionSupport support = new VersionSupport(this.state, this.failureDetector);
 		Versions common = support.common();
 		boolean allStable = support.silent() == null && support.stopping() == null && refusing(support) == null;
-		boolean allRead = doubting(support) == null;
+		boolean allRead = notPassed(support) == null;
 		boolean same = this.epoch == this.state.epoch() && this.view == this.state.view();
 		if (!same || !allStable || !allRead || !common.equals(this.possible)) {
 			this.epoch = this.state.epoch();
@@ -108,7 +108,7 @@ public final class Upgrade {
 		return support.withStateCheck((check) -> check == StateCheck.REFUSED);
 	}
 
-	private static @Nullable String doubting(VersionSupport support) {
+	private static @Nullable String notPassed(VersionSupport support) {
 		return support.withStateCheck((check) -> check != StateCheck.PASSED);
 	}
 
@@ -265,9 +265,9 @@ public final class Upgrade {
 		if (stopping != null) {
 			return "all members and standbys to keep running; about to stop: " + stopping;
 		}
-		String doubting = doubting(support);
-		if (doubting != null) {
-			return "all members and standbys to find that they can read the state; see the health of " + doubting;
+		String notPassed = notPassed(support);
+		if (notPassed != null) {
+			return "all members and standbys to find that they can read the state; see the health of " + notPassed;
 		}
 		if (!this.state.isPrimary()) {
 			return "the primary to upgrade the group to " + next;
