@@ -153,9 +153,9 @@ public final class PeerMessageCodec {
 					out.writeNumber(synced.opNumber());
 				}, (in) -> new Synced(readHeader(in), readCrashVector(in), in.readNumber())),
 				type(38, SlowDown.class, (out, request) -> {
-					out.writeNumber(request.neededOpNumber());
+					out.writeOptional(request.neededOpNumber(), ByteWriter::writeNumber);
 					out.writeNumber(request.attemptNanos());
-				}, (in) -> new SlowDown(readHeader(in), in.readNumber(), in.readNumber())),
+				}, (in) -> new SlowDown(readHeader(in), in.readOptional(ByteReader::readNumber), in.readNumber())),
 				type(6, StartViewChange.class, (out, change) -> out.writeBoolean(change.entered()),
 						(in) -> new StartViewChange(readHeader(in), in.readBoolean())),
 				type(7, DoViewChange.class, (out, change) -> {

@@ -18,6 +18,7 @@ import dev.viewstamped.internal.protocol.message.PrimaryLocation;
 import dev.viewstamped.internal.protocol.message.Propose;
 import dev.viewstamped.internal.protocol.message.Request;
 import dev.viewstamped.internal.protocol.message.RestoreStatus;
+import dev.viewstamped.internal.protocol.message.SlowDown;
 import dev.viewstamped.internal.protocol.model.Configuration;
 import dev.viewstamped.internal.protocol.model.CrashVector;
 import dev.viewstamped.internal.protocol.model.Digest;
@@ -198,6 +199,9 @@ public class RandomMessages {
 		}
 		if ((type == HelloResponse.class || type == Propose.class) && this.random.nextBoolean()) {
 			values[values.length - 1] = null;
+		}
+		if (type == SlowDown.class && this.random.nextBoolean()) {
+			values[1] = null;
 		}
 		if (type == RestoreStatus.class) {
 			values[this.random.nextInt(2)] = null;

@@ -95,7 +95,7 @@ public final class WriteGate {
 	 * for the sender. Of several senders, the slowest sets the pace.
 	 */
 	public void on(SlowDown request) {
-		if (request.neededOpNumber() >= this.state.log().firstOpNumber()) {
+		if (request.neededOpNumber() != null && request.neededOpNumber() >= this.state.log().firstOpNumber()) {
 			return;
 		}
 		double attemptBytes = CATCH_UP_LOG_FRACTION * this.state.options().checkpoints().maxLogBytes();

@@ -1,5 +1,7 @@
 package dev.viewstamped.internal.protocol.replica.transfer;
 
+import org.jspecify.annotations.Nullable;
+
 import dev.viewstamped.internal.protocol.message.SlowDown;
 import dev.viewstamped.internal.protocol.replica.core.ReplicaState;
 
@@ -101,7 +103,7 @@ final class RepeatedFetches {
 	void onPagesReceived() {
 		recordActivity();
 		this.lastPagesNanos = this.state.nowNanos();
-		askToSlowDown(SlowDown.FETCHING_CHECKPOINT);
+		askToSlowDown(null);
 	}
 
 	void onCompleted() {
@@ -142,7 +144,7 @@ final class RepeatedFetches {
 	}
 
 	/** All members are asked, because a recovering replica may not know the primary. */
-	private void askToSlowDown(long neededOpNumber) {
+	private void askToSlowDown(@Nullable Long neededOpNumber) {
 		long heartbeatNanos = this.state.timing().heartbeatIntervalNanos();
 		long sinceNanos = this.state.nowNanos() - this.sentNanos;
 		if (this.longestAttemptNanos < heartbeatNanos || sinceNanos < heartbeatNanos || isResting()) {
