@@ -2,10 +2,13 @@ package dev.viewstamped.internal.storage;
 
 import java.io.IOException;
 
+import dev.viewstamped.internal.protocol.state.Checkpoint;
+
 /**
- * Decides how much the journal may still grow. The files of a replica must stay within
- * {@link DurableOptions#boundBytes their bound} and within the volume, and there must
- * always be room for one more checkpoint, because only a checkpoint can free space.
+ * Decides how much the journal may still grow, and when space must be freed. The files of
+ * a replica must stay within {@link DurableOptions#boundBytes their bound} and within the
+ * volume, and there must always be room for one more checkpoint, because only a
+ * checkpoint can free space.
  */
 final class DiskBudget {
 
@@ -15,10 +18,53 @@ final class DiskBudget {
 
 	private final DurableOptions options;
 
+	/** The room after the latest batch that needed space. */
+	private volatile long roomBytes = Long.MAX_VALUE;
+
 	DiskBudget(StateFiles files) {
 		this.files = files;
 		this.directory = files.context().directory();
 		this.options = files.context().options();
+	}
+
+	/**
+	 * Return the room that a whole state needs. Its checkpoint uses the space that is
+	 * reserved for one like the latest, unless a checkpoint in progress has taken that.
+	 */
+	long neededBytes(StorageQueue.Replace state, boolean checkpointInProgress) {
+		Checkpoint checkpoint = state.checkpoint();
+		long checkpointBytes = (checkpoint != null) ? checkpoint.snapshot().encodedBytes() : 0;
+		return state.bytes() + Math.max(0, checkpointBytes - (checkpointInProgress ? 0 : latestBytes()));
+	}
+
+	void measure(Journal journal, long neededBytes) throws IOException {
+		this.roomBytes = measureRoomBytes(journal) - neededBytes;
+	}
+
+	boolean isMeasured() {
+		return this.roomBytes != Long.MAX_VALUE;
+	}
+
+	boolean hasRoom() {
+		return this.roomBytes >= 0;
+	}
+
+	/** This is true early, so that no batch waits for the latest file to be verified. */
+	boolean shouldDropFallback() {
+		return this.roomBytes < latestBytes() / 4 && this.files.hasFallback();
+	}
+
+	/**
+	 * Keeping the previous checkpoint takes room for the new file, and for the journal up
+	 * to the next one.
+	 */
+	boolean shouldReplacePrevious(CheckpointFile file) {
+		return this.files.superblock().checkpoints().size() < 2 && this.roomBytes < file.bytes() * 3 / 2;
+	}
+
+	/** Return whether the journal might have to wait for the file being written. */
+	boolean isCheckpointUrgent(long writtenBytes) {
+		return this.roomBytes < Math.max(0, latestBytes() - writtenBytes);
 	}
 
 	/**
@@ -27,7 +73,7 @@ final class DiskBudget {
 	 * @return the room in bytes, which is negative if the reserved space is not free
 	 * @throws IOException if an I/O error occurs
 	 */
-	long roomBytes(Journal journal) throws IOException {
+	private long measureRoomBytes(Journal journal) throws IOException {
 		long segmentBytes = this.options.segmentBytes();
 		// The active and the spare segment count at their full size
 		long pendingBytes = Math.max(0, segmentBytes - size(journal.activeFile()))
@@ -42,7 +88,7 @@ final class DiskBudget {
 				usedBytes += size(name);
 			}
 		}
-		long latestBytes = this.files.superblock().latestFileBytes();
+		long latestBytes = latestBytes();
 		long largestBytes = Math.max(this.options.quotaBytes(), latestBytes);
 		// A state that replaces the stored one comes with log entries, so a quarter of
 		// its size is reserved too
@@ -58,8 +104,11 @@ final class DiskBudget {
 	 * @throws IOException if an I/O error occurs
 	 */
 	boolean isWorthRewriting(Journal journal) throws IOException {
-		return !journal.hasOneSegment() && this.directory.usableBytes() >= this.files.superblock().latestFileBytes()
-				+ this.options.segmentBytes();
+		return !journal.hasOneSegment() && this.directory.usableBytes() >= latestBytes() + this.options.segmentBytes();
+	}
+
+	private long latestBytes() {
+		return this.files.superblock().latestFileBytes();
 	}
 
 	private long size(String name) throws IOException {

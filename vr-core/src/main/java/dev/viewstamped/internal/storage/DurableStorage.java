@@ -241,13 +241,15 @@ public final class DurableStorage implements Storage, AutoCloseable {
 	@Override
 	public boolean wantsCheckpoint() {
 		StorageWorker current = this.worker;
-		return current != null && isWorthWriting(current, CHECKPOINT_DIVISOR) && !current.isWriting();
+		return current != null && isWorthWriting(current, CHECKPOINT_DIVISOR)
+				&& !current.checkpointWrite().isInProgress();
 	}
 
 	@Override
 	public void checkpoint(Checkpoint checkpoint) {
 		StorageWorker current = this.worker;
-		if (current != null && isWorthWriting(current, CHECKPOINT_DIVISOR) && current.awaitWritePermit(0)) {
+		if (current != null && isWorthWriting(current, CHECKPOINT_DIVISOR)
+				&& current.checkpointWrite().awaitPermit(0)) {
 			offer(checkpoint);
 		}
 	}
@@ -277,13 +279,13 @@ public final class DurableStorage implements Storage, AutoCloseable {
 			return;
 		}
 		long endNanos = this.lanes.nanoTime() + timeout.toNanos();
-		long maxBytes = current.hurry() * timeout.toMillis() / 1000;
+		long maxBytes = current.checkpointWrite().hurry() * timeout.toMillis() / 1000;
 		this.directory.hurry();
-		if (current.awaitWritePermit(timeout.toNanos()) && isWorthWriting(current, SHUTDOWN_CHECKPOINT_DIVISOR)
-				&& current.latestFileBytes() <= maxBytes) {
+		if (current.checkpointWrite().awaitPermit(timeout.toNanos())
+				&& isWorthWriting(current, SHUTDOWN_CHECKPOINT_DIVISOR) && current.latestFileBytes() <= maxBytes) {
 			state.get().filter((last) -> last.opNumber() > report().checkpointOpNumber()).ifPresent((last) -> {
 				offer(last);
-				current.awaitWritePermit(endNanos - this.lanes.nanoTime());
+				current.checkpointWrite().awaitPermit(endNanos - this.lanes.nanoTime());
 			});
 		}
 	}
@@ -373,7 +375,8 @@ public final class DurableStorage implements Storage, AutoCloseable {
 		return new StorageReport(this.directory.location(), whyStateLost() != null, this.failed.get(), meter.bytes(),
 				meter.segments(), meter.syncCount(), meter.totalSyncNanos(), meter.lastSyncNanos(),
 				(latest != null) ? latest.opNumber() : 0, (latest != null) ? latest.bytes() : 0, age,
-				(current != null) ? current.writingOpNumber() : 0, (current != null) ? current.writtenBytes() : 0,
+				(current != null) ? current.checkpointWrite().opNumber() : 0,
+				(current != null) ? current.checkpointWrite().writtenBytes() : 0,
 				(current != null) ? current.losses() : 0);
 	}
 

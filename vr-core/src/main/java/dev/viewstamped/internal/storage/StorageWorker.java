@@ -4,8 +4,6 @@ import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.util.List;
 import java.util.Objects;
-import java.util.concurrent.Semaphore;
-import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
@@ -25,12 +23,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class StorageWorker {
 
-	/**
-	 * The factor by which the rate limit for checkpoint files rises during shutdown, when
-	 * the journal no longer needs the disk bandwidth.
-	 */
-	private static final int SHUTDOWN_RATE_FACTOR = 4;
-
 	private final StorageQueue queue;
 
 	private final StateFiles files;
@@ -47,14 +39,7 @@ final class StorageWorker {
 
 	private final Consumer<Exception> failure;
 
-	/** Held from the time a checkpoint is offered until it has been written. */
-	private final Semaphore writing = new Semaphore(1);
-
-	private volatile boolean hurried;
-
-	private volatile long writingOpNumber;
-
-	private volatile long writtenBytes;
+	private final CheckpointWrite checkpointWrite;
 
 	private @Nullable Checkpoint offered;
 
@@ -70,9 +55,6 @@ final class StorageWorker {
 	private volatile long losses;
 
 	private long checkedSyncCount;
-
-	/** The room after the latest batch that needed space. */
-	private volatile long roomBytes = Long.MAX_VALUE;
 
 	/** Whether background work was submitted since a batch last waited for it. */
 	private volatile boolean hasBackgroundWork;
@@ -99,6 +81,7 @@ final class StorageWorker {
 		this.context = files.context();
 		this.budget = new DiskBudget(files);
 		this.lanes = files.context().lanes();
+		this.checkpointWrite = new CheckpointWrite(this.context);
 		this.listener = listener;
 		this.stopped = stopped;
 		this.failure = failure;
@@ -108,30 +91,8 @@ final class StorageWorker {
 		return this.files.superblock();
 	}
 
-	/**
-	 * Wait until no checkpoint is being written, and acquire the permit to write the next
-	 * one.
-	 * @return whether the next checkpoint may be offered
-	 */
-	boolean awaitWritePermit(long timeoutNanos) {
-		try {
-			return this.writing.tryAcquire(timeoutNanos, TimeUnit.NANOSECONDS);
-		}
-		catch (InterruptedException ex) {
-			Thread.currentThread().interrupt();
-			return false;
-		}
-	}
-
-	boolean isWriting() {
-		return this.writing.availablePermits() == 0;
-	}
-
-	private void endWriting() {
-		// Drain first, so that the semaphore never has two permits. Both a checkpoint
-		// write and a rewrite of the whole state may call this for the same checkpoint
-		this.writing.drainPermits();
-		this.writing.release();
+	CheckpointWrite checkpointWrite() {
+		return this.checkpointWrite;
 	}
 
 	@Nullable String loss() {
@@ -140,27 +101,6 @@ final class StorageWorker {
 
 	long losses() {
 		return this.losses;
-	}
-
-	/**
-	 * Raise the checkpoint write rate, because the replica is shutting down.
-	 * @return the new rate in bytes per second
-	 */
-	long hurry() {
-		this.hurried = true;
-		return bytesPerSecond();
-	}
-
-	private long bytesPerSecond() {
-		return this.context.options().checkpointBytesPerSecond() * (this.hurried ? SHUTDOWN_RATE_FACTOR : 1);
-	}
-
-	long writingOpNumber() {
-		return this.writingOpNumber;
-	}
-
-	long writtenBytes() {
-		return this.writtenBytes;
 	}
 
 	long latestFileBytes() {
@@ -234,17 +174,16 @@ final class StorageWorker {
 		if (journal == null) {
 			return Step.WRITE;
 		}
-		long neededBytes = (state != null) ? neededBytes(state) : journal.growthBytes(batch.bytes());
-		if (neededBytes == 0 && this.roomBytes != Long.MAX_VALUE) {
+		long neededBytes = (state != null) ? this.budget.neededBytes(state, this.checkpointWrite.isInProgress())
+				: journal.growthBytes(batch.bytes());
+		if (neededBytes == 0 && this.budget.isMeasured()) {
 			return Step.WRITE;
 		}
-		long room = this.budget.roomBytes(journal) - neededBytes;
-		this.roomBytes = room;
-		// Start early, so that no batch has to wait for the verification
-		if (room < latestFileBytes() / 4 && this.files.hasFallback() && !this.droppingFallback) {
+		this.budget.measure(journal, neededBytes);
+		if (this.budget.shouldDropFallback() && !this.droppingFallback) {
 			verifyAndDropFallback(superblock().checkpoints().get(0));
 		}
-		if (room >= 0) {
+		if (this.budget.hasRoom()) {
 			return Step.WRITE;
 		}
 		if (this.hasBackgroundWork) {
@@ -252,16 +191,6 @@ final class StorageWorker {
 		}
 		// If nothing can free space, use what is left. The volume may yet be enlarged
 		return (state == null && this.budget.isWorthRewriting(journal)) ? Step.AWAIT_WHOLE_STATE : Step.WRITE;
-	}
-
-	/**
-	 * Return the room that a whole state needs. Its checkpoint uses the space that is
-	 * reserved for one like the latest, unless a checkpoint in progress has taken that.
-	 */
-	private long neededBytes(StorageQueue.Replace state) {
-		Checkpoint checkpoint = state.checkpoint();
-		long checkpointBytes = (checkpoint != null) ? checkpoint.snapshot().encodedBytes() : 0;
-		return state.bytes() + Math.max(0, checkpointBytes - (isWriting() ? 0 : latestFileBytes()));
 	}
 
 	private void verifyAndDropFallback(CheckpointFile latest) {
@@ -389,7 +318,7 @@ final class StorageWorker {
 					: "too many entries were waiting for the disk or for room on it"));
 		this.loss = null;
 		this.hasDroppedBatch = false;
-		checkpointEnded();
+		this.checkpointWrite.end();
 	}
 
 	private void startGeneration(StorageQueue.Replace state) throws IOException {
@@ -419,7 +348,7 @@ final class StorageWorker {
 	private void cancelOffer() {
 		if (this.offered != null) {
 			this.offered = null;
-			endWriting();
+			this.checkpointWrite.end();
 		}
 	}
 
@@ -428,13 +357,11 @@ final class StorageWorker {
 	 * background lane.
 	 */
 	private void writeTemporary(Checkpoint checkpoint, long generation, long lossesBefore) throws IOException {
-		this.writingOpNumber = checkpoint.opNumber();
+		this.checkpointWrite.start(checkpoint.opNumber());
 		CheckpointFile file = this.files.checkpointFiles()
 			.write(checkpoint, generation, this.lanes.currentTimeMillis(), this::pace);
 		inBackground(lossesBefore, () -> {
-			// Keeping the previous checkpoint takes room for this file, and for the
-			// journal up to the next one
-			boolean replacesPrevious = superblock().checkpoints().size() < 2 && this.roomBytes < file.bytes() * 3 / 2
+			boolean replacesPrevious = this.budget.shouldReplacePrevious(file)
 					&& this.files.checkpointFiles().isIntact(file, false);
 			this.files.checkpointFiles().publish(file);
 			this.lanes.execute(Lane.COMMIT, () -> retain(file, replacesPrevious));
@@ -443,11 +370,7 @@ final class StorageWorker {
 
 	private void pace(long bytes) throws IOException {
 		checkOpen();
-		long addedBytes = bytes - this.writtenBytes;
-		this.writtenBytes = bytes;
-		// Write at full speed if the journal might otherwise have to wait for this file
-		boolean urgent = this.roomBytes < Math.max(0, latestFileBytes() - bytes);
-		this.lanes.pause(urgent ? 0 : addedBytes * 1_000_000_000 / bytesPerSecond());
+		this.checkpointWrite.pace(bytes, this.budget.isCheckpointUrgent(bytes));
 	}
 
 	private void checkOpen() throws IOException {
@@ -464,14 +387,8 @@ final class StorageWorker {
 					remove(this.files.dropFallback());
 				}
 			}
-			checkpointEnded();
+			this.checkpointWrite.end();
 		});
-	}
-
-	private void checkpointEnded() {
-		this.writingOpNumber = 0;
-		this.writtenBytes = 0;
-		endWriting();
 	}
 
 	private void remove(List<String> files) {
@@ -542,7 +459,7 @@ final class StorageWorker {
 		else {
 			this.failure.accept(ex);
 			// Unblock any thread that is waiting for the checkpoint
-			endWriting();
+			this.checkpointWrite.end();
 		}
 	}
 
