@@ -1,6 +1,12 @@
 package dev.viewstamped.internal.transport;
 
 import java.net.URI;
+import java.security.cert.CertPathBuilderException;
+import java.security.cert.CertPathValidatorException;
+import java.util.Objects;
+import java.util.stream.Stream;
+
+import javax.net.ssl.SSLException;
 
 import org.jspecify.annotations.Nullable;
 
@@ -45,16 +51,15 @@ final class ConnectHints {
 	 * @return the hint to append to the error message, or an empty string if there is
 	 * none
 	 */
-	static String ofTls(@Nullable String problem) {
-		if (problem == null) {
-			return "";
+	static String ofTls(SSLException failure) {
+		if (Stream.<Throwable>iterate(failure, Objects::nonNull, Throwable::getCause)
+			.anyMatch((it) -> it instanceof CertPathBuilderException || it instanceof CertPathValidatorException)) {
+			return ". The SSL bundle used for outbound connections must trust that certificate";
 		}
-		if (problem.contains("Unrecognized SSL message")) {
-			return ". That port does not use TLS. Set 'server.ssl.bundle' in that application, or "
-					+ "disable TLS in this one";
-		}
-		return problem.contains("PKIX path")
-				? ". The SSL bundle used for outbound connections must trust that certificate" : "";
+		// The subclasses are for a peer that speaks TLS
+		return (failure.getClass() == SSLException.class)
+				? ". If that port does not use TLS, set 'server.ssl.bundle' in that application, or disable TLS in this one"
+				: "";
 	}
 
 }

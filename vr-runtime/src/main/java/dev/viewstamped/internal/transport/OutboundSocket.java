@@ -121,9 +121,8 @@ final class OutboundSocket implements AutoCloseable {
 			return ConnectFailedException
 				.of("TLS failed: its certificate is not valid yet (" + cause.getMessage() + ")", ". Check the clocks");
 		}
-		if (failure instanceof SSLException) {
-			return ConnectFailedException.of("TLS failed: " + failure.getMessage(),
-					ConnectHints.ofTls(failure.getMessage()));
+		if (failure instanceof SSLException tls) {
+			return ConnectFailedException.of("TLS failed: " + failure.getMessage(), ConnectHints.ofTls(tls));
 		}
 		if (failure instanceof EOFException) {
 			return ConnectFailedException.of("connection closed by the remote side");

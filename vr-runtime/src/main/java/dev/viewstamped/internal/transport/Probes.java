@@ -55,21 +55,24 @@ public final class Probes {
 	public ProbeResult ask(String address, Probe probe, Duration timeout) {
 		MemberAddresses addresses = this.context.addressBook().addresses();
 		Attempt first = attempt(addresses.base(address), probe, timeout);
-		URI application = (first.refused() || first.result() instanceof ProbeResult.Unmarked)
-				? addresses.applicationBase(address, first.refused()) : null;
+		URI application = switch (first.responder()) {
+			case NOBODY -> addresses.applicationBase(address, true);
+			case APPLICATION -> addresses.applicationBase(address, false);
+			case LIBRARY, UNKNOWN -> null;
+		};
 		if (application == null) {
 			return first.result();
 		}
 		Attempt second = attempt(application, probe, timeout);
-		if (second.marked()) {
-			return new ProbeResult.Unknown(Response.describe(Response.OTHER_PORT));
-		}
-		if (first.refused() == second.refused() || second.result() instanceof ProbeResult.Unmarked) {
-			return second.result();
-		}
-		// Only one of the two ports refused the connection. Do not report the cause as
-		// REFUSED, because a replica may be running behind the other port
-		return new ProbeResult.Unknown(((ProbeResult.Unknown) (first.refused() ? first : second).result()).problem());
+		boolean firstRefused = first.responder() == Responder.NOBODY;
+		// The address refuses only if both ports do, because a replica may be running
+		// behind the other one
+		return switch (second.responder()) {
+			case LIBRARY -> new ProbeResult.Unknown(Response.describe(Response.OTHER_PORT));
+			case APPLICATION -> second.result();
+			case NOBODY -> firstRefused ? second.result() : second.withoutCause();
+			case UNKNOWN -> firstRefused ? first.withoutCause() : second.result();
+		};
 	}
 
 	private Attempt attempt(URI base, Probe probe, Duration timeout) {
@@ -223,11 +226,27 @@ public final class Probes {
 	private record Attempt(ProbeResult result, boolean marked) {
 
 		/**
-		 * Return whether nothing listens on the port.
+		 * Return who listens on the port, as far as the attempt can tell.
 		 */
-		boolean refused() {
-			return this.result instanceof ProbeResult.Unknown it && it.cause() == Cause.REFUSED;
+		Responder responder() {
+			if (this.marked) {
+				return Responder.LIBRARY;
+			}
+			if (this.result instanceof ProbeResult.Unknown it) {
+				return (it.cause() == Cause.REFUSED) ? Responder.NOBODY : Responder.UNKNOWN;
+			}
+			return Responder.APPLICATION;
 		}
+
+		ProbeResult withoutCause() {
+			return new ProbeResult.Unknown(((ProbeResult.Unknown) this.result).problem());
+		}
+
+	}
+
+	private enum Responder {
+
+		LIBRARY, APPLICATION, NOBODY, UNKNOWN
 
 	}
 

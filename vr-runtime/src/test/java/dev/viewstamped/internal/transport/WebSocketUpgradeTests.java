@@ -1,12 +1,21 @@
 package dev.viewstamped.internal.transport;
 
 import java.net.URI;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.security.cert.CertPathBuilderException;
+import java.security.cert.CertificateException;
 import java.util.SplittableRandom;
+
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLEngine;
+import javax.net.ssl.SSLException;
+import javax.net.ssl.SSLHandshakeException;
 import java.util.random.RandomGenerator;
 
 import dev.viewstamped.internal.transport.websocket.MemorySocket;
 import dev.viewstamped.internal.transport.websocket.WebSocketInput;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -42,13 +51,23 @@ class WebSocketUpgradeTests {
 			.withMessage("WebSocket upgrade failed: HTTP status " + status);
 	}
 
-	@ParameterizedTest
-	@CsvSource(delimiter = '|', textBlock = """
-			Unrecognized SSL message, plaintext?    | That port does not use TLS
-			PKIX path building failed: no path      | must trust that certificate
-			""")
-	void tlsFailureIncludesRemedy(String problem, String remedy) {
-		assertThat(ConnectHints.ofTls(problem)).contains(remedy);
+	@Test
+	void plainResponseToTlsIncludesRemedy() throws Exception {
+		SSLEngine engine = SSLContext.getDefault().createSSLEngine();
+		engine.setUseClientMode(true);
+		ByteBuffer buffer = ByteBuffer.allocate(1 << 16);
+		engine.wrap(ByteBuffer.allocate(0), buffer);
+		ByteBuffer response = StandardCharsets.US_ASCII.encode("HTTP/1.1 400 Bad Request\r\n\r\n");
+		assertThatExceptionOfType(SSLException.class).isThrownBy(() -> engine.unwrap(response, buffer.clear()))
+			.satisfies((ex) -> assertThat(ConnectHints.ofTls(ex)).contains("does not use TLS"));
+	}
+
+	@Test
+	void untrustedCertificateIncludesRemedy() {
+		SSLException failure = new SSLHandshakeException("Rejected");
+		assertThat(ConnectHints.ofTls(failure)).isEmpty();
+		failure.initCause(new CertificateException(new CertPathBuilderException()));
+		assertThat(ConnectHints.ofTls(failure)).contains("must trust that certificate");
 	}
 
 	private static WebSocketUpgrade upgrade(String scheme) {
