@@ -6,10 +6,15 @@ import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.time.temporal.TemporalAccessor;
 import java.time.temporal.TemporalAmount;
+import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collection;
+import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
 
 import dev.viewstamped.internal.spi.StartupException;
 import org.jspecify.annotations.Nullable;
@@ -35,9 +40,12 @@ public final class StateInspector {
 	private static final Set<String> NEUTRAL = Set.of("Nullable", "NonNull", "Nonnull", "Deprecated");
 
 	/**
-	 * Name fragments that identify unmodifiable JDK collections.
+	 * An empty instance of each family of unmodifiable JDK collections, whose classes are
+	 * not public.
 	 */
-	private static final List<String> UNMODIFIABLE = List.of("Immutable", "Unmodifiable", "$Empty", "Arrays$");
+	private static final List<Object> UNMODIFIABLE = List.of(List.of(), Set.of(), Map.of(), Collections.emptyList(),
+			Collections.emptySet(), Collections.emptyMap(), Collections.unmodifiableCollection(new ArrayList<>()),
+			Collections.unmodifiableMap(new HashMap<>()), Arrays.asList());
 
 	private final String beanName;
 
@@ -100,7 +108,7 @@ public final class StateInspector {
 		if (type.isArray() && Array.getLength(value) > 0) {
 			return "is an array, whose elements can be reassigned";
 		}
-		if (type.getName().startsWith("java.util.concurrent.atomic.")) {
+		if (type.getPackage() == AtomicLong.class.getPackage()) {
 			return "is mutable";
 		}
 		boolean empty = (value instanceof Collection<?> collection && collection.isEmpty())
@@ -118,7 +126,8 @@ public final class StateInspector {
 	}
 
 	private static boolean isModifiable(Class<?> type) {
-		return type.getName().startsWith("java.util.") && UNMODIFIABLE.stream().noneMatch(type.getName()::contains);
+		return type.getModule() == List.class.getModule()
+				&& UNMODIFIABLE.stream().noneMatch((sample) -> sample.getClass().isAssignableFrom(type));
 	}
 
 	private static boolean hasSetter(Field field) {

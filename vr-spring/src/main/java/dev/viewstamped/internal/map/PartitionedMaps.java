@@ -44,7 +44,7 @@ public final class PartitionedMaps {
 	/**
 	 * Return the application level that all groups are known to have reached.
 	 */
-	static int commonLevel(StateView view) {
+	public static int commonLevel(StateView view) {
 		byte[] level = view.tree(LEVEL).get(KeyRange.MIN_KEY);
 		return Math.min(view.versions().level(), (level != null) ? ByteBuffer.wrap(level).getInt() : Integer.MAX_VALUE);
 	}

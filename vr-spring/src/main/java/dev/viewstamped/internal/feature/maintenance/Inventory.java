@@ -19,6 +19,7 @@ import dev.viewstamped.internal.map.MapStatus.IndexStatus;
 import dev.viewstamped.internal.map.MapStatus.MigrationStatus;
 import dev.viewstamped.internal.map.MapStatus.Phase;
 import dev.viewstamped.internal.map.Migration;
+import dev.viewstamped.internal.map.PartitionedMaps;
 import dev.viewstamped.internal.map.ReplicatedMaps;
 import dev.viewstamped.internal.map.StateView;
 import dev.viewstamped.internal.map.TypedMap;
@@ -103,7 +104,7 @@ public record Inventory(List<MapSummary> maps, List<IndexSummary> indexes, List<
 			String map = migration.map().name();
 			MigrationSummary summary = migration.isMissing(state)
 					? new MigrationSummary(map, migration.name(), migration.level(), true, MigrationState.MISSING, null,
-							0, 0, null, null, migration.describeMissing())
+							false, 0, 0, null, null, migration.describeMissing())
 					: summarize(state, map, migration.name(), migration.level(), true, migration.status(state),
 							obstacle(migration, unfinished, state));
 			if (unfinished == null && summary.state() != MigrationState.COMPLETED) {
@@ -137,13 +138,15 @@ public record Inventory(List<MapSummary> maps, List<IndexSummary> indexes, List<
 	private static MigrationSummary summarize(StateView state, String map, String name, int level, boolean declared,
 			@Nullable MigrationStatus status, @Nullable String obstacle) {
 		MigrationState active = (obstacle != null) ? MigrationState.WAITING : MigrationState.RUNNING;
+		boolean awaitsLevel = declared && PartitionedMaps.commonLevel(state) < level;
 		if (status == null) {
-			return new MigrationSummary(map, name, level, declared, active, obstacle, 0, 0, null, null, null);
+			return new MigrationSummary(map, name, level, declared, active, obstacle, awaitsLevel, 0, 0, null, null,
+					null);
 		}
 		boolean completed = status.completedAt() != null;
 		MigrationState unfinished = (status.failure() != null) ? MigrationState.FAILED : active;
 		return new MigrationSummary(map, name, level, declared, completed ? MigrationState.COMPLETED : unfinished,
-				completed ? null : obstacle, status.processed(),
+				completed ? null : obstacle, !completed && awaitsLevel, status.processed(),
 				progress(completed, status.processed(), state.tree(map)), status.startedAt(), status.completedAt(),
 				status.failure());
 	}
@@ -280,6 +283,7 @@ public record Inventory(List<MapSummary> maps, List<IndexSummary> indexes, List<
 	 * @param declared whether this release declares it
 	 * @param state the state
 	 * @param waitingFor what keeps it from running
+	 * @param awaitsLevel whether that is its level, which the group has yet to enable
 	 * @param processed the number of entries that were migrated
 	 * @param progress the fraction of the entries that were migrated
 	 * @param startedAt the time of its first batch
@@ -287,14 +291,14 @@ public record Inventory(List<MapSummary> maps, List<IndexSummary> indexes, List<
 	 * @param failure why it has stopped; the text may contain a key
 	 */
 	public record MigrationSummary(String map, String name, int level, boolean declared, MigrationState state,
-			@Nullable String waitingFor, long processed, double progress, @Nullable Instant startedAt,
-			@Nullable Instant completedAt, @Nullable String failure) {
+			@Nullable String waitingFor, boolean awaitsLevel, long processed, double progress,
+			@Nullable Instant startedAt, @Nullable Instant completedAt, @Nullable String failure) {
 
 		/**
 		 * Return {@link #waitingFor}. If that is the level, add when the group raises it.
 		 */
 		public @Nullable String explainWait(@Nullable ReplicaReport replica) {
-			if (replica == null || !("level " + this.level).equals(this.waitingFor)) {
+			if (replica == null || !this.awaitsLevel) {
 				return this.waitingFor;
 			}
 			UpgradeReport upgrade = replica.membership().upgrade();

@@ -5,6 +5,7 @@ import java.nio.BufferUnderflowException;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.Function;
 
 import dev.viewstamped.internal.protocol.state.RangeDecoder;
 import org.jspecify.annotations.Nullable;
@@ -29,7 +30,7 @@ public final class KeyCodec<K> implements RangeDecoder<K> {
 	/** The stored form of a partitioned map's keys, or {@code null} for any other map. */
 	private final @Nullable PartitionedKeys partitioned;
 
-	private final boolean ofValue;
+	private final KeySchema schema;
 
 	/**
 	 * Create a new codec.
@@ -37,15 +38,15 @@ public final class KeyCodec<K> implements RangeDecoder<K> {
 	 * message names the component and suggests a fix
 	 */
 	public KeyCodec(Class<K> type) {
-		this(type, null, false);
+		this(type, null, KeySchema::of);
 	}
 
 	@SuppressWarnings("unchecked")
-	private KeyCodec(Class<K> type, @Nullable PartitionedKeys partitioned, boolean ofValue) {
-		this.ofValue = ofValue;
+	private KeyCodec(Class<K> type, @Nullable PartitionedKeys partitioned, Function<Class<?>, KeySchema> schema) {
 		this.partitioned = partitioned;
 		this.type = (Class<K>) ClassUtils.resolvePrimitiveIfNecessary(type);
 		this.format = (KeyFormat<K>) KeyFormat.of(type, List.of());
+		this.schema = schema.apply(this.type);
 	}
 
 	/**
@@ -53,12 +54,12 @@ public final class KeyCodec<K> implements RangeDecoder<K> {
 	 * @throws IllegalArgumentException if the type is not supported
 	 */
 	public static <K> KeyCodec<K> partitioned(Class<K> type) {
-		return new KeyCodec<>(type, PartitionedKeys.of(type), false);
+		return new KeyCodec<>(type, PartitionedKeys.of(type), KeySchema::of);
 	}
 
 	/** Create the codec for the map behind a replicated value, whose one key is empty. */
 	public static KeyCodec<String> ofValue() {
-		return new KeyCodec<>(String.class, null, true);
+		return new KeyCodec<>(String.class, null, (type) -> KeySchema.VALUE);
 	}
 
 	/**
@@ -97,7 +98,7 @@ public final class KeyCodec<K> implements RangeDecoder<K> {
 	}
 
 	public KeySchema schema() {
-		return this.ofValue ? KeySchema.VALUE : KeySchema.of(this.type);
+		return this.schema;
 	}
 
 	/** Return whether a lookup of the decoded key would find a stored key. */
