@@ -7,11 +7,9 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.BiFunction;
-import java.util.function.Supplier;
 
 import javax.net.ssl.SSLEngine;
 
@@ -31,7 +29,6 @@ import dev.viewstamped.internal.protocol.model.Build;
 import dev.viewstamped.internal.protocol.model.Configuration;
 import dev.viewstamped.internal.protocol.model.Member;
 import dev.viewstamped.internal.protocol.model.MemberKind;
-import dev.viewstamped.internal.protocol.model.QuotaSource;
 import dev.viewstamped.internal.protocol.model.Versions;
 import dev.viewstamped.internal.protocol.replica.options.Advice;
 import dev.viewstamped.internal.protocol.replica.options.AutopilotOptions;
@@ -67,8 +64,6 @@ import org.springframework.boot.info.BuildProperties;
 import org.springframework.boot.ssl.SslBundles;
 import org.springframework.core.env.Environment;
 import org.springframework.util.StringUtils;
-import org.springframework.util.function.SingletonSupplier;
-import org.springframework.util.unit.DataSize;
 
 /**
  * Converts {@link VrProperties} to the options of replica, client, storage and transport.
@@ -130,7 +125,7 @@ class NodeSettings {
 
 	private final HeapBudget heap;
 
-	private final Supplier<Optional<OverflowSpace>> overflow = SingletonSupplier.of(this::findOverflow)::obtain;
+	private final StateQuota quota;
 
 	NodeSettings(VrProperties properties, VrConnectionDetails connectionDetails, Environment environment,
 			@Nullable SslBundles sslBundles, @Nullable BuildProperties buildProperties, HeapBudget heap) {
@@ -140,6 +135,7 @@ class NodeSettings {
 		this.environment = environment;
 		this.sslBundles = sslBundles;
 		this.buildProperties = buildProperties;
+		this.quota = new StateQuota(properties, environment, heap, kind().keepsState());
 	}
 
 	boolean fromProperties() {
@@ -335,8 +331,8 @@ class NodeSettings {
 		ReplicaLimits limits = new ReplicaLimits(this.properties.pipeline().maxRequests(),
 				this.properties.pipeline().maxBatch(), MAX_BATCH_BYTES, this.properties.client().window(),
 				this.properties.client().maxSessions(), this.heap.resultBytes(), MIN_SESSION_IDLE.toNanos(),
-				commandBytes(), this.properties.limits().commandTime().toNanos(), checkedStateQuotaBytes(),
-				quotaReason(), HeapShortage::ofFetching);
+				commandBytes(), this.properties.limits().commandTime().toNanos(), this.quota.checkedBytes(),
+				this.quota.reason(), HeapShortage::ofFetching);
 		return new ReplicaOptions(memberId, processId, new Configuration(0, members), mayBootstrap, timing, limits,
 				checkpoints())
 			.withUpgrades(upgrades())
@@ -345,66 +341,8 @@ class NodeSettings {
 			.withKind(kind());
 	}
 
-	private long stateQuotaBytes() {
-		return stateQuotaBytesOr(
-				(overflow() != null || !kind().keepsState()) ? this.heap.stateBytes() : this.heap.copyableStateBytes());
-	}
-
-	private QuotaSource.Reason quotaReason() {
-		if (this.properties.limits().stateSize() != null) {
-			return QuotaSource.Reason.SETTING;
-		}
-		return (overflow() != null) ? QuotaSource.Reason.HEAP : QuotaSource.Reason.TEMPORARY_DIRECTORY;
-	}
-
-	private long stateQuotaBytesOr(long defaultBytes) {
-		DataSize configured = this.properties.limits().stateSize();
-		return (configured != null) ? configured.toBytes() : defaultBytes;
-	}
-
 	@Nullable OverflowSpace overflow() {
-		return kind().keepsState() ? this.overflow.get().orElse(null) : null;
-	}
-
-	private Optional<OverflowSpace> findOverflow() {
-		long quotaBytes = stateQuotaBytesOr(this.heap.stateBytes());
-		StorageChoice storage = StorageChoice.of(this.properties.storage());
-		List<String> problems = new ArrayList<>();
-		OverflowSpace space = OverflowSpace.find(quotaBytes,
-				Path.of(this.environment.getProperty("java.io.tmpdir", System.getProperty("java.io.tmpdir"))),
-				storage.durable() ? storage.directory() : null,
-				DurableOptions.defaults().withQuota(quotaBytes).boundBytes(0), problems::add);
-		if (space == null && quotaBytes > this.heap.copyableStateBytes()) {
-			String reason = "Old pages of the state cannot overflow into a temporary file, because "
-					+ String.join(", and ", problems);
-			if (this.properties.limits().stateSize() == null) {
-				logger.info(reason
-						+ ". The quota is therefore halved to %s MB. To avoid that, set java.io.tmpdir to a directory on a disk"
-							.formatted(this.heap.copyableStateBytes() >> 20));
-			}
-			else {
-				logger.warn(
-						"%s. A backup or a state transfer may therefore exhaust the heap. Set java.io.tmpdir to a directory on a disk, or set 'vr.limits.state-size' to at most %s MB"
-							.formatted(reason, this.heap.copyableStateBytes() >> 20));
-			}
-		}
-		if (space != null && space.freeBytes() < space.maxBytes()) {
-			logger.warn(("The directory %s has %s MB free, but old pages of the state may need %s MB. If it fills up, "
-					+ "writes wait for backups and checkpoints. Free up space, or set java.io.tmpdir to another disk")
-				.formatted(space.directory(), space.freeBytes() >> 20, (space.maxBytes() >> 20) + 1));
-		}
-		return Optional.ofNullable(space);
-	}
-
-	private long checkedStateQuotaBytes() {
-		long quotaBytes = stateQuotaBytes();
-		if (kind().keepsState() && quotaBytes > this.heap.bytes() / 2) {
-			logger.warn(("'vr.limits.state-size' is %s bytes, more than half of this replica's heap of %s bytes. "
-					+ "All replicas may run out of memory before the quota rejects a command. "
-					+ "Lower the quota, or increase -Xmx")
-				.formatted(quotaBytes, this.heap.bytes()));
-		}
-		return quotaBytes;
+		return this.quota.overflow();
 	}
 
 	private UpgradeOptions upgrades() {
@@ -460,7 +398,7 @@ class NodeSettings {
 			return null;
 		}
 		return new StorageSettings(group(), () -> FileDirectory.open(storage.directory()), (kind().keepsState()
-				? DurableOptions.defaults().withQuota(stateQuotaBytes()).withLoadLimit(this.heap.copyableStateBytes())
+				? DurableOptions.defaults().withQuota(this.quota.bytes()).withLoadLimit(this.heap.copyableStateBytes())
 				: DurableOptions.withoutState())
 			.withBacklogAtMost(this.heap.diskBacklogBytes()), storage::ephemeralWarning);
 	}
