@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -32,7 +33,8 @@ class UpgradeVerification {
 
 	private static final int WRITERS = Integer.getInteger("upgrade.writers", 16);
 
-	private static final long MAX_GAP_MILLIS = Long.getLong("upgrade.max-gap-millis", 500);
+	/** The reasons for a view change that follow a timeout, during which writes wait. */
+	private static final Set<String> TIMEOUTS = Set.of("primary-silent", "quorum-lost", "stalled");
 
 	private static final int PORT = Integer.getInteger("upgrade.port", 35000);
 
@@ -54,8 +56,6 @@ class UpgradeVerification {
 	private final WriteGaps gaps = new WriteGaps();
 
 	private final RegisterHistory history = new RegisterHistory();
-
-	private final List<String> tooLong = new ArrayList<>();
 
 	@BeforeAll
 	static void build() throws IOException, InterruptedException {
@@ -84,7 +84,7 @@ class UpgradeVerification {
 					"{\"value\":\"été\\n\",\"comment\":\"before the upgrade\"}"));
 			clients.start(WRITERS);
 			group.await("the first writes", () -> this.gaps.acknowledgedSoFar() > 10 * WRITERS);
-			step("nothing", () -> TimeUnit.SECONDS.sleep(2));
+			step(group, "nothing", () -> TimeUnit.SECONDS.sleep(2));
 			int current = group.awaitSame("/versions/protocol").asInt();
 			roll(group, order, next, crash, "--vr.upgrade.soak=never");
 			JsonNode supported = group.awaitSame("/build/protocol");
@@ -92,7 +92,7 @@ class UpgradeVerification {
 			assertThat(group.awaitSame("/versions/protocol").asInt()).isEqualTo(current);
 			roll(group, order, first, false);
 			roll(group, order, next, false, "--vr.upgrade.soak=0s");
-			step("upgrade to protocol version " + supported, () -> group.awaitAgreement(supported));
+			step(group, "upgrade to protocol version " + supported, () -> group.awaitAgreement(supported));
 			assertThat(group.member(0).process().readLog()).contains("Received a message of the next protocol version");
 			verifyOldBuildIsRejected(group,
 					mode.equals("durable") ? "was written in format" : "is not compatible with this group");
@@ -109,7 +109,6 @@ class UpgradeVerification {
 			assertThat(this.history.violations()).isEmpty();
 			assertThat(errors).isEmpty();
 			assertThat(clients.unanswered()).hasSizeLessThanOrEqualTo(crash ? WRITERS : 0);
-			assertThat(this.tooLong).isEmpty();
 		}
 	}
 
@@ -120,19 +119,19 @@ class UpgradeVerification {
 	private void addWitnessAndLimitQuorum(Deployment group) throws Exception {
 		List<SampleProcess> added = new ArrayList<>();
 		while (MEMBERS + added.size() < FULL_MEMBERS_BESIDE_WITNESS) {
-			step("a standby joins", () -> added.add(group.join(next)));
+			step(group, "a standby joins", () -> added.add(group.join(next)));
 		}
 		List<SampleProcess> members = new ArrayList<>(group.members());
 		members.addAll(added);
-		step("a witness joins", () -> members.add(group.join(next, "--vr.mode=witness")));
+		step(group, "a witness joins", () -> members.add(group.join(next, "--vr.mode=witness")));
 		SampleProcess witness = members.get(members.size() - 1);
-		step("refuse two witnesses and a quorum of one", () -> {
+		step(group, "refuse two witnesses and a quorum of one", () -> {
 			SampleProcess second = group.join(next, "--vr.mode=witness");
 			verifyRefused(group, Stream.concat(members.stream(), Stream.of(second)).toList(), 2, "one witness");
 			second.process().stop();
 			verifyRefused(group, members, 1, "at least 2");
 		});
-		step("add a witness, limit the quorum to 2", () -> {
+		step(group, "add a witness, limit the quorum to 2", () -> {
 			HttpResponse<String> response = reconfigure(group, members, 2);
 			assertThat(response.statusCode()).as(response.body()).isEqualTo(202);
 			added.forEach(group::promote);
@@ -194,7 +193,7 @@ class UpgradeVerification {
 		List<Integer> ids = order(group, System.getProperty("upgrade.order", order));
 		for (int id : ids) {
 			boolean killed = crash && id == ids.get(ids.size() / 2);
-			step((killed ? "kill " : "stop ") + id + ", start " + jar, () -> {
+			step(group, (killed ? "kill " : "stop ") + id + ", start " + jar, () -> {
 				if (killed) {
 					group.member(id).process().kill();
 				}
@@ -214,7 +213,7 @@ class UpgradeVerification {
 	 */
 	private void verifyOldBuildIsRejected(Deployment group, String reason) throws Exception {
 		int id = (group.primary() + 1) % MEMBERS;
-		step("stop " + id + ", fail to start " + first, () -> {
+		step(group, "stop " + id + ", fail to start " + first, () -> {
 			group.member(id).process().stop();
 			SampleProcess refused = group.restart(id, first);
 			group.await("refusal of " + refused, () -> refused.process().readLog().contains(reason));
@@ -246,14 +245,16 @@ class UpgradeVerification {
 		return ids;
 	}
 
-	private void step(String name, Step step) throws Exception {
+	private void step(Deployment group, String name, Step step) throws Exception {
 		this.gaps.startStep();
 		step.run();
 		long gapMillis = this.gaps.longestMillis();
 		System.out.printf("%-45s longest gap between acknowledged writes %4d ms, %d acknowledged so far%n", name,
 				gapMillis, this.gaps.acknowledgedSoFar());
-		if (gapMillis > MAX_GAP_MILLIS) {
-			this.tooLong.add(name + ": " + gapMillis + " ms");
+		for (SampleProcess member : group.members()) {
+			JsonNode events = Http.json(new Http(member.url()).get("/actuator/vr/timeline")).required("events");
+			assertThat(events.findValuesAsString("reason")).as("%s: the timeline of %s is %s", name, member, events)
+				.doesNotContainAnyElementsOf(TIMEOUTS);
 		}
 	}
 

@@ -1,5 +1,6 @@
 package dev.viewstamped.faults;
 
+import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -18,6 +19,7 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 import dev.viewstamped.ChildProcess;
@@ -41,6 +43,9 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
  * during each kind of work that keeps old pages. See {@code verification/README.md}.
  */
 class CapacityVerification {
+
+	/** The bound of 3.5 quotas, less what is reserved for the next state. */
+	private static final double FULL_DIRECTORY_QUOTAS = 2.25;
 
 	private static final int WRITERS = 4;
 
@@ -232,7 +237,12 @@ class CapacityVerification {
 		try (GroupDriver driver = new GroupDriver(group)) {
 			disk.hangCheckpoints();
 			startWriters(driver);
-			driver.await("the writes have stopped", () -> {
+			long quotaBytes = GroupDriver.describe(0, "").at("/state/quotaBytes").asLong();
+			driver.await("the directories of a majority are full",
+					() -> IntStream.range(0, LocalGroup.MEMBERS)
+						.filter((id) -> directoryBytes(id) > FULL_DIRECTORY_QUOTAS * quotaBytes)
+						.count() > LocalGroup.MEMBERS / 2);
+			driver.await("the last segments are written", () -> {
 				int before = this.steps.get();
 				Thread.sleep(4000);
 				return before == this.steps.get();
@@ -250,6 +260,10 @@ class CapacityVerification {
 			finish(driver);
 			print("restarted");
 		}
+	}
+
+	private long directoryBytes(int id) {
+		return Stream.of(this.folder.resolve("data/first-" + id).toFile().listFiles()).mapToLong(File::length).sum();
 	}
 
 	private void restore(LocalGroup group, String[] arguments) throws Exception {

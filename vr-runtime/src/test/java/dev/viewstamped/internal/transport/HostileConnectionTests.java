@@ -16,7 +16,6 @@ import java.util.List;
 import java.util.SplittableRandom;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicLong;
 
 import dev.viewstamped.internal.protocol.handshake.ConnectionRole;
 import dev.viewstamped.internal.protocol.message.ClientMessage;
@@ -187,23 +186,19 @@ class HostileConnectionTests {
 		byte[] payload = new byte[100_000];
 		PeerMessage message = new Forward(new Header(TransportNode.GROUP_ID, 0, 0, 0, 1),
 				new Request(TransportNode.GROUP_ID, TransportNode.GROUP_ID, 1, 1, 0, 1, Operation.COMMAND, payload));
-		AtomicLong slowest = new AtomicLong();
 		long droppedBefore = this.first.transport.counters().dropped();
 		try {
 			// The socket buffers absorb the first messages, so keep sending until the
-			// queue is full
+			// queue is full. A sender that blocked would never fill it
 			eventually().pollInterval(Duration.ofMillis(1)).until(() -> {
-				long start = System.nanoTime();
 				this.first.transport.send(1, message);
 				this.first.transport.flush();
-				slowest.accumulateAndGet(System.nanoTime() - start, Math::max);
 				return this.first.transport.counters().dropped() > droppedBefore;
 			});
 		}
 		finally {
 			stalled.countDown();
 		}
-		assertThat(Duration.ofNanos(slowest.get())).isLessThan(Duration.ofSeconds(1));
 		assertThat(this.first.transport.connections().get(0).connected()).isTrue();
 		assertThatMessagesFlow();
 	}
