@@ -36,7 +36,8 @@ class AutopilotContinuityTests extends DefaultSettingsStories {
 	 */
 	@Test
 	void closedConnectionsProveNoExit() {
-		continueAfterPartition((members) -> members.forEach((it) -> this.fleet.closeAt(it.host(), it.memberId())));
+		continueAfterPartition(
+				(members) -> members.forEach((it) -> this.fleet.endpoints().closeAt(it.host(), it.memberId())));
 	}
 
 	private void continueAfterPartition(Consumer<List<Instance>> beforePartition) {

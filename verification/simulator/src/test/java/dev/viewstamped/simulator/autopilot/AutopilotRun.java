@@ -129,13 +129,13 @@ public final class AutopilotRun {
 	 */
 	private void install(PolicySettings settings) {
 		if (settings.isFirstRollout()) {
-			IntStream.range(0, this.random.nextInt(4)).forEach((index) -> this.fleet.startWithoutLibrary());
+			IntStream.range(0, this.random.nextInt(4)).forEach((index) -> this.fleet.endpoints().startWithoutLibrary());
 		}
 		if (!settings.mayBootstrap()) {
 			this.template.bootstrap = Bootstrap.AUTO;
 		}
 		form();
-		this.fleet.stopThoseWithoutLibrary();
+		this.fleet.endpoints().stopThoseWithoutLibrary();
 		if (!settings.mayBootstrap() && !this.fleet.groups().isEmpty()) {
 			// Roll out the setting, which is only for the time after the first start
 			this.template.use(settings);

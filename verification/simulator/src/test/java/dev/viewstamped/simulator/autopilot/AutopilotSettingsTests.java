@@ -85,9 +85,9 @@ class AutopilotSettingsTests extends DefaultSettingsStories {
 	void markerKeepsAFirstRolloutFromReplacingAGroupBehindAProxy() {
 		this.fleet.template().peers = Peers.PLATFORM;
 		this.fleet.template().bootstrap = Bootstrap.FIRST_ROLLOUT;
-		this.fleet.startWithoutLibrary();
+		this.fleet.endpoints().startWithoutLibrary();
 		this.fleet.run(3, (fleet) -> {
-			fleet.stopThoseWithoutLibrary();
+			fleet.endpoints().stopThoseWithoutLibrary();
 			fleet.template().behindProxy = true;
 			List<Instance> later = List.of(fleet.start(), fleet.start(), fleet.start());
 			fleet.later(30);

@@ -225,7 +225,7 @@ class AutopilotWaitTests extends DefaultSettingsStories {
 	@Test
 	void silentAddressStillBlocksTheFirstGroup() {
 		this.fleet.run(0, (fleet) -> {
-			fleet.silence(fleet.createPod());
+			fleet.endpoints().silence(fleet.createPod());
 			IntStream.range(0, 4).forEach((index) -> fleet.start());
 			fleet.later(60);
 			expect(fleet.groups().isEmpty(), "no group forms");

@@ -209,7 +209,7 @@ final class Deployment {
 		when(() -> this.fleet.isFree(host), () -> {
 			this.pending--;
 			after(TEARDOWN_SECONDS, () -> {
-				this.fleet.silence(host);
+				this.fleet.endpoints().silence(host);
 				this.fleet.dns().unpin(host);
 			});
 		});

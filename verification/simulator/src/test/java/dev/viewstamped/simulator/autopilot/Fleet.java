@@ -25,7 +25,6 @@ import dev.viewstamped.internal.protocol.message.Message;
 import dev.viewstamped.internal.protocol.model.Configuration;
 import dev.viewstamped.internal.protocol.model.Member;
 import dev.viewstamped.internal.protocol.model.Membership;
-import dev.viewstamped.internal.protocol.replica.Replica;
 import dev.viewstamped.internal.protocol.replica.options.PolicySettings;
 import dev.viewstamped.internal.protocol.replica.options.ReplicaOptions;
 import dev.viewstamped.internal.protocol.replica.report.Condition;
@@ -90,10 +89,9 @@ final class Fleet {
 
 	private Zones zones = Zones.UNKNOWN;
 
-	/** The hosts that refuse connections, instead of being silent. */
-	private final Set<Integer> refusing = new HashSet<>();
-
 	private final Set<Member> endedWithoutGroup = new HashSet<>();
+
+	private final Endpoints endpoints = new Endpoints(this);
 
 	private final Dns dns = new Dns(this);
 
@@ -106,9 +104,6 @@ final class Fleet {
 	private final CopyChecker copies = new CopyChecker(this);
 
 	private final Map<String, ApiServer> apiServers = new HashMap<>();
-
-	/** The hosts that run the application's release from before it had the library. */
-	private final Set<Integer> withoutLibrary = new TreeSet<>();
 
 	private double callsPerSecond;
 
@@ -190,22 +185,9 @@ final class Fleet {
 	 */
 	int createPod() {
 		int host = nextHost();
-		this.refusing.add(host);
+		this.endpoints.refuseAt(host);
 		this.dns.pin(host);
 		return host;
-	}
-
-	void startWithoutLibrary() {
-		this.withoutLibrary.add(createPod());
-	}
-
-	void stopThoseWithoutLibrary() {
-		this.withoutLibrary.forEach(this.dns::unpin);
-		this.withoutLibrary.clear();
-	}
-
-	boolean runsWithoutLibrary(String address) {
-		return this.withoutLibrary.contains(this.addresses.indexOf(address));
 	}
 
 	ApiServer apiServer(String installation) {
@@ -273,7 +255,7 @@ final class Fleet {
 		ReplicaOptions settings = (listed != null) ? listed.applyTo(discovering) : discovering;
 		Instance instance = new Instance(this, host, clock, settings,
 				new NodeDiscovery(discovering, settings.start().processId()), listed);
-		this.refusing.remove(host);
+		this.endpoints.silence(host);
 		this.everyone = Stream.concat(this.everyone.stream(), Stream.of(instance)).toList();
 		updateRecords();
 		try {
@@ -339,6 +321,10 @@ final class Fleet {
 		return this.dns;
 	}
 
+	Endpoints endpoints() {
+		return this.endpoints;
+	}
+
 	Volumes volumes() {
 		return this.volumes;
 	}
@@ -349,17 +335,6 @@ final class Fleet {
 
 	KeptWrites keptWrites() {
 		return this.keptWrites;
-	}
-
-	/** Return the instance at an address, if packets pass in both directions. */
-	@Nullable Instance reach(Instance from, String address) {
-		for (Instance other : this.everyone) {
-			if (other.address().equals(address) && !this.packets.isBlocked(from.host(), other.host())
-					&& !this.packets.isBlocked(other.host(), from.host())) {
-				return other;
-			}
-		}
-		return null;
 	}
 
 	/**
@@ -407,44 +382,6 @@ final class Fleet {
 		this.zones = known;
 		this.addresses = IntStream.range(0, HOSTS).mapToObj(known::address).toList();
 		return this;
-	}
-
-	/**
-	 * Let a host whose process has ended refuse connections, which its peers notice.
-	 */
-	void refuseAt(int host, int memberId) {
-		this.refusing.add(host);
-		closeAt(host, memberId);
-		tellPeers(host, memberId, STEP_NANOS, (replica) -> replica.onPeerGone(memberId));
-	}
-
-	/**
-	 * Close the connections of a process that has ended.
-	 */
-	void closeAt(int host, int memberId) {
-		tellPeers(host, memberId, STEP_NANOS / 10, (replica) -> replica.onPeerClosed(memberId));
-	}
-
-	private void tellPeers(int host, int memberId, long nanos, Consumer<Replica> hint) {
-		for (Instance other : this.everyone) {
-			if (address(host).equals(other.transport().addressOf(memberId))
-					&& !this.packets.isBlocked(host, other.host())) {
-				this.events.after(nanos / 2 + this.random.nextLong(nanos / 2), () -> other.process().input(hint));
-			}
-		}
-	}
-
-	/**
-	 * Take the address of a process that has ended off the network.
-	 */
-	void silence(int host) {
-		this.refusing.remove(host);
-	}
-
-	boolean refuses(Instance from, String address) {
-		int host = this.addresses.indexOf(address);
-		return this.refusing.contains(host) && !this.packets.isBlocked(from.host(), host)
-				&& !this.packets.isBlocked(host, from.host());
 	}
 
 	List<Instance> everyone() {
@@ -704,6 +641,10 @@ final class Fleet {
 
 	String address(int host) {
 		return this.addresses.get(host);
+	}
+
+	int hostOf(String address) {
+		return this.addresses.indexOf(address);
 	}
 
 	List<Instance> instances() {

@@ -327,7 +327,7 @@ final class HostedReplica implements Network, ClientNetwork {
 			later(() -> this.client.onMessage(0, message));
 			return;
 		}
-		Instance other = this.fleet.reach(this.instance, this.fleet.address((int) origin - 1));
+		Instance other = this.fleet.endpoints().reach(this.instance, this.fleet.address((int) origin - 1));
 		if (other != null) {
 			this.fleet.send(this.instance, other, message, () -> other.receive(this.instance.host(), message));
 		}

@@ -10,7 +10,6 @@ import java.util.stream.Stream;
 
 import dev.viewstamped.internal.diagnostics.ConditionText;
 import dev.viewstamped.internal.feature.kubernetes.SimulatedPods;
-import dev.viewstamped.internal.node.DrainRule;
 import dev.viewstamped.internal.node.Node;
 import dev.viewstamped.internal.node.NodeDiscovery;
 import dev.viewstamped.internal.node.NodeState;
@@ -28,7 +27,6 @@ import dev.viewstamped.internal.protocol.replica.options.PolicySettings.Peers;
 import dev.viewstamped.internal.protocol.replica.options.ReplicaOptions;
 import dev.viewstamped.internal.protocol.replica.port.Storage;
 import dev.viewstamped.internal.protocol.replica.report.AutopilotReport;
-import dev.viewstamped.internal.protocol.replica.report.AutopilotReport.Drain;
 import dev.viewstamped.internal.protocol.replica.report.Condition;
 import dev.viewstamped.internal.protocol.replica.report.RecoveryOutcome;
 import dev.viewstamped.internal.protocol.replica.report.ReplicaReport;
@@ -67,8 +65,6 @@ final class Instance implements SimulatedNode.Environment {
 	/** The settings in place of discovery, if any. */
 	private final @Nullable ListedSettings listed;
 
-	private final DrainRule drainRule = new DrainRule(SECOND, () -> false);
-
 	private final String installation;
 
 	private final boolean behindProxy;
@@ -93,16 +89,7 @@ final class Instance implements SimulatedNode.Environment {
 
 	private @Nullable Joining joining;
 
-	private long stoppingNanos = -1;
-
-	/** Whether a fault has been active since the drain began. */
-	private boolean drainDisturbed;
-
-	/** Whether DNS has been down since the drain began. */
-	private boolean drainLackedDns;
-
-	/** Whether a lookup has succeeded in the first half of the drain. */
-	private boolean drainHadLookup;
+	private @Nullable GracefulShutdown shutdown;
 
 	/** The value of {@code vr.discovery.voters}. */
 	private final int voters;
@@ -180,8 +167,8 @@ final class Instance implements SimulatedNode.Environment {
 		if (discovers()) {
 			this.prober.tick();
 		}
-		if (isStopping()) {
-			drain();
+		if (this.shutdown != null) {
+			this.shutdown.step(this.replica != null && this.replica.client().pending() > 0).ifPresent(this::end);
 		}
 		this.fleet.events().after(TICK_NANOS, this::tick);
 	}
@@ -262,37 +249,10 @@ final class Instance implements SimulatedNode.Environment {
 	 */
 	void stop() {
 		this.fleet.log().note(this + " is stopping");
-		this.stoppingNanos = this.fleet.nowNanos();
+		this.shutdown = (this.shutdown != null) ? this.shutdown : new GracefulShutdown(this.fleet, this);
+		this.shutdown.start();
 		this.process.command(Node::onStopping);
 		this.prober.hurry();
-	}
-
-	private void drain() {
-		ReplicaReport report = report();
-		boolean hasCalls = this.replica != null && this.replica.client().pending() > 0;
-		AutopilotReport autopilot = report.membership().autopilot();
-		Drain drain = (autopilot != null) ? autopilot.drain() : Drain.RETIRED;
-		this.drainDisturbed |= this.fleet.hasFaults();
-		this.drainLackedDns |= this.fleet.dns().isDown();
-		this.drainHadLookup |= this.prober.hasLookedUpSince(this.stoppingNanos)
-				&& this.fleet.nowNanos() - this.stoppingNanos < FleetOptions.DRAIN_TIMEOUT_NANOS / 2;
-		DrainRule.Kind step = this.drainRule.next(report, (memberId) -> true).kind();
-		if (step == DrainRule.Kind.TRANSFER_LEADERSHIP) {
-			this.process.input(Replica::transferLeadership);
-		}
-		boolean finishesCalls = hasCalls
-				&& (drain == Drain.RETIRED || (drain == Drain.ON_DISK && report.quorum().hasQuorum()));
-		if (step == DrainRule.Kind.DONE && !finishesCalls) {
-			end((drain == Drain.RETIRED && discovers()) ? Exit.RETIRED : Exit.WITH_ALL);
-		}
-		else if (this.fleet.nowNanos() - this.stoppingNanos > FleetOptions.DRAIN_TIMEOUT_NANOS) {
-			// Without a lookup, an instance must assume that a replacement is starting
-			boolean lackedLookup = this.drainLackedDns && !this.drainHadLookup;
-			if (lackedLookup && !this.drainDisturbed) {
-				this.fleet.excuse("S31-MAJORITY");
-			}
-			end((this.drainDisturbed || lackedLookup) ? Exit.FAULT : Exit.TIMED_OUT);
-		}
 	}
 
 	/**
@@ -309,7 +269,7 @@ final class Instance implements SimulatedNode.Environment {
 		int memberId = memberId();
 		kill();
 		this.transport.reset();
-		this.fleet.refuseAt(this.host, memberId);
+		this.fleet.endpoints().refuseAt(this.host, memberId);
 	}
 
 	/**
@@ -320,7 +280,7 @@ final class Instance implements SimulatedNode.Environment {
 		int memberId = memberId();
 		kill();
 		this.transport.reset();
-		this.fleet.closeAt(this.host, memberId);
+		this.fleet.endpoints().closeAt(this.host, memberId);
 	}
 
 	/**
@@ -442,7 +402,7 @@ final class Instance implements SimulatedNode.Environment {
 		this.fleet.ended(this, exit);
 		if (exit != Exit.FAULT) {
 			this.transport.reset();
-			this.fleet.refuseAt(this.host, memberId());
+			this.fleet.endpoints().refuseAt(this.host, memberId());
 		}
 		if (this.replica != null) {
 			this.replica.exit(exit);
@@ -462,7 +422,7 @@ final class Instance implements SimulatedNode.Environment {
 	}
 
 	boolean isStopping() {
-		return this.stoppingNanos >= 0;
+		return this.shutdown != null;
 	}
 
 	boolean isReady() {

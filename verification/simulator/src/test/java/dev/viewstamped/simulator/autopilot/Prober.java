@@ -208,7 +208,7 @@ final class Prober {
 		Probe probe = this.discovery.probe(this.instance.address(), report());
 		Map<String, ProbeResult> results = new HashMap<>();
 		for (String pod : Objects.requireNonNull(this.instance.pods()).instances(this.instance.address())) {
-			Instance other = this.fleet.reach(this.instance, pod);
+			Instance other = this.fleet.endpoints().reach(this.instance, pod);
 			results.put(pod, (other != null) ? answerOf(other, probe) : new ProbeResult.Unknown("no connection"));
 		}
 		return PlatformRules.inventory(results);
@@ -255,11 +255,12 @@ final class Prober {
 	 * @return how long it takes
 	 */
 	private long ask(String target, Probe probe, Map<String, ProbeResult> results) {
-		Instance reached = this.fleet.reach(this.instance, target);
+		Instance reached = this.fleet.endpoints().reach(this.instance, target);
 		if (reached == null) {
-			boolean refused = this.fleet.refuses(this.instance, target);
-			results.put(target, (refused && this.fleet.runsWithoutLibrary(target)) ? new ProbeResult.Unmarked(404)
-					: new ProbeResult.Unknown("no connection", refused ? Cause.REFUSED : Cause.OTHER));
+			boolean refused = this.fleet.endpoints().refuses(this.instance, target);
+			results.put(target,
+					(refused && this.fleet.endpoints().runsWithoutLibrary(target)) ? new ProbeResult.Unmarked(404)
+							: new ProbeResult.Unknown("no connection", refused ? Cause.REFUSED : Cause.OTHER));
 			return refused ? 0 : CONNECT_TIMEOUT_NANOS;
 		}
 		long timeoutNanos = this.discovery.memory().probeTimeout().toNanos();
@@ -267,7 +268,7 @@ final class Prober {
 		results.put(target, new ProbeResult.Unknown("no answer", (nanos >= timeoutNanos) ? Cause.SLOW : Cause.OTHER));
 		if (nanos < timeoutNanos) {
 			this.fleet.events().after(this.fleet.random().nextLong(nanos + 1), () -> {
-				Instance other = this.fleet.reach(this.instance, target);
+				Instance other = this.fleet.endpoints().reach(this.instance, target);
 				if (other != null) {
 					this.instance.hearsay().onAnswer(target, other.isStopping() && other.hasState());
 					results.put(target, answerOf(other, probe));

@@ -211,8 +211,8 @@ final class SimulatedTransport {
 				&& other.decide(ConnectionRole.PROBE, new Handshake.Introduction(identity(), memberId, address))
 					.refusal() == null;
 		UUID responder = (other != null && responds) ? other.processId : null;
-		after((other != null || this.fleet.refuses(this.instance, address)) ? HANDSHAKE_NANOS : PROBE_TIMEOUT_NANOS,
-				() -> {
+		after((other != null || this.fleet.endpoints().refuses(this.instance, address)) ? HANDSHAKE_NANOS
+				: PROBE_TIMEOUT_NANOS, () -> {
 					if (responder != null) {
 						onProcess(memberId, responder);
 					}
@@ -290,7 +290,7 @@ final class SimulatedTransport {
 	}
 
 	private @Nullable SimulatedTransport reach(String address) {
-		Instance other = this.fleet.reach(this.instance, address);
+		Instance other = this.fleet.endpoints().reach(this.instance, address);
 		return (other != null && other.isBehindProxy() == this.instance.isBehindProxy()) ? other.transport() : null;
 	}
 

@@ -47,7 +47,7 @@ class VolumeStoryTests extends FleetStories {
 			fleet.later(2);
 			for (Instance instance : fleet.instances()) {
 				stop(instance);
-				fleet.silence(instance.host());
+				fleet.endpoints().silence(instance.host());
 				expect(fleet.instances().stream().noneMatch((it) -> it.report().primary() == instance.host()),
 						"another member leads");
 				fleet.until("it is back", fleet.resume(instance.volume())::isReady);
