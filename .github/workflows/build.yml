@@ -32,12 +32,25 @@ jobs:
         if: matrix.java == 25
         run: echo "JAVA_HOME_25=$JAVA_HOME" >> "$GITHUB_ENV"
       - uses: mamba-org/setup-micromamba@v2
-      - run: .ci/run
+      - run: .ci/run -DexcludedGroups=mutation,search
       - if: failure()
         uses: actions/upload-artifact@v4
         with:
           name: reports-jdk-${{ matrix.java }}
           path: '**/target/surefire-reports'
+
+  mutations:
+    name: Searches and mutations
+    runs-on: ubuntu-24.04
+    timeout-minutes: 60
+    steps:
+      - uses: actions/checkout@v5
+      - uses: actions/setup-java@v5
+        with:
+          distribution: temurin
+          java-version: 17
+          cache: maven
+      - run: mvn -B -ntp verify -Dgroups=mutation,search -DexcludedGroups=
 
   boot-versions:
     name: Each supported Spring Boot

@@ -15,6 +15,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Tests for {@link Fingerprint}.
  */
+@Tag("search")
 class FingerprintTests {
 
 	/**

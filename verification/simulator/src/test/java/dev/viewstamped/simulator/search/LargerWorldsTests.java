@@ -13,6 +13,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 @Tag("slow")
 @Tag("long-search")
 @DisabledIfSystemProperty(named = "seed", matches = ".+")
+@Tag("search")
 class LargerWorldsTests {
 
 	private static final int WORLDS = 1_000_000;

@@ -11,6 +11,7 @@ import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
  */
 @Tag("slow")
 @DisabledIfSystemProperty(named = "seed", matches = ".+")
+@Tag("search")
 class NaiveSearchTests {
 
 	@Test

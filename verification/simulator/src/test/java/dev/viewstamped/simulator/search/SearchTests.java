@@ -16,6 +16,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 @Tag("slow")
 @DisabledIfSystemProperty(named = "seed", matches = ".+")
 @Tag("thorough")
+@Tag("search")
 class SearchTests {
 
 	private static final Bounds VIEW_CHANGE = Bounds.of(3_000).requests(1, 1).clocks(1, 2).restarts(1).lastView(1);

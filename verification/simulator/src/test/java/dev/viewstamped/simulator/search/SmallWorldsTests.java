@@ -13,6 +13,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 @Tag("slow")
 @Tag("thorough")
 @DisabledIfSystemProperty(named = "seed", matches = ".+")
+@Tag("search")
 class SmallWorldsTests {
 
 	@Test
