@@ -72,7 +72,9 @@ class LogMutationStoryTests {
 	 */
 	@Test
 	void entriesFetchedFromDifferentLogAreDiscarded() {
-		Story story = Story.bootstrappedWithSingleEntries(5)
+		Story story = Story.group(5)
+			.withSingleEntries()
+			.bootstrap()
 			.writeAt(A)
 			.succeeds()
 			.crash(C)

@@ -4,6 +4,7 @@ import dev.viewstamped.internal.protocol.message.NewPages;
 import dev.viewstamped.internal.protocol.message.NewState;
 import dev.viewstamped.internal.protocol.replica.report.Status;
 import dev.viewstamped.simulator.naive.NaiveRule;
+import dev.viewstamped.simulator.story.CheckpointsEvery;
 import dev.viewstamped.simulator.story.Story;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -52,7 +53,7 @@ class AtomicInstallTests {
 	 */
 	@Test
 	void crashDuringTransferLeavesNoPartialState() {
-		Story story = Story.bootstrappedWithCheckpoints(3, INTERVAL_OPS).writes(40);
+		Story story = Story.group(3).with(CheckpointsEvery.ops(INTERVAL_OPS).inSmallMessages()).bootstrap().writes(40);
 		for (int messages = 1; messages < 5; messages++) {
 			story.crash(C).hold(-1, C, NewPages.class).restart(C);
 			for (int i = 0; i < messages; i++) {
@@ -80,7 +81,12 @@ class AtomicInstallTests {
 	 * not in any checkpoint.
 	 */
 	private static Story farBehindInView1() {
-		return Story.bootstrappedWithCheckpoints(3, INTERVAL_OPS).isolate(C).writes(62).crash(A);
+		return Story.group(3)
+			.with(CheckpointsEvery.ops(INTERVAL_OPS).inSmallMessages())
+			.bootstrap()
+			.isolate(C)
+			.writes(62)
+			.crash(A);
 	}
 
 }

@@ -3,7 +3,9 @@ package dev.viewstamped.simulator.scenario;
 import dev.viewstamped.internal.protocol.message.CheckpointTaken;
 import dev.viewstamped.internal.protocol.message.NewCheckpoint;
 import dev.viewstamped.internal.protocol.message.NewPages;
+import dev.viewstamped.simulator.SimulatorOptions;
 import dev.viewstamped.simulator.naive.NaiveRule;
+import dev.viewstamped.simulator.story.CheckpointsEvery;
 import dev.viewstamped.simulator.story.Disks;
 import dev.viewstamped.simulator.story.Story;
 import org.junit.jupiter.api.Tag;
@@ -28,7 +30,9 @@ class CheckpointOnDemandTests {
 
 	@Test
 	void laggingMemberCatchesUpWhileCommandsContinue() {
-		Story.withLargeState(3, false, NEVER)
+		Story.group(3)
+			.with(largeState(NEVER))
+			.bootstrap()
 			.writes(10)
 			.isolate(C)
 			.writes(60)
@@ -82,7 +86,9 @@ class CheckpointOnDemandTests {
 	}
 
 	private static void logIsTruncatedAlthoughALaggingMemberLoses(Class<?> response) {
-		Story.withLargeState(3, false, NEVER)
+		Story.group(3)
+			.with(largeState(NEVER))
+			.bootstrap()
 			.writes(10)
 			.isolate(C)
 			.writes(60)
@@ -117,7 +123,9 @@ class CheckpointOnDemandTests {
 	 */
 	@Test
 	void failoverDoesNotWaitForTheCheckpointOfALaggingCandidate() {
-		Story.withLargeState(5, false, NEVER)
+		Story.group(5)
+			.with(largeState(NEVER))
+			.bootstrap()
 			.writes(10)
 			.isolate(B)
 			.writes(60)
@@ -139,7 +147,10 @@ class CheckpointOnDemandTests {
 
 	@Test
 	void deletedFilesAreWrittenAgainAlthoughTheCheckpointWasReleased() {
-		Story.withLargeState(3, true, NEVER)
+		Story.group(3)
+			.durable()
+			.with(largeState(NEVER))
+			.bootstrap()
 			.writes(30)
 			.inspect(A,
 					(report) -> assertThat(report.statistics().firstOpNumber() - 1)
@@ -165,7 +176,10 @@ class CheckpointOnDemandTests {
 
 	@Test
 	void checkpointIsTakenWhenTheJournalHasOutgrownTheState() {
-		Story.withLargeState(3, true, NEVER)
+		Story.group(3)
+			.durable()
+			.with(largeState(NEVER))
+			.bootstrap()
 			.writes(200)
 			.inspect(A,
 					(report) -> assertThat(report.statistics().checkpoints().taken()).as("checkpoints")
@@ -189,7 +203,9 @@ class CheckpointOnDemandTests {
 	 */
 	@Test
 	void idleMembersCompareTheirStates() {
-		Story.withLargeState(3, false, 4)
+		Story.group(3)
+			.with(largeState(4))
+			.bootstrap()
 			.writes(2)
 			.drop(-1, -1, CheckpointTaken.class)
 			.later(12)
@@ -205,6 +221,17 @@ class CheckpointOnDemandTests {
 	@Tag("mutation")
 	void announcingADigestOnlyOnceIsCaught() {
 		NaiveRule.replace("announce(last);", "").isCaughtBy(getClass(), "idleMembersCompareTheirStates", "LIVENESS");
+	}
+
+	/**
+	 * Return the options for a state that counts as large, with no entries retained
+	 * beyond the last interval of five.
+	 * @param comparisonTimeouts the period of comparisons, in view-change timeouts
+	 */
+	private static CheckpointsEvery largeState(int comparisonTimeouts) {
+		return CheckpointsEvery.ops(5)
+			.inSmallMessages()
+			.largeState(comparisonTimeouts * SimulatorOptions.quiet(1, 3).viewChangeTimeoutNanos());
 	}
 
 }

@@ -1,7 +1,10 @@
 package dev.viewstamped.simulator.scenario;
 
 import dev.viewstamped.internal.protocol.message.Reply;
+import dev.viewstamped.simulator.history.Invocation;
+import dev.viewstamped.simulator.history.Invocation.Outcome;
 import dev.viewstamped.simulator.naive.NaiveRule;
+import dev.viewstamped.simulator.story.CheckpointsEvery;
 import dev.viewstamped.simulator.story.Story;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -22,11 +25,14 @@ class CheckpointedClientTableTests {
 
 	@Test
 	void replicaRestoredFromCheckpointRepliesToEarlierRequest() {
-		Story.bootstrappedWithCheckpoints(3, 3)
+		Story story = Story.group(3)
+			.with(CheckpointsEvery.ops(3).inSmallMessages())
+			.bootstrap()
 			.pause(C)
 			.drop(-1, Story.CLIENT, Reply.class)
-			.write()
-			.later(0.2)
+			.write();
+		Invocation earlier = story.lastCall();
+		story.later(0.2)
 			.writeAt(B)
 			.later(0.2)
 			.writeAt(B)
@@ -51,7 +57,11 @@ class CheckpointedClientTableTests {
 			.later(0.1)
 			.heal()
 			.isolate(A)
+			.now("the reply has not arrived", (cluster) -> earlier.outcome() == Outcome.PENDING)
 			.pass()
+			.drop(A, Story.CLIENT, Reply.class)
+			.drop(B, Story.CLIENT, Reply.class)
+			.eventually("member 2 replies", (cluster) -> earlier.outcome() == Outcome.OK)
 			.converges();
 	}
 

@@ -4,6 +4,7 @@ import dev.viewstamped.internal.protocol.message.NewState;
 import dev.viewstamped.internal.protocol.message.Prepare;
 import dev.viewstamped.internal.protocol.replica.report.Status;
 import dev.viewstamped.simulator.naive.NaiveRule;
+import dev.viewstamped.simulator.story.CheckpointsEvery;
 import dev.viewstamped.simulator.story.Disks;
 import dev.viewstamped.simulator.story.Story;
 import org.junit.jupiter.api.Tag;
@@ -79,7 +80,10 @@ class CorruptTailTests {
 
 	@Test
 	void damageThatACheckpointCoversNeedsNoRecovery() {
-		Story.durableWithCheckpoints(3, 20, 5)
+		Story.group(3)
+			.durable()
+			.with(CheckpointsEvery.ops(20).retaining(5).inSmallMessages())
+			.bootstrap()
 			.writes(45)
 			.later(1)
 			.kill(A, B, C)

@@ -3,6 +3,7 @@ package dev.viewstamped.simulator.scenario;
 import dev.viewstamped.internal.protocol.message.GetPages;
 import dev.viewstamped.internal.protocol.message.NewPages;
 import dev.viewstamped.simulator.naive.NaiveRule;
+import dev.viewstamped.simulator.story.CheckpointsEvery;
 import dev.viewstamped.simulator.story.Story;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -102,7 +103,9 @@ class DiscardedCheckpointTests {
 	 * Start a story in which C has an empty log and the others have truncated theirs.
 	 */
 	private static Story behindTheLog() {
-		return Story.bootstrappedWithCheckpoints(3, INTERVAL_OPS, INTERVAL_OPS)
+		return Story.group(3)
+			.with(CheckpointsEvery.ops(INTERVAL_OPS).retaining(INTERVAL_OPS).inSmallMessages())
+			.bootstrap()
 			.isolate(C)
 			.writes(60)
 			.inspect(A, (report) -> assertThat(report.statistics().firstOpNumber()).isGreaterThan(40))

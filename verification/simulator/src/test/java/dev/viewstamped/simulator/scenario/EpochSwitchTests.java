@@ -4,6 +4,7 @@ import dev.viewstamped.internal.protocol.message.NewState;
 import dev.viewstamped.internal.protocol.message.OperatorReply.Outcome;
 import dev.viewstamped.internal.protocol.message.Prepare;
 import dev.viewstamped.simulator.naive.NaiveRule;
+import dev.viewstamped.simulator.story.CheckpointsEvery;
 import dev.viewstamped.simulator.story.Story;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -102,7 +103,9 @@ class EpochSwitchTests {
 	 */
 	@Test
 	void laggingMemberInstallsCheckpointOfNewEpoch() {
-		Story.bootstrappedWithCheckpoints(3, 4)
+		Story.group(3)
+			.with(CheckpointsEvery.ops(4).inSmallMessages())
+			.bootstrap()
 			.writes(3)
 			.join(3, 4)
 			.isolate(2)

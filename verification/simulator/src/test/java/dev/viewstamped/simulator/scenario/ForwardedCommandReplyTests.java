@@ -215,7 +215,9 @@ class ForwardedCommandReplyTests {
 	 */
 	@Test
 	void backupWaitsForAPrimaryWithALease() {
-		Story.bootstrappedWithLeases(3)
+		Story.group(3)
+			.withLeases()
+			.bootstrap()
 			.writeAt(B)
 			.succeeds()
 			.later(1)
@@ -328,7 +330,9 @@ class ForwardedCommandReplyTests {
 	 */
 	@Test
 	void backupWaitsForItsOwnDisk() {
-		Story.durableAtEverySecondMember(3)
+		Story.group(3)
+			.durableAtEverySecondMember()
+			.bootstrap()
 			.writeAt(B)
 			.succeeds()
 			.drop(A, C, Prepare.class)

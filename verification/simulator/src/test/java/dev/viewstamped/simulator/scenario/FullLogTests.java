@@ -1,6 +1,7 @@
 package dev.viewstamped.simulator.scenario;
 
 import dev.viewstamped.simulator.naive.NaiveRule;
+import dev.viewstamped.simulator.story.CheckpointsEvery;
 import dev.viewstamped.simulator.story.Story;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -23,7 +24,7 @@ class FullLogTests {
 	@Test
 	@Tag("slow")
 	void logStaysSmallAlthoughCheckpointsTakeLong() {
-		Story story = Story.bootstrappedWithSmallLogs(3, MAX_LOG_BYTES).writes(100);
+		Story story = Story.group(3).with(CheckpointsEvery.ops(1).maxLogBytes(MAX_LOG_BYTES)).bootstrap().writes(100);
 		long[] maxBytes = new long[1];
 		for (int i = 0; i < 300; i++) {
 			story.writes(1).inspect(A, (report) -> maxBytes[0] = Math.max(maxBytes[0], report.statistics().logBytes()));
@@ -38,7 +39,13 @@ class FullLogTests {
 	@Test
 	void commandsWaitOnlyWhileCheckpointIsInProgress() {
 		// Without a member that lacks entries, the log would be empty between commands
-		Story.bootstrappedWithSmallLogs(3, 1).crash(2).writes(50).restart(2).converges();
+		Story.group(3)
+			.with(CheckpointsEvery.ops(1).maxLogBytes(1))
+			.bootstrap()
+			.crash(2)
+			.writes(50)
+			.restart(2)
+			.converges();
 	}
 
 	@Test

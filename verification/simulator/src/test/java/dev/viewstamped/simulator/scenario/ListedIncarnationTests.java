@@ -9,6 +9,7 @@ import dev.viewstamped.internal.protocol.message.PrepareOk;
 import dev.viewstamped.internal.protocol.message.StartEpoch;
 import dev.viewstamped.internal.protocol.replica.report.Status;
 import dev.viewstamped.simulator.naive.NaiveRule;
+import dev.viewstamped.simulator.story.CheckpointsEvery;
 import dev.viewstamped.simulator.story.Disks;
 import dev.viewstamped.simulator.story.Story;
 import org.junit.jupiter.api.Tag;
@@ -157,7 +158,10 @@ class ListedIncarnationTests {
 	 */
 	@Test
 	void unlistedIncarnationLearnsEpochFromItsCheckpoint() {
-		Story.durableWithCheckpoints(3, 60, 100)
+		Story.group(3)
+			.durable()
+			.with(CheckpointsEvery.ops(60).retaining(100).inSmallMessages())
+			.bootstrap()
 			.writes(56)
 			.join(3)
 			.later(1)

@@ -3,6 +3,7 @@ package dev.viewstamped.simulator.scenario;
 import java.util.concurrent.atomic.AtomicLong;
 
 import dev.viewstamped.simulator.naive.NaiveRule;
+import dev.viewstamped.simulator.story.CheckpointsEvery;
 import dev.viewstamped.simulator.story.Story;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -54,7 +55,12 @@ class LogRetentionTests {
 
 	@Test
 	void memberThatRestartsFromItsDiskCatchesUpFromTheLog() {
-		Story story = Story.durableWithCheckpoints(3, 1, 1000).writes(2).later(1);
+		Story story = Story.group(3)
+			.durable()
+			.with(CheckpointsEvery.ops(1).retaining(1000).inSmallMessages())
+			.bootstrap()
+			.writes(2)
+			.later(1);
 		assertCatchesUpFromLog(story, C, () -> story.crash(C).writes(5).later(3).restart(C));
 	}
 
@@ -92,7 +98,7 @@ class LogRetentionTests {
 	 * interval.
 	 */
 	private static Story group(int replicas) {
-		return Story.bootstrappedWithCheckpoints(replicas, 1, 1000);
+		return Story.group(replicas).with(CheckpointsEvery.ops(1).retaining(1000).inSmallMessages()).bootstrap();
 	}
 
 	private static void assertDropsNewEntries(Story story, int... replicas) {

@@ -117,7 +117,9 @@ class OverlappingReadTests {
 	 */
 	@Test
 	void leaseCountsFromTheStartOfItsOwnRound() {
-		Story.bootstrappedWithLeases(3)
+		Story.group(3)
+			.withLeases()
+			.bootstrap()
 			.slow(0.01)
 			.transferLeadership(A)
 			.eventuallyPrimary(B)

@@ -2,6 +2,7 @@ package dev.viewstamped.simulator.scenario;
 
 import dev.viewstamped.GroupCondition.Code;
 import dev.viewstamped.simulator.naive.NaiveRule;
+import dev.viewstamped.simulator.story.CheckpointsEvery;
 import dev.viewstamped.simulator.story.Disks;
 import dev.viewstamped.simulator.story.Story;
 import org.junit.jupiter.api.Tag;
@@ -102,7 +103,10 @@ class PassingDiskFaultTests {
 	 */
 	@Test
 	void backupThatDroppedItsBacklogWritesItsStateAgain() {
-		Story.durableWithCheckpoints(3, 20, 5)
+		Story.group(3)
+			.durable()
+			.with(CheckpointsEvery.ops(20).retaining(5).inSmallMessages())
+			.bootstrap()
 			.writes(3)
 			.happens(Disks.hang(C))
 			.writes(100)
@@ -139,7 +143,13 @@ class PassingDiskFaultTests {
 
 	@Test
 	void idleGroupWhoseFilesAreAllDeletedSurvivesARestart() {
-		Story story = Story.durableWithCheckpoints(3, 20, 5).writes(30).later(3).happens(Disks.deleteFiles(A, B, C));
+		Story story = Story.group(3)
+			.durable()
+			.with(CheckpointsEvery.ops(20).retaining(5).inSmallMessages())
+			.bootstrap()
+			.writes(30)
+			.later(3)
+			.happens(Disks.deleteFiles(A, B, C));
 		story
 			.eventually("all members have written their state again",
 					(cluster) -> cluster.members().stream().allMatch((member) -> member.memberState().isOnDisk()))

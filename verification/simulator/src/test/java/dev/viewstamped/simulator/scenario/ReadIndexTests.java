@@ -187,7 +187,9 @@ class ReadIndexTests {
 	 */
 	@Test
 	void onlyLeaseReadsTrustTheLease() {
-		Story.bootstrappedWithLeases(5)
+		Story.group(5)
+			.withLeases()
+			.bootstrap()
 			.write()
 			.succeeds()
 			.drop(A, -1, ConfirmView.class)

@@ -42,7 +42,9 @@ class ReadLeaseTests {
 	 */
 	@Test
 	void leaseReadNeedsNoRound() {
-		Story.bootstrappedWithLeases(3)
+		Story.group(3)
+			.withLeases()
+			.bootstrap()
 			.write()
 			.succeeds()
 			.drop(A, -1, ConfirmView.class)
@@ -60,7 +62,9 @@ class ReadLeaseTests {
 	 */
 	@Test
 	void isolatedPrimaryHasNoLease() {
-		Story.bootstrappedWithLeases(3)
+		Story.group(3)
+			.withLeases()
+			.bootstrap()
 			.write()
 			.succeeds()
 			.isolate(A)
@@ -86,7 +90,9 @@ class ReadLeaseTests {
 	 */
 	@Test
 	void nextViewStartsAfterLeaseExpires() {
-		Story.bootstrappedWithLeases(3)
+		Story.group(3)
+			.withLeases()
+			.bootstrap()
 			.write()
 			.succeeds()
 			.isolate(A)
@@ -117,7 +123,9 @@ class ReadLeaseTests {
 	 */
 	@Test
 	void leaseStartsWhenItIsRequested() {
-		Story.bootstrappedWithLeases(3)
+		Story.group(3)
+			.withLeases()
+			.bootstrap()
 			.write()
 			.succeeds()
 			.hold(-1, A, ConfirmViewOk.class)
@@ -147,7 +155,9 @@ class ReadLeaseTests {
 	 */
 	@Test
 	void suspendedPrimaryHasNoLeaseAfterResuming() {
-		Story.bootstrappedWithLeases(3)
+		Story.group(3)
+			.withLeases()
+			.bootstrap()
 			.write()
 			.succeeds()
 			.later(0.5)
@@ -174,7 +184,10 @@ class ReadLeaseTests {
 	 */
 	@Test
 	void restartedMemberWaitsForLeaseToExpire() {
-		Story.durableWithLeases(3)
+		Story.group(3)
+			.durable()
+			.withLeases()
+			.bootstrap()
 			.write()
 			.succeeds()
 			.drop(A, B, ConfirmView.class)
@@ -208,7 +221,9 @@ class ReadLeaseTests {
 	 */
 	@Test
 	void leaseReadWaitsForInheritedEntries() {
-		Story.bootstrappedWithLeases(3)
+		Story.group(3)
+			.withLeases()
+			.bootstrap()
 			.write()
 			.succeeds()
 			.later(2)
@@ -228,7 +243,9 @@ class ReadLeaseTests {
 	 */
 	@Test
 	void nextEpochStartsAfterLeaseExpires() {
-		Story.bootstrappedWithLeases(3)
+		Story.group(3)
+			.withLeases()
+			.bootstrap()
 			.join(D)
 			.write()
 			.succeeds()
@@ -262,7 +279,9 @@ class ReadLeaseTests {
 	 */
 	@Test
 	void leadershipTransferReleasesLease() {
-		Story.bootstrappedWithLeases(3)
+		Story.group(3)
+			.withLeases()
+			.bootstrap()
 			.write()
 			.succeeds()
 			.transferLeadership(A)
@@ -285,7 +304,9 @@ class ReadLeaseTests {
 	 */
 	@Test
 	void announcementOfNextEpochReleasesLease() {
-		Story.bootstrappedWithLeases(3)
+		Story.group(3)
+			.withLeases()
+			.bootstrap()
 			.join(D)
 			.write()
 			.succeeds()

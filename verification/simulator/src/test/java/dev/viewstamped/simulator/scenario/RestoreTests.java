@@ -44,7 +44,8 @@ class RestoreTests {
 	@Test
 	void groupOfAnySizeServesFromTheBackupInBothModes() {
 		for (int size : new int[] { 1, 2, 3, 5 }) {
-			for (Story story : List.of(Story.restoring(size), Story.restoringDurably(size))) {
+			for (Story story : List.of(Story.group(size).restoring().start(),
+					Story.group(size).restoring().durable().start())) {
 				serves(story, size).inspect(0, (report) -> {
 					assertThat(report.configuration().epoch()).isZero();
 					assertThat(report.membership().versions()).isEqualTo(Versions.FIRST);
@@ -55,7 +56,9 @@ class RestoreTests {
 
 	@Test
 	void othersServeTheBackupIfTheCoordinatorCrashesAtOnce() {
-		Story.restoring(3)
+		Story.group(3)
+			.restoring()
+			.start()
 			.drop(A, -1, NewCheckpoint.class, NewPages.class)
 			.eventually("the group is formed", areNormal(3))
 			.crash(A)
@@ -75,7 +78,13 @@ class RestoreTests {
 
 	@Test
 	void founderThatRestartsAfterItsConsentRecoversFromTheOthers() {
-		Story story = Story.restoringDurably(3).hold(B, A, Consent.class).eventuallyHeld(B, A, Consent.class).crash(B);
+		Story story = Story.group(3)
+			.restoring()
+			.durable()
+			.start()
+			.hold(B, A, Consent.class)
+			.eventuallyHeld(B, A, Consent.class)
+			.crash(B);
 		story.pass().release(Consent.class).eventually("the others form the group", areNormal(2)).restart(B);
 		serves(story, 3).inspect(B, (report) -> assertThat(report.membership().restoredFrom()).isNull());
 	}
@@ -83,7 +92,10 @@ class RestoreTests {
 	@Test
 	void powerLossAtAnyTimeLeavesTheBackupOrNothingOnDisk() {
 		for (int step = 0; step < 12; step++) {
-			serves(Story.restoringDurably(1)
+			serves(Story.group(1)
+				.restoring()
+				.durable()
+				.start()
 				.eventually("the group is formed", areNormal(1))
 				.later(step * 0.002)
 				.crash(A)
@@ -94,7 +106,7 @@ class RestoreTests {
 	@Test
 	void memberWithADirectoryOrAGroupDoesNotReadItsFile() {
 		AtomicInteger reads = new AtomicInteger();
-		for (Story story : List.of(Story.restoring(3), Story.restoringDurably(3))) {
+		for (Story story : List.of(Story.group(3).restoring().start(), Story.group(3).restoring().durable().start())) {
 			Set<UUID> groups = serves(story, 3).groups();
 			story.happens((cluster) -> reads.set(cluster.backup().reads()))
 				.crash(C)
@@ -109,7 +121,7 @@ class RestoreTests {
 	@Test
 	void damagedFileFormsNoGroupUntilItIsReplaced() {
 		for (int member : new int[] { A, C }) {
-			Story story = Story.restoring(3).happens(gives(member, Copy.DAMAGED));
+			Story story = Story.group(3).restoring().start().happens(gives(member, Copy.DAMAGED));
 			assertBlocked(story, "Member " + member + " cannot use its backup: The backup is damaged", A, B, C);
 			serves(story.happens(gives(member, Copy.INTACT)), 3);
 		}
@@ -118,7 +130,7 @@ class RestoreTests {
 	@Test
 	void differentFileFormsNoGroupUntilItIsReplaced() {
 		for (int member : new int[] { A, C }) {
-			Story story = Story.restoring(3).happens(gives(member, Copy.DIFFERENT));
+			Story story = Story.group(3).restoring().start().happens(gives(member, Copy.DIFFERENT));
 			assertBlocked(story, "The backups differ: member 0 has op", A, B, C);
 			serves(story.happens(gives(member, Copy.INTACT)), 3);
 		}
@@ -127,7 +139,12 @@ class RestoreTests {
 	@Test
 	void founderWithoutTheSettingFormsNoGroupUntilItIsRestartedWithIt() {
 		for (int member : new int[] { A, C }) {
-			Story story = Story.restoring(3).crash(member).happens(gives(member, Copy.NONE)).restart(member);
+			Story story = Story.group(3)
+				.restoring()
+				.start()
+				.crash(member)
+				.happens(gives(member, Copy.NONE))
+				.restart(member);
 			assertBlocked(story, "Member " + member + " has no vr.restore.from", A, B, C);
 			serves(story.crash(member).happens(gives(member, Copy.INTACT)).restart(member), 3);
 		}
@@ -135,19 +152,26 @@ class RestoreTests {
 
 	@Test
 	void founderThatMayNotBootstrapPreventsTheRestore() {
-		Story story = Story.restoring(3).crash(C).happens((cluster) -> cluster.replica(C).forbidBootstrap()).restart(C);
+		Story story = Story.group(3)
+			.restoring()
+			.start()
+			.crash(C)
+			.happens((cluster) -> cluster.replica(C).forbidBootstrap())
+			.restart(C);
 		assertBlocked(story, "a new group is refused by member 2", A, B, C);
 		story.now("no file was read", (cluster) -> cluster.backup().reads() == 0);
 	}
 
 	@Test
 	void clockOfAMinorityDoesNotMoveTheStart() {
-		long expected = foundingOf(Story.restoring(3)).opNumber();
+		long expected = foundingOf(Story.group(3).restoring().start()).opNumber();
 		for (long jump : new long[] { HOUR_TIMEOUTS, -HOUR_TIMEOUTS }) {
-			assertThat(foundingOf(Story.restoring(3).clockJumps(A, jump)).opNumber()).isCloseTo(expected,
-					within(1_000_000L));
+			assertThat(foundingOf(Story.group(3).restoring().start().clockJumps(A, jump)).opNumber())
+				.isCloseTo(expected, within(1_000_000L));
 		}
-		assertThat(foundingOf(Story.restoring(3).clockJumps(B, HOUR_TIMEOUTS).clockJumps(C, HOUR_TIMEOUTS)).opNumber())
+		assertThat(
+				foundingOf(Story.group(3).restoring().start().clockJumps(B, HOUR_TIMEOUTS).clockJumps(C, HOUR_TIMEOUTS))
+					.opNumber())
 			.isCloseTo(expected + 3_600_000_000L, within(1_000_000L));
 	}
 
@@ -170,19 +194,19 @@ class RestoreTests {
 
 	private static Story behindTheBackup() {
 		long jump = -2 * 365 * 24 * HOUR_TIMEOUTS;
-		return Story.restoring(3).clockJumps(A, jump).clockJumps(B, jump).clockJumps(C, jump);
+		return Story.group(3).restoring().start().clockJumps(A, jump).clockJumps(B, jump).clockJumps(C, jump);
 	}
 
 	@Test
 	void restoringTheSameBackupAgainRepeatsNoOpNumber() {
 		AtomicLong used = new AtomicLong();
-		Story story = serves(Story.restoring(3), 3).inspect(A, (report) -> used.set(report.opNumber()));
+		Story story = serves(Story.group(3).restoring().start(), 3).inspect(A, (report) -> used.set(report.opNumber()));
 		assertThat(foundingOf(story.crash(A, B, C).restart(A, B, C)).opNumber()).isGreaterThan(used.get());
 	}
 
 	@Test
 	void skippedOpNumbersDoNotCountAsLag() {
-		serves(Story.restoring(3), 3).crash(A)
+		serves(Story.group(3).restoring().start(), 3).crash(A)
 			.eventuallyPrimary(B)
 			.inspect(B, (report) -> assertThat(report.peers().get(0).lag()).isBetween(1L, 10L));
 	}

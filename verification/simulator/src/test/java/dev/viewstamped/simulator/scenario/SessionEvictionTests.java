@@ -70,7 +70,7 @@ class SessionEvictionTests {
 	 */
 	@Test
 	void allReplicasUseSessionLimitsOfPrimary() {
-		Story story = Story.bootstrappedWithMixedSessionLimits(3).write().succeeds().pause(B).pause(C);
+		Story story = Story.group(3).withMixedSessionLimits().bootstrap().write().succeeds().pause(B).pause(C);
 		for (int i = 0; i < MANY; i++) {
 			story.write();
 		}

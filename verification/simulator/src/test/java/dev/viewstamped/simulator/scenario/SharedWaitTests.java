@@ -15,6 +15,7 @@ import dev.viewstamped.simulator.SimulatorOptions;
 import dev.viewstamped.simulator.disk.DiskOptions;
 import dev.viewstamped.simulator.history.Invocation.Outcome;
 import dev.viewstamped.simulator.naive.NaiveRule;
+import dev.viewstamped.simulator.story.CheckpointsEvery;
 import dev.viewstamped.simulator.story.Disks;
 import dev.viewstamped.simulator.story.Story;
 import dev.viewstamped.simulator.workload.Ballast;
@@ -293,8 +294,7 @@ class SharedWaitTests {
 	}
 
 	private static Story inMemory(long maxLogBytes) {
-		CheckpointOptions checkpoints = new CheckpointOptions(5, Long.MAX_VALUE, 0, 0, 0, maxLogBytes, 1 << 16,
-				Long.MAX_VALUE, Long.MAX_VALUE);
+		CheckpointOptions checkpoints = CheckpointsEvery.ops(5).maxLogBytes(maxLogBytes).options();
 		return Story.bootstrapped(SimulatorOptions.quietWith(new Ballast(100, 30, 2000), 1000).with(checkpoints))
 			.writes(20)
 			.writeAt(C)

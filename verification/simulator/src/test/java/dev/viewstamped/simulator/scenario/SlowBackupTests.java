@@ -1,6 +1,7 @@
 package dev.viewstamped.simulator.scenario;
 
 import dev.viewstamped.simulator.naive.NaiveRule;
+import dev.viewstamped.simulator.story.CheckpointsEvery;
 import dev.viewstamped.simulator.story.Story;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -20,7 +21,9 @@ class SlowBackupTests {
 
 	@Test
 	void logOfASlowBackupIsBounded() {
-		Story.bootstrappedWithSmallLogs(3, MAX_LOG_BYTES)
+		Story.group(3)
+			.with(CheckpointsEvery.ops(1).maxLogBytes(MAX_LOG_BYTES))
+			.bootstrap()
 			.happens((cluster) -> cluster.replica(C).occupyBackground(5_000_000_000L))
 			.writes(100)
 			.now("the log of C is bounded",

@@ -17,7 +17,9 @@ class SmallerWindowTests {
 
 	@Test
 	void burstBeyondWindowOfPrimarySucceeds() {
-		Story story = Story.bootstrappedWithMixedSessionLimits(3)
+		Story story = Story.group(3)
+			.withMixedSessionLimits()
+			.bootstrap()
 			.write()
 			.succeeds()
 			.transferLeadership(A)
@@ -32,7 +34,7 @@ class SmallerWindowTests {
 
 	@Test
 	void burstDroppedByEarlierPrimarySucceeds() {
-		Story story = Story.bootstrappedWithMixedSessionLimits(3).write().succeeds().drop(A, -1, Prepare.class);
+		Story story = Story.group(3).withMixedSessionLimits().bootstrap().write().succeeds().drop(A, -1, Prepare.class);
 		for (int i = 0; i < 16; i++) {
 			story.write();
 		}

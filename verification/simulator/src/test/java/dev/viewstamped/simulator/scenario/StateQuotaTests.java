@@ -12,7 +12,9 @@ class StateQuotaTests {
 
 	@Test
 	void memberThatIsDownCanStillHoldTheState() {
-		Story.startWithQuotas(3)
+		Story.group(3)
+			.withQuotas()
+			.start()
 			.writes(3)
 			.later(1)
 			.crash(1)

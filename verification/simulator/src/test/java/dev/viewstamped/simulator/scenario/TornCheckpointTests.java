@@ -1,6 +1,7 @@
 package dev.viewstamped.simulator.scenario;
 
 import dev.viewstamped.simulator.naive.NaiveRule;
+import dev.viewstamped.simulator.story.CheckpointsEvery;
 import dev.viewstamped.simulator.story.Story;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -22,7 +23,9 @@ class TornCheckpointTests {
 
 	@Test
 	void memberResumesFromCheckpointTakenUnderLoad() {
-		Story.bootstrappedWithCheckpoints(3, 5)
+		Story.group(3)
+			.with(CheckpointsEvery.ops(5).inSmallMessages())
+			.bootstrap()
 			.pause(C)
 			.busy()
 			.later(3)

@@ -9,6 +9,7 @@ import dev.viewstamped.simulator.disk.DiskOptions;
 import dev.viewstamped.simulator.history.Invocation;
 import dev.viewstamped.simulator.history.Invocation.Outcome;
 import dev.viewstamped.simulator.naive.NaiveRule;
+import dev.viewstamped.simulator.story.CheckpointsEvery;
 import dev.viewstamped.simulator.story.Story;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -79,8 +80,7 @@ class WriteLimitTests {
 
 	@Test
 	void restartedPrimaryHoldsCommandsUntilItHasAppliedItsJournal() {
-		CheckpointOptions checkpoints = new CheckpointOptions(10_000, Long.MAX_VALUE, 0, 0, 0, 40_000, 1 << 16,
-				Long.MAX_VALUE, Long.MAX_VALUE);
+		CheckpointOptions checkpoints = CheckpointsEvery.ops(10_000).maxLogBytes(40_000).options();
 		Story durable = Story
 			.bootstrapped(SimulatorOptions.quietWithDefaultTiming(1, 1).with(checkpoints).with(DiskOptions.quiet()));
 		durable.writes(2500).kill(A).restart(A).writes(1);
@@ -99,8 +99,7 @@ class WriteLimitTests {
 	}
 
 	private static Story withLog(long maxBytes) {
-		CheckpointOptions checkpoints = new CheckpointOptions(1, Long.MAX_VALUE, 0, 0, 0, maxBytes, 1 << 16,
-				Long.MAX_VALUE, Long.MAX_VALUE);
+		CheckpointOptions checkpoints = CheckpointsEvery.ops(1).maxLogBytes(maxBytes).options();
 		return Story.bootstrapped(SimulatorOptions.quietWithDefaultTiming(1, 3).with(checkpoints))
 			.writes(1)
 			.writeAt(C)

@@ -50,6 +50,14 @@ public final class Story extends ChangeStory<Story> {
 	}
 
 	/**
+	 * Describe the group of a story, if no other factory has its options.
+	 * @param replicas the group size
+	 */
+	public static StoryBuilder group(int replicas) {
+		return new StoryBuilder(replicas);
+	}
+
+	/**
 	 * Start a story with a bootstrapped group that has executed a command, and in which
 	 * no commit is announced early.
 	 * @param replicas the group size
@@ -72,32 +80,6 @@ public final class Story extends ChangeStory<Story> {
 	}
 
 	/**
-	 * Start a story with members that have a state quota of 4,096 bytes for even IDs and
-	 * half of that for odd IDs.
-	 * @param replicas the group size
-	 */
-	public static Story startWithQuotas(int replicas) {
-		return new Story(SimulatorOptions.quiet(SimulatorOptions.FIRST_QUOTA_SEED, replicas));
-	}
-
-	/**
-	 * Start a story with newly started processes that are configured to restore a backup.
-	 * @param replicas the group size
-	 */
-	public static Story restoring(int replicas) {
-		return new Story(SimulatorOptions.quiet(SimulatorOptions.FIRST_RESTORE_SEED, replicas));
-	}
-
-	/**
-	 * Start a story like {@link #restoring}, in durable mode.
-	 * @param replicas the group size
-	 */
-	public static Story restoringDurably(int replicas) {
-		return new Story(
-				SimulatorOptions.quiet(SimulatorOptions.FIRST_RESTORE_SEED, replicas).with(DiskOptions.quiet()));
-	}
-
-	/**
 	 * Start a story with a bootstrapped group.
 	 * @param replicas the group size
 	 */
@@ -111,51 +93,13 @@ public final class Story extends ChangeStory<Story> {
 	}
 
 	/**
-	 * Start a story with a bootstrapped group whose primary holds a lease. Any lease that
-	 * an earlier incarnation may have granted has expired.
-	 * @param replicas the group size
-	 */
-	public static Story bootstrappedWithLeases(int replicas) {
-		return new Story(SimulatorOptions.quiet(1, replicas).withLeases()).eventuallyBootstrapped(replicas).withLease();
-	}
-
-	/**
 	 * Start a story with a bootstrapped group whose backups never learn of a commit
 	 * before the primary does. This enables leases, because a primary that uses leases
 	 * does not announce commits early.
 	 * @param replicas the group size
 	 */
 	public static Story bootstrappedWithLateCommits(int replicas) {
-		return bootstrappedWithLeases(replicas);
-	}
-
-	/**
-	 * Start a story with a bootstrapped group in which members with odd IDs allow half as
-	 * many requests in flight and half as many sessions.
-	 * @param replicas the group size
-	 */
-	public static Story bootstrappedWithMixedSessionLimits(int replicas) {
-		return new Story(SimulatorOptions.quiet(1, replicas).withMixedSessionLimits()).eventuallyBootstrapped(replicas);
-	}
-
-	/**
-	 * Start a story with a group in durable mode that uses leases.
-	 * @param replicas the group size
-	 */
-	public static Story durableWithLeases(int replicas) {
-		return new Story(SimulatorOptions.quiet(1, replicas).with(DiskOptions.quiet()).withLeases())
-			.eventuallyBootstrapped(replicas)
-			.eventuallyOnDisk(replicas)
-			.withLease();
-	}
-
-	/**
-	 * Start a story with a bootstrapped group that sends each entry in a separate
-	 * message.
-	 * @param replicas the group size
-	 */
-	public static Story bootstrappedWithSingleEntries(int replicas) {
-		return new Story(SimulatorOptions.quiet(1, replicas, 1)).eventuallyBootstrapped(replicas);
+		return group(replicas).withLeases().bootstrap();
 	}
 
 	/**
@@ -163,43 +107,7 @@ public final class Story extends ChangeStory<Story> {
 	 * @param replicas the group size
 	 */
 	public static Story durable(int replicas) {
-		return new Story(SimulatorOptions.quiet(1, replicas).with(DiskOptions.quiet())).eventuallyBootstrapped(replicas)
-			.eventuallyOnDisk(replicas);
-	}
-
-	/**
-	 * Start a story with a group in which only the members with odd IDs are in durable
-	 * mode.
-	 * @param replicas the group size
-	 */
-	public static Story durableAtEverySecondMember(int replicas) {
-		return new Story(SimulatorOptions.quiet(1, replicas).with(DiskOptions.quiet().atEverySecondMember()))
-			.eventuallyBootstrapped(replicas)
-			.eventually("the entry is on their disks",
-					(cluster) -> cluster.count((replica) -> replica.memberState().isOnDisk()) == replicas / 2);
-	}
-
-	/**
-	 * Start a story with a bootstrapped group that takes checkpoints and transfers them
-	 * in small messages. The log is truncated as early as possible.
-	 * @param replicas the group size
-	 * @param intervalOps the number of commands between checkpoints
-	 */
-	public static Story bootstrappedWithCheckpoints(int replicas, int intervalOps) {
-		return bootstrappedWithCheckpoints(replicas, intervalOps, 0);
-	}
-
-	/**
-	 * Start a story with a bootstrapped group that takes checkpoints and transfers them
-	 * in small messages.
-	 * @param replicas the group size
-	 * @param intervalOps the number of commands between checkpoints
-	 * @param retainedEntries the number of log entries to retain beyond the minimum
-	 */
-	public static Story bootstrappedWithCheckpoints(int replicas, int intervalOps, int retainedEntries) {
-		CheckpointOptions checkpoints = new CheckpointOptions(intervalOps, Long.MAX_VALUE, 0, retainedEntries, 1 << 20,
-				Long.MAX_VALUE, 200, Long.MAX_VALUE, Long.MAX_VALUE);
-		return new Story(SimulatorOptions.quiet(1, replicas).with(checkpoints)).eventuallyBootstrapped(replicas);
+		return group(replicas).durable().bootstrap();
 	}
 
 	/**
@@ -211,48 +119,14 @@ public final class Story extends ChangeStory<Story> {
 	}
 
 	public static Story withManyPages(Ballast ballast, long maxLogBytes, long timeoutMillis) {
-		CheckpointOptions checkpoints = new CheckpointOptions(10, 100, 0, 0, 0, maxLogBytes, 6000, 0, Long.MAX_VALUE);
+		CheckpointOptions checkpoints = CheckpointsEvery.ops(10)
+			.orBytes(100)
+			.maxLogBytes(maxLogBytes)
+			.pageBytes(6000)
+			.largeState(Long.MAX_VALUE)
+			.options();
 		return new Story(SimulatorOptions.quietWith(ballast, timeoutMillis).with(checkpoints))
 			.eventuallyBootstrapped(3);
-	}
-
-	/**
-	 * Start a story with a bootstrapped group that takes a checkpoint after every entry
-	 * and has little memory for its log.
-	 * @param replicas the group size
-	 * @param maxLogBytes the maximum memory for the log
-	 */
-	public static Story bootstrappedWithSmallLogs(int replicas, long maxLogBytes) {
-		return new Story(SimulatorOptions.quiet(1, replicas)
-			.with(new CheckpointOptions(1, Long.MAX_VALUE, 0, 0, 0, maxLogBytes, 1 << 16, Long.MAX_VALUE,
-					Long.MAX_VALUE)))
-			.eventuallyBootstrapped(replicas);
-	}
-
-	/**
-	 * Start a story with a bootstrapped group in durable mode that takes checkpoints.
-	 * @param replicas the group size
-	 * @param intervalOps the number of commands between checkpoints
-	 * @param retainedEntries the number of log entries to retain beyond the minimum
-	 */
-	public static Story durableWithCheckpoints(int replicas, int intervalOps, int retainedEntries) {
-		return new Story(SimulatorOptions.quiet(1, replicas)
-			.with(new CheckpointOptions(intervalOps, Long.MAX_VALUE, 0, retainedEntries, 1 << 20, Long.MAX_VALUE, 200,
-					Long.MAX_VALUE, Long.MAX_VALUE))
-			.with(DiskOptions.quiet())).eventuallyBootstrapped(replicas).eventuallyOnDisk(replicas);
-	}
-
-	/**
-	 * Start a story with a bootstrapped group whose state counts as large, and which
-	 * retains no entries beyond the last interval of five.
-	 * @param comparisonTimeouts the period of comparisons, in view-change timeouts
-	 */
-	public static Story withLargeState(int replicas, boolean durable, int comparisonTimeouts) {
-		SimulatorOptions quiet = SimulatorOptions.quiet(1, replicas);
-		SimulatorOptions options = quiet.with(new CheckpointOptions(5, Long.MAX_VALUE, 0, 0, 0, Long.MAX_VALUE, 200, 0,
-				comparisonTimeouts * quiet.viewChangeTimeoutNanos()));
-		Story story = new Story(durable ? options.with(DiskOptions.quiet()) : options).eventuallyBootstrapped(replicas);
-		return durable ? story.eventuallyOnDisk(replicas) : story;
 	}
 
 	/**
@@ -284,11 +158,6 @@ public final class Story extends ChangeStory<Story> {
 	 */
 	public Story withLease() {
 		return later(4).now("the primary holds a lease", (cluster) -> cluster.count(SimulatedReplica::hasLease) == 1);
-	}
-
-	private Story eventuallyOnDisk(int replicas) {
-		return eventually("the entry is on all disks",
-				(cluster) -> cluster.count((replica) -> replica.memberState().isOnDisk()) == replicas);
 	}
 
 	private Story eventuallyBootstrapped(int replicas) {
@@ -360,6 +229,10 @@ public final class Story extends ChangeStory<Story> {
 
 	public Invocation submitAt(int member, long millis, String kind) {
 		return this.simulator.workload().submitSlow(local(member), millis, kind);
+	}
+
+	public Invocation lastCall() {
+		return Objects.requireNonNull(this.last, "No call was made");
 	}
 
 	/**

@@ -64,8 +64,7 @@ public final class WitnessStories {
 	 * Make the members with state truncate their logs after every few entries.
 	 */
 	public WitnessStories shortLogs() {
-		this.checkpoints = new CheckpointOptions(2, Long.MAX_VALUE, 0, 0, 0, Long.MAX_VALUE, 1 << 16, Long.MAX_VALUE,
-				Long.MAX_VALUE);
+		this.checkpoints = CheckpointsEvery.ops(2).options();
 		return this;
 	}
 
