@@ -1,8 +1,11 @@
 package dev.viewstamped.internal.feature.kubernetes;
 
 import java.net.HttpURLConnection;
+import java.net.http.HttpTimeoutException;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
+import java.util.Objects;
+import java.util.stream.Stream;
 
 import dev.viewstamped.internal.spi.arbiter.Arbiter;
 import io.fabric8.kubernetes.api.model.ObjectMeta;
@@ -91,8 +94,13 @@ public final class LeaseArbiter implements Arbiter, AutoCloseable {
 		return metadata.getUid() + " " + metadata.getResourceVersion();
 	}
 
-	private IllegalStateException explain(KubernetesClientException ex) {
-		Throwable cause = NestedExceptionUtils.getMostSpecificCause(ex);
+	IllegalStateException explain(KubernetesClientException ex) {
+		// The JDK's client closes the connection after a timeout, and sometimes reports
+		// that as the timeout's cause
+		Throwable cause = Stream.<Throwable>iterate(ex, Objects::nonNull, Throwable::getCause)
+			.filter(HttpTimeoutException.class::isInstance)
+			.findFirst()
+			.orElseGet(() -> NestedExceptionUtils.getMostSpecificCause(ex));
 		// A pod without a token also lacks the certificate of the API server
 		boolean refused = ex.getCode() == HttpURLConnection.HTTP_UNAUTHORIZED
 				|| ex.getCode() == HttpURLConnection.HTTP_FORBIDDEN || cause instanceof GeneralSecurityException;

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.net.http.HttpTimeoutException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Map;
@@ -14,6 +15,7 @@ import io.fabric8.kubernetes.api.model.coordination.v1.Lease;
 import io.fabric8.kubernetes.api.model.coordination.v1.LeaseBuilder;
 import io.fabric8.kubernetes.client.Config;
 import io.fabric8.kubernetes.client.ConfigBuilder;
+import io.fabric8.kubernetes.client.KubernetesClientException;
 import io.fabric8.kubernetes.client.dsl.Resource;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -144,6 +146,14 @@ class LeaseArbiterTests {
 					.doesNotContain("h2c");
 			}
 		}
+	}
+
+	@Test
+	void timeoutIsReportedInsteadOfTheCloseThatFollowsIt() {
+		Throwable timeout = new HttpTimeoutException("request timed out")
+			.initCause(new IOException("connection closed locally"));
+		assertThat(this.arbiter.explain(new KubernetesClientException("Failed", timeout)))
+			.hasMessageContaining("request timed out");
 	}
 
 	private boolean replaceWithResponse(int code) {
