@@ -10,6 +10,8 @@ import javax.net.ssl.SSLException;
 
 import org.jspecify.annotations.Nullable;
 
+import dev.viewstamped.internal.transport.websocket.TlsSocket.PlainResponseException;
+
 /**
  * Troubleshooting hints for the error message of an outbound connection whose WebSocket
  * upgrade or TLS handshake failed.
@@ -56,9 +58,8 @@ final class ConnectHints {
 			.anyMatch((it) -> it instanceof CertPathBuilderException || it instanceof CertPathValidatorException)) {
 			return ". The SSL bundle used for outbound connections must trust that certificate";
 		}
-		// The subclasses are for a peer that speaks TLS
-		return (failure.getClass() == SSLException.class)
-				? ". If that port does not use TLS, set 'server.ssl.bundle' in that application, or disable TLS in this one"
+		return (failure instanceof PlainResponseException)
+				? ". That port does not use TLS. Set 'server.ssl.bundle' in that application, or disable TLS in this one"
 				: "";
 	}
 

@@ -1,19 +1,25 @@
 package dev.viewstamped.internal.transport;
 
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.ByteBuffer;
+import java.nio.channels.ServerSocketChannel;
+import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
 import java.security.cert.CertPathBuilderException;
 import java.security.cert.CertificateException;
 import java.util.SplittableRandom;
+import java.util.random.RandomGenerator;
 
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLHandshakeException;
-import java.util.random.RandomGenerator;
 
+import dev.viewstamped.internal.transport.websocket.ChannelSocket;
 import dev.viewstamped.internal.transport.websocket.MemorySocket;
+import dev.viewstamped.internal.transport.websocket.TlsSocket;
 import dev.viewstamped.internal.transport.websocket.WebSocketInput;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -55,11 +61,15 @@ class WebSocketUpgradeTests {
 	void plainResponseToTlsIncludesRemedy() throws Exception {
 		SSLEngine engine = SSLContext.getDefault().createSSLEngine();
 		engine.setUseClientMode(true);
-		ByteBuffer buffer = ByteBuffer.allocate(1 << 16);
-		engine.wrap(ByteBuffer.allocate(0), buffer);
 		ByteBuffer response = StandardCharsets.US_ASCII.encode("HTTP/1.1 400 Bad Request\r\n\r\n");
-		assertThatExceptionOfType(SSLException.class).isThrownBy(() -> engine.unwrap(response, buffer.clear()))
-			.satisfies((ex) -> assertThat(ConnectHints.ofTls(ex)).contains("does not use TLS"));
+		try (ServerSocketChannel server = ServerSocketChannel.open()
+			.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0));
+				SocketChannel channel = SocketChannel.open(server.getLocalAddress())) {
+			TlsSocket socket = new TlsSocket(new ChannelSocket(channel, response, Runnable::run), engine);
+			assertThatExceptionOfType(SSLException.class).isThrownBy(socket::handshake)
+				.satisfies((ex) -> assertThat(ConnectHints.ofTls(ex)).contains("does not use TLS"));
+		}
+		assertThat(ConnectHints.ofTls(new SSLException("Another failure"))).isEmpty();
 	}
 
 	@Test

@@ -72,7 +72,8 @@ public final class TlsSocket implements ByteSocket {
 		}
 		catch (SSLException ex) {
 			sendAlert(ex);
-			throw ex;
+			// No TLS record starts like an HTTP response
+			throw (this.received.limit() > 0 && this.received.get(0) == 'H') ? new PlainResponseException(ex) : ex;
 		}
 	}
 
@@ -232,6 +233,16 @@ public final class TlsSocket implements ByteSocket {
 	@Override
 	public void close() {
 		this.socket.close();
+	}
+
+	/** Thrown if the peer answers the handshake in plain HTTP. */
+	@SuppressWarnings("serial")
+	public static final class PlainResponseException extends SSLException {
+
+		PlainResponseException(SSLException cause) {
+			super(cause.getMessage(), cause);
+		}
+
 	}
 
 }
