@@ -45,7 +45,8 @@ public final class StateInspector {
 	 */
 	private static final List<Object> UNMODIFIABLE = List.of(List.of(), Set.of(), Map.of(), Collections.emptyList(),
 			Collections.emptySet(), Collections.emptyMap(), Collections.unmodifiableCollection(new ArrayList<>()),
-			Collections.unmodifiableMap(new HashMap<>()), Arrays.asList());
+			Collections.unmodifiableMap(new HashMap<>()), Arrays.asList(), List.of().subList(0, 0),
+			Map.of().entrySet());
 
 	private final String beanName;
 

@@ -231,6 +231,10 @@ class StateInspectorTests {
 
 		private final List<String> empty = Collections.emptyList();
 
+		private final List<String> rest = List.of("a").subList(1, 1);
+
+		private final Set<?> entries = Map.of().entrySet();
+
 		private final Set<String> view = Collections.unmodifiableSet(new HashSet<>());
 
 		private final Map<String, String> table = new HashMap<>(Map.of("a", "b"));
