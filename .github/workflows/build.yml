@@ -40,15 +40,19 @@ jobs:
           path: '**/target/surefire-reports'
 
   mutations:
-    name: Searches and mutations
+    name: Searches and mutations, JDK ${{ matrix.java }}
     runs-on: ubuntu-24.04
     timeout-minutes: 60
+    strategy:
+      fail-fast: false
+      matrix:
+        java: [17, 25]
     steps:
       - uses: actions/checkout@v5
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
-          java-version: 17
+          java-version: ${{ matrix.java }}
           cache: maven
       - run: mvn -B -ntp verify -Dgroups=mutation,search -DexcludedGroups=
 
