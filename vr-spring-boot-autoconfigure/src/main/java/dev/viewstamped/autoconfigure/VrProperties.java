@@ -215,7 +215,8 @@ public record VrProperties(@DefaultValue("true") boolean enabled, @DefaultValue(
 	 *
 	 * @param from Backup file, or storage directory of a stopped replica, that a new
 	 * group starts from. It is only read. Set it on every initial member. Ignored if any
-	 * member has state. By default, a new group starts empty.
+	 * member has state, or with 'vr.bootstrap=never'. By default, a new group starts
+	 * empty.
 	 * @param resetTime Whether the restored group starts at the time of the clocks even
 	 * if the backup's time is later. Set it on every initial member or on none.
 	 * @param salvage Whether to restore the readable part of a storage directory that is
