@@ -49,7 +49,7 @@ final class DiskBudget {
 		return this.roomBytes >= 0;
 	}
 
-	/** This is true early, so that no batch waits for the latest file to be verified. */
+	/** Drop it before the room is used up, because the latest file is verified first. */
 	boolean shouldDropFallback() {
 		return this.roomBytes < latestBytes() / 4 && this.files.hasFallback();
 	}

@@ -6,15 +6,13 @@ import java.util.TreeSet;
 import java.util.function.Consumer;
 
 import dev.viewstamped.internal.protocol.replica.Replica;
-import dev.viewstamped.simulator.check.InvariantViolation;
 import org.jspecify.annotations.Nullable;
 
 import static dev.viewstamped.simulator.autopilot.FleetOptions.SECOND;
-import static dev.viewstamped.simulator.check.InvariantViolation.check;
 
 /**
- * What a connection to each address of a fleet meets: an instance, a release without the
- * library, a refusal or silence.
+ * How each address of a fleet responds to a connection. It reaches an instance or a
+ * release without the library, or it refuses, or it is silent.
  */
 final class Endpoints {
 
@@ -76,7 +74,7 @@ final class Endpoints {
 	}
 
 	/**
-	 * Take the address of a process that has ended off the network.
+	 * Stop refusing connections. Without a process, the address is then silent.
 	 */
 	void silence(int host) {
 		this.refusing.remove(host);

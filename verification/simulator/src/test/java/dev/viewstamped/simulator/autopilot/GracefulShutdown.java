@@ -4,14 +4,12 @@ import java.util.Optional;
 
 import dev.viewstamped.internal.node.DrainRule;
 import dev.viewstamped.internal.protocol.replica.Replica;
-import dev.viewstamped.internal.protocol.replica.options.PolicySettings;
 import dev.viewstamped.internal.protocol.replica.report.AutopilotReport;
 import dev.viewstamped.internal.protocol.replica.report.AutopilotReport.Drain;
 import dev.viewstamped.internal.protocol.replica.report.ReplicaReport;
 import dev.viewstamped.simulator.autopilot.Instance.Exit;
 
 import static dev.viewstamped.simulator.autopilot.FleetOptions.SECOND;
-import static dev.viewstamped.simulator.check.InvariantViolation.check;
 
 /**
  * The drain of an instance, and the judgment of whether a fault explains its timeout.

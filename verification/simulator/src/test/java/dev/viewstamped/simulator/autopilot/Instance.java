@@ -26,7 +26,6 @@ import dev.viewstamped.internal.protocol.replica.options.PolicySettings;
 import dev.viewstamped.internal.protocol.replica.options.PolicySettings.Peers;
 import dev.viewstamped.internal.protocol.replica.options.ReplicaOptions;
 import dev.viewstamped.internal.protocol.replica.port.Storage;
-import dev.viewstamped.internal.protocol.replica.report.AutopilotReport;
 import dev.viewstamped.internal.protocol.replica.report.Condition;
 import dev.viewstamped.internal.protocol.replica.report.RecoveryOutcome;
 import dev.viewstamped.internal.protocol.replica.report.ReplicaReport;

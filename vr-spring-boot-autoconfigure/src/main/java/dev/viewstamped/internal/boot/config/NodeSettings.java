@@ -125,7 +125,7 @@ class NodeSettings {
 
 	private final HeapBudget heap;
 
-	private final StateQuota quota;
+	private final QuotaSettings quota;
 
 	NodeSettings(VrProperties properties, VrConnectionDetails connectionDetails, Environment environment,
 			@Nullable SslBundles sslBundles, @Nullable BuildProperties buildProperties, HeapBudget heap) {
@@ -135,7 +135,7 @@ class NodeSettings {
 		this.environment = environment;
 		this.sslBundles = sslBundles;
 		this.buildProperties = buildProperties;
-		this.quota = new StateQuota(properties, environment, heap, kind().keepsState());
+		this.quota = new QuotaSettings(properties, environment, heap, kind().keepsState());
 	}
 
 	boolean fromProperties() {

@@ -283,7 +283,7 @@ public record Inventory(List<MapSummary> maps, List<IndexSummary> indexes, List<
 	 * @param declared whether this release declares it
 	 * @param state the state
 	 * @param waitingFor what keeps it from running
-	 * @param awaitsLevel whether that is its level, which the group has yet to enable
+	 * @param awaitsLevel whether the group has yet to enable its level
 	 * @param processed the number of entries that were migrated
 	 * @param progress the fraction of the entries that were migrated
 	 * @param startedAt the time of its first batch

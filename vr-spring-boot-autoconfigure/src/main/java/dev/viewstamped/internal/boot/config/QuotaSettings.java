@@ -9,7 +9,6 @@ import java.util.function.Supplier;
 
 import dev.viewstamped.autoconfigure.VrProperties;
 import dev.viewstamped.internal.protocol.model.QuotaSource;
-import dev.viewstamped.internal.protocol.replica.options.PolicySettings;
 import dev.viewstamped.internal.runtime.HeapBudget;
 import dev.viewstamped.internal.runtime.OverflowSpace;
 import dev.viewstamped.internal.storage.DurableOptions;
@@ -25,9 +24,9 @@ import org.springframework.util.unit.DataSize;
  * The state quota of this replica. Its default depends on the heap, and on whether old
  * pages can overflow into a temporary file.
  */
-final class StateQuota {
+final class QuotaSettings {
 
-	private static final Log logger = LogFactory.getLog(StateQuota.class);
+	private static final Log logger = LogFactory.getLog(QuotaSettings.class);
 
 	private final VrProperties properties;
 
@@ -39,7 +38,7 @@ final class StateQuota {
 
 	private final Supplier<Optional<OverflowSpace>> overflow = SingletonSupplier.of(this::findOverflow)::obtain;
 
-	StateQuota(VrProperties properties, Environment environment, HeapBudget heap, boolean keepsState) {
+	QuotaSettings(VrProperties properties, Environment environment, HeapBudget heap, boolean keepsState) {
 		this.properties = properties;
 		this.environment = environment;
 		this.heap = heap;
