@@ -88,11 +88,11 @@ jobs:
           - { name: disks, tests: 'DiskFaultVerification,ForcedRecoveryVerification' }
           - { name: brokers, tests: 'BrokersVerification,RabbitListenerVerification,*StreamVerification', packages: rabbitmq-server }
           - { name: databases, tests: 'PostgresqlArbiterVerification,MariadbArbiterVerification', packages: postgresql mariadb-server }
-          - { name: discovery, tests: 'DiscoveryVerification,SharedFateVerification', root: true, packages: dnsmasq-base }
-          - { name: arbiter-database, tests: ArbiterDatabaseVerification, root: true, packages: dnsmasq-base postgresql pgbouncer }
-          - { name: volumes, tests: VolumesVerification, root: true, packages: dnsmasq-base }
+          - { name: discovery, tests: 'DiscoveryVerification,SharedFateVerification', root: true, packages: dnsmasq-base iptables }
+          - { name: arbiter-database, tests: ArbiterDatabaseVerification, root: true, packages: dnsmasq-base iptables postgresql pgbouncer }
+          - { name: volumes, tests: VolumesVerification, root: true, packages: dnsmasq-base iptables }
           - { name: exhaustion, tests: 'ExhaustionVerification,TrainingRunVerification', root: true }
-          - { name: unattended, tests: UnattendedVerification, root: true, packages: dnsmasq-base }
+          - { name: unattended, tests: UnattendedVerification, root: true, packages: dnsmasq-base iptables }
     steps:
       - uses: actions/checkout@v5
       - uses: actions/setup-java@v5
@@ -148,7 +148,7 @@ jobs:
           distribution: temurin
           java-version: 17
           cache: maven
-      - run: sudo apt-get update && sudo apt-get install -y postgresql dnsmasq-base
+      - run: sudo apt-get update && sudo apt-get install -y postgresql dnsmasq-base iptables
       - run: sudo -E env "PATH=$PATH" verification/chaos $CHAOS_MINUTES arbiter
       - if: failure()
         uses: actions/upload-artifact@v4
