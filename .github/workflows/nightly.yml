@@ -185,7 +185,7 @@ jobs:
           distribution: temurin
           java-version: 17
           cache: maven
-      - run: mvn -B -ntp -Pcoverage -DexcludedGroups= verify
+      - run: mvn -B -ntp -Pcoverage -DexcludedGroups=mutation verify
       - uses: actions/upload-artifact@v4
         with:
           name: coverage

@@ -2,6 +2,7 @@ package dev.viewstamped.simulator.naive;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIf;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
@@ -29,6 +30,7 @@ class NaiveRuleTests {
 
 	@Test
 	@Tag("thorough")
+	@EnabledIf("dev.viewstamped.Thoroughness#isThorough")
 	void mutationThatIsNotCaughtFailsItsTest() {
 		assertThatExceptionOfType(AssertionError.class)
 			.isThrownBy(() -> HARMLESS.isCaughtBy(Passing.class, "passes", "AGREEMENT"));
