@@ -54,7 +54,7 @@ jobs:
           distribution: temurin
           java-version: ${{ matrix.java }}
           cache: maven
-      - run: mvn -B -ntp verify -Dgroups=mutation,search -DexcludedGroups=
+      - run: mvn -B -ntp verify -Dthorough -Dgroups=mutation,search
 
   boot-versions:
     name: Each supported Spring Boot
