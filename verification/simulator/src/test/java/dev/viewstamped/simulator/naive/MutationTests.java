@@ -142,8 +142,8 @@ class MutationTests {
 							"if (this.applier.inFlight().isKnown(request.session(), request.requestNumber())) {",
 							"if (false) {"),
 					"EXACTLY-ONCE"),
-			Mutation.of("loses replies of a large window",
-					NaiveRule.replace("while (reply.requestNumber() - this.low > this.replies.length) { grow(); }", ""),
+			Mutation.of("loses replies of a large window", NaiveRule.replace("session.store(reply);",
+					"if (session.isBeyondWindow(8, reply.requestNumber(), 0)) { return reply; } session.store(reply);"),
 					"EXACTLY-ONCE", "SAME-CLIENT-TABLE"),
 			Mutation.of("uses the time of its own clock", NaiveRule
 				.replace("Math.max(this.state.log().lastTimestampNanos() + 1, this.state.clocks().wallClockNanos())",
