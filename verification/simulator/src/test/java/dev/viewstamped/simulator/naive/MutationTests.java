@@ -95,7 +95,7 @@ class MutationTests {
 							"this.sentNanos = this.state.nowNanos(); this.state.participants().broadcast(newProposal);",
 							"this.state.participants().broadcast(newProposal); this.proposal = null; form(group);"),
 					"LIVENESS", "ONE-GROUP", "NOT-STOPPED")
-				.from(5),
+				.from(22),
 			Mutation.of("applies entries before they are committed",
 					NaiveRule.replace("this.appliedNumber < this.state.commitNumber()",
 							"this.appliedNumber < this.state.log().opNumber()"),
@@ -103,7 +103,7 @@ class MutationTests {
 			Mutation.of("skips the entry of an evicted session", NaiveRule.replace("result = apply(entry);",
 					"result = (this.clientTable.find(entry.client(), entry.session()) != null) ? apply(entry) : EMPTY;"),
 					"NO-GAP", "AGREEMENT", "SAME-STATE", "RESULT", "HEAD")
-				.from(5),
+				.from(15),
 			Mutation.of("appends a result that arrives late", NaiveRule.replace(
 					"if (this.running == completed) { this.running = null; this.backpressure.charge(completed.arrival.request(), completed.startNanos); if (isCurrent(completed)) {",
 					"if (this.state.isPrimary()) { this.running = null; this.backpressure.charge(completed.arrival.request(), completed.startNanos); if (this.state.isPrimary()) {"),
@@ -172,13 +172,13 @@ class MutationTests {
 							"long opNumber = ClientReads.this.applier.appliedNumber(); byte[] immediateResult",
 							"long opNumber = ClientReads.this.state.commitNumber(); byte[] immediateResult"),
 					"READ-VALUE", "READ-COMMITTED")
-				.from(59),
+				.from(79),
 			Mutation.of("reports a timed-out command as not applied",
 					NaiveRule.replace("if (!isCertainlyNotLogged()) {", "if (false) {"), "DID-NOT-HAPPEN"),
 			Mutation
 				.of("upgrades without waiting for an unreachable member",
 						NaiveRule.replace("support.silent() == null &&", ""), "ALL-CAN")
-				.from(63),
+				.from(82),
 			Mutation
 				.of("upgrades without checking the standbys",
 						NaiveRule.replace("failureDetector.silentNanos(standby.memberId()) <= resignNanos", "false"),
@@ -203,10 +203,11 @@ class MutationTests {
 					NaiveRule.replace("|| TimerQueue.dueNanos(id) > nowNanos)",
 							"|| TimerQueue.dueNanos(id) > nowNanos + 100_000_000)"),
 					"TIMER-EARLY")
-				.from(30),
-			Mutation
-				.of("repeats a timer whose command was aborted",
-						NaiveRule.replace("this.origin.failed(cause, reply, record);", ""), "TIMER-ONCE")
+				.from(54),
+			Mutation.of("repeats a timer whose command was aborted",
+					NaiveRule.replace("this.origin.failed(cause, reply, record);", "")
+						.and("this.mapper.failureIn(reply); if (failure == null) {", "null; if (failure == null) {"),
+					"TIMER-ONCE")
 				.from(606),
 			Mutation
 				.of("expires lock leases early",
@@ -246,7 +247,7 @@ class MutationTests {
 						NaiveRule.replace("if (status == null || status.phase() != Phase.COMPLETE) {",
 								"if (status == null || status.phase() == Phase.BUILDING) {"),
 						"L10-LIVENESS-INDEX")
-				.from(128),
+				.from(141),
 			Mutation
 				.of("does not take the time from a checkpoint",
 						NaiveRule.replace("this.stateMachine.reached(section.timestampNanos(),",
@@ -258,7 +259,7 @@ class MutationTests {
 						NaiveRule.replace("return timeNanos <= this.nowNanos &&",
 								"return timeNanos < this.nowNanos &&"),
 						"S22-EXPIRY")
-				.from(271),
+				.from(401),
 			Mutation
 				.of("never removes expired entries",
 						NaiveRule.replace("if (expiryNanos != ExpiryTimes.NEVER) { jobs.add(",
@@ -276,7 +277,7 @@ class MutationTests {
 						NaiveRule.replace("KeyRange.ALL.afterPosition(status.position()).cursor(work.tree(job.map()))",
 								"KeyRange.ALL.cursor(work.tree(job.map()))"),
 						"S24-MIGRATED-ONCE", "L10-LIVENESS-MIGRATION")
-				.from(258));
+				.from(375));
 
 	@ParameterizedTest
 	@FieldSource("MUTATIONS")
