@@ -213,13 +213,12 @@ class CapacityVerification {
 		group.relay().throttle(replica, DataSize.ofMegabytes(50));
 		for (int i = 0; i <= 5; i++) {
 			long interrupted = GroupDriver.describe(replica, "").at("/transfer/opNumber").asLong(0);
-			group.process(replica).signal("STOP");
-			long resumeNanos = System.nanoTime() + Duration.ofSeconds(5).toNanos();
-			awaitRewrite(driver, 0.4);
-			driver.await("the source gives up", () -> System.nanoTime() > resumeNanos);
-			group.process(replica).signal("CONT");
-			this.relaxed = true;
+			freezeDuringRewrite(group, driver, replica, 0.4);
 			driver.await("half of a new checkpoint has arrived", () -> {
+				if (hasCaughtUp(replica)) {
+					// The log was enough, or the transfer ended between two polls
+					freezeDuringRewrite(group, driver, replica, 1);
+				}
 				JsonNode transfer = GroupDriver.describe(replica, "").path("transfer");
 				return transfer.path("opNumber").asLong(0) > interrupted && transfer.path("percent").asDouble(0) > 50;
 			});
@@ -227,6 +226,15 @@ class CapacityVerification {
 		group.relay().throttle(replica, DataSize.ofGigabytes(10));
 		awaitCaughtUp(driver, replica);
 		print("member " + replica + " caught up after five interruptions");
+	}
+
+	private void freezeDuringRewrite(LocalGroup group, GroupDriver driver, int replica, double part) throws Exception {
+		group.process(replica).signal("STOP");
+		long resumeNanos = System.nanoTime() + Duration.ofSeconds(5).toNanos();
+		awaitRewrite(driver, part);
+		driver.await("the source gives up", () -> System.nanoTime() > resumeNanos);
+		group.process(replica).signal("CONT");
+		this.relaxed = true;
 	}
 
 	/**
@@ -325,15 +333,16 @@ class CapacityVerification {
 	}
 
 	private void awaitCaughtUp(GroupDriver driver, int replica) throws Exception {
-		driver.await("member " + replica + " has caught up", () -> {
-			long committed = GroupDriver.describe((replica + 1) % LocalGroup.MEMBERS, "")
-				.path("commitNumber")
-				.asLong(Long.MAX_VALUE);
-			JsonNode own = GroupDriver.describe(replica, "");
-			return own.path("status").asString("").equals("normal")
-					&& own.path("commitNumber").asLong(0) >= committed - 50;
-		});
+		driver.await("member " + replica + " has caught up", () -> hasCaughtUp(replica));
 		this.avoided = -1;
+	}
+
+	private static boolean hasCaughtUp(int replica) {
+		long committed = GroupDriver.describe((replica + 1) % LocalGroup.MEMBERS, "")
+			.path("commitNumber")
+			.asLong(Long.MAX_VALUE);
+		JsonNode own = GroupDriver.describe(replica, "");
+		return own.path("status").asString("").equals("normal") && own.path("commitNumber").asLong(0) >= committed - 50;
 	}
 
 	private void awaitRewrite(GroupDriver driver, double part) throws Exception {
