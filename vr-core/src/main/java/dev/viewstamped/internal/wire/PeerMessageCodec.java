@@ -131,23 +131,25 @@ public final class PeerMessageCodec {
 					out.writeLong(pong.followedNanos());
 				}, (in) -> new Pong(readHeader(in), in.readLong(), in.readLong(), in.readLong(), in.readLong())),
 				type(3, Prepare.class, (out, prepare) -> {
+					out.writeNumber(prepare.viewStart());
 					out.writeBoolean(prepare.earlyCommit());
 					ModelCodec.write(out, prepare.crashVector());
 					ModelCodec.write(out, prepare.parent());
 					out.writeNumber(prepare.commitNumber());
 					out.writeList(prepare.entries(), ModelCodec::write);
 					out.writeNumberOrNone(prepare.replier());
-				}, (in) -> new Prepare(readHeader(in), in.readBoolean(), readCrashVector(in), readViewstamp(in),
-						in.readNumber(), readEntries(in), in.readNumber(Integer.MAX_VALUE) - 1)),
+				}, (in) -> new Prepare(readHeader(in), in.readNumber(), in.readBoolean(), readCrashVector(in),
+						readViewstamp(in), in.readNumber(), readEntries(in), in.readNumber(Integer.MAX_VALUE) - 1)),
 				type(4, PrepareOk.class, (out, ok) -> out.writeNumber(ok.opNumber()),
 						(in) -> new PrepareOk(readHeader(in), in.readNumber())),
 				type(5, Commit.class, (out, commit) -> {
+					out.writeNumber(commit.viewStart());
 					out.writeBoolean(commit.earlyCommit());
 					ModelCodec.write(out, commit.crashVector());
 					out.writeNumber(commit.opNumber());
 					out.writeNumber(commit.commitNumber());
-				}, (in) -> new Commit(readHeader(in), in.readBoolean(), readCrashVector(in), in.readNumber(),
-						in.readNumber())),
+				}, (in) -> new Commit(readHeader(in), in.readNumber(), in.readBoolean(), readCrashVector(in),
+						in.readNumber(), in.readNumber())),
 				type(37, Synced.class, (out, synced) -> {
 					ModelCodec.write(out, synced.crashVector());
 					out.writeNumber(synced.opNumber());

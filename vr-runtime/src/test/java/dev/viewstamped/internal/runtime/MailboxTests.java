@@ -165,7 +165,7 @@ class MailboxTests {
 	void bytesOfEveryMessageThatCarriesAnyAreCounted() {
 		byte[] bytes = new byte[500];
 		Entry entry = new Entry(0, 0, 1, 1, Operation.COMMAND, ID, 1, 1, 0, bytes);
-		assertThat(bytesOf(new Prepare(HEADER, false, CrashVector.of(), Viewstamp.ZERO, 0, List.of(entry, entry))))
+		assertThat(bytesOf(new Prepare(HEADER, 0, false, CrashVector.of(), Viewstamp.ZERO, 0, List.of(entry, entry))))
 			.isGreaterThan(1000);
 		assertThat(bytesOf(new NewState(HEADER, Viewstamp.ZERO, List.of(entry), 0))).isGreaterThan(500);
 		assertThat(bytesOf(new Reply(ID, ID, 0, 0, 1, Viewstamp.ZERO, Reply.Outcome.EXECUTED, bytes))).isEqualTo(500);

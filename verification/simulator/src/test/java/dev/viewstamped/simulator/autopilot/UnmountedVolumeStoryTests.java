@@ -4,6 +4,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 import dev.viewstamped.internal.node.NodeState;
@@ -271,6 +272,24 @@ class UnmountedVolumeStoryTests extends FleetStories {
 
 	@Test
 	void newestVolumeKeepsItsWritesAlthoughOldSnapshotsHaveReachedItsView() {
+		returnToOldSnapshotsInTheSameView(80);
+	}
+
+	@Test
+	void newestVolumeAppendsNoEntriesOfOldSnapshotsInItsView() {
+		returnToOldSnapshotsInTheSameView(2);
+	}
+
+	@Test
+	void newestVolumeStopsAlthoughOldSnapshotsInItsViewAreBehindIt() {
+		returnToOldSnapshotsInTheSameView(-5);
+	}
+
+	/**
+	 * Let two old snapshots reach the view of the third volume, and then start that.
+	 * @param lead the number of entries by which the snapshots' log is longer by then
+	 */
+	private void returnToOldSnapshotsInTheSameView(int lead) {
 		this.fleet.run(3, (fleet) -> {
 			fleet.settle();
 			List<Instance> real = Stream.of(0, 1, 2).map(fleet::member).toList();
@@ -278,21 +297,23 @@ class UnmountedVolumeStoryTests extends FleetStories {
 			fleet.settle();
 			real.get(0).crash();
 			fleet.until("the others have changed the view", () -> real.get(2).report().view() == 1);
+			IntStream.range(0, 8).forEach((index) -> fleet.callers().write(real.get(2)));
 			fleet.later(2);
+			long opNumber = real.get(2).report().opNumber();
 			Volume newest = fleet.volumes().copyOf(real.get(2));
 			fleet.volumes().detach(real.get(0).host());
 			fleet.instances().forEach(this::takeVolume);
 			Instance first = fleet.resumeAt(real.get(0).host(), older.get(0));
 			fleet.resumeAt(real.get(1).host(), older.get(1));
 			fleet.until("the older snapshots serve", first::isReady);
-			for (int i = 0; i < 10; i++) {
-				writeUnchecked(first, 8);
-				fleet.later(0.5);
+			while (first.report().opNumber() < opNumber + lead) {
+				writeUnchecked(first, 1);
+				fleet.later(0.05);
 			}
 			expect(first.report().view() == 1 && first.report().configuration().epoch() == 0, "the view is the same");
 			Instance late = fleet.resumeAt(real.get(2).host(), newest);
 			fleet.later(5);
-			expect(late.condition() instanceof Condition.LogMismatch, "it keeps its data");
+			expect(late.condition() instanceof Condition.LogMismatch, "it keeps its data: " + late.condition());
 		});
 	}
 

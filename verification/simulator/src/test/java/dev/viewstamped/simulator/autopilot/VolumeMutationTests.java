@@ -86,8 +86,8 @@ class VolumeMutationTests {
 					"removedMemberSetsItsDirectoryAsideForASuccessorThatLacksItsWrites", "S39-WRITE-KEPT"),
 			new Mutation("trusts the group that has replaced it", "if (lacksCommittedEntry(message))", "if (false)",
 					"newestSnapshotKeepsItsWritesAlthoughTheGroupHasReplacedIt", "STORY"),
-			new Mutation("installs any checkpoint of its view", "if (common < this.state.commitNumber())", "if (false)",
-					"newestVolumeKeepsItsWritesAlthoughOldSnapshotsHaveReachedItsView", "STORY"),
+			new Mutation("trusts any primary of its view", "if (viewStart == primaryViewStart)", "if (true)",
+					"newestVolumeAppendsNoEntriesOfOldSnapshotsInItsView", "STORY"),
 			new Mutation("names only the applied standbys", "&& !members.isEmpty();", "&& false;",
 					"printedRecoveryNamesAStandbyWhoseAdmissionIsOnlyLogged", "STORY"));
 

@@ -101,8 +101,8 @@ class EpochCheckerTests {
 		this.first.append(0, 4);
 		fails("S12-LAST-OF-EPOCH",
 				() -> logs.sent(this.first.process(),
-						new Prepare(FabricatedReplica.header(1, 0, 1), false, CrashVector.of(), new Viewstamp(0, 0, 2),
-								0, List.of(this.first.entry(3), this.first.entry(4)))));
+						new Prepare(FabricatedReplica.header(1, 0, 1), 0, false, CrashVector.of(),
+								new Viewstamp(0, 0, 2), 0, List.of(this.first.entry(3), this.first.entry(4)))));
 	}
 
 	@Test
@@ -195,7 +195,7 @@ class EpochCheckerTests {
 	}
 
 	private static Prepare prepare(long epoch, long view, int from, long op) {
-		return new Prepare(FabricatedReplica.header(epoch, from, view, 1), false, CrashVector.of(),
+		return new Prepare(FabricatedReplica.header(epoch, from, view, 1), 0, false, CrashVector.of(),
 				new Viewstamp(epoch, view, op - 1), 0, List.of(FabricatedReplica.entry(epoch, view, op, "x")));
 	}
 

@@ -156,7 +156,7 @@ class LogCheckerTests {
 
 	private void prepare(long view, long... ops) {
 		for (long op : ops) {
-			sent(new Prepare(header(FabricatedReplica.MEMBERS.primary(view), view), false, CrashVector.of(),
+			sent(new Prepare(header(FabricatedReplica.MEMBERS.primary(view), view), 0, false, CrashVector.of(),
 					(op > 1) ? new Viewstamp(0, view, op - 1) : Viewstamp.ZERO, 0,
 					List.of(FabricatedReplica.entry(view, op, "x"))));
 		}

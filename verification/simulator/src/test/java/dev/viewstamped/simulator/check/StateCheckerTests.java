@@ -235,9 +235,9 @@ class StateCheckerTests {
 	@Test
 	void stateChangeByMessageFromDeadIncarnationIsDetected() {
 		FabricatedReplica replica = started(1, 1);
-		Commit dead = new Commit(FabricatedReplica.header(0, 0, 1), false, CrashVector.of(), 0, 0);
+		Commit dead = new Commit(FabricatedReplica.header(0, 0, 1), 0, false, CrashVector.of(), 0, 0);
 		this.checker.deliver(1, dead, () -> replica.withClientTable(7));
-		this.checker.deliver(1, new Commit(FabricatedReplica.header(0, 0, 2), false, CrashVector.of(), 0, 0),
+		this.checker.deliver(1, new Commit(FabricatedReplica.header(0, 0, 2), 0, false, CrashVector.of(), 0, 0),
 				() -> replica.append(0, 1));
 		assertFails("S14-DEAD-INCARNATION", () -> this.checker.deliver(1, dead, () -> replica.append(0, 2)));
 	}

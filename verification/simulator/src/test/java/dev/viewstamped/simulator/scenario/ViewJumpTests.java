@@ -26,8 +26,10 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 class ViewJumpTests {
 
+	/** As in the paper, a backup also does not compare where its view began. */
 	private static final NaiveRule JUMPS = NaiveRule.replace("if (view > this.state.view()) { requestView(view); }",
-			"if (view > this.state.view() && this.state.isNormal()) { this.transitions.becomeNormal(view, () -> { }); }");
+			"if (view > this.state.view() && this.state.isNormal()) { this.transitions.becomeNormal(view, () -> { }); }")
+		.and("if (viewStart == primaryViewStart) {", "if (true) {");
 
 	/**
 	 * The first message that A receives from view 1 is the Prepare for the next command.

@@ -11,6 +11,8 @@ import dev.viewstamped.internal.protocol.model.Entry;
  * (§6.2).
  *
  * @param header identifies the primary
+ * @param viewStart the op-number of the last entry that precedes the primary's view. It
+ * is the same in every log of that view, unless members have resumed from old copies
  * @param earlyCommit whether {@code commitNumber} includes entries that reach a quorum
  * only once the receiver has them, which lets it commit without another message
  * @param crashVector with {@code earlyCommit}, the latest incarnation of each member, so
@@ -23,15 +25,15 @@ import dev.viewstamped.internal.protocol.model.Entry;
  * clients, or {@link #NO_REPLIER}. Its acknowledgement completes the quorum, so the other
  * backups may delay theirs
  */
-public record Prepare(Header header, boolean earlyCommit, CrashVector crashVector, Viewstamp parent, long commitNumber,
-		List<Entry> entries, int replier) implements PeerMessage {
+public record Prepare(Header header, long viewStart, boolean earlyCommit, CrashVector crashVector, Viewstamp parent,
+		long commitNumber, List<Entry> entries, int replier) implements PeerMessage {
 
 	/** The {@code replier} value that makes every backup acknowledge immediately. */
 	public static final int NO_REPLIER = -1;
 
-	public Prepare(Header header, boolean earlyCommit, CrashVector crashVector, Viewstamp parent, long commitNumber,
-			List<Entry> entries) {
-		this(header, earlyCommit, crashVector, parent, commitNumber, entries, NO_REPLIER);
+	public Prepare(Header header, long viewStart, boolean earlyCommit, CrashVector crashVector, Viewstamp parent,
+			long commitNumber, List<Entry> entries) {
+		this(header, viewStart, earlyCommit, crashVector, parent, commitNumber, entries, NO_REPLIER);
 	}
 
 	@Override

@@ -145,7 +145,8 @@ public final class DurableReplica implements Network, Time, EchoService {
 
 	public void prepare(long view, Viewstamp parent, Entry... entries) {
 		int primary = configuration(this.size).primary(view);
-		receive(new Prepare(header(view, primary), false, CrashVector.of(), parent, parent.opNumber(),
+		long viewStart = (parent.view() < view) ? parent.opNumber() : 0;
+		receive(new Prepare(header(view, primary), viewStart, false, CrashVector.of(), parent, parent.opNumber(),
 				List.of(entries)));
 	}
 

@@ -176,7 +176,7 @@ class EpochRestartTests {
 		DurableReplica replica = DurableReplica.restarted(memberId, 3, 0, 0, 0, FIRST);
 		replica.prepare(0, FIRST.viewstamp(), CHANGE);
 		replica.storedAll();
-		execute(replica, new Commit(DurableReplica.header(0, 0), false, CrashVector.of(), 2, 2));
+		execute(replica, new Commit(DurableReplica.header(0, 0), 0, false, CrashVector.of(), 2, 2));
 		return replica;
 	}
 

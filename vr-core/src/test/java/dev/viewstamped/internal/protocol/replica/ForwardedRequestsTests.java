@@ -62,7 +62,7 @@ class ForwardedRequestsTests {
 	@Test
 	void laggingBackupLeavesReplyToPrimary() {
 		this.backup.normalCase
-			.on(new Commit(new Header(LoneReplica.GROUP, 0, 0, 0, 0), false, CrashVector.of(), 103, 2));
+			.on(new Commit(new Header(LoneReplica.GROUP, 0, 0, 0, 0), 0, false, CrashVector.of(), 103, 2));
 		this.backup.sent.clear();
 		this.backup.request(A, 1, 1, 0, "x");
 		assertForwarded(false);
@@ -230,7 +230,7 @@ class ForwardedRequestsTests {
 
 	private void applyWithDelegatedReply() {
 		this.backup.applier.inFlight().delegateReply(1, 1, 0);
-		this.backup.normalCase.on(new Prepare(new Header(LoneReplica.GROUP, 0, 0, 0, 0), true, CrashVector.of(0),
+		this.backup.normalCase.on(new Prepare(new Header(LoneReplica.GROUP, 0, 0, 0, 0), 0, true, CrashVector.of(0),
 				new Viewstamp(0, 0, 2), 3, List.of(command(3, A, 1, 1, 0, "x"))));
 		this.backup.normalCase.flush();
 		this.backup.applier.applyCommitted(1);

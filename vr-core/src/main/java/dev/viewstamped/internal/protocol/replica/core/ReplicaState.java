@@ -337,6 +337,14 @@ public final class ReplicaState {
 	}
 
 	/**
+	 * Return the op-number of the last entry in this replica's log that precedes its
+	 * view.
+	 */
+	public long viewStart() {
+		return log().lastOpNumberBefore(epoch(), this.view);
+	}
+
+	/**
 	 * Return whether this replica follows the group without a vote (§7.5).
 	 */
 	public boolean isStandby() {

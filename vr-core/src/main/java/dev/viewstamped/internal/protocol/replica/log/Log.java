@@ -69,6 +69,18 @@ public final class Log {
 		return this.lastViewstamp;
 	}
 
+	/**
+	 * Return the op-number of the last entry that precedes a view.
+	 * @param view the view of the last entry, or a later one
+	 */
+	public long lastOpNumberBefore(long epoch, long view) {
+		if (this.lastViewstamp.epoch() != epoch || this.lastViewstamp.view() != view) {
+			return this.opNumber;
+		}
+		return this.finishedRuns.isEmpty() ? originOpNumber()
+				: this.finishedRuns.get(this.finishedRuns.size() - 1).lastOpNumber();
+	}
+
 	public long lastTimestampNanos() {
 		return timestampNanos(this.opNumber);
 	}

@@ -250,6 +250,9 @@ public final class NormalCase {
 	public void on(Prepare prepare) {
 		this.state.check(this.state.isBackup() && prepare.header().view() == this.state.view(),
 				"only a backup of its view handles a PREPARE");
+		if (stopsForOtherHistory(prepare.viewStart())) {
+			return;
+		}
 		this.lastPrimaryContactNanos = this.state.nowNanos();
 		append(prepare.parent(), prepare.entries());
 		learnCommit(prepare.earlyCommit(), prepare.commitNumber());
@@ -264,6 +267,9 @@ public final class NormalCase {
 	public void on(Commit commit) {
 		this.state.check(this.state.isBackup() && commit.header().view() == this.state.view(),
 				"only a backup of its view handles a COMMIT");
+		if (stopsForOtherHistory(commit.viewStart())) {
+			return;
+		}
 		this.lastPrimaryContactNanos = this.state.nowNanos();
 		this.primaryOpNumber = Math.max(this.primaryOpNumber, commit.opNumber());
 		learnCommit(commit.earlyCommit(), commit.commitNumber());
@@ -271,6 +277,21 @@ public final class NormalCase {
 			this.stateTransfer.fillGap();
 		}
 		this.acknowledgementDue = true;
+	}
+
+	/**
+	 * Stop this backup if its view began at another op-number than its primary's. The
+	 * other members have then resumed from old copies and used the same view number
+	 * again, so equal viewstamps no longer mean equal entries.
+	 * @return whether the replica has stopped
+	 */
+	private boolean stopsForOtherHistory(long primaryViewStart) {
+		long viewStart = this.state.viewStart();
+		if (viewStart == primaryViewStart) {
+			return false;
+		}
+		this.state.stop(new Condition.LogMismatch(this.state.view(), Math.min(viewStart, primaryViewStart) + 1));
+		return true;
 	}
 
 	public void on(Synced synced) {
@@ -475,9 +496,9 @@ public final class NormalCase {
 			this.announcements.prepared(entries.size());
 
 			this.state.participants()
-				.broadcast(
-						new Prepare(this.state.header(), this.announcements.isEarly(), this.announcements.crashVector(),
-								parent, this.announcements.announce(), entries, this.replier));
+				.broadcast(new Prepare(this.state.header(), this.state.viewStart(), this.announcements.isEarly(),
+						this.announcements.crashVector(), parent, this.announcements.announce(), entries,
+						this.replier));
 			this.lastSentNanos = this.state.nowNanos();
 		}
 	}
@@ -488,8 +509,9 @@ public final class NormalCase {
 		}
 		this.lastSentNanos = this.state.nowNanos();
 		this.state.participants()
-			.broadcast(new Commit(this.state.header(), this.announcements.isEarly(), this.announcements.crashVector(),
-					this.announcements.preparedNumber(), this.announcements.announce()));
+			.broadcast(new Commit(this.state.header(), this.state.viewStart(), this.announcements.isEarly(),
+					this.announcements.crashVector(), this.announcements.preparedNumber(),
+					this.announcements.announce()));
 	}
 
 }

@@ -165,10 +165,10 @@ final class StandbyFeed {
 	private PeerMessage messageFrom(int index) {
 		long commitNumber = this.announcements.acknowledgedNumber();
 		if (index == this.batch.size()) {
-			return new Commit(this.state.header(), false, CrashVector.of(), this.announcements.preparedNumber(),
-					commitNumber);
+			return new Commit(this.state.header(), this.state.viewStart(), false, CrashVector.of(),
+					this.announcements.preparedNumber(), commitNumber);
 		}
-		return new Prepare(this.state.header(), false, CrashVector.of(),
+		return new Prepare(this.state.header(), this.state.viewStart(), false, CrashVector.of(),
 				(index > 0) ? this.batch.get(index - 1).viewstamp() : this.parent, commitNumber,
 				List.copyOf(this.batch.subList(index, this.batch.size())));
 	}

@@ -212,6 +212,18 @@ class CheckpointsTests {
 	}
 
 	@Test
+	void checkpointThatLacksACommittedEntryStopsTheReplica() {
+		CheckpointedReplica other = replica(0);
+		other.applyTo(5);
+		other.appendTo(10, 1);
+		other.runTo(10);
+		this.replica.applyTo(7);
+		this.replica.checkpoints.install(other.latest());
+		assertThat(this.replica.state.stopCondition()).isEqualTo(new Condition.LogMismatch(0, 6));
+		assertThat(this.replica.applier.appliedNumber()).isEqualTo(7);
+	}
+
+	@Test
 	void alreadyAppliedCheckpointIsNotInstalled() {
 		CheckpointedReplica other = replica(0);
 		other.runTo(10);

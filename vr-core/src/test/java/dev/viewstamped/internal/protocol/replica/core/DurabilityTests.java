@@ -75,7 +75,7 @@ class DurabilityTests {
 	@Test
 	void backupAcknowledgesDurableEntriesImmediately() {
 		DurableReplica backup = DurableReplica.restarted(1, 3, 0, 0, 0, FIRST);
-		backup.receive(new Commit(DurableReplica.header(0, 0), false, CrashVector.of(), 1, 0));
+		backup.receive(new Commit(DurableReplica.header(0, 0), 0, false, CrashVector.of(), 1, 0));
 		assertThat(backup.sent(PrepareOk.class)).extracting(PrepareOk::opNumber).containsExactly(1L);
 		assertThat(backup.storage.calls).isEmpty();
 	}
@@ -107,7 +107,7 @@ class DurabilityTests {
 		DurableReplica backup = DurableReplica.restarted(1, 3, 0, 0, 0);
 		backup.prepare(0, Viewstamp.ZERO, FIRST);
 		for (int i = 0; i < 10; i++) {
-			backup.receive(new Commit(DurableReplica.header(0, 0), false, CrashVector.of(), 1, 0));
+			backup.receive(new Commit(DurableReplica.header(0, 0), 0, false, CrashVector.of(), 1, 0));
 		}
 		backup.stored();
 		assertThat(backup.sent(PrepareOk.class)).extracting(PrepareOk::opNumber).containsExactly(1L);
@@ -391,7 +391,7 @@ class DurabilityTests {
 	@Test
 	void commitNumberIsPersistedWithNextWrite() {
 		DurableReplica backup = DurableReplica.restarted(1, 3, 0, 0, 0, FIRST);
-		backup.receive(new Commit(DurableReplica.header(0, 0), false, CrashVector.of(), 1, 1));
+		backup.receive(new Commit(DurableReplica.header(0, 0), 0, false, CrashVector.of(), 1, 1));
 		assertThat(backup.storage.calls).isEmpty();
 		backup.prepare(0, FIRST.viewstamp(), SECOND);
 		backup.stored();

@@ -254,9 +254,9 @@ class EpochsTests {
 		Replica replica = group.replica(1);
 		List<Object> before = ReplicaInternals.of(replica).variables();
 		Header old = new Header(group.report(1).groupId(), 0, 7, 2, 0);
-		for (PeerMessage message : List.of(new Commit(old, false, CrashVector.of(), 1000, 1000),
+		for (PeerMessage message : List.of(new Commit(old, 0, false, CrashVector.of(), 1000, 1000),
 				new StartViewChange(old, true), new PrepareOk(old, 1),
-				new Prepare(old, false, CrashVector.of(), Viewstamp.ZERO, 0, List.of()),
+				new Prepare(old, 0, false, CrashVector.of(), Viewstamp.ZERO, 0, List.of()),
 				new DoViewChange(old, CrashVector.of(), 6, History.EMPTY, 0))) {
 			List<PeerMessage> responses = new ArrayList<>();
 			group.run(ChangingGroup.TIMEOUT_NANOS / 10);
