@@ -24,6 +24,8 @@ class NaiveSearchTests {
 							+ " this.state.log().replaceAfter(this.state.commitNumber(), List.of());"
 							+ " this.transitions.becomeNormal(view, () -> { });"
 							+ " request(primary, this.state.log().opNumber() + 1); return; }")
+			// In the paper, a backup does not compare where its view began
+			.and("if (viewStart == primaryViewStart) {", "if (true) {")
 			.isCaughtBy(NaiveSearches.class, "inTwoViewChanges", "LOST: member");
 	}
 
