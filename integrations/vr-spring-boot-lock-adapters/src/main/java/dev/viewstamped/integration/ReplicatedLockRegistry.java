@@ -63,7 +63,7 @@ public final class ReplicatedLockRegistry
 		return new ReentrantReplicatedLock(nameOf(key), this.locks, this.holds, () -> this.renewalScheduler);
 	}
 
-	private static String nameOf(String key) {
+	static String nameOf(String key) {
 		if (PREFIX.length() + key.length() <= ReplicatedLocks.MAX_NAME_LENGTH) {
 			return PREFIX + key;
 		}

@@ -111,7 +111,7 @@ public final class ReplicatedRateLimiter implements VrRateLimiter, ApplicationLi
 	}
 
 	/** Hash a key, which can have any length and may be a secret. */
-	private static UUID hash(String routeId, String id) {
+	static UUID hash(String routeId, String id) {
 		return Sha256.keyOf((routeId.length() + ":" + routeId + id).getBytes(StandardCharsets.UTF_8));
 	}
 

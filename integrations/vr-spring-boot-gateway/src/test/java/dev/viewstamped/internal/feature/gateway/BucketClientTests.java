@@ -168,6 +168,11 @@ class BucketClientTests {
 		assertThat(output.getAll()).contains("'route' is not limited");
 	}
 
+	@Test
+	void storedKeyOfABucketStaysTheSame() {
+		assertThat(ReplicatedRateLimiter.hash("route", "ann")).hasToString("6ce49a66-3183-7d02-55bd-39565d07369b");
+	}
+
 	private ReplicatedRateLimiter limiter(Map<String, ?> properties, int rate, long capacity, int cost) {
 		ReplicatedRateLimiter limiter = new ReplicatedRateLimiter(this.client,
 				new Binder(new MapConfigurationPropertySource(properties)));
