@@ -136,8 +136,8 @@ public final class BackupExtension implements GroupExtension {
 		}
 
 		@Override
-		public BackupHeader take(Backups.Target target) throws IOException {
-			return BackupExtension.this.backups.take(false, target);
+		public BackupHeader take(Runnable onProgress, Backups.Target target) throws IOException {
+			return BackupExtension.this.backups.take(false, onProgress, target);
 		}
 
 	}

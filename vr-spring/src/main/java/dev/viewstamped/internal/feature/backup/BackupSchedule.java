@@ -179,8 +179,7 @@ public final class BackupSchedule {
 					|| untilDue(replica.groupId()).compareTo(Duration.ZERO) > 0) {
 				return false;
 			}
-			header = this.source.take((taken, content) -> draft.publish(taken,
-					(out) -> content.writeTo(new Backups.ProgressStream(out, (bytes) -> recordProgress()))));
+			header = this.source.take(this::recordProgress, draft::publish);
 		}
 		this.lastFailure = null;
 		logger.info("Wrote the backup %s (%s bytes)"
@@ -300,8 +299,9 @@ public final class BackupSchedule {
 
 		/**
 		 * Take a backup that includes every acknowledged command.
+		 * @param onProgress is called regularly while the state is encoded and written
 		 */
-		BackupHeader take(Backups.Target target) throws IOException;
+		BackupHeader take(Runnable onProgress, Backups.Target target) throws IOException;
 
 	}
 

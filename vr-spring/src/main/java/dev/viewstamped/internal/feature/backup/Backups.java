@@ -92,21 +92,33 @@ public final class Backups {
 	 * @throws IOException if the target fails
 	 */
 	public BackupHeader take(boolean stale, Target target) throws IOException {
+		return take(stale, () -> {
+		}, target);
+	}
+
+	/**
+	 * Take a backup, and report regularly that it makes progress.
+	 */
+	BackupHeader take(boolean stale, Runnable listener, Target target) throws IOException {
 		try (BackupSlot.Claim claim = this.slot.claim()) {
-			claim.renew();
+			Runnable onProgress = () -> {
+				claim.renew();
+				listener.run();
+			};
+			onProgress.run();
 			long startNanos = this.time.monotonicNanos();
-			CapturedState state = capture(stale, claim::renew);
+			CapturedState state = capture(stale, onProgress);
 			Directory directory = Directory.in(state.snapshot().get()::map);
 			BackupHeader header;
 			if (directory == null && this.settings.links().number() == 0) {
-				header = write(state, claim::renew, target);
+				header = write(state, onProgress, target);
 			}
 			else {
 				List<ShardEntry> groups = groupsOfCut(stale, directory, state.groupId());
 				// Drop the snapshot, which would retain memory for the whole backup
 				state = null;
 				header = new Cut(this.partitioning.admin(), groups, this.settings.requestTimeout(), this.time,
-						claim::renew)
+						onProgress)
 					.take(target);
 			}
 			this.last = new CompletedBackup(header, Duration.ofNanos(this.time.monotonicNanos() - startNanos));

@@ -54,6 +54,9 @@ class BackupScheduleTests {
 	private Runnable whileWriting = () -> {
 	};
 
+	private Runnable onProgress = () -> {
+	};
+
 	private int damagedByte = -1;
 
 	@Test
@@ -222,6 +225,20 @@ class BackupScheduleTests {
 		assertThat(schedule.lastFailure()).isNull();
 	}
 
+	@Test
+	void slowEncodingOfALargeStateIsNoHang() {
+		BackupSchedule schedule = schedule(0);
+		this.whileWriting = () -> {
+			for (int i = 0; i < 3; i++) {
+				this.onProgress.run();
+				advance(Duration.ofSeconds(40));
+				assertThat(schedule.lastFailure()).isNull();
+			}
+		};
+		schedule.runIfDue();
+		assertThat(schedule.files()).hasSize(1);
+	}
+
 	private void runIntervals(BackupSchedule schedule, int count) {
 		for (int i = 0; i < count; i++) {
 			advance(INTERVAL);
@@ -250,7 +267,8 @@ class BackupScheduleTests {
 					}
 
 					@Override
-					public BackupHeader take(Backups.Target target) throws IOException {
+					public BackupHeader take(Runnable onProgress, Backups.Target target) throws IOException {
+						BackupScheduleTests.this.onProgress = onProgress;
 						return write(target);
 					}
 

@@ -272,8 +272,8 @@ class CutTests {
 					}
 
 					@Override
-					public BackupHeader take(Backups.Target target) throws IOException {
-						return extension(0).backups().take(false, target);
+					public BackupHeader take(Runnable onProgress, Backups.Target target) throws IOException {
+						return extension(0).backups().take(false, onProgress, target);
 					}
 
 				}, Instant::now);
