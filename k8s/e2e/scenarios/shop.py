@@ -83,7 +83,7 @@ class Shop(Group):
         self.prices = itertools.count(100)
         self.api = api
         if api:
-            self.edit_overlay("# - ", "- ")
+            self.edit_overlay("# (- ../../components/deployment-api)", r"\1")
         patch = [{"op": "add", "path": "/spec/template/spec/containers/0/env/-", "value": {"name": name, "value": value}}
                  for name, value in (DATABASE | variables).items()]
         with open(self.directory / "k8s/overlays/deployment/kustomization.yaml", "a") as file:

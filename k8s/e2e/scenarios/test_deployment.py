@@ -1,6 +1,7 @@
 """An application with a database, as a Deployment whose group manages its own members."""
 
 import functools
+import json
 import os
 import re
 import time
@@ -71,6 +72,10 @@ def test_deployment_undoes_a_broken_release(boot):
     shop.verify()
 
 
+def patch_deployment(shop, **spec):
+    kubectl("-n", shop.namespace, "patch", "deployment/vr", "--patch", json.dumps({"spec": spec}))
+
+
 def test_deployment_survives_all_allowed_evictions(boot):
     shop = open_shop(boot)
     with shop.step("Evictions"):
@@ -79,16 +84,14 @@ def test_deployment_survives_all_allowed_evictions(boot):
 
     with shop.step("Evictions during a rollout"):
         old = shop.members()
-        shop.steps.run("kubectl -n $NS rollout restart deployment vr")
-        eventually(lambda: len(shop.pods()) == 6, "the new pods exist")
-        # Otherwise the controller would delete the old pods first
-        kubectl("-n", shop.namespace, "rollout", "pause", "deployment/vr")
+        # The delay keeps the old pods, which the controller deletes even in a paused rollout once all new ones are available
+        patch_deployment(shop, minReadySeconds=3600, template={"metadata": {"annotations": {"rollout": "second"}}})
         eventually(lambda: shop.allowed_evictions() >= 3, "the budget counts the new pods")
         evicted = shop.evict(old)
         evicted += shop.evict([pod for pod in shop.pods() if pod not in old])
         assert set(old) <= set(evicted)
         print(f"\n{len(evicted)} of 6 pods were evicted together.", end=" ")
-        kubectl("-n", shop.namespace, "rollout", "resume", "deployment/vr")
+        patch_deployment(shop, minReadySeconds=0)
     shop.verify()
 
 

@@ -4,6 +4,7 @@ import contextlib
 import functools
 import json
 import os
+import re
 import subprocess
 import time
 from uuid import UUID
@@ -39,8 +40,9 @@ class TwoInstances(Shop):
         kubectl("-n", self.namespace, "scale", "deployment/vr", f"--replicas={count}")
 
     def claims(self):
+        """Leaves out the stamp at the end of each line, which the pods raise at every check."""
         [lease] = items("leases", "-n", self.namespace)
-        return lease["metadata"]["annotations"].get("viewstamped.dev/claims", "")
+        return re.sub(r"(?m) \d+$", "", lease["metadata"]["annotations"].get("viewstamped.dev/claims", ""))
 
     def await_protection(self):
         self.id = self.await_group(2)
