@@ -85,7 +85,7 @@ def test_deployment_survives_all_allowed_evictions(boot):
     with shop.step("Evictions during a rollout"):
         old = shop.members()
         # The delay keeps the old pods, which the controller deletes even in a paused rollout once all new ones are available
-        patch_deployment(shop, minReadySeconds=3600, template={"metadata": {"annotations": {"rollout": "second"}}})
+        patch_deployment(shop, minReadySeconds=540, template={"metadata": {"annotations": {"rollout": "second"}}})
         eventually(lambda: shop.allowed_evictions() >= 3, "the budget counts the new pods")
         evicted = shop.evict(old)
         evicted += shop.evict([pod for pod in shop.pods() if pod not in old])
