@@ -90,7 +90,7 @@ def test_deployment_survives_all_allowed_evictions(boot):
         evicted = shop.evict(old)
         evicted += shop.evict([pod for pod in shop.pods() if pod not in old])
         assert set(old) <= set(evicted)
-        print(f"\n{len(evicted)} of 6 pods were evicted together.", end=" ")
+        print(f"\n{len(evicted)} pods were evicted together, counting replacements.", end=" ")
         patch_deployment(shop, minReadySeconds=0)
     shop.verify()
 
