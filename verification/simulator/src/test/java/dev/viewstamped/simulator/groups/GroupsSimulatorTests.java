@@ -84,6 +84,15 @@ class GroupsSimulatorTests {
 		run(1764, false);
 	}
 
+	/**
+	 * A delayed request to register group 1 reaches group 0 after group 1 has retired.
+	 */
+	@Test
+	@DisabledIfSystemProperty(named = "seed", matches = ".+")
+	void retiredGroupIsNotRegisteredAgain() {
+		run(839986111, false);
+	}
+
 	@Test
 	@EnabledIfSystemProperty(named = "seed", matches = ".+")
 	void oneRun() {

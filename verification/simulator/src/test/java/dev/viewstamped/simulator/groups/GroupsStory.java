@@ -176,7 +176,7 @@ final class GroupsStory {
 				IntStream.range(0, groups)
 					.mapToObj((number) -> new ShardEntry(number, null, List.of(), 0, false))
 					.toList(),
-				null);
+				null, List.of());
 	}
 
 	/**

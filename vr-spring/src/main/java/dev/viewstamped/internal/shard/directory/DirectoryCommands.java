@@ -71,7 +71,7 @@ public final class DirectoryCommands {
 		ShardEntry own = new ShardEntry(0, this.context.groupId(), this.context.local().addresses(),
 				command.invocation().versions().level(), false);
 		Directory directory = Objects.requireNonNullElseGet(command.head().directory(),
-				() -> new Directory(0, List.of(own), null));
+				() -> new Directory(0, List.of(own), null, List.of()));
 		if (!directory.lists(0, own.id())) {
 			UUID cut = command.head().cut();
 			if (cut == null) {
@@ -135,7 +135,8 @@ public final class DirectoryCommands {
 					"this group was restored from the backup cut %s, but group 0 was not. Restore all groups from the same backup"
 						.formatted(register.cut()));
 		}
-		if (register.claim() != Register.Claim.NEW) {
+		if (register.claim() != Register.Claim.NEW
+				|| directory.retired().stream().anyMatch((id) -> id.equals(group.id()))) {
 			return Deferral.busy("the directory does not list this group");
 		}
 		if (group.number() != next) {
@@ -217,7 +218,7 @@ public final class DirectoryCommands {
 		boolean leaves = head.obstacleToTransactions() == null && head.listing().lists(leave.number(), leave.id())
 				&& leave.number() == head.listing().groups().size() - 1;
 		if (leaves) {
-			write(head.listing().without(leave.number()), command);
+			write(head.listing().without(leave.number(), leave.id()), command);
 		}
 		return command.reply(leaves);
 	}

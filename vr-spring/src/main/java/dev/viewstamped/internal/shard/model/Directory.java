@@ -18,8 +18,10 @@ import org.jspecify.annotations.Nullable;
  * @param version increases with each change
  * @param groups the groups, ordered by number. A group that has retired is not listed
  * @param cut the ID of the backup from which all groups were last restored, if any
+ * @param retired the IDs of the last {@value #MAX_GROUPS} groups that have retired, the
+ * latest first, so that a delayed request cannot register one of them again
  */
-public record Directory(long version, List<ShardEntry> groups, @Nullable UUID cut) {
+public record Directory(long version, List<ShardEntry> groups, @Nullable UUID cut, List<UUID> retired) {
 
 	/** The maximum number of groups, because each process has a link to each of them. */
 	public static final int MAX_GROUPS = 16;
@@ -87,11 +89,12 @@ public record Directory(long version, List<ShardEntry> groups, @Nullable UUID cu
 
 	public Directory with(ShardEntry group) {
 		return group.equals(entry(group.number())) ? this
-				: replaced(Stream.concat(others(group.number()), Stream.of(group)), this.cut);
+				: replaced(Stream.concat(others(group.number()), Stream.of(group)), this.cut, this.retired);
 	}
 
-	public Directory without(int number) {
-		return replaced(others(number), this.cut);
+	public Directory without(int number, UUID id) {
+		return replaced(others(number), this.cut,
+				Stream.concat(Stream.of(id), this.retired.stream()).limit(MAX_GROUPS).toList());
 	}
 
 	/**
@@ -101,16 +104,16 @@ public record Directory(long version, List<ShardEntry> groups, @Nullable UUID cu
 		return replaced(
 				this.groups.stream()
 					.map((group) -> new ShardEntry(group.number(), null, List.of(), group.level(), group.draining())),
-				restoredCut);
+				restoredCut, this.retired);
 	}
 
 	private Stream<ShardEntry> others(int number) {
 		return this.groups.stream().filter((group) -> group.number() != number);
 	}
 
-	private Directory replaced(Stream<ShardEntry> entries, @Nullable UUID newCut) {
+	private Directory replaced(Stream<ShardEntry> entries, @Nullable UUID newCut, List<UUID> newRetired) {
 		return new Directory(this.version + 1, entries.sorted(Comparator.comparingInt(ShardEntry::number)).toList(),
-				newCut);
+				newCut, newRetired);
 	}
 
 }
