@@ -54,7 +54,9 @@ class DirectoryFormatTests {
 	void writtenDirectoryMatchesReferenceDump(DirectoryFormat format) throws IOException {
 		String text = text(writeAllRecordKinds(format).directory);
 		Path written = Files.writeString(Files.createDirectories(Path.of("target")).resolve(resource(format)), text);
-		assertThat(text).as("If no release has written this format yet, copy %s to the resources of this test", written)
+		assertThat(text)
+			.as("Never change an existing reference file. Put the change into a new format, "
+					+ "and add only that format's file (%s) to the resources of this test", written)
 			.isEqualTo(read(resource(format)));
 	}
 

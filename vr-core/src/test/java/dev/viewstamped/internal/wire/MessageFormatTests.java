@@ -38,8 +38,11 @@ class MessageFormatTests {
 
 	private static final int DIGEST_BYTES = 8;
 
+	private static final String ADVICE = "Never change an existing reference file. Put the change into a new protocol "
+			+ "version, and add only that version's file (%s) to the resources of this test";
+
 	/**
-	 * A released version must never change. Format changes belong in the next version.
+	 * A recorded version must never change. Format changes belong in the next version.
 	 */
 	@ParameterizedTest
 	@MethodSource("versions")
@@ -48,8 +51,7 @@ class MessageFormatTests {
 				+ formats(new MessageCodec<>(ClientMessageCodec.types()).of(version), ClientMessage.class, version);
 		Path written = Files.writeString(Files.createDirectories(Path.of("target")).resolve(resource(version)),
 				formats);
-		assertThat(formats).as("If no release uses this version yet, copy %s to the resources of this test", written)
-			.isEqualTo(recorded(resource(version)));
+		assertThat(formats).as(ADVICE, written).isEqualTo(recorded(resource(version)));
 	}
 
 	@ParameterizedTest
@@ -74,8 +76,7 @@ class MessageFormatTests {
 			assertThat(line(codec, message)).isEqualTo(line);
 			read.add(message.getClass());
 		}
-		assertThat(read).as("If no release uses this version yet, copy %s to the resources of this test", written)
-			.containsExactlyInAnyOrderElementsOf(types);
+		assertThat(read).as(ADVICE, written).containsExactlyInAnyOrderElementsOf(types);
 	}
 
 	private static <M extends Message> String line(MessageCodec<M> codec, M message) {
