@@ -35,4 +35,36 @@
 		<japicmp.skip>true</japicmp.skip>
 	</properties>
 
+	<!-- The Kotlin compiler is slow, so a plain "mvn verify" leaves out the module that needs it. -->
+	<profiles>
+		<profile>
+			<id>thorough</id>
+			<activation>
+				<property>
+					<name>thorough</name>
+				</property>
+			</activation>
+			<modules>
+				<module>values</module>
+			</modules>
+		</profile>
+		<profile>
+			<id>selected-tests</id>
+			<activation>
+				<property>
+					<name>test</name>
+				</property>
+			</activation>
+			<modules>
+				<module>values</module>
+			</modules>
+		</profile>
+		<profile>
+			<id>processes</id>
+			<modules>
+				<module>values</module>
+			</modules>
+		</profile>
+	</profiles>
+
 </project>
