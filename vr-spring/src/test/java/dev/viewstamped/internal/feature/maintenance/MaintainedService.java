@@ -1,19 +1,21 @@
 package dev.viewstamped.internal.feature.maintenance;
 
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
 import dev.viewstamped.Command;
+import dev.viewstamped.CommandContext;
 import dev.viewstamped.PartitionKey;
 import dev.viewstamped.ReplicatedCommand;
 import dev.viewstamped.ReplicatedState;
-import dev.viewstamped.VrOperations;
 import dev.viewstamped.internal.handler.execution.LocalOperations;
 import dev.viewstamped.internal.handler.execution.ServiceReplica;
 import dev.viewstamped.internal.map.MapStatus;
@@ -49,9 +51,10 @@ final class MaintainedService {
 	/**
 	 * Replace the replica with one that has the same state and runs the given release.
 	 * @param release declares the maps
+	 * @param handlers the release's beans with handlers
 	 * @return what the release returned
 	 */
-	<T> T deploy(Function<ReplicatedState, T> release) {
+	<T> T deploy(Function<ReplicatedState, T> release, Object... handlers) {
 		AtomicReference<T> declared = new AtomicReference<>();
 
 		Snapshot state = this.replica.service().snapshot();
@@ -60,8 +63,11 @@ final class MaintainedService {
 			declared.set(release.apply(created.maps()));
 			MaintenanceCommands commands = new MaintenanceCommands(created.maps(), TimeUnit.SECONDS.toNanos(1),
 					() -> this.nanoTime.addAndGet(this.nanosPerEntry));
-			return List.of(this.lambdas, commands, new DropCommands(created.maps(), commands),
-					new MapQueries(created.maps()));
+			List<Object> beans = new ArrayList<>(
+					List.of(this.lambdas, commands, new DropCommands(created.maps(), commands),
+							new MapQueries(created.maps()), created.timers().operations()));
+			beans.addAll(List.of(handlers));
+			return beans;
 		});
 		this.replica.service().restore(0, state);
 		this.operations = new LocalOperations(this.replica);
@@ -76,7 +82,7 @@ final class MaintainedService {
 		return this.replica;
 	}
 
-	VrOperations operations() {
+	LocalOperations operations() {
 		return this.operations;
 	}
 
@@ -93,7 +99,7 @@ final class MaintainedService {
 	}
 
 	void command(Runnable command) {
-		this.lambdas.next = command;
+		this.lambdas.next = (context) -> command.run();
 		this.operations.execute(new Run());
 	}
 
@@ -101,8 +107,16 @@ final class MaintainedService {
 	 * Run a command that declares partitions.
 	 */
 	void command(List<String> partitions, Runnable command) {
-		this.lambdas.next = command;
+		this.lambdas.next = (context) -> command.run();
 		this.operations.execute(new RunIn(partitions));
+	}
+
+	/**
+	 * Schedule a timer that is due at once.
+	 */
+	void schedule(Command<?> command) {
+		this.lambdas.next = (context) -> context.schedule(context.time(), command);
+		this.operations.execute(new Run());
 	}
 
 	/**
@@ -162,17 +176,17 @@ final class MaintainedService {
 
 	static final class Lambdas {
 
-		private transient Runnable next = () -> {
+		private transient Consumer<CommandContext> next = (context) -> {
 		};
 
 		@ReplicatedCommand
-		void run(Run command) {
-			this.next.run();
+		void run(Run command, CommandContext context) {
+			this.next.accept(context);
 		}
 
 		@ReplicatedCommand
-		void run(RunIn command) {
-			this.next.run();
+		void run(RunIn command, CommandContext context) {
+			this.next.accept(context);
 		}
 
 	}

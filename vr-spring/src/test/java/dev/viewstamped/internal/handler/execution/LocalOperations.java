@@ -58,12 +58,22 @@ public final class LocalOperations implements VrOperations {
 		replica.service().restore(this.opNumber, this.replicas.get(0).service().snapshot());
 	}
 
-	@Override
-	public <R extends @Nullable Object> CommandResult<R> executeForResult(Command<R> command) {
+	/**
+	 * Execute and commit an encoded command.
+	 * @return the reply for the client
+	 */
+	public byte[] commit(byte[] command) {
 		ServiceReplica primary = this.replicas.get(0);
 		byte[] entry = primary.execute(++this.opNumber, command);
 		byte[] reply = primary.apply(this.opNumber, entry);
 		this.replicas.stream().skip(1).forEach((backup) -> backup.apply(this.opNumber, entry));
+		return reply;
+	}
+
+	@Override
+	public <R extends @Nullable Object> CommandResult<R> executeForResult(Command<R> command) {
+		ServiceReplica primary = this.replicas.get(0);
+		byte[] reply = commit(primary.payload(command));
 		return new CommandResult<>(primary.decode(command, reply), new Viewstamp(0, 0, this.opNumber), "token");
 	}
 
