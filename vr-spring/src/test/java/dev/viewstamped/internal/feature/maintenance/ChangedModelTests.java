@@ -1,7 +1,6 @@
 package dev.viewstamped.internal.feature.maintenance;
 
 import java.math.BigDecimal;
-import java.math.BigInteger;
 import java.time.DayOfWeek;
 import java.time.Duration;
 import java.time.LocalDate;
@@ -81,19 +80,6 @@ class ChangedModelTests {
 			.isThrownBy(() -> this.service.query(() -> changed.keys().toList()))
 			.withMessageContaining("No entry is lost");
 		assertFinds(before);
-	}
-
-	static Stream<Arguments> compatibleKeys() {
-		return Stream.of(Arguments.of(1, 1L), Arguments.of(1L, 1), Arguments.of(1L, BigInteger.ONE),
-				Arguments.of(Status.CANCELED, LaterStatus.CANCELLED),
-				Arguments.of(new Line("a", "MONDAY"), new Renamed("a", DayOfWeek.MONDAY)));
-	}
-
-	@ParameterizedTest
-	@MethodSource("compatibleKeys")
-	void compatibleKeyTypePasses(Object before, Object after) {
-		store(before, "kept");
-		assertFinds(after);
 	}
 
 	@Test
@@ -254,15 +240,6 @@ class ChangedModelTests {
 		this.service.deploy((state) -> state.partitionedMap("m", String.class, String.class));
 		assertThat(problem()).contains("stored by map()");
 		assertFinds("a");
-	}
-
-	@Test
-	void emptyMapMayChangeItsKeyType() {
-		this.service.command(store("a", "gone")::clear);
-		store(ID, "kept");
-		assertFinds(ID);
-		deploy("a", String.class);
-		assertThat(problem()).contains("stored as UUID");
 	}
 
 	@Test

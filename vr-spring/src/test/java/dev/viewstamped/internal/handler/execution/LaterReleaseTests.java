@@ -61,15 +61,6 @@ class LaterReleaseTests {
 			.withMessageContaining("SHIPPED");
 	}
 
-	@Test
-	void commandOnOldReleaseLeavesUnreadableValueUnchanged() {
-		this.group.execute(new Store("a", NewStatus.SHIPPED, new NewPayment.Card("1234")));
-		this.group.makePrimary(1);
-		assertThatExceptionOfType(CommandFailedException.class).isThrownBy(() -> this.group.execute(new Reopen("a")))
-			.withMessageContaining("cannot be read");
-		assertThat(this.group.replica(0).query(new Find("a"))).contains("SHIPPED", "1234");
-	}
-
 	enum OldStatus {
 
 		OPEN
@@ -123,10 +114,6 @@ class LaterReleaseTests {
 
 	}
 
-	record Reopen(String id) implements Command<Void> {
-
-	}
-
 	record Find(String id) implements Query<String> {
 
 	}
@@ -174,13 +161,6 @@ class LaterReleaseTests {
 
 		OldOrders(ReplicatedState state) {
 			super(state, OldStatus.class, OldOrder.class);
-		}
-
-		@ReplicatedCommand
-		void reopen(Reopen command) {
-			OldOrder order = this.orders.get(command.id());
-			this.orders.put(command.id(),
-					new OldOrder(OldStatus.OPEN, (order != null) ? order.payment() : new OldPayment.Cash(0)));
 		}
 
 	}

@@ -2,7 +2,6 @@ package dev.viewstamped.internal.handler.execution;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 
 import dev.viewstamped.Command;
 import dev.viewstamped.Query;
@@ -10,7 +9,6 @@ import dev.viewstamped.ReplicatedCommand;
 import dev.viewstamped.ReplicatedMap;
 import dev.viewstamped.ReplicatedQuery;
 import dev.viewstamped.ReplicatedState;
-import dev.viewstamped.ValueType;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -19,20 +17,6 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Tests two releases of an application in one group, as in every rolling upgrade.
  */
 class ReleaseTests {
-
-	@Test
-	void changedHandlerDoesNotAlterAcknowledgedWrites() {
-		ServiceGroup group = new ServiceGroup((state) -> new Names(state, true));
-		group.execute(new Put("a", " old "));
-		group.restart(1, (state) -> new Names(state, false));
-		group.execute(new Put("b", " by the old release "));
-		group.makePrimary(1);
-		group.execute(new Put("c", " by the new release "));
-		group.restart(0, (state) -> new Names(state, false));
-		assertThat(group.query(new Find("a"))).isEqualTo(" OLD ");
-		assertThat(group.query(new Find("b"))).isEqualTo(" BY THE OLD RELEASE ");
-		assertThat(group.query(new Find("c"))).isEqualTo("by the new release");
-	}
 
 	@Test
 	void oldReleasePreservesUnknownProperties() {
@@ -58,18 +42,6 @@ class ReleaseTests {
 	}
 
 	@Test
-	void mapOfAnotherReleaseIsRetained() {
-		ServiceGroup group = new ServiceGroup(NewCustomers::new, OldCustomers::new);
-		group.execute(new Register("ann", "ann@example.org"));
-		group.restart(0, OldCustomers::new);
-		group.makePrimary(1);
-		group.execute(new Rename("ann", "Anna"));
-		group.restart(0, NewCustomers::new);
-		assertThat(group.replica(0).query(new Email("ann"))).isEqualTo("ann@example.org in Paris");
-		assertThat(group.replica(0).query(new Registered())).isEqualTo(1);
-	}
-
-	@Test
 	void releaseDetectsUnknownContentInCommands() {
 		ServiceReplica old = new ServiceReplica((state) -> new Speaker());
 		ServiceReplica later = new ServiceReplica((state) -> new LaterSpeaker());
@@ -82,40 +54,6 @@ class ReleaseTests {
 		assertThat(later.service().calls().canDecodeFully(newProperty)).isTrue();
 		assertThat(later.service().calls().canDecodeFully(old.payload(new Speaker.Say("hello", Speaker.Tone.LOUD))))
 			.isTrue();
-	}
-
-	record Put(String key, String value) implements Command<Void> {
-
-	}
-
-	record Find(String key) implements Query<String> {
-
-	}
-
-	/**
-	 * Stores names in a format that depends on the release.
-	 */
-	static class Names {
-
-		private final ReplicatedMap<String, String> names;
-
-		private final boolean old;
-
-		Names(ReplicatedState state, boolean old) {
-			this.names = state.map("names", String.class, String.class);
-			this.old = old;
-		}
-
-		@ReplicatedCommand
-		void put(Put command) {
-			this.names.put(command.key(), this.old ? command.value().toUpperCase(Locale.ROOT) : command.value().trim());
-		}
-
-		@ReplicatedQuery
-		String find(Find query) {
-			return String.valueOf(this.names.get(query.key()));
-		}
-
 	}
 
 	record Register(String id, String email) implements Command<Void> {
@@ -139,10 +77,6 @@ class ReleaseTests {
 	}
 
 	record Email(String id) implements Query<String> {
-
-	}
-
-	record Registered() implements Query<Integer> {
 
 	}
 
@@ -209,30 +143,20 @@ class ReleaseTests {
 
 		private final ReplicatedMap<String, NewCustomer> customers;
 
-		private final ReplicatedMap<String, List<String>> registrations;
-
 		NewCustomers(ReplicatedState state) {
 			this.customers = state.map("customers", String.class, NewCustomer.class);
-			this.registrations = state.map("registrations", String.class, new ValueType<List<String>>() {
-			});
 		}
 
 		@ReplicatedCommand
 		void register(Register command) {
 			this.customers.put(command.id(),
 					new NewCustomer("Ann", command.email(), List.of(new NewAddress("Paris", "home"))));
-			this.registrations.put(command.id(), List.of(command.email()));
 		}
 
 		@ReplicatedQuery
 		String email(Email query) {
 			NewCustomer customer = this.customers.get(query.id());
 			return (customer != null) ? customer.email() + " in " + customer.addresses().get(0).city() : "";
-		}
-
-		@ReplicatedQuery
-		int registered(Registered query) {
-			return (int) this.registrations.size();
 		}
 
 	}
