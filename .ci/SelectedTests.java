@@ -15,7 +15,7 @@ class SelectedTests {
 
 	private static final Pattern MODULE = Pattern.compile("@ (.+?)[/\\\\]pom\\.xml");
 
-	private static final Pattern SUPERTYPE = Pattern.compile("\\b(?:extends|implements) (\\w+)");
+	private static final Pattern SUPERTYPE = Pattern.compile("(?:\\bextends|\\bimplements| :) (\\w+)");
 
 	private final List<Path> sources = new ArrayList<>();
 
@@ -39,7 +39,7 @@ class SelectedTests {
 	private void add(Path directory) throws IOException {
 		if (Files.isDirectory(directory)) {
 			try (Stream<Path> files = Files.walk(directory)) {
-				files.filter((file) -> file.toString().endsWith(".java") && !file.startsWith(directory.resolve("main")))
+				files.filter((file) -> file.toString().matches(".*\\.(java|kt)") && !file.startsWith(directory.resolve("main")))
 					.forEach(this.sources::add);
 			}
 		}
@@ -62,7 +62,7 @@ class SelectedTests {
 	}
 
 	private List<Path> find(String glob) {
-		Pattern pattern = Pattern.compile(".*/" + toRegex(glob) + "\\.java");
+		Pattern pattern = Pattern.compile(".*/" + toRegex(glob) + "\\.(java|kt)");
 		return this.sources.stream().filter((file) -> pattern.matcher(file.toString().replace('\\', '/')).matches()).toList();
 	}
 
