@@ -21,6 +21,7 @@ import dev.viewstamped.internal.boot.context.GroupLifecycle;
 import dev.viewstamped.internal.boot.context.HandlerDiscovery;
 import dev.viewstamped.internal.boot.context.HiddenMethods;
 import dev.viewstamped.internal.boot.context.LivenessReporter;
+import dev.viewstamped.internal.boot.context.ReplacedBeans;
 import dev.viewstamped.internal.boot.feature.BackupConfiguration;
 import dev.viewstamped.internal.boot.feature.CertificateConfiguration;
 import dev.viewstamped.internal.boot.feature.EventConfiguration;
@@ -139,6 +140,11 @@ public final class VrAutoConfiguration {
 	}
 
 	@Bean
+	static ReplacedBeans vrReplacedBeans() {
+		return new ReplacedBeans();
+	}
+
+	@Bean
 	static HiddenMethods vrHiddenMethods(ConfigurableListableBeanFactory beanFactory) {
 		return new HiddenMethods(beanFactory);
 	}
@@ -242,8 +248,8 @@ public final class VrAutoConfiguration {
 
 	@Bean
 	HandlerDiscovery vrHandlerDiscovery(ReplicaGroup group, HandlerAdvisor advisor, HiddenMethods hidden,
-			ConfigurableListableBeanFactory beanFactory) {
-		return new HandlerDiscovery(group, advisor, hidden, beanFactory);
+			ReplacedBeans replaced, ConfigurableListableBeanFactory beanFactory) {
+		return new HandlerDiscovery(group, advisor, hidden, replaced, beanFactory);
 	}
 
 	@Bean

@@ -27,15 +27,20 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.mockito.Mockito;
 
 import org.springframework.aop.Advisor;
 import org.springframework.aop.framework.AopProxyUtils;
 import org.springframework.aop.support.AopUtils;
 import org.springframework.aop.support.DefaultPointcutAdvisor;
 import org.springframework.aop.support.annotation.AnnotationMatchingPointcut;
+import org.springframework.beans.factory.BeanFactory;
+import org.springframework.beans.factory.BeanFactoryAware;
 import org.springframework.beans.factory.config.BeanDefinition;
+import org.springframework.beans.factory.config.BeanFactoryPostProcessor;
 import org.springframework.beans.factory.config.BeanPostProcessor;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.beans.factory.support.BeanDefinitionRegistry;
+import org.springframework.beans.factory.support.BeanDefinitionRegistryPostProcessor;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.autoconfigure.aop.AopAutoConfiguration;
 import org.springframework.boot.test.context.runner.WebApplicationContextRunner;
@@ -44,6 +49,7 @@ import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Role;
 import org.springframework.core.NestedExceptionUtils;
 import org.springframework.core.Ordered;
+import org.springframework.core.PriorityOrdered;
 import org.springframework.resilience.annotation.ConcurrencyLimit;
 import org.springframework.resilience.annotation.EnableResilientMethods;
 import org.springframework.security.access.prepost.PreAuthorize;
@@ -173,12 +179,23 @@ class HandlerProxyTests {
 	}
 
 	@Test
-	void beanThatSpringDidNotCreateFailsTheStartUnlessItIsAMock() {
+	void beanThatSpringDidNotCreateFailsTheStart() {
 		this.runner.withInitializer((context) -> context.getBeanFactory().registerSingleton("guarded", new Guarded()))
 			.run((context) -> assertThat(context).getFailure().hasMessageContaining("its bean has no proxy"));
-		this.runner
-			.withInitializer(
-					(context) -> context.getBeanFactory().registerSingleton("guarded", Mockito.mock(Guarded.class)))
+	}
+
+	@ParameterizedTest
+	@ValueSource(classes = { EarlyForBeans.class, EarlyForTheFactory.class, EarlyForTheRegistry.class })
+	void beanThatAPostProcessorCreatesTooEarlyFailsTheStart(Class<?> postProcessor) {
+		this.runner.withUserConfiguration(Guarded.class, postProcessor)
+			.run((context) -> assertThat(context).getFailure().hasMessageContaining("its bean has no proxy"));
+	}
+
+	@Test
+	void singletonThatReplacesADefinedBeanNeedsNoProxyAndMayHaveState() {
+		BeanFactoryPostProcessor override = (beanFactory) -> beanFactory.registerSingleton("stateful", new Stateful());
+		this.runner.withBean("stateful", Stateful.class)
+			.withBean(BeanFactoryPostProcessor.class, () -> override)
 			.run((context) -> assertThat(context).hasNotFailed());
 	}
 
@@ -222,6 +239,38 @@ class HandlerProxyTests {
 					NestedExceptionUtils.getMostSpecificCause(Objects.requireNonNull(context.getStartupFailure())))
 				.isInstanceOf(StartupException.class)
 				.hasMessageContaining(message));
+	}
+
+	static class EarlyForBeans implements BeanPostProcessor, BeanFactoryAware, PriorityOrdered {
+
+		@Override
+		public void setBeanFactory(BeanFactory beanFactory) {
+			beanFactory.getBean(Guarded.class);
+		}
+
+		@Override
+		public int getOrder() {
+			return HIGHEST_PRECEDENCE;
+		}
+
+	}
+
+	static class EarlyForTheFactory implements BeanFactoryPostProcessor {
+
+		@Override
+		public void postProcessBeanFactory(ConfigurableListableBeanFactory beanFactory) {
+			beanFactory.getBean(Guarded.class);
+		}
+
+	}
+
+	static class EarlyForTheRegistry implements BeanDefinitionRegistryPostProcessor {
+
+		@Override
+		public void postProcessBeanDefinitionRegistry(BeanDefinitionRegistry registry) {
+			((BeanFactory) registry).getBean(Guarded.class);
+		}
+
 	}
 
 	@ReplicatedName("notes.put")

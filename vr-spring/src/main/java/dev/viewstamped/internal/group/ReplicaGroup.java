@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 
 import dev.viewstamped.GroupMonitor;
@@ -209,6 +210,13 @@ public final class ReplicaGroup implements GroupContext, AutoCloseable {
 	 * @throws StartupException if a handler or a listener is invalid
 	 */
 	public void register(List<CandidateBean> beans) {
+		register(beans, (bean) -> true);
+	}
+
+	/**
+	 * Register beans, but check only some of them for state that is not replicated.
+	 */
+	public void register(List<CandidateBean> beans, Predicate<CandidateBean> checked) {
 		Assert.state(!this.registered, "The beans of this group are already registered");
 		if (this.settings.isWitness()) {
 			this.registered = true;
@@ -219,9 +227,12 @@ public final class ReplicaGroup implements GroupContext, AutoCloseable {
 			extension.handlers()
 				.forEach((handler) -> all.add(CandidateBean.of("vr" + handler.getClass().getSimpleName(), handler)));
 		}
-		this.handlers.register(all);
+		this.handlers.register(all.stream().filter(checked).toList());
 		if (hasReplica()) {
 			this.handlers.checkState();
+		}
+		if (!all.stream().allMatch(checked)) {
+			this.handlers.register(all);
 		}
 		this.extensions.forEach((extension) -> extension.register(beans));
 		this.validator.checkHandlers();

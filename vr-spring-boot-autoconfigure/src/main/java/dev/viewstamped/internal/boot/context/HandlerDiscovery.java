@@ -1,6 +1,7 @@
 package dev.viewstamped.internal.boot.context;
 
 import java.util.List;
+import java.util.function.Predicate;
 
 import dev.viewstamped.internal.group.ReplicaGroup;
 import dev.viewstamped.internal.proxy.HandlerAdvisor;
@@ -28,13 +29,16 @@ public final class HandlerDiscovery implements SmartInitializingSingleton {
 
 	private final HiddenMethods hidden;
 
+	private final ReplacedBeans replaced;
+
 	private final ConfigurableListableBeanFactory beanFactory;
 
-	public HandlerDiscovery(ReplicaGroup group, HandlerAdvisor advisor, HiddenMethods hidden,
+	public HandlerDiscovery(ReplicaGroup group, HandlerAdvisor advisor, HiddenMethods hidden, ReplacedBeans replaced,
 			ConfigurableListableBeanFactory beanFactory) {
 		this.group = group;
 		this.advisor = advisor;
 		this.hidden = hidden;
+		this.replaced = replaced;
 		this.beanFactory = beanFactory;
 	}
 
@@ -50,8 +54,10 @@ public final class HandlerDiscovery implements SmartInitializingSingleton {
 			beans = beans.stream().map((bean) -> this.hidden.reveal(bean, packages)).toList();
 			this.hidden.allowOnly(beans);
 		}
-		this.group.register(beans);
-		beans.forEach(this.advisor::takeFirstPlace);
+		// A test's replacement needs no proxy, and may record its calls in fields
+		Predicate<CandidateBean> checked = (bean) -> !this.replaced.contains(bean.name(), this.beanFactory);
+		this.group.register(beans, checked);
+		beans.stream().filter(checked).forEach(this.advisor::takeFirstPlace);
 		if (this.group.hasFullReplica()) {
 			beans.forEach(new RollbackAdvisor(this.group.maps().handlers())::surroundAdvice);
 		}
