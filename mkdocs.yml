@@ -83,6 +83,7 @@ nav:
           - guide/database.md
           - guide/brokers.md
           - guide/web-stacks.md
+          - guide/kotlin.md
   - Operations:
       - Deploy:
           - operations/checklist.md

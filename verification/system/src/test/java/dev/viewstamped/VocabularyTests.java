@@ -23,7 +23,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 @Tag("thorough")
 class VocabularyTests {
 
-	private static final Pattern TEXT_FILE = Pattern.compile(".*\\.(java|md|xml|yaml|properties|sh)");
+	private static final Pattern TEXT_FILE = Pattern.compile(".*\\.(java|kt|md|xml|yaml|properties|sh)");
 
 	/**
 	 * Build output, and this test.

@@ -25,6 +25,8 @@ class DocumentationTests {
 	private static final Pattern PREAMBLE = Pattern
 		.compile("(?s)\\A((package|import) [^;]+;\\s+)*(/\\*\\*.*?\\*/\\s+)?");
 
+	private static final Pattern KOTLIN_PREAMBLE = Pattern.compile("\\A((package|import) \\S+\\s+)*");
+
 	private final List<Page> pages = Page.all();
 
 	@Test
@@ -60,6 +62,23 @@ class DocumentationTests {
 		assertThat(Page.of("README.md").javaBlocks()).isNotEmpty();
 		assertThat(this.pages).allSatisfy(
 				(page) -> assertThat(page.javaBlocks()).as("Examples that differ from all files in %s", directory)
+					.filteredOn((block) -> !sources.contains(block))
+					.isEmpty());
+	}
+
+	@Test
+	void everyKotlinBlockIsASourceFileInAPackageWithTests() {
+		Path directory = Path.of("../values/src/test/kotlin/com/example");
+		List<Path> tested = SourceTree.files(directory, "Tests.kt").stream().map(Path::getParent).toList();
+		List<String> sources = SourceTree.files(directory, ".kt")
+			.stream()
+			.filter((file) -> tested.contains(file.getParent()))
+			.map(Page::read)
+			.flatMap((source) -> Stream.of(source, KOTLIN_PREAMBLE.matcher(source).replaceFirst("")))
+			.toList();
+		assertThat(Page.of("docs/guide/kotlin.md").blocks("kotlin")).isNotEmpty();
+		assertThat(this.pages).allSatisfy(
+				(page) -> assertThat(page.blocks("kotlin")).as("Examples that differ from all files in %s", directory)
 					.filteredOn((block) -> !sources.contains(block))
 					.isEmpty());
 	}

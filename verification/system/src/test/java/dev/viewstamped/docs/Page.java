@@ -63,9 +63,13 @@ public record Page(String name, String text) {
 	}
 
 	List<String> javaBlocks() {
+		return blocks("java");
+	}
+
+	List<String> blocks(String language) {
 		return BLOCK.matcher(this.text)
 			.results()
-			.filter((block) -> block.group(1).equals("java"))
+			.filter((block) -> block.group(1).equals(language))
 			.map((block) -> block.group(2))
 			.toList();
 	}

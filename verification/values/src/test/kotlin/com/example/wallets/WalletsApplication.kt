@@ -1,0 +1,9 @@
+package com.example.wallets
+
+import org.springframework.boot.autoconfigure.SpringBootApplication
+
+/**
+ * The application that the examples of `docs/guide/kotlin.md` run in.
+ */
+@SpringBootApplication
+class WalletsApplication
