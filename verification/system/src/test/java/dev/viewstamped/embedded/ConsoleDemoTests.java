@@ -79,8 +79,9 @@ class ConsoleDemoTests {
 			awaitHealthy();
 			assertThat(events(1, "member-up")).isNotEmpty();
 			assertThat(events(0, "started")).hasSize(1);
-			assertThat(get(1, "/activity").path("samples")).anyMatch((sample) -> sample.path("commands").asLong(0) > 0)
-				.anyMatch((sample) -> sample.at("/latencyMillis/p99").asDouble(0) > 0);
+			eventually(() -> assertThat(get(1, "/activity").path("samples"))
+				.anyMatch((sample) -> sample.path("commands").asLong(0) > 0)
+				.anyMatch((sample) -> sample.at("/latencyMillis/p99").asDouble(0) > 0));
 			assertThat(this.http.status("GET", url(1, "/activity?from=yesterday"))).isEqualTo(400);
 			assertThat(this.http.send("DELETE", url(0, "/demo/load")).body()).contains("\"running\":false");
 			assertThat(get(0, "/maps").toString()).contains("vr.demo")

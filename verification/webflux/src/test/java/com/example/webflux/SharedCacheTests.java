@@ -108,6 +108,8 @@ class SharedCacheTests extends CacheScenarios {
 			assertThat(survivors.get(key % 2).putIfAbsent(key, "first")).isNull();
 			started.complete(null);
 			assertThat(survivors.get((key + 1) % 2).putIfAbsent(key, "second").get()).isEqualTo("first");
+			// A fast machine would fill the cache before the kill has ended
+			survivors.get(0).evictIfPresent(key);
 		}
 		killed.join();
 		assertThat(survivors).allMatch((cache) -> cache.get("revoked", Boolean.class));
