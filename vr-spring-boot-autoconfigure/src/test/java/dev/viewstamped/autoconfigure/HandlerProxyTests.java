@@ -27,6 +27,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.mockito.Mockito;
 
 import org.springframework.aop.Advisor;
 import org.springframework.aop.framework.AopProxyUtils;
@@ -179,9 +180,13 @@ class HandlerProxyTests {
 	}
 
 	@Test
-	void beanThatSpringDidNotCreateFailsTheStart() {
+	void beanThatSpringDidNotCreateFailsTheStartUnlessItIsAMock() {
 		this.runner.withInitializer((context) -> context.getBeanFactory().registerSingleton("guarded", new Guarded()))
 			.run((context) -> assertThat(context).getFailure().hasMessageContaining("its bean has no proxy"));
+		this.runner
+			.withInitializer(
+					(context) -> context.getBeanFactory().registerSingleton("guarded", Mockito.mock(Guarded.class)))
+			.run((context) -> assertThat(context).hasNotFailed());
 	}
 
 	@ParameterizedTest

@@ -227,12 +227,9 @@ public final class ReplicaGroup implements GroupContext, AutoCloseable {
 			extension.handlers()
 				.forEach((handler) -> all.add(CandidateBean.of("vr" + handler.getClass().getSimpleName(), handler)));
 		}
-		this.handlers.register(all.stream().filter(checked).toList());
+		this.handlers.register(all);
 		if (hasReplica()) {
-			this.handlers.checkState();
-		}
-		if (!all.stream().allMatch(checked)) {
-			this.handlers.register(all);
+			this.handlers.checkState(checked);
 		}
 		this.extensions.forEach((extension) -> extension.register(beans));
 		this.validator.checkHandlers();

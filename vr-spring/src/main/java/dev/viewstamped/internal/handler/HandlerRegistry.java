@@ -3,6 +3,7 @@ package dev.viewstamped.internal.handler;
 import java.lang.reflect.Method;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 import dev.viewstamped.CommandRejectedException;
@@ -51,11 +52,14 @@ public final class HandlerRegistry {
 
 	/**
 	 * Check the command handler beans for state that would not be replicated.
+	 * @param checked selects the beans to check
 	 * @throws StartupException if a bean has such state
 	 */
-	public void checkState() {
+	public void checkState(Predicate<CandidateBean> checked) {
 		for (CandidateBean bean : this.commands.beans()) {
-			new StateInspector(bean.name()).inspect(bean.instance().get());
+			if (checked.test(bean)) {
+				new StateInspector(bean.name()).inspect(bean.instance().get());
+			}
 		}
 	}
 

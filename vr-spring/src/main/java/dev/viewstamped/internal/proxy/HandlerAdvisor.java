@@ -16,6 +16,8 @@ import org.springframework.aop.framework.Advised;
 import org.springframework.aop.support.AopUtils;
 import org.springframework.aop.support.StaticMethodMatcherPointcutAdvisor;
 import org.springframework.core.PriorityOrdered;
+import org.springframework.util.ClassUtils;
+import org.springframework.util.ReflectionUtils;
 import org.springframework.util.function.SingletonSupplier;
 
 /**
@@ -65,12 +67,27 @@ public final class HandlerAdvisor extends StaticMethodMatcherPointcutAdvisor imp
 				proxy.addAdvisor(0, this);
 			}
 		}
-		else if (!AopUtils.isAopProxy(instance)) {
+		else if (!AopUtils.isAopProxy(instance) && !isMock(instance)) {
 			throw new BeanMethod(bean, methods.get(0), "a handler").invalid(
 					"its bean has no proxy, so a call would not be sent to the group",
 					"Let Spring create the bean, and do not inject it into a BeanPostProcessor or an advisor, "
 							+ "except through an ObjectProvider");
 		}
+	}
+
+	/**
+	 * Return whether a bean is a Mockito mock, which needs no proxy to receive calls.
+	 */
+	private static boolean isMock(Object instance) {
+		String name = "org.mockito.Mockito";
+		ClassLoader loader = instance.getClass().getClassLoader();
+		if (!ClassUtils.isPresent(name, loader)) {
+			return false;
+		}
+		Method inspect = ClassUtils.getMethod(ClassUtils.resolveClassName(name, loader), "mockingDetails",
+				Object.class);
+		return Boolean.TRUE.equals(ReflectionUtils.invokeMethod(ClassUtils.getMethod(inspect.getReturnType(), "isMock"),
+				ReflectionUtils.invokeMethod(inspect, null, instance)));
 	}
 
 }

@@ -83,10 +83,10 @@ class StateInspectorTests {
 		beanFactory.registerSingleton("queries", new CachingQueries());
 		beanFactory.registerSingleton("other", new Counter());
 		registry.register(CandidateBean.allIn(beanFactory));
-		assertThatNoException().isThrownBy(registry::checkState);
+		assertThatNoException().isThrownBy(() -> registry.checkState((bean) -> true));
 		beanFactory.registerSingleton("commands", new CountingCommands());
 		registry.register(CandidateBean.allIn(beanFactory));
-		assertThatExceptionOfType(StartupException.class).isThrownBy(registry::checkState)
+		assertThatExceptionOfType(StartupException.class).isThrownBy(() -> registry.checkState((bean) -> true))
 			.withMessageContaining("'commands'");
 	}
 
