@@ -32,7 +32,7 @@ public final class Layers {
 					"status", "runtime"),
 			// vr-spring
 			below("internal.", "spi", "support spi.web"),
-			below("internal.", "json.check", "json.mapper", "json.direct", "json", "map.key spi.json"),
+			below("internal.", "json.form", "json.check", "json.mapper", "json.direct", "json", "map.key spi.json"),
 			below("internal.", "map", "handler.failure", "handler", "handler.context", "handler.execution"),
 			below("", "reactive"),
 			below("internal.shard.", "model", "routing", "member", "transaction", "move directory"),

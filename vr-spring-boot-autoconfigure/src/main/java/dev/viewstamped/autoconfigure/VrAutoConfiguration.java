@@ -1,5 +1,6 @@
 package dev.viewstamped.autoconfigure;
 
+import java.util.List;
 import java.util.function.Consumer;
 
 import dev.viewstamped.GroupMonitor;
@@ -58,6 +59,7 @@ import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.config.BeanDefinition;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.boot.autoconfigure.AutoConfigurationPackages;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
@@ -204,6 +206,8 @@ public final class VrAutoConfiguration {
 			.observers(observers.orderedStream().toList())
 			.jsonCustomizers(this.context.getBeanProvider(VrJsonMapperCustomizer.class)
 				.orderedStream().<Consumer<JsonMapper.Builder>>map((customizer) -> customizer::customize).toList())
+			.applicationPackages(AutoConfigurationPackages.has(this.context)
+					? AutoConfigurationPackages.get(this.context) : List.of())
 			.onFatalError(liveness::report)
 			.onStuckLoop(liveness::reportStuckLoop);
 		departure.ifAvailable(builder::departure);

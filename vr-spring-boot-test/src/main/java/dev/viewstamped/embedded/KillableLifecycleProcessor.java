@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 
-import dev.viewstamped.internal.handler.FrameworkClasses;
+import dev.viewstamped.internal.support.FrameworkClasses;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.aop.support.AopUtils;

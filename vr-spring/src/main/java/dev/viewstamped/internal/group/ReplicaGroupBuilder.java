@@ -11,6 +11,7 @@ import dev.viewstamped.internal.protocol.replica.options.ReplicaOptions;
 import dev.viewstamped.internal.protocol.replica.options.StartOptions;
 import dev.viewstamped.internal.spi.platform.BootstrapGuard;
 import dev.viewstamped.internal.spi.platform.Departure;
+import dev.viewstamped.internal.support.FrameworkClasses;
 import dev.viewstamped.internal.template.CallValidator;
 import dev.viewstamped.internal.template.CommandObserver;
 import dev.viewstamped.internal.transport.TransportSettings;
@@ -53,6 +54,8 @@ public final class ReplicaGroupBuilder {
 	private boolean listening;
 
 	private List<Consumer<JsonMapper.Builder>> jsonCustomizers = List.of();
+
+	private List<String> applicationPackages = List.of();
 
 	ReplicaGroupBuilder(GroupSettings settings) {
 		this.settings = settings;
@@ -113,6 +116,14 @@ public final class ReplicaGroupBuilder {
 	}
 
 	/**
+	 * Set the packages that, with their subpackages, hold the application's own classes.
+	 */
+	public ReplicaGroupBuilder applicationPackages(List<String> packages) {
+		this.applicationPackages = List.copyOf(packages);
+		return this;
+	}
+
+	/**
 	 * Set how a stopping replica learns whether it leaves the group for good. By default
 	 * it expects to be restarted.
 	 */
@@ -156,7 +167,7 @@ public final class ReplicaGroupBuilder {
 	 * the caller must close the group.
 	 */
 	public ReplicaGroup build() {
-		PayloadMapper mapper = new PayloadMapper(this.jsonCustomizers);
+		PayloadMapper mapper = new PayloadMapper(this.jsonCustomizers, new FrameworkClasses(this.applicationPackages));
 		mapper.warmUp();
 		ReplicaGroup group = new ReplicaGroup(this.settings, mapper,
 				(options) -> guarded(options.withAdvice(options.advice().withCommands(this.commands))), this.validator,

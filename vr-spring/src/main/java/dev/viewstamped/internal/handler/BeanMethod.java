@@ -16,6 +16,7 @@ import java.util.concurrent.Future;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+import dev.viewstamped.internal.json.form.Unboxed;
 import dev.viewstamped.internal.spi.CandidateBean;
 import dev.viewstamped.internal.spi.StartupException;
 import dev.viewstamped.internal.spi.log.NonBlockingLog;
@@ -160,6 +161,33 @@ public record BeanMethod(CandidateBean owner, Method method, String role) {
 					"it is a suspending function or returns a future or publisher, so the call would return "
 							+ "before the work is done",
 					"Do the work in the method itself, and block until it is done");
+		}
+	}
+
+	/**
+	 * Return the value class that Kotlin has unboxed in the signature, if any.
+	 * @param index the index of a parameter, or -1 for the result
+	 * @throws StartupException if it cannot be determined
+	 */
+	@Nullable Unboxed unboxed(int index) {
+		try {
+			return Unboxed.in(this.method, index);
+		}
+		catch (IllegalArgumentException ex) {
+			throw invalid("its types are unknown", String.valueOf(ex.getMessage()));
+		}
+	}
+
+	/**
+	 * Check that the first parameter is no unboxed command, query or event.
+	 * @param message the type of which it must not be an unboxed subtype
+	 * @throws StartupException if it is one
+	 */
+	public void checkNotUnboxed(Class<?> message) {
+		Unboxed first = (this.method.getParameterCount() > 0) ? unboxed(0) : null;
+		if (first != null && message.isAssignableFrom(first.valueClass().type())) {
+			throw invalid("it takes the value class %s, which Kotlin has replaced with its underlying type"
+				.formatted(first.valueClass().type().getName()), "Make that class a data class");
 		}
 	}
 

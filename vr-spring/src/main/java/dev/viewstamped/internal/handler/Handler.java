@@ -65,7 +65,7 @@ public final class Handler {
 	 * @param context the command context, or {@code null} for a query
 	 */
 	public @Nullable Object invoke(Object message, @Nullable CommandContext context) throws Throwable {
-		return (Object) this.invocation.invokeExact(message, context);
+		return this.signature.toResult((Object) this.invocation.invokeExact(message, context));
 	}
 
 	public boolean isLongPoll() {

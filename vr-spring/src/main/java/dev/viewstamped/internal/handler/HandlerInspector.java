@@ -15,6 +15,8 @@ import dev.viewstamped.UsesGlobalState;
 import dev.viewstamped.internal.json.JsonArguments;
 import dev.viewstamped.internal.json.JsonType;
 import dev.viewstamped.internal.json.check.JsonCheck;
+import dev.viewstamped.internal.json.form.Unboxed;
+import dev.viewstamped.internal.json.form.ValueClass;
 import dev.viewstamped.internal.json.mapper.SingletonDeserializer;
 import dev.viewstamped.internal.spi.StartupException;
 import dev.viewstamped.internal.support.LibraryNames;
@@ -53,16 +55,28 @@ record HandlerInspector(PayloadMapper mapper, BeanMethod bean, HandlerKind kind)
 		this.bean.checkSynchronous();
 		checkAdvice();
 		checkErasedResult();
+		this.bean.checkNotUnboxed(this.kind.messageInterface());
 		boolean takesObject = HandlerSignature.takesObject(method(), this.bean.owner().type());
 		String name = takesObject ? objectName() : methodName();
 		checkLength(name);
 		try {
 			return new HandlerSignature(name, takesObject ? objectType(name) : argumentsType(name), method(),
-					readOptions());
+					readOptions(), takesObject ? unboxedResultOfMessage() : this.bean.unboxed(-1));
 		}
 		catch (MisplacedKeyException ex) {
 			throw ex.in(this.bean);
 		}
+	}
+
+	/** The message names the value class, even if Kotlin's reflection is absent. */
+	private @Nullable Unboxed unboxedResultOfMessage() {
+		ResolvableType result = resultOf(messageClass());
+		ValueClass valueClass = ValueClass.of(result.toClass());
+		if (KotlinDetector.isKotlinReflectPresent() || valueClass == null) {
+			return this.bean.unboxed(-1);
+		}
+		return (valueClass.field().getType() == method().getReturnType())
+				? new Unboxed(valueClass, result.getType(), false) : null;
 	}
 
 	private void checkAdvice() {
@@ -79,11 +93,12 @@ record HandlerInspector(PayloadMapper mapper, BeanMethod bean, HandlerKind kind)
 
 	/**
 	 * Reject a Kotlin handler that returns a value class erased to {@code Object}, such
-	 * as {@code Result}. Kotlin marks such a method with a hyphen in its name.
+	 * as {@code Result}, if Kotlin's reflection cannot show its type. Kotlin marks such a
+	 * method with a hyphen in its name.
 	 */
 	private void checkErasedResult() {
 		if (KotlinDetector.isKotlinType(method().getDeclaringClass()) && method().getName().contains("-")
-				&& method().getGenericReturnType() == Object.class) {
+				&& method().getGenericReturnType() == Object.class && !KotlinDetector.isKotlinReflectPresent()) {
 			throw invalid("it returns kotlin.Result or another type that is compiled to Object, "
 					+ "so the type of its value is unknown", JsonCheck.KOTLIN_RESULT_REMEDY);
 		}
@@ -121,9 +136,10 @@ record HandlerInspector(PayloadMapper mapper, BeanMethod bean, HandlerKind kind)
 		JsonMapper json = this.mapper.json(name);
 		MethodParameters inspected = new MethodParameters(this.bean, this.kind, json);
 		List<JsonArguments.Parameter> parameters = inspected.describe();
-		parameters
-			.forEach((parameter) -> checkJson(json, parameter.type(), "parameter '%s': ".formatted(parameter.name())));
-		JavaType returned = inspected.resolve(method().getGenericReturnType());
+		parameters.forEach((parameter) -> checkJson(json, parameter.declaredType(json),
+				"parameter '%s': ".formatted(parameter.name())));
+		Unboxed result = this.bean.unboxed(-1);
+		JavaType returned = inspected.resolve((result != null) ? result.type() : method().getGenericReturnType());
 		checkJson(json, returned, "its result: ");
 		KeyDeclaration key = KeyDeclaration.in(this.kind, inspected.declarations(), parameters);
 		PartitionDeclaration partitions = PartitionDeclaration.in(inspected.declarations(), parameters,
@@ -216,7 +232,9 @@ record HandlerInspector(PayloadMapper mapper, BeanMethod bean, HandlerKind kind)
 
 	private void checkReturnType(MessageType type) {
 		ResolvableType result = resultOf(type.messageClass());
-		ResolvableType returned = ResolvableType.forMethodReturnType(method(), this.bean.owner().type());
+		Unboxed unboxed = unboxedResultOfMessage();
+		ResolvableType returned = (unboxed != null) ? ResolvableType.forType(unboxed.type())
+				: ResolvableType.forMethodReturnType(method(), this.bean.owner().type());
 		boolean matches = (returned.toClass() == void.class) ? hasOneValue(type.result().rawClass())
 				: result.isAssignableFrom(boxed(returned));
 		if (!matches) {

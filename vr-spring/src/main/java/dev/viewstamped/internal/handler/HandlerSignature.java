@@ -7,6 +7,8 @@ import dev.viewstamped.Query;
 import dev.viewstamped.ReadOptions;
 import dev.viewstamped.ReplicatedCommand;
 import dev.viewstamped.ReplicatedQuery;
+import dev.viewstamped.internal.json.form.Unboxed;
+import org.jspecify.annotations.Nullable;
 
 import org.springframework.core.ResolvableType;
 import org.springframework.core.annotation.AnnotatedElementUtils;
@@ -18,8 +20,27 @@ import org.springframework.core.annotation.AnnotatedElementUtils;
  * @param type the codecs
  * @param method the annotated method, or the method of the bean's class that overrides it
  * @param readOptions the consistency that a query has unless its caller chooses one
+ * @param unboxedResult the Kotlin value class that the method returns unboxed, if any
  */
-public record HandlerSignature(String name, MessageType type, Method method, ReadOptions readOptions) {
+public record HandlerSignature(String name, MessageType type, Method method, ReadOptions readOptions,
+		@Nullable Unboxed unboxedResult) {
+
+	/** Convert what the method has returned to the result of the call. */
+	@Nullable Object toResult(@Nullable Object returned) {
+		if (this.unboxedResult == null) {
+			return returned;
+		}
+		// The sender of a message expects the boxed result, so it would take an
+		// underlying
+		// null for no result at all
+		boolean aroundNull = returned == null && !this.unboxedResult.nullable() && !this.type.isArguments();
+		return aroundNull ? this.unboxedResult.valueClass().box(null) : this.unboxedResult.box(returned);
+	}
+
+	/** Convert the result of a call to what the method returns. */
+	public @Nullable Object toReturned(@Nullable Object result) {
+		return (this.unboxedResult != null) ? this.unboxedResult.unbox(result) : result;
+	}
 
 	public static boolean isHandler(Method method) {
 		return AnnotatedElementUtils.hasAnnotation(method, ReplicatedCommand.class)

@@ -11,6 +11,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 
+import dev.viewstamped.internal.json.form.KotlinConstructors;
+
 import org.springframework.util.ReflectionUtils;
 
 /**
@@ -30,8 +32,13 @@ final class KeyAnnotations {
 
 	static <A extends Annotation> Map<Field, A> onFields(Class<?> type, Class<A> annotationType) {
 		Map<Field, A> fields = new LinkedHashMap<>();
-		ReflectionUtils.doWithFields(type, (field) -> fields.put(field, field.getAnnotation(annotationType)),
-				(field) -> field.isAnnotationPresent(annotationType));
+		ReflectionUtils.doWithFields(type, (field) -> {
+			A annotation = field.isAnnotationPresent(annotationType) ? field.getAnnotation(annotationType)
+					: KotlinConstructors.findAnnotation(field, annotationType);
+			if (annotation != null) {
+				fields.put(field, annotation);
+			}
+		});
 		// Kotlin puts the annotation of a property on the constructor's parameter
 		for (Constructor<?> constructor : type.getDeclaredConstructors()) {
 			for (Parameter parameter : constructor.getParameters()) {

@@ -91,7 +91,8 @@ final class MethodParameters {
 		}
 		boolean nullable = !type.isPrimitive()
 				&& parameters.stream().anyMatch((parameter) -> Nullness.forParameter(parameter) == Nullness.NULLABLE);
-		return new JsonArguments.Parameter((name != null) ? name : compiledName(index), aliases, type, nullable);
+		return new JsonArguments.Parameter((name != null) ? name : compiledName(index), aliases, type, nullable,
+				this.bean.unboxed(index));
 	}
 
 	private String compiledName(int index) {

@@ -19,6 +19,7 @@ import dev.viewstamped.internal.json.UnwritableJsonException;
 import dev.viewstamped.internal.json.check.RoundTripCheck;
 import dev.viewstamped.internal.json.mapper.ExactJson;
 import dev.viewstamped.internal.map.ValueMappers;
+import dev.viewstamped.internal.support.FrameworkClasses;
 import dev.viewstamped.internal.support.LibraryNames;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
@@ -37,7 +38,7 @@ public final class PayloadMapper implements ValueMappers {
 
 	private static final byte[] SUCCESS = { SUCCEEDED };
 
-	private final JsonMapper mapper = ExactJson.mapper();
+	private final JsonMapper mapper;
 
 	private final JsonMapper applicationMapper;
 
@@ -52,7 +53,12 @@ public final class PayloadMapper implements ValueMappers {
 	}
 
 	public PayloadMapper(List<Consumer<JsonMapper.Builder>> customizers) {
-		this.applicationMapper = customizers.isEmpty() ? this.mapper : ExactJson.mapper(customizers);
+		this(customizers, new FrameworkClasses(List.of()));
+	}
+
+	public PayloadMapper(List<Consumer<JsonMapper.Builder>> customizers, FrameworkClasses frameworks) {
+		this.mapper = ExactJson.mapper(frameworks);
+		this.applicationMapper = customizers.isEmpty() ? this.mapper : ExactJson.mapper(customizers, frameworks);
 		this.failures = new FailureTranslator(this.applicationMapper);
 	}
 

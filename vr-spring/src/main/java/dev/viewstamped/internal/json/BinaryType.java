@@ -6,6 +6,7 @@ import java.util.Set;
 import dev.viewstamped.internal.json.check.RoundTripCheck.Purpose;
 import dev.viewstamped.internal.spi.BinaryValue;
 import dev.viewstamped.internal.spi.codec.ByteReader;
+import org.jspecify.annotations.Nullable;
 
 import org.springframework.util.ReflectionUtils;
 
@@ -100,7 +101,7 @@ public final class BinaryType<V> implements ValueCodec<V>, PayloadCodec {
 	}
 
 	@Override
-	public byte[] rewrite(byte[] before, V value) {
+	public byte[] rewrite(byte[] before, V value, byte @Nullable [] snapshot) {
 		return encode(value);
 	}
 

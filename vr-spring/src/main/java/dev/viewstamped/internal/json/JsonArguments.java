@@ -17,6 +17,7 @@ import dev.viewstamped.internal.json.direct.DirectCodec;
 import dev.viewstamped.internal.json.direct.JsonInput;
 import dev.viewstamped.internal.json.direct.JsonOutput;
 import dev.viewstamped.internal.json.direct.JsonStrings;
+import dev.viewstamped.internal.json.form.Unboxed;
 import dev.viewstamped.internal.json.mapper.NotDirectException;
 import dev.viewstamped.internal.spi.codec.ByteWriter;
 import org.jspecify.annotations.Nullable;
@@ -67,7 +68,7 @@ public final class JsonArguments implements PayloadCodec {
 						.formatted(name));
 			addName(name, index);
 			parameter.aliases().forEach((alias) -> addName(alias, index));
-			JsonType type = JsonType.boxing(mapper, parameter.type());
+			JsonType type = JsonType.boxing(mapper, parameter.declaredType(mapper));
 			this.arguments.add(new Argument(parameter, ('"' + name + "\":").getBytes(StandardCharsets.UTF_8), type,
 					type.reader().without(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)));
 		}
@@ -102,7 +103,8 @@ public final class JsonArguments implements PayloadCodec {
 			if (i > 0) {
 				out.writeByte(',');
 			}
-			this.arguments.get(i).write(values[i], purpose, out);
+			Argument argument = this.arguments.get(i);
+			argument.write(argument.parameter.box(values[i]), purpose, out);
 		}
 		out.writeByte('}');
 		return out.toByteArray();
@@ -131,7 +133,8 @@ public final class JsonArguments implements PayloadCodec {
 			if (codec == null || !in.separate() || !in.take(argument.label)) {
 				throw new NotDirectException();
 			}
-			values[i] = argument.parameter.type().isPrimitive() ? codec.read(in) : codec.readNullable(in);
+			values[i] = argument.parameter
+				.unbox(argument.parameter.type().isPrimitive() ? codec.read(in) : codec.readNullable(in));
 		}
 		in.close('}');
 		in.expectEnd();
@@ -184,10 +187,26 @@ public final class JsonArguments implements PayloadCodec {
 	 *
 	 * @param name the name under which the argument is written
 	 * @param aliases further names under which it is read
-	 * @param type the declared type
+	 * @param type the compiled type
 	 * @param nullable whether the parameter is declared to accept {@code null}
+	 * @param unboxed the Kotlin value class that was compiled to that type, if any
 	 */
-	public record Parameter(String name, List<String> aliases, JavaType type, boolean nullable) {
+	public record Parameter(String name, List<String> aliases, JavaType type, boolean nullable,
+			@Nullable Unboxed unboxed) {
+
+		public JavaType declaredType(JsonMapper mapper) {
+			return (this.unboxed != null) ? mapper.constructType(this.unboxed.type()) : this.type;
+		}
+
+		/** Convert an argument to the declared type. */
+		public @Nullable Object box(@Nullable Object argument) {
+			return (this.unboxed != null) ? this.unboxed.box(argument) : argument;
+		}
+
+		@Nullable Object unbox(@Nullable Object value) {
+			return (this.unboxed != null) ? this.unboxed.unbox(value) : value;
+		}
+
 	}
 
 	private record Argument(Parameter parameter, byte[] label, JsonType type, ObjectReader reader) {
@@ -211,8 +230,9 @@ public final class JsonArguments implements PayloadCodec {
 						"The argument '%s' is null, but its parameter is primitive".formatted(this.parameter.name()));
 			}
 			try {
-				return ((unknown != null) ? JsonType.collectingUnknown(this.reader, unknown) : this.reader)
-					.readValue(parser);
+				ObjectReader collecting = (unknown != null) ? JsonType.collectingUnknown(this.reader, unknown)
+						: this.reader;
+				return this.parameter.unbox(collecting.readValue(parser));
 			}
 			catch (JacksonException ex) {
 				throw ex.prependPath(Object[].class, this.parameter.name());

@@ -137,9 +137,11 @@ public final class JsonType implements PayloadCodec {
 		}
 	}
 
-	private @Nullable Difference compare(Object value, @Nullable Object read, Purpose purpose) {
-		return (value == read) ? null : RoundTripCheck.compare(value, read,
-				(purpose == Purpose.READ && this.untyped.get()) ? Purpose.READ_UNTYPED : purpose);
+	@Nullable Difference compare(Object value, @Nullable Object read, Purpose purpose) {
+		return (value == read) ? null
+				: RoundTripCheck.compare(value, read,
+						(purpose == Purpose.READ && this.untyped.get()) ? Purpose.READ_UNTYPED : purpose,
+						this.mapper.deserializationConfig());
 	}
 
 	/**

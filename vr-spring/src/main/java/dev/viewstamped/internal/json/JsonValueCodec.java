@@ -2,11 +2,9 @@ package dev.viewstamped.internal.json;
 
 import java.lang.reflect.Type;
 import java.util.Arrays;
-import java.util.Set;
 import java.util.stream.Collectors;
 
 import dev.viewstamped.internal.json.check.JsonCheck;
-import dev.viewstamped.internal.json.check.RoundTripCheck;
 import dev.viewstamped.internal.json.check.RoundTripCheck.Purpose;
 import dev.viewstamped.internal.json.mapper.ExactJson;
 import dev.viewstamped.internal.json.mapper.UnknownProperties;
@@ -115,15 +113,28 @@ final class JsonValueCodec<V> implements ValueCodec<V> {
 	}
 
 	@Override
-	public byte[] rewrite(byte[] before, V value) {
+	public byte[] snapshot(V value) {
+		return this.type.translatingFailures(() -> this.type.write(NO_PREFIX, value));
+	}
+
+	@Override
+	public byte[] rewrite(byte[] before, V value, byte @Nullable [] snapshot) {
 		V original = decode(before);
 		byte[] json = encode(value);
 		return this.type.translatingFailures(() -> {
 			if (original.getClass() != value.getClass()) {
 				return json;
 			}
-			UnknownProperties properties = new UnknownProperties(this.type.unknownProperties(before, 0), Omitted.EMPTY);
-			return merge(properties, before, this.type.write(NO_PREFIX, original), value, json);
+			UnknownProperties properties = UnknownProperties.in(before, this.type.reader(), Omitted.EMPTY);
+			byte[] known = this.type.write(NO_PREFIX, original);
+			byte[] merged = merge(properties, before, known, json);
+			if (!readsAs(value, merged)) {
+				return addChangedDefaults(properties, merged, value, json);
+			}
+			// A default such as the current time differs in each decoded copy, so only
+			// the snapshot shows that the migration has left it unchanged
+			return (snapshot == null || Arrays.equals(snapshot, known)) ? merged
+					: merge(properties, before, snapshot, json);
 		});
 	}
 
@@ -153,7 +164,7 @@ final class JsonValueCodec<V> implements ValueCodec<V> {
 	private boolean differsOnlyInForm(V original, byte[] known, V value, byte[] json) {
 		boolean unstable = differInOrder(known, json)
 				|| (ExactJson.isCustomized(this.mapper) && !Arrays.equals(known, this.type.write(NO_PREFIX, original)));
-		return unstable && RoundTripCheck.compare(value, original, Purpose.DIRTY_CHECK) == null;
+		return unstable && this.type.compare(value, original, Purpose.DIRTY_CHECK) == null;
 	}
 
 	/**
@@ -161,8 +172,8 @@ final class JsonValueCodec<V> implements ValueCodec<V> {
 	 * the class generates on each deserialization, such as a timestamp, does not count.
 	 */
 	private boolean hasUnserializedChange(byte[] before, V original, V value) {
-		return RoundTripCheck.compare(value, original) != null
-				&& RoundTripCheck.compare(decode(before), original) == null;
+		return this.type.compare(value, original, Purpose.STORE) != null
+				&& this.type.compare(decode(before), original, Purpose.STORE) == null;
 	}
 
 	@Override
@@ -185,22 +196,42 @@ final class JsonValueCodec<V> implements ValueCodec<V> {
 		if (Arrays.equals(known, before)) {
 			return json;
 		}
-		Set<String> unknown = this.type.unknownProperties(before, 0);
-		if (unknown.isEmpty() && differInOrder(known, before)) {
+		UnknownProperties properties = UnknownProperties.in(before, this.type.reader(), Omitted.ALL);
+		if (properties.names().isEmpty() && differInOrder(known, before)) {
 			return json;
 		}
-		return merge(new UnknownProperties(unknown, Omitted.ALL), before, known, value, json);
+		byte[] merged = merge(properties, before, known, json);
+		return readsAs(value, merged) ? merged : addChangedDefaults(properties, merged, value, json);
 	}
 
-	private byte[] merge(UnknownProperties properties, byte[] before, byte[] known, V value, byte[] json) {
-		byte[] merged = merge(properties, before, known, json);
-		if (RoundTripCheck.compare(value, decode(merged)) != null) {
-			// The first merge left out unchanged properties that the stored JSON lacked.
-			// That changed the value (a default may vary), so include them
-			merged = merge(new UnknownProperties(properties.names(), Omitted.NONE), before, known, json);
-			this.type.check(value, merged, 0, Purpose.STORE);
+	/**
+	 * Add the omitted properties that would be read with another value. A default may
+	 * depend on a property that has changed, for example.
+	 */
+	private byte[] addChangedDefaults(UnknownProperties properties, byte[] merged, V value, byte[] json) {
+		Object read = readOrNull(merged);
+		if (read != null) {
+			byte[] repaired = merge(properties, merged, this.type.write(NO_PREFIX, read), json);
+			if (readsAs(value, repaired)) {
+				return repaired;
+			}
 		}
-		return merged;
+		byte[] complete = merge(properties.omitting(Omitted.NONE), merged, json, json);
+		this.type.check(value, complete, 0, Purpose.STORE);
+		return complete;
+	}
+
+	private boolean readsAs(V value, byte[] json) {
+		return this.type.compare(value, readOrNull(json), Purpose.STORE) == null;
+	}
+
+	private @Nullable Object readOrNull(byte[] json) {
+		try {
+			return this.type.read(json, 0);
+		}
+		catch (JacksonException lacksRequiredProperty) {
+			return null;
+		}
 	}
 
 	private byte[] merge(UnknownProperties properties, byte[] before, byte[] known, byte[] json) {

@@ -95,11 +95,18 @@ public sealed interface ValueCodec<V> extends RangeDecoder<V> permits JsonValueC
 	 */
 	byte[] replace(byte[] before, V value);
 
+	/** Record the state of a value that a migration is about to change. */
+	default byte[] snapshot(V value) {
+		return encode(value);
+	}
+
 	/**
 	 * Variant of {@link #replace} for a migration. The result can be read without the
-	 * aliases and defaults that were needed to read the old bytes.
+	 * aliases that were needed to read the old bytes. It also needs no defaults, except
+	 * in objects that have unknown properties.
+	 * @param snapshot the value as it was decoded from those bytes, if that is known
 	 */
-	byte[] rewrite(byte[] before, V value);
+	byte[] rewrite(byte[] before, V value, byte @Nullable [] snapshot);
 
 	/**
 	 * Variant of {@link #update} and {@link #replace} for an old value that

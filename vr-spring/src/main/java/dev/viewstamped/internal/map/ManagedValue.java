@@ -31,6 +31,12 @@ final class ManagedValue<V> {
 
 	private boolean migrated;
 
+	/**
+	 * The value as the migration function received it, if it came straight from the
+	 * state.
+	 */
+	private byte @Nullable [] snapshot;
+
 	/** The new expiry time, or {@link #SAME_EXPIRY} if the command has not set one. */
 	private long expiryNanos = SAME_EXPIRY;
 
@@ -99,6 +105,7 @@ final class ManagedValue<V> {
 		this.value = newValue;
 		this.set = true;
 		if (origin != null) {
+			this.snapshot = (origin == this.readFrom) ? this.snapshot : null;
 			this.readFrom = origin;
 			this.fullyKnown = false;
 		}
@@ -109,6 +116,15 @@ final class ManagedValue<V> {
 	 */
 	void markMigrated() {
 		this.migrated = true;
+	}
+
+	/**
+	 * Record the value that has just been decoded, if it may have unknown properties.
+	 */
+	void takeSnapshot(ValueCodec<V> codec) {
+		if (!this.fullyKnown && this.value != null) {
+			this.snapshot = codec.snapshot(this.value);
+		}
 	}
 
 	long expiryNanos() {
@@ -145,7 +161,7 @@ final class ManagedValue<V> {
 			return this.stored;
 		}
 		if (this.migrated) {
-			return this.fullyKnown ? codec.encode(current) : codec.rewrite(before, current);
+			return this.fullyKnown ? codec.encode(current) : codec.rewrite(before, current, this.snapshot);
 		}
 		byte[] after = this.fullyKnown ? codec.updateExact(before, current, this.set)
 				: this.set ? codec.replace(before, current) : codec.update(before, current);

@@ -40,7 +40,7 @@ public record Migration<K, V>(TypedMap<K, V> map, String name, int level,
 	}
 
 	void rewrite(UnitOfWork work, byte[] key) {
-		V value = work.get(this.map, key);
+		V value = work.getForMigration(this.map, key);
 		if (value != null) {
 			V migrated = Objects.requireNonNull(this.function).apply(this.map.keyCodec().decode(key), value);
 			// The function may have removed the entry, for example to change its key

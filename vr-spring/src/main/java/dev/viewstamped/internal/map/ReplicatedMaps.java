@@ -26,6 +26,7 @@ import dev.viewstamped.internal.support.LibraryNames;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.core.ResolvableType;
+import org.springframework.util.ClassUtils;
 
 /**
  * Factory for the replicated maps and values that beans use. These objects hold no
@@ -195,7 +196,7 @@ public final class ReplicatedMaps implements ReplicatedState {
 	}
 
 	private <K> KeyCodec<K> keyCodec(String name, Class<K> keyType, Supplier<KeyCodec<K>> factory) {
-		checkType(name, "keyType", keyType);
+		checkNotNull(name, "keyType", keyType);
 		return create(name, "keyType", keyType, () -> {
 			KeyCodec<K> codec = factory.get();
 			EnumNames.checkAgreement(keyType, this.mapper.json(name));
@@ -204,11 +205,11 @@ public final class ReplicatedMaps implements ReplicatedState {
 	}
 
 	private <V> ValueCodec<V> valueCodec(String name, Type valueType) {
-		checkType(name, "valueType", valueType);
+		checkNotNull(name, "valueType", valueType);
 		if (LibraryNames.isOwn(name, valueType)) {
 			return ValueCodec.deferred(valueType, this.mapper.json());
 		}
-		return create(name, "valueType", valueType, () -> ValueCodec.of(valueType, this.mapper.json(name)));
+		return create(name, "valueType", valueType, () -> ValueCodec.of(boxed(valueType), this.mapper.json(name)));
 	}
 
 	/**
@@ -247,9 +248,9 @@ public final class ReplicatedMaps implements ReplicatedState {
 	}
 
 	private <V> TypedValue<V> createValue(String name, Type type, @Nullable V initial) {
-		checkType(name, "type", type);
+		checkNotNull(name, "type", type);
 		Objects.requireNonNull(initial, () -> "'initial' of value '%s' must not be null".formatted(name));
-		ValueCodec<V> values = create(name, "type", type, () -> ValueCodec.of(type, this.mapper.json(name)));
+		ValueCodec<V> values = create(name, "type", type, () -> ValueCodec.of(boxed(type), this.mapper.json(name)));
 		byte[] encoded = create(name, "initial", type, () -> values.encode(initial));
 		TypedMap<String, V> map = new TypedMap<>(name, KeyCodec.ofValue(), values, this.handlers, this.declarations);
 		return new TypedValue<>(register(map, String.class, type), encoded);
@@ -269,8 +270,8 @@ public final class ReplicatedMaps implements ReplicatedState {
 		String name = map.name();
 		checkName(name);
 		this.declarations.checkOpen("'%s'".formatted(name));
-		ResolvableType change = ResolvableType.forClassWithGenerics(MapChange.class, ResolvableType.forClass(keyType),
-				ResolvableType.forType(valueType));
+		ResolvableType change = ResolvableType.forClassWithGenerics(MapChange.class,
+				ResolvableType.forType(boxed(keyType)), ResolvableType.forType(boxed(valueType)));
 		if (this.declared.putIfAbsent(name, new Declared(map, change)) != null) {
 			throw new StartupException("A replicated map or value named '%s' already exists".formatted(name),
 					"Choose another name, or share the existing one between the beans.");
@@ -293,14 +294,13 @@ public final class ReplicatedMaps implements ReplicatedState {
 		}
 	}
 
-	private static void checkType(String name, String parameter, Type type) {
+	private static void checkNotNull(String name, String parameter, Type type) {
 		Objects.requireNonNull(type, () -> "'%s' of '%s' must not be null".formatted(parameter, name));
-		if (type instanceof Class<?> raw && raw.isPrimitive()) {
-			throw new StartupException(
-					"The replicated map or value '%s' cannot use the primitive type %s as its '%s' argument"
-						.formatted(name, raw, parameter),
-					"Use the wrapper class of %s.".formatted(raw));
-		}
+	}
+
+	/** Kotlin's {@code Long::class.java} is the primitive type. */
+	private static Type boxed(Type type) {
+		return (type instanceof Class<?> raw) ? ClassUtils.resolvePrimitiveIfNecessary(raw) : type;
 	}
 
 	/**

@@ -259,6 +259,18 @@ public final class UnitOfWork extends StateView {
 		return (current != null) ? current : manage(map, key, null, initial);
 	}
 
+	/**
+	 * Variant of {@link #get} for the value that a migration function receives.
+	 */
+	<V> @Nullable V getForMigration(TypedMap<?, V> map, byte[] key) {
+		boolean untouched = managed(map).touched(key) == null;
+		V value = get(map, key);
+		if (untouched && value != null) {
+			Objects.requireNonNull(managed(map).touched(key)).takeSnapshot(map.valueCodec());
+		}
+		return value;
+	}
+
 	@Override
 	boolean contains(TypedMap<?, ?> map, byte[] key) {
 		ManagedValue<?> known = managed(map).touched(key);

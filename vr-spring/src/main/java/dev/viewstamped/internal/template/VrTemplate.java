@@ -274,8 +274,8 @@ public class VrTemplate implements VrOperations {
 			throws Throwable {
 		Call call = callOf(signature, target, arguments);
 		try {
-			return (call.kind() == HandlerKind.COMMAND) ? awaitCommand(call).value()
-					: awaitQuery(call, signature.readOptions()).value();
+			return signature.toReturned((call.kind() == HandlerKind.COMMAND) ? awaitCommand(call).value()
+					: awaitQuery(call, signature.readOptions()).value());
 		}
 		catch (CommandFailedException ex) {
 			throw FailureTranslator.thrownBy(signature.method(), ex);

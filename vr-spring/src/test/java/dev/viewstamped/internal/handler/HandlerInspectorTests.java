@@ -109,7 +109,7 @@ class HandlerInspectorTests {
 				"its result: java.util.stream.Stream is abstract and cannot be read from JSON",
 				"Use a List, or a CursorPage if there can be many elements");
 		assertRefused(ReturnsResponse.class, "find()",
-				"its result: org.springframework.http.ResponseEntity cannot be read from JSON because it has no usable constructor",
+				"its result: org.springframework.http.ResponseEntity would be stored by its fields, which can change with any release of its library",
 				"Use the type of the body, and leave HTTP to a controller that calls the handler");
 		assertRefused(TakesPrincipal.class, "put(Principal)",
 				"parameter 'user': java.security.Principal is abstract and cannot be read from JSON",

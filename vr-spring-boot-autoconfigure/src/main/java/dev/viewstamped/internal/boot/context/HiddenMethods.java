@@ -20,10 +20,10 @@ import dev.viewstamped.ReplicatedCommand;
 import dev.viewstamped.ReplicatedEventListener;
 import dev.viewstamped.ReplicatedQuery;
 import dev.viewstamped.internal.handler.BeanMethod;
-import dev.viewstamped.internal.handler.FrameworkClasses;
 import dev.viewstamped.internal.proxy.ServiceProxyFactoryBean;
 import dev.viewstamped.internal.spi.CandidateBean;
 import dev.viewstamped.internal.spi.StartupException;
+import dev.viewstamped.internal.support.FrameworkClasses;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.aop.framework.AopProxyUtils;

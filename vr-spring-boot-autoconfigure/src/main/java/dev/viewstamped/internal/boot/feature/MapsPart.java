@@ -100,7 +100,7 @@ final class MapsPart implements EndpointPart {
 						.formatted(map));
 		}
 		try {
-			return list(new ListEntries(map, null, 1, true, encode(key, known.keyCodec())), request);
+			return list(new ListEntries(map, null, 1, true, encode(key, known.keyCodec().underlying())), request);
 		}
 		catch (JacksonException | IllegalArgumentException ex) {
 			return EndpointPart.messageResponse(WebEndpointResponse.STATUS_BAD_REQUEST,

@@ -46,9 +46,6 @@ class StartupFailureAnalyzerTests {
 						"A replicated map or value named 'items' already exists.", "Choose another name"),
 				mistake((maps) -> maps.map(" ", String.class, Long.class),
 						"The name of a replicated map or value is blank.", "Give it a name"),
-				mistake((maps) -> maps.map("counts", String.class, int.class),
-						"The replicated map or value 'counts' cannot use the primitive type int as its 'valueType' argument.",
-						"Use the wrapper class"),
 				mistake((maps) -> maps.map("things", Object.class, String.class),
 						"The replicated map or value 'things' cannot use java.lang.Object as its 'keyType' argument.",
 						""));

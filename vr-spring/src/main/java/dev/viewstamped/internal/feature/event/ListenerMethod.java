@@ -59,6 +59,7 @@ final class ListenerMethod {
 		this.annotation = found;
 		method.checkSynchronous();
 		checkParameters(method.method());
+		method.checkNotUnboxed(Object.class);
 		this.type = ResolvableType.forMethodParameter(method.method(), 0, method.owner().type());
 		this.eventClass = this.type.toClass();
 		checkAnnotation();

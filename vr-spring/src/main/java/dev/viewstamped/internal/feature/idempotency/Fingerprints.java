@@ -26,13 +26,17 @@ import com.fasterxml.jackson.annotation.JsonTypeName;
 import dev.viewstamped.internal.json.JsonArguments;
 import dev.viewstamped.internal.json.JsonType;
 import dev.viewstamped.internal.json.PayloadCodec;
+import dev.viewstamped.internal.json.check.ForeignClasses;
 import dev.viewstamped.internal.json.check.RoundTripCheck;
+import dev.viewstamped.internal.json.form.Conversion;
+import dev.viewstamped.internal.json.form.Unboxed;
 import dev.viewstamped.internal.map.key.EnumNames;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.DeserializationConfig;
 import tools.jackson.databind.JavaType;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectWriter;
 import tools.jackson.databind.PropertyName;
 import tools.jackson.databind.introspect.AnnotatedMember;
 import tools.jackson.databind.introspect.BeanPropertyDefinition;
@@ -113,12 +117,13 @@ final class Fingerprints {
 	private List<Property> findProperties(JavaType type) {
 		List<Field> fields = RoundTripCheck.fieldsOf(type.getRawClass());
 		Map<String, List<String>> names = fields.isEmpty() ? Map.of() : findJsonNames(type);
-		return fields.stream()
-			.map((field) -> new Property(field, names.getOrDefault(field.getName(), List.of(field.getName())),
+		return fields.stream().map((field) -> {
+			Unboxed unboxed = Unboxed.in(field);
+			return new Property(field, unboxed, names.getOrDefault(field.getName(), List.of(field.getName())),
 					this.applicationMapper.getTypeFactory()
-						.resolveMemberType(field.getGenericType(),
-								type.findSuperType(field.getDeclaringClass()).getBindings())))
-			.toList();
+						.resolveMemberType((unboxed != null) ? unboxed.type() : field.getGenericType(),
+								type.findSuperType(field.getDeclaringClass()).getBindings()));
+		}).toList();
 	}
 
 	/**
@@ -174,11 +179,30 @@ final class Fingerprints {
 		}
 	}
 
+	/**
+	 * Return the JSON of an object whose fields do not count, unless its serializer
+	 * writes other bytes each time.
+	 */
+	private byte @Nullable [] trustedJsonOf(Object value, JavaType declared) {
+		if (!ForeignClasses.of(this.applicationMapper).isTrusted(value.getClass())) {
+			return null;
+		}
+		ObjectWriter writer = this.applicationMapper.writerFor(declared);
+		byte[] json = writer.writeValueAsBytes(value);
+		return Arrays.equals(json, writer.writeValueAsBytes(value)) ? json : null;
+	}
+
 	private static JavaType orUnknown(@Nullable JavaType type) {
 		return (type != null) ? type : UNKNOWN;
 	}
 
-	private record Property(Field field, List<String> names, JavaType type) {
+	private record Property(Field field, @Nullable Unboxed unboxed, List<String> names, JavaType type) {
+
+		@Nullable Object valueIn(Object owner) {
+			Object value = ReflectionUtils.getField(this.field, owner);
+			return (this.unboxed != null) ? this.unboxed.box(value) : value;
+		}
+
 	}
 
 	/**
@@ -219,7 +243,8 @@ final class Fingerprints {
 			for (int i = 0; i < parameters.size(); i++) {
 				JsonArguments.Parameter parameter = parameters.get(i);
 				addProperty(parts, Stream.concat(Stream.of(parameter.name()), parameter.aliases().stream()).toList(),
-						nullIfEmpty(((@Nullable Object[]) message)[i]), parameter.type(), 0);
+						nullIfEmpty(parameter.box(((@Nullable Object[]) message)[i])),
+						parameter.declaredType(Fingerprints.this.applicationMapper), 0);
 			}
 			return this.digests.of(List.of(unordered('o', parts)));
 		}
@@ -237,6 +262,10 @@ final class Fingerprints {
 			if (value instanceof Enum<?> constant) {
 				return tagged('e', Digests.bytesOf(
 						label(Fingerprints.this.constants.computeIfAbsent(constant, Fingerprints::findNames), place)));
+			}
+			Conversion conversion = Conversion.find(value.getClass());
+			if (conversion != null) {
+				return converted(value, conversion, declared, place);
 			}
 			JavaType content = orUnknown(declared.getContentType());
 			if (value instanceof Optional<?> optional) {
@@ -270,11 +299,24 @@ final class Fingerprints {
 			if (RoundTripCheck.isJdkClass(type) || value instanceof JsonNode) {
 				return tagged('v', jsonOf(value));
 			}
+			byte[] trusted = trustedJsonOf(value, declared);
+			if (trusted != null) {
+				return tagged('v', trusted);
+			}
 			if (declared.hasRawClass(type)) {
 				return object(value, declared, place);
 			}
 			return ordered('t', List.of(Digests.bytesOf(nameOfSubtype(type, declared.getRawClass())),
 					object(value, Fingerprints.this.applicationMapper.constructType(type), place)));
+		}
+
+		private byte[] converted(Object value, Conversion conversion, JavaType declared, int place) {
+			JsonMapper mapper = Fingerprints.this.applicationMapper;
+			boolean exact = Conversion.find(declared.getRawClass()) != null;
+			byte[] stored = form(conversion.toStored().apply(value), conversion
+				.storedType(exact ? declared : mapper.constructType(value.getClass()), mapper.getTypeFactory()), place);
+			return exact ? stored : ordered('t',
+					List.of(Digests.bytesOf(nameOfSubtype(value.getClass(), declared.getRawClass())), stored));
 		}
 
 		private byte[] object(Object value, JavaType type, int place) {
@@ -291,7 +333,7 @@ final class Fingerprints {
 			this.depths.put(value, this.depth++);
 			List<byte[]> parts = new ArrayList<>();
 			for (Property property : all) {
-				Object part = ReflectionUtils.getField(property.field(), value);
+				Object part = property.valueIn(value);
 				// In a record, treat an empty Optional like an absent property
 				addProperty(parts, property.names(), type.isRecordType() ? nullIfEmpty(part) : part, property.type(),
 						place);

@@ -124,7 +124,7 @@ public final class MapQueries {
 	private static @Nullable String keyAsJson(@Nullable TypedMap<?, ?> map, byte[] key) {
 		try {
 			return (map != null && map.keyCodec().finds(key))
-					? JsonMapper.shared().writeValueAsString(map.keyCodec().decode(key)) : null;
+					? JsonMapper.shared().writeValueAsString(map.keyCodec().underlying().decode(key)) : null;
 		}
 		catch (IllegalArgumentException | JacksonException ex) {
 			// This release cannot decode the key, so it is listed as raw bytes instead

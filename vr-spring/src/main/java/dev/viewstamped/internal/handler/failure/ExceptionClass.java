@@ -16,6 +16,7 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
+import dev.viewstamped.internal.json.form.Unboxed;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -81,6 +82,12 @@ final class ExceptionClass {
 	}
 
 	private FieldCodec codecOf(Field field, JsonMapper mapper) {
+		Unboxed unboxed = Unboxed.in(field);
+		if (unboxed != null) {
+			FieldCodec boxed = FieldCodec.of(mapper, unboxed.type());
+			return new FieldCodec(boxed.writer().compose(unboxed.valueClass()::box),
+					boxed.reader().andThen(unboxed::unbox));
+		}
 		FieldCodec codec = HttpError.WEB_PRESENT ? WebErrors.codecOf(field.getType()) : null;
 		if (codec == null && Denial.SECURITY_PRESENT) {
 			codec = SecurityErrors.codecOf(field.getType());

@@ -1,5 +1,6 @@
 package dev.viewstamped.internal.json.check;
 
+import dev.viewstamped.internal.json.form.ValueClass;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.util.StringUtils;
@@ -33,7 +34,17 @@ public record Difference(String path, String problem, String remedy) {
 				"Declare the type of the keys, as in Map<%s, ...>".formatted(written.getClass().getSimpleName()));
 	}
 
+	static Difference ofTransientState(Class<?> type) {
+		return new Difference("", "is a %s, whose transient fields would be lost".formatted(type.getTypeName()),
+				JsonCheck.FOREIGN_REMEDY);
+	}
+
 	static Difference ofValue(@Nullable Object written, @Nullable Object read) {
+		if (written != null && read == null && ValueClass.of(written.getClass()) != null) {
+			return new Difference("", "is a value class around null, and would be read back as null",
+					"Make its property non-null, and use a nullable %s instead"
+						.formatted(written.getClass().getSimpleName()));
+		}
 		// Omit the value, because a field that is hidden from Jackson is often a secret
 		String problem = (read == null) ? "would be read back as null"
 				: "is %s but would be read back as %s".formatted(quote(written), quote(read));

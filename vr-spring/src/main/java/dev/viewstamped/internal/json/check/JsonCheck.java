@@ -6,10 +6,13 @@ import java.util.Arrays;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.Iterator;
+import java.util.Map;
 import java.util.Set;
 import java.util.WeakHashMap;
 
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
+import dev.viewstamped.internal.json.form.ConvertingDeserializer;
+import dev.viewstamped.internal.json.form.ValueClass;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JavaType;
@@ -20,6 +23,7 @@ import tools.jackson.databind.deser.SettableBeanProperty;
 import tools.jackson.databind.deser.ValueInstantiator;
 import tools.jackson.databind.deser.bean.BeanDeserializerBase;
 import tools.jackson.databind.deser.impl.TypeWrappedDeserializer;
+import tools.jackson.databind.deser.jdk.CollectionDeserializer;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.ser.bean.BeanSerializerBase;
 
@@ -34,6 +38,10 @@ public final class JsonCheck {
 	public static final String REMEDY = "Make it a record, or add Jackson annotations that describe how to write and read it. "
 			+ "If you cannot change the type, use one of your own in its place, "
 			+ "or register a serializer and a deserializer with a VrJsonMapperCustomizer";
+
+	/** The suggested fix for a class of another library. */
+	static final String FOREIGN_REMEDY = "Use a type of your own, a String or a collection of the JDK in its place, "
+			+ "or register a serializer and a deserializer for it with a VrJsonMapperCustomizer";
 
 	/** The suggested fix for Kotlin's {@code Result}. */
 	public static final String KOTLIN_RESULT_REMEDY = "Use the type of the value itself. "
@@ -87,7 +95,7 @@ public final class JsonCheck {
 		if (name.equals(KOTLIN_RESULT)) {
 			return KOTLIN_RESULT_REMEDY;
 		}
-		return name.startsWith("org.springframework.data.domain.")
+		return name.matches("org\\.springframework\\.data\\.domain\\.(Page|Slice).*")
 				? "In place of a Pageable, use a PageRequest, or a cursor and a limit. "
 						+ "In place of a Page or Slice, use a CursorPage, a List or a record of your own"
 				: this.remedy;
@@ -122,6 +130,11 @@ public final class JsonCheck {
 				.formatted(type.getRawClass().getName()));
 		}
 		JavaType content = type.getContentType();
+		// Guava's module describes a row of a Table as a Table, which it cannot read
+		if (content != null && content.isMapLikeType() && !content.isTypeOrSubTypeOf(Map.class)
+				&& type.isTypeOrSubTypeOf(content.getRawClass())) {
+			content = content.getContentType();
+		}
 		Problem inside = (content != null) ? problemAt("[]", content) : null;
 		if (inside != null) {
 			return inside;
@@ -168,6 +181,10 @@ public final class JsonCheck {
 	 * an abstract collection type, Jackson must know an implementation of that type.
 	 */
 	private @Nullable Problem problemOf(SettableBeanProperty property) {
+		if (property.getValueDeserializer() instanceof ConvertingDeserializer converting) {
+			return problemAt(property.getName(),
+					converting.type().isUnboxed() ? converting.type().stored() : property.getType());
+		}
 		JavaType type = property.getType();
 		if (property.isCreatorProperty() && type.isContainerType() && type.isAbstract()
 				&& !property.hasValueTypeDeserializer()
@@ -179,13 +196,26 @@ public final class JsonCheck {
 	}
 
 	private String abstractTypeProblem(JavaType type) {
-		this.remedy = ABSTRACT_REMEDY;
+		this.remedy = ForeignClasses.of(this.mapper).isForeign(type.getRawClass())
+				&& !RoundTripCheck.isJdkClass(type.getRawClass()) ? FOREIGN_REMEDY : ABSTRACT_REMEDY;
 		return "%s is abstract and cannot be read from JSON".formatted(type.getRawClass().getName());
 	}
 
 	private @Nullable Problem problemWithReading(JavaType type, ValueDeserializer<?> deserializer) {
-		if (type.getRawClass().isSealed() && !type.isEnumType() && !RoundTripCheck.isJdkClass(type.getRawClass())
-				&& deserializer instanceof TypeWrappedDeserializer) {
+		ValueDeserializer<?> untyped = this.mapper._deserializationContext().findNonContextualValueDeserializer(type);
+		if (untyped instanceof UnstorableClasses.Refusal refusal) {
+			this.remedy = FOREIGN_REMEDY;
+			return new Problem("", refusal.reason);
+		}
+		// Kotlin's UIntArray and its kin are value classes without a conversion
+		if (untyped instanceof CollectionDeserializer && ValueClass.of(type.getRawClass()) != null) {
+			this.remedy = FOREIGN_REMEDY;
+			return new Problem("", type.getRawClass().getName() + " is an array that cannot be read from JSON");
+		}
+		if (untyped instanceof ConvertingDeserializer converting) {
+			return problemAt("", converting.type().stored());
+		}
+		if (type.getRawClass().isSealed() && !type.isEnumType() && deserializer instanceof TypeWrappedDeserializer) {
 			for (Class<?> permitted : type.getRawClass().getPermittedSubclasses()) {
 				boolean concrete = permitted.isSealed() || !Modifier.isAbstract(permitted.getModifiers());
 				Problem problem = concrete ? problemAt(permitted.getSimpleName(), this.mapper.constructType(permitted))
@@ -196,8 +226,7 @@ public final class JsonCheck {
 			}
 		}
 		if (deserializer instanceof TypeWrappedDeserializer && type.isConcrete()
-				&& this.mapper._deserializationContext()
-					.findNonContextualValueDeserializer(type) instanceof BeanDeserializerBase bean) {
+				&& untyped instanceof BeanDeserializerBase bean) {
 			return problemWithProperties(bean);
 		}
 		if (deserializer instanceof AbstractDeserializer) {
@@ -238,7 +267,7 @@ public final class JsonCheck {
 	private record Problem(String path, String reason) {
 
 		Problem below(String step) {
-			String separator = (this.path.isEmpty() || this.path.startsWith("[")) ? "" : ".";
+			String separator = (step.isEmpty() || this.path.isEmpty() || this.path.startsWith("[")) ? "" : ".";
 			return new Problem(step + separator + this.path, this.reason);
 		}
 

@@ -24,9 +24,14 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 
+import dev.viewstamped.internal.json.form.Conversion;
+import dev.viewstamped.internal.json.form.ValueClass;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.cfg.MapperConfig;
 
+import org.springframework.beans.BeanUtils;
+import org.springframework.util.ClassUtils;
 import org.springframework.util.ObjectUtils;
 import org.springframework.util.ReflectionUtils;
 
@@ -34,7 +39,8 @@ import org.springframework.util.ReflectionUtils;
  * Checks that an object survives a JSON round trip, by deep comparison with its
  * deserialized copy. The comparison is field by field, because many classes have no
  * {@code equals} method or compare only their ID. {@code transient} fields are ignored,
- * because they are not part of the stored value.
+ * because they are not part of the stored value. The fields of a class that has a
+ * {@link Conversion}, or that is {@link ForeignClasses trusted}, are not compared.
  */
 public final class RoundTripCheck {
 
@@ -67,6 +73,18 @@ public final class RoundTripCheck {
 
 	};
 
+	/** The classes whose {@code equals} method may know of state in transient fields. */
+	private static final ClassValue<Boolean> HAS_HIDDEN_STATE = new ClassValue<>() {
+
+		@Override
+		protected Boolean computeValue(Class<?> type) {
+			return hasTransientFields(type) && !Collection.class.isAssignableFrom(type)
+					&& !Map.class.isAssignableFrom(type)
+					&& ClassUtils.getMethod(type, "equals", Object.class).getDeclaringClass() != Object.class;
+		}
+
+	};
+
 	private static final int EXPECTED_OBJECTS = 4;
 
 	private static final int FINGERPRINT_DEPTH = 3;
@@ -78,6 +96,10 @@ public final class RoundTripCheck {
 
 	private final Purpose purpose;
 
+	private final MapperConfig<?> config;
+
+	private final ForeignClasses foreign;
+
 	private final @Nullable RoundTripCheck outer;
 
 	/** Whether an empty value differs from {@code null}. */
@@ -87,25 +109,27 @@ public final class RoundTripCheck {
 		this.exact = exact;
 		this.outer = outer;
 		this.purpose = outer.purpose;
+		this.config = outer.config;
+		this.foreign = outer.foreign;
 	}
 
-	private RoundTripCheck(Purpose purpose) {
+	private RoundTripCheck(Purpose purpose, MapperConfig<?> config) {
 		this.exact = purpose == Purpose.DIRTY_CHECK;
 		this.outer = null;
 		this.purpose = purpose;
+		this.config = config;
+		this.foreign = ForeignClasses.of(config);
 	}
 
 	/**
 	 * Compare an object with its deserialized copy. An empty value is accepted in place
 	 * of {@code null}, because getters and constructors often make that substitution.
+	 * @param config the configuration of the mapper that has made the copy
 	 * @return the first difference, or {@code null} if the object survived the round trip
 	 */
-	public static @Nullable Difference compare(Object written, @Nullable Object read) {
-		return compare(written, read, Purpose.STORE);
-	}
-
-	public static @Nullable Difference compare(Object written, @Nullable Object read, Purpose purpose) {
-		return new RoundTripCheck(purpose).difference(written, read);
+	public static @Nullable Difference compare(Object written, @Nullable Object read, Purpose purpose,
+			MapperConfig<?> config) {
+		return new RoundTripCheck(purpose, config).difference(written, read);
 	}
 
 	private @Nullable Difference difference(@Nullable Object written, @Nullable Object read) {
@@ -122,12 +146,15 @@ public final class RoundTripCheck {
 			return difference(reference.get(), other.get());
 		}
 		Class<?> type = written.getClass();
+		if (this.foreign.isTrusted(type)) {
+			return compareTrusted(written, read);
+		}
 		if (type != read.getClass() && !KIND.get(type).isInstance(read) && !isEquivalentForReading(written, read)) {
 			return Difference.ofClass(type, read.getClass());
 		}
 		Optional<List<Field>> fields = FIELDS.get(type);
 		if (fields.isEmpty()) {
-			return areEqual(written, read) ? null : Difference.ofValue(written, read);
+			return compareWhole(written, read);
 		}
 
 		Object earlier = this.compared.put(written, read);
@@ -149,6 +176,36 @@ public final class RoundTripCheck {
 				&& !CollectionTraits.isCustom(written);
 		return (inside != null || onlyElements || type != read.getClass()) ? inside
 				: compareFields(fields.get(), written, read);
+	}
+
+	private @Nullable Difference compareWhole(Object written, Object read) {
+		Conversion conversion = Conversion.find(written.getClass());
+		if (conversion != null && written.getClass() == read.getClass()) {
+			return difference(conversion.toStored().apply(written), conversion.toStored().apply(read));
+		}
+		return areEqual(written, read) ? null : Difference.ofValue(written, read);
+	}
+
+	private @Nullable Difference compareTrusted(Object written, Object read) {
+		Class<?> type = written.getClass();
+		// The application cannot declare a class that is not public
+		if (type != read.getClass() && (Modifier.isPublic(type.getModifiers()) || !written.equals(read))) {
+			return Difference.ofClass(type, read.getClass());
+		}
+		if (BeanUtils.isSimpleValueType(type) && written.equals(read)) {
+			return null;
+		}
+		if (this.purpose == Purpose.DIRTY_CHECK && !this.foreign.haveSameJson(written, read)) {
+			return Difference.ofValue(written, read);
+		}
+		List<Object> objects = this.foreign.objectsIn(written);
+		if (objects.isEmpty()) {
+			return null;
+		}
+		List<Object> copies = this.foreign.objectsIn(read);
+		Difference inOrder = attempt(this.exact, (scope) -> scope.compareInOrder(objects, copies, false));
+		return (inOrder != null && objects.size() == copies.size() && this.purpose != Purpose.DIRTY_CHECK)
+				? compareInAnyOrder(objects, copies, false, inOrder) : inOrder;
 	}
 
 	/**
@@ -177,13 +234,15 @@ public final class RoundTripCheck {
 
 	private @Nullable Difference compareFields(List<Field> fields, Object written, Object read) {
 		for (Field field : fields) {
-			Difference inside = difference(ReflectionUtils.getField(field, written),
-					ReflectionUtils.getField(field, read));
-			if (inside != null) {
+			Object part = ReflectionUtils.getField(field, written);
+			Difference inside = difference(part, ReflectionUtils.getField(field, read));
+			if (inside != null && !(part == null && Discriminators.of(this.config).contains(field))) {
 				return inside.in("." + field.getName());
 			}
 		}
-		return null;
+		boolean lost = HAS_HIDDEN_STATE.get(written.getClass()) && this.foreign.isForeign(written.getClass())
+				&& !written.equals(read);
+		return lost ? Difference.ofTransientState(written.getClass()) : null;
 	}
 
 	private @Nullable Difference compareContents(Object written, Object read) {
@@ -339,8 +398,9 @@ public final class RoundTripCheck {
 	 * Return a hash that is equal for objects that match. It depends neither on identity
 	 * hash codes nor on the class of a container.
 	 */
-	private static int fingerprint(@Nullable Object object, int depth) {
-		if (object instanceof Collection || object instanceof Map || ObjectUtils.isEmpty(object)) {
+	private int fingerprint(@Nullable Object object, int depth) {
+		if (object == null || object instanceof Collection || object instanceof Map || ObjectUtils.isEmpty(object)
+				|| (this.foreign.isTrusted(object.getClass()) && !(object instanceof String))) {
 			return 0;
 		}
 		if (object instanceof String || object instanceof Enum || object instanceof UUID
@@ -354,9 +414,12 @@ public final class RoundTripCheck {
 			return fingerprint(entry.getKey(), depth);
 		}
 		int hash = 0;
-		if (object != null && depth > 0) {
+		if (depth > 0) {
+			Discriminators discriminators = Discriminators.of(this.config);
 			for (Field field : fieldsOf(object.getClass())) {
-				hash = 31 * hash + fingerprint(ReflectionUtils.getField(field, object), depth - 1);
+				if (!discriminators.contains(field)) {
+					hash = 31 * hash + fingerprint(ReflectionUtils.getField(field, object), depth - 1);
+				}
 			}
 		}
 		return hash;
@@ -370,7 +433,8 @@ public final class RoundTripCheck {
 	}
 
 	private static Optional<List<Field>> findFields(Class<?> type) {
-		if (JsonNode.class.isAssignableFrom(type)) {
+		if (JsonNode.class.isAssignableFrom(type)
+				|| (Conversion.find(type) != null && !isApplicationValueClass(type))) {
 			return Optional.empty();
 		}
 		List<Field> fields = new ArrayList<>();
@@ -388,6 +452,17 @@ public final class RoundTripCheck {
 				|| Object[].class.isAssignableFrom(current) || Collection.class.isAssignableFrom(current)
 				|| Map.class.isAssignableFrom(current) || Map.Entry.class.isAssignableFrom(current);
 		return complete ? Optional.of(fields) : Optional.empty();
+	}
+
+	private static boolean isApplicationValueClass(Class<?> type) {
+		ValueClass valueClass = ValueClass.of(type);
+		return valueClass != null && !valueClass.isStandard();
+	}
+
+	static boolean hasTransientFields(Class<?> type) {
+		return !isJdkClass(type) && (hasTransientFields(type.getSuperclass()) || Arrays.stream(type.getDeclaredFields())
+			.anyMatch(
+					(field) -> Modifier.isTransient(field.getModifiers()) && !Modifier.isStatic(field.getModifiers())));
 	}
 
 	public static boolean isJdkClass(Class<?> type) {

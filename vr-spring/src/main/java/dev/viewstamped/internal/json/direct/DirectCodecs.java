@@ -6,6 +6,7 @@ import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Executable;
 import java.lang.reflect.Modifier;
 import java.time.Instant;
+import java.time.Month;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
@@ -29,6 +30,8 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyOrder;
 import dev.viewstamped.internal.json.check.RoundTripCheck;
+import dev.viewstamped.internal.json.form.Conversion;
+import dev.viewstamped.internal.json.form.ConvertingDeserializer;
 import dev.viewstamped.internal.json.mapper.EnumKeyedMaps;
 import dev.viewstamped.internal.json.mapper.ExactJson;
 import dev.viewstamped.internal.json.mapper.InitializedCollection;
@@ -89,6 +92,8 @@ public final class DirectCodecs {
 
 	private final Map<JavaType, ObjectCodec> objects = new HashMap<>();
 
+	private int conversions;
+
 	private DirectCodecs(JsonMapper mapper) {
 		this.mapper = mapper;
 		this.writing = mapper._serializationContext();
@@ -117,7 +122,13 @@ public final class DirectCodecs {
 			return scalar;
 		}
 		if (raw.isEnum()) {
-			return hasOnly(raw, Set.of(), Set.of()) ? new EnumCodec(raw) : new DelegatingCodec(this.mapper, type);
+			// Jackson writes a Month as its number
+			return (raw != Month.class && hasOnly(raw, Set.of(), Set.of())) ? new EnumCodec(raw)
+					: new DelegatingCodec(this.mapper, type);
+		}
+		if (Conversion.find(raw) != null) {
+			NotDirectException.require(this.reading.findTypeDeserializer(type) == null);
+			return ofConverted(this.reading.findNonContextualValueDeserializer(type));
 		}
 		if (type.isContainerType() || type.hasRawClass(Optional.class)) {
 			return ofContainer(type);
@@ -131,6 +142,15 @@ public final class DirectCodecs {
 		// DelegatingCodec reads only scalars, so it does not suit Object or JsonNode
 		NotDirectException.require(raw != Object.class && !JsonNode.class.isAssignableFrom(raw));
 		return new DelegatingCodec(this.mapper, type);
+	}
+
+	private DirectCodec ofConverted(ValueDeserializer<?> deserializer) throws Exception {
+		// Only Jackson can tell a map from an object that wraps one
+		if (deserializer instanceof ConvertingDeserializer converting && !converting.type().stored().isMapLikeType()
+				&& ++this.conversions < MAX_CLASSES) {
+			return new ConvertingCodec(converting.type().conversion(), of(converting.type().stored()));
+		}
+		throw new NotDirectException();
 	}
 
 	private ValueSerializer<?> serializerOf(JavaType type) {
@@ -234,7 +254,9 @@ public final class DirectCodecs {
 			SettableBeanProperty read = deserializer.findProperty(written.getFullName());
 			NotDirectException.require(read != null && !ignored.contains(read.getName()) && isSettable(read)
 					&& read.getType().equals(written.getType()));
-			codec.add(written, read, of(read.getType()));
+			boolean unboxed = read.getValueDeserializer() instanceof ConvertingDeserializer converting
+					&& converting.type().isUnboxed();
+			codec.add(written, read, unboxed ? ofConverted(read.getValueDeserializer()) : of(read.getType()));
 		}
 		codec.complete();
 		return codec;

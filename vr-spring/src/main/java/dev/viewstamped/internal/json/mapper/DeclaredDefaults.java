@@ -8,7 +8,10 @@ import java.lang.reflect.Parameter;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 
+import dev.viewstamped.internal.json.form.KotlinConstructors;
+import dev.viewstamped.internal.json.form.ValueClass;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.BeanDescription;
 import tools.jackson.databind.DeserializationContext;
@@ -52,7 +55,8 @@ final class DeclaredDefaults extends StdValueInstantiator {
 			.min(Comparator.<Constructor<?>>comparingInt(Constructor::getParameterCount)
 				.thenComparing(Constructor::toString))
 			.orElse(null);
-		this.kotlinDefaults = Arrays.stream(constructors).filter(this::takesMasks).findFirst().orElse(null);
+		this.kotlinDefaults = (original.getWithArgsCreator().getMember() instanceof Constructor<?> constructor)
+				? KotlinConstructors.withDefaults(constructor) : null;
 	}
 
 	private int indexOf(Parameter other) {
@@ -63,18 +67,6 @@ final class DeclaredDefaults extends StdValueInstantiator {
 			}
 		}
 		return -1;
-	}
-
-	private boolean takesMasks(Constructor<?> candidate) {
-		List<Class<?>> types = List.of(candidate.getParameterTypes());
-		int count = this.parameters.size();
-		return candidate.isSynthetic() && count > 0 && types.size() == count + masks(count) + 1
-				&& types.get(types.size() - 1).getName().equals("kotlin.jvm.internal.DefaultConstructorMarker")
-				&& types.subList(0, count).equals(this.parameters.stream().map(Parameter::getType).toList());
-	}
-
-	private static int masks(int parameters) {
-		return (parameters + Integer.SIZE - 1) / Integer.SIZE;
 	}
 
 	@Override
@@ -101,14 +93,18 @@ final class DeclaredDefaults extends StdValueInstantiator {
 		return createFromObjectWith(context, arguments);
 	}
 
-	private static Object createWithMasks(Constructor<?> constructor, SettableBeanProperty[] properties,
+	private Object createWithMasks(Constructor<?> constructor, SettableBeanProperty[] properties,
 			PropertyValueBuffer buffer, Object[] arguments) throws ReflectiveOperationException {
-		Object[] all = Arrays.copyOf(arguments, constructor.getParameterCount());
+		Class<?>[] types = constructor.getParameterTypes();
+		Object[] all = Arrays.copyOf(arguments, types.length);
 		Arrays.fill(all, arguments.length, all.length - 1, 0);
 		for (int i = 0; i < properties.length; i++) {
 			if (!buffer.hasParameter(properties[i])) {
 				int mask = arguments.length + i / Integer.SIZE;
 				all[mask] = (int) all[mask] | (1 << (i % Integer.SIZE));
+			}
+			else if (types[i] != this.parameters.get(i).getType()) {
+				all[i] = Objects.requireNonNull(ValueClass.of(types[i])).box(all[i]);
 			}
 		}
 		ReflectionUtils.makeAccessible(constructor);

@@ -59,9 +59,6 @@ final class EncapsulatedClasses extends ValueDeserializerModifier {
 				&& standard.getClass() == StdValueInstantiator.class && standard.canCreateFromObjectWith()) {
 			builder.setValueInstantiator(new DeclaredDefaults(standard));
 		}
-		if (KotlinHolders.supports(description.getBeanClass()) && !builder.getValueInstantiator().canInstantiate()) {
-			builder.setValueInstantiator(new KotlinHolders(description.getBeanClass()));
-		}
 		for (BeanPropertyDefinition definition : description.get().findProperties()) {
 			SettableBeanProperty property = builder.findProperty(definition.getFullName());
 			if (property != null && definition.hasField() && isSettableCollection(property)

@@ -1,5 +1,8 @@
 package dev.viewstamped.internal.json.mapper;
 
+import java.lang.annotation.Annotation;
+import java.lang.reflect.Constructor;
+import java.lang.reflect.Field;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -7,14 +10,20 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 
+import com.fasterxml.jackson.annotation.JacksonAnnotation;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import com.fasterxml.jackson.annotation.JsonTypeInfo.As;
 import com.fasterxml.jackson.annotation.JsonTypeInfo.Id;
+import dev.viewstamped.internal.json.check.Discriminators;
+import dev.viewstamped.internal.json.check.ForeignClasses;
 import dev.viewstamped.internal.json.check.RoundTripCheck;
+import dev.viewstamped.internal.json.form.ConvertedType;
+import dev.viewstamped.internal.json.form.KotlinConstructors;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.SerializationConfig;
 import tools.jackson.databind.cfg.MapperConfig;
 import tools.jackson.databind.introspect.Annotated;
 import tools.jackson.databind.introspect.AnnotatedClass;
@@ -22,6 +31,7 @@ import tools.jackson.databind.introspect.AnnotatedMember;
 import tools.jackson.databind.introspect.JacksonAnnotationIntrospector;
 import tools.jackson.databind.introspect.PotentialCreator;
 
+import org.springframework.core.KotlinDetector;
 import org.springframework.util.ReflectionUtils;
 
 /**
@@ -40,26 +50,49 @@ public final class ExactAnnotations extends JacksonAnnotationIntrospector {
 			TYPE_PROPERTY, null, false, null);
 
 	/**
-	 * Distinguish the permitted subclasses of a sealed type by their simple names.
+	 * Distinguish the permitted subclasses of a sealed type by their simple names. The
+	 * platform's classes are exempt, because any of its releases may seal one.
 	 */
 	@Override
 	public JsonTypeInfo.@Nullable Value findPolymorphicTypeInfo(MapperConfig<?> config, Annotated annotated) {
 		JsonTypeInfo.Value declared = super.findPolymorphicTypeInfo(config, annotated);
+		if (!(annotated instanceof AnnotatedClass)) {
+			return declared;
+		}
 		Class<?> type = annotated.getRawType();
+		if (declared != null) {
+			// Any subtype may have a discriminator
+			return (declared.getInclusionType() == As.PROPERTY) ? declared.withIdVisible(true) : declared;
+		}
 		// An enum is also sealed if one of its constants has a body
-		boolean sealed = annotated instanceof AnnotatedClass && type.isSealed() && !type.isEnum();
-		return (declared == null && sealed) ? SIMPLE_NAME : declared;
+		return (type.isSealed() && !type.isEnum() && !ForeignClasses.of(config).isPlatform(type)) ? SIMPLE_NAME : null;
+	}
+
+	/**
+	 * Write a property that Kotlin has unboxed like its value class.
+	 */
+	@Override
+	public @Nullable Object findSerializer(MapperConfig<?> config, Annotated annotated) {
+		Object declared = super.findSerializer(config, annotated);
+		ConvertedType unboxed = (declared == null) ? ConvertedType.ofUnboxed(config, annotated) : null;
+		return (unboxed != null) ? unboxed.serializer() : declared;
 	}
 
 	/**
 	 * Deserialize a singleton to its existing instance, because callers compare it by
-	 * identity.
+	 * identity. Read a property that Kotlin has unboxed like its value class.
 	 */
 	@Override
 	public @Nullable Object findDeserializer(MapperConfig<?> config, Annotated annotated) {
 		Object declared = super.findDeserializer(config, annotated);
-		return (declared == null && annotated instanceof AnnotatedClass)
-				? SingletonDeserializer.of(annotated.getRawType()) : declared;
+		if (declared != null) {
+			return declared;
+		}
+		if (annotated instanceof AnnotatedClass) {
+			return SingletonDeserializer.of(annotated.getRawType());
+		}
+		ConvertedType unboxed = ConvertedType.ofUnboxed(config, annotated);
+		return (unboxed != null) ? unboxed.deserializer() : null;
 	}
 
 	/**
@@ -89,12 +122,18 @@ public final class ExactAnnotations extends JacksonAnnotationIntrospector {
 	 * Override {@code @JsonIgnoreProperties} where it would lose data. A property with
 	 * {@code allowGetters} or {@code allowSetters} is both written and read.
 	 * {@code ignoreUnknown} is turned off, so that Jackson reports unknown properties and
-	 * {@link UnknownProperties} can preserve them.
+	 * {@link UnknownProperties} can preserve them. A field that holds the type ID is not
+	 * written, because the type ID is.
 	 */
 	@Override
 	public JsonIgnoreProperties.Value findPropertyIgnoralByName(MapperConfig<?> config, Annotated annotated) {
 		JsonIgnoreProperties.Value declared = super.findPropertyIgnoralByName(config, annotated).withoutIgnoreUnknown();
-		return (declared.getAllowGetters() || declared.getAllowSetters()) ? declared.withoutIgnored() : declared;
+		JsonIgnoreProperties.Value ignored = (declared.getAllowGetters() || declared.getAllowSetters())
+				? JsonIgnoreProperties.Value.empty() : declared;
+		String typeId = (annotated instanceof AnnotatedClass && config instanceof SerializationConfig)
+				? Discriminators.nameIn(config, annotated) : null;
+		return (typeId != null) ? ignored.withOverrides(JsonIgnoreProperties.Value.forIgnoredProperties(typeId))
+				: ignored;
 	}
 
 	/**
@@ -107,10 +146,11 @@ public final class ExactAnnotations extends JacksonAnnotationIntrospector {
 	public @Nullable PotentialCreator findPreferredCreator(MapperConfig<?> config, AnnotatedClass type,
 			List<PotentialCreator> constructors, List<PotentialCreator> factories,
 			Optional<PotentialCreator> withoutParameters) {
-		if (withoutParameters.isPresent()) {
+		if (withoutParameters.isPresent()
+				&& constructors.stream().noneMatch(ExactAnnotations::dependsOnKotlinVersion)) {
 			return null;
 		}
-		if (constructors.size() == 1) {
+		if (constructors.size() == 1 && withoutParameters.isEmpty()) {
 			PotentialCreator only = constructors.get(0).introspectParamNames(config);
 			return only.hasNameOrInjectForAllParams(config) ? only : null;
 		}
@@ -125,6 +165,30 @@ public final class ExactAnnotations extends JacksonAnnotationIntrospector {
 		boolean ambiguous = longestFirst.size() > 1
 				&& longestFirst.get(0).paramCount() == longestFirst.get(1).paramCount();
 		return (longestFirst.isEmpty() || ambiguous) ? null : longestFirst.get(0);
+	}
+
+	/**
+	 * Return whether a constructor must be preferred to one without parameters. If it
+	 * takes a value class, only newer Kotlin compilers add that other constructor. If its
+	 * parameters are annotated, only they copy the annotations to the fields.
+	 */
+	private static boolean dependsOnKotlinVersion(PotentialCreator creator) {
+		Constructor<?> constructor = (Constructor<?>) creator.creator().getMember();
+		return KotlinDetector.isKotlinType(constructor.getDeclaringClass())
+				&& (KotlinConstructors.facadeOf(constructor) != null || Stream.of(constructor.getParameterAnnotations())
+					.flatMap(Stream::of)
+					.anyMatch(
+							(annotation) -> annotation.annotationType().isAnnotationPresent(JacksonAnnotation.class)));
+	}
+
+	/**
+	 * Also find the annotations that Kotlin has moved to a synthetic constructor.
+	 */
+	@Override
+	protected <A extends Annotation> @Nullable A _findAnnotation(Annotated annotated, Class<A> type) {
+		A found = super._findAnnotation(annotated, type);
+		Field field = (found == null) ? ConvertedType.kotlinFieldOf(annotated) : null;
+		return (field != null) ? KotlinConstructors.findAnnotation(field, type) : found;
 	}
 
 	private boolean isWrittenAsValue(MapperConfig<?> config, AnnotatedClass type) {

@@ -12,10 +12,16 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 import com.fasterxml.jackson.annotation.JsonAutoDetect.Visibility;
+import dev.viewstamped.internal.json.check.Discriminators;
+import dev.viewstamped.internal.json.check.ForeignClasses;
 import dev.viewstamped.internal.json.check.JsonCheck;
+import dev.viewstamped.internal.json.check.UnstorableClasses;
+import dev.viewstamped.internal.json.form.ConversionModule;
+import dev.viewstamped.internal.support.FrameworkClasses;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.StreamReadConstraints;
 import tools.jackson.core.StreamWriteConstraints;
+import tools.jackson.core.StreamWriteFeature;
 import tools.jackson.core.TokenStreamFactory;
 import tools.jackson.core.TokenStreamLocation;
 import tools.jackson.core.exc.StreamConstraintsException;
@@ -56,6 +62,9 @@ public final class ExactJson {
 	 */
 	public static final int MAX_DEPTH = 500;
 
+	/** This module would give Kotlin's classes another form than they have without it. */
+	private static final String KOTLIN_MODULE = "tools.jackson.module.kotlin.KotlinModule";
+
 	static {
 		// Every Jackson exception needs this class, so initialize it now. If that first
 		// happened near a stack overflow and failed, the class would stay unusable for
@@ -67,24 +76,46 @@ public final class ExactJson {
 	}
 
 	public static JsonMapper mapper() {
+		return mapper(new FrameworkClasses(List.of()));
+	}
+
+	/**
+	 * Create a mapper that knows the application's packages.
+	 */
+	public static JsonMapper mapper(FrameworkClasses frameworks) {
 		AtomicReference<JsonMapper> built = new AtomicReference<>();
-		JsonMapper mapper = builder(List.of(() -> Objects.requireNonNull(built.get()))).build();
-		built.set(mapper);
-		return mapper;
+		Supplier<JsonMapper> self = () -> Objects.requireNonNull(built.get());
+		built.set(with(new ForeignClasses(frameworks, self, null), builder(List.of(self))).build());
+		return self.get();
 	}
 
 	/**
 	 * Create a mapper to which the application's customizers are applied.
 	 */
-	public static JsonMapper mapper(List<Consumer<JsonMapper.Builder>> customizers) {
+	public static JsonMapper mapper(List<Consumer<JsonMapper.Builder>> customizers, FrameworkClasses frameworks) {
 		AtomicReference<JsonMapper> built = new AtomicReference<>();
+		Supplier<JsonMapper> self = () -> Objects.requireNonNull(built.get());
+		Supplier<JsonMapper> uncustomized = SingletonSupplier.of(() -> mapper(frameworks))::obtain;
 		// The state may be older than the customizers
-		JsonMapper.Builder builder = builder(
-				List.of(() -> Objects.requireNonNull(built.get()), SingletonSupplier.of(ExactJson::mapper)::obtain));
+		JsonMapper.Builder builder = builder(List.of(self, uncustomized));
 		customizers.forEach((customizer) -> customizer.accept(builder));
-		JsonMapper mapper = new CustomizedMapper(builder);
-		built.set(mapper);
-		return mapper;
+		// An empty module of the same name replaces one that a customizer has added
+		builder.addModule(new SimpleModule(KOTLIN_MODULE));
+		built.set(new CustomizedMapper(with(new ForeignClasses(frameworks, self, uncustomized), builder)));
+		return self.get();
+	}
+
+	public static JsonMapper mapper(List<Consumer<JsonMapper.Builder>> customizers) {
+		return mapper(customizers, new FrameworkClasses(List.of()));
+	}
+
+	/** Add what {@code RoundTripCheck} needs to know about the mapper. */
+	private static JsonMapper.Builder with(ForeignClasses foreign, JsonMapper.Builder builder) {
+		Discriminators discriminators = new Discriminators();
+		return builder.addModule(new SimpleModule("viewstamped-discriminators").setDeserializerModifier(discriminators))
+			.defaultAttributes(builder.defaultAttributes()
+				.withSharedAttribute(ForeignClasses.class, foreign)
+				.withSharedAttribute(Discriminators.class, discriminators));
 	}
 
 	/**
@@ -109,6 +140,8 @@ public final class ExactJson {
 				.maxStringLength(Integer.MAX_VALUE)
 				.build())
 			.streamWriteConstraints(StreamWriteConstraints.builder().maxNestingDepth(MAX_DEPTH).build())
+			// The same digits on every JDK
+			.enable(StreamWriteFeature.USE_FAST_DOUBLE_WRITER)
 			// Many hash collisions among the keys of a map must not cause a failure
 			.disable(TokenStreamFactory.Feature.FAIL_ON_SYMBOL_HASH_OVERFLOW)
 			// Thread-local buffers are cheaper than a shared pool
@@ -116,6 +149,9 @@ public final class ExactJson {
 			.build();
 		return JsonMapper.builder(factory)
 			.addModule(module)
+			.addModule(new ConversionModule())
+			.addModule(StableText.module())
+			.addModule(new SimpleModule("viewstamped-refusals").setDeserializerModifier(new UnstorableClasses()))
 			.addModule(new ExactScalars(writers).toModule())
 			.withCoercionConfig(String.class,
 					(strings) -> strings.setCoercion(CoercionInputShape.Integer, CoercionAction.Fail)

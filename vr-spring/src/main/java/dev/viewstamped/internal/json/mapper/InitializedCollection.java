@@ -125,7 +125,7 @@ public final class InitializedCollection extends SettableBeanProperty.Delegating
 		}
 		Object read = getValueDeserializer().deserialize(parser, context, target);
 		// Keep the initial collection if possible, because another field may refer to it
-		if (RoundTripCheck.compare(initial, read, RoundTripCheck.Purpose.DIRTY_CHECK) != null) {
+		if (RoundTripCheck.compare(initial, read, RoundTripCheck.Purpose.DIRTY_CHECK, context.getConfig()) != null) {
 			ReflectionUtils.setField(this.field, instance, read);
 		}
 	}

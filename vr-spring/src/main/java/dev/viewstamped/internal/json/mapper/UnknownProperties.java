@@ -4,15 +4,25 @@ import java.util.ArrayDeque;
 import java.util.BitSet;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
+import tools.jackson.core.JsonParser;
+import tools.jackson.databind.DeserializationContext;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.ObjectReader;
+import tools.jackson.databind.ValueDeserializer;
+import tools.jackson.databind.deser.DeserializationProblemHandler;
+import tools.jackson.databind.deser.bean.BeanDeserializerBase;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
+
+import org.springframework.util.LinkedMultiValueMap;
+import org.springframework.util.MultiValueMap;
 
 /**
  * Three-way merge that preserves unknown JSON properties, written by a newer release,
@@ -23,11 +33,43 @@ import tools.jackson.databind.node.ObjectNode;
  * property name or map key. A list element is merged with the old element that equals it.
  * Elements without an equal counterpart are matched by position with the old elements
  * between the same neighbours, provided that their number is the same.
+ * <p>
+ * An object with an unknown property gains no property that it lacked and that is
+ * unchanged. The unknown property may be its old name, and a stored default would hide
+ * the old value from an alias that is added later.
  *
  * @param names the names of all properties that some class did not know
+ * @param aliases the aliases of the properties of those classes, by property name
  * @param omitted which properties to omit if they were absent and are unchanged
  */
-public record UnknownProperties(Set<String> names, Omitted omitted) {
+public record UnknownProperties(Set<String> names, MultiValueMap<String, String> aliases, Omitted omitted) {
+
+	/** Find the properties of stored JSON that the classes of a reader do not know. */
+	public static UnknownProperties in(byte[] stored, ObjectReader reader, Omitted omitted) {
+		UnknownProperties found = new UnknownProperties(new HashSet<>(), new LinkedMultiValueMap<>(), omitted);
+		Set<ValueDeserializer<?>> classes = new HashSet<>();
+		reader.withHandler(new DeserializationProblemHandler() {
+
+			@Override
+			public boolean handleUnknownProperty(DeserializationContext context, JsonParser parser,
+					ValueDeserializer<?> deserializer, Object object, String name) {
+				found.names.add(name);
+				if (deserializer instanceof BeanDeserializerBase bean && classes.add(bean)) {
+					bean.properties()
+						.forEachRemaining((property) -> property.findAliases(context.getConfig())
+							.forEach((alias) -> found.aliases.add(property.getName(), alias.getSimpleName())));
+				}
+				parser.skipChildren();
+				return true;
+			}
+
+		}).readValue(stored);
+		return found;
+	}
+
+	public UnknownProperties omitting(Omitted other) {
+		return new UnknownProperties(this.names, this.aliases, other);
+	}
 
 	/**
 	 * Merge the unknown properties into the new value.
@@ -57,6 +99,7 @@ public record UnknownProperties(Set<String> names, Omitted omitted) {
 				merged.set(name, value);
 			}
 		});
+		boolean hasUnknown = merged.valueStream().anyMatch((value) -> !value.isNull());
 		// A property stored under an alias must be written under its current name
 		List<JsonNode> aliased = stored.propertyNames()
 			.stream()
@@ -65,7 +108,10 @@ public record UnknownProperties(Set<String> names, Omitted omitted) {
 			.toList();
 		changed.forEachEntry((name, value) -> {
 			boolean absentAndUnchanged = !stored.has(name) && value.equals(known.get(name));
-			if (!absentAndUnchanged || !omits(value, aliased)) {
+			boolean omit = (hasUnknown && this.omitted != Omitted.NONE)
+					? this.aliases.getOrDefault(name, List.of()).stream().noneMatch(stored::has)
+					: omits(value, aliased);
+			if (!absentAndUnchanged || !omit) {
 				merged.set(name, merge(stored.path(name), known.path(name), value));
 			}
 		});
@@ -162,8 +208,8 @@ public record UnknownProperties(Set<String> names, Omitted omitted) {
 		NONE,
 
 		/**
-		 * Those that are {@code null}, zero or {@code false}. Stored, they would hide the
-		 * value of a renamed property from an alias that is added later.
+		 * Those that are {@code null}, zero or {@code false}, and all in an object that
+		 * has unknown properties.
 		 */
 		EMPTY,
 

@@ -68,7 +68,8 @@ public final class EnumNames {
 	 * @param values the mapper for the values
 	 * @throws IllegalArgumentException if a constant has a second name
 	 */
-	public static void checkAgreement(Class<?> keyType, JsonMapper values) {
+	public static void checkAgreement(Class<?> declared, JsonMapper values) {
+		Class<?> keyType = UnderlyingKeys.typeOf(declared);
 		if (keyType.isRecord()) {
 			Stream.of(keyType.getRecordComponents()).forEach((part) -> checkAgreement(part.getType(), values));
 		}

@@ -25,7 +25,10 @@ public final class KeyCodec<K> implements RangeDecoder<K> {
 
 	private final Class<K> type;
 
-	private final KeyFormat<K> format;
+	/** The type that is encoded, which differs from that of a Kotlin value class. */
+	private final Class<?> underlying;
+
+	private final KeyFormat<Object> format;
 
 	/** The stored form of a partitioned map's keys, or {@code null} for any other map. */
 	private final @Nullable PartitionedKeys partitioned;
@@ -45,8 +48,9 @@ public final class KeyCodec<K> implements RangeDecoder<K> {
 	private KeyCodec(Class<K> type, @Nullable PartitionedKeys partitioned, Function<Class<?>, KeySchema> schema) {
 		this.partitioned = partitioned;
 		this.type = (Class<K>) ClassUtils.resolvePrimitiveIfNecessary(type);
-		this.format = (KeyFormat<K>) KeyFormat.of(type, List.of());
-		this.schema = schema.apply(this.type);
+		this.underlying = UnderlyingKeys.typeOf(type);
+		this.format = (KeyFormat<Object>) KeyFormat.of(type, List.of());
+		this.schema = schema.apply(this.underlying);
 	}
 
 	/**
@@ -97,6 +101,12 @@ public final class KeyCodec<K> implements RangeDecoder<K> {
 		return this.type;
 	}
 
+	/** Return the codec for the same bytes whose keys are not Kotlin value classes. */
+	public KeyCodec<?> underlying() {
+		return (this.underlying == this.type) ? this
+				: new KeyCodec<>(this.underlying, this.partitioned, (type) -> this.schema);
+	}
+
 	public KeySchema schema() {
 		return this.schema;
 	}
@@ -123,7 +133,7 @@ public final class KeyCodec<K> implements RangeDecoder<K> {
 	}
 
 	public boolean isRecord() {
-		return this.type.isRecord();
+		return this.underlying.isRecord();
 	}
 
 	private PartitionedKeys partitionedKeys() {
@@ -170,7 +180,7 @@ public final class KeyCodec<K> implements RangeDecoder<K> {
 			return (this.partitioned.depth() == 0 && this.type.isInstance(key)) ? Partition.of(key).prefix()
 					: storedForm(key, this.partitioned);
 		}
-		return (key instanceof String string && this.type == String.class) ? KeyOutput.utf8(string)
+		return (this.underlying == String.class) ? KeyOutput.utf8((String) unwrap(key))
 				: write(key, new KeyOutput(true));
 	}
 
@@ -189,12 +199,20 @@ public final class KeyCodec<K> implements RangeDecoder<K> {
 	}
 
 	private byte[] write(K key, KeyOutput out) {
+		this.format.write(unwrap(key), out);
+		return out.toByteArray();
+	}
+
+	private Object unwrap(K key) {
 		if (!this.type.isInstance(key)) {
 			throw new IllegalArgumentException("'%s' is a %s, not a %s. Use the key type that the map was declared with"
 				.formatted(key, key.getClass().getName(), this.type.getName()));
 		}
-		this.format.write(key, out);
-		return out.toByteArray();
+		return (this.underlying == this.type) ? key : UnderlyingKeys.unwrap(key);
+	}
+
+	private K wrap(Object key) {
+		return this.type.cast((this.underlying == this.type) ? key : UnderlyingKeys.wrap(key, this.type));
 	}
 
 	/**
@@ -209,7 +227,9 @@ public final class KeyCodec<K> implements RangeDecoder<K> {
 			record.writePrefix(components, out);
 			return out.toByteArray();
 		}
-		if (this.type != String.class || components.length != 1 || !(components[0] instanceof String string)) {
+		Object only = (components.length == 1) ? components[0] : null;
+		if (this.underlying != String.class || only == null
+				|| !(UnderlyingKeys.unwrap(only) instanceof String string)) {
 			throw new IllegalArgumentException(("%s is not a prefix of a %s. Pass the leading components of a record, "
 					+ "or the start of a string")
 				.formatted(Arrays.toString(components), this.type.getName()));
@@ -234,14 +254,14 @@ public final class KeyCodec<K> implements RangeDecoder<K> {
 
 	@Override
 	public K decode(byte[] bytes, int start, int end) {
-		if (this.type == String.class && this.partitioned == null) {
-			return this.type.cast(new String(bytes, start, end - start, StandardCharsets.UTF_8));
-		}
 		try {
+			if (this.underlying == String.class && this.partitioned == null) {
+				return wrap(new String(bytes, start, end - start, StandardCharsets.UTF_8));
+			}
 			byte[] ordered = (this.partitioned != null) ? this.partitioned.toOrdered(bytes, start, end) : null;
 			KeyInput in = (ordered != null) ? new KeyInput(ordered, 0, ordered.length)
 					: new KeyInput(bytes, start, end);
-			K key = this.format.read(in);
+			K key = wrap(this.format.read(in));
 			Assert.isTrue(in.isAtEnd(), "it had more components");
 			return key;
 		}

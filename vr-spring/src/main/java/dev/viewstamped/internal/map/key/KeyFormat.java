@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 import org.springframework.core.KotlinDetector;
-import org.springframework.util.ClassUtils;
 
 /**
  * Order-preserving encoding of one key type, used as a building block of
@@ -19,13 +18,14 @@ interface KeyFormat<T> {
 	T read(KeyInput in);
 
 	/**
-	 * Return the format for a type.
+	 * Return the format for a type, or for the underlying type of a value class.
 	 * @param path the record components that lead from the key type to this type
 	 * @throws IllegalArgumentException if the type is not supported; the message names
 	 * the component and suggests a fix
 	 */
-	static KeyFormat<?> of(Class<?> type, List<RecordComponent> path) {
-		KeyScalar<?> scalar = KeyScalar.of(ClassUtils.resolvePrimitiveIfNecessary(type));
+	static KeyFormat<?> of(Class<?> declared, List<RecordComponent> path) {
+		Class<?> type = UnderlyingKeys.typeOf(declared);
+		KeyScalar<?> scalar = KeyScalar.of(type);
 		if (scalar != null) {
 			return scalar;
 		}
@@ -41,8 +41,8 @@ interface KeyFormat<T> {
 		}
 		throw new IllegalArgumentException(("A replicated map cannot have %s, %s. Use strings, numbers, booleans, "
 				+ "UUID, Instant, LocalDate, LocalDateTime, YearMonth, enums, or records of these%s")
-			.formatted(keys, reason,
-					KotlinDetector.isKotlinType(type) ? ". Make it a data class with @JvmRecord" : ""));
+			.formatted(keys, reason, (KotlinDetector.isKotlinType(type) && !type.getName().startsWith("kotlin."))
+					? ". Make it a data class with @JvmRecord" : ""));
 	}
 
 }

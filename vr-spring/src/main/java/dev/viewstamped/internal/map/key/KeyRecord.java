@@ -9,7 +9,6 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.util.Assert;
-import org.springframework.util.ClassUtils;
 
 /**
  * Order-preserving encoding of composite map keys that are Java records. The components
@@ -33,7 +32,7 @@ record KeyRecord(RecordAccess access, List<RecordComponent> declared,
 		List<KeyFormat<Object>> components = new ArrayList<>();
 		try {
 			for (RecordComponent component : declared) {
-				components.add((KeyFormat<Object>) KeyFormat.of(component.getType(),
+				components.add((KeyFormat<Object>) KeyFormat.of(UnderlyingKeys.typeOf(RecordAccess.field(component)),
 						Stream.concat(path.stream(), Stream.of(component)).toList()));
 			}
 			return new KeyRecord(new RecordAccess(type), declared, components);
@@ -59,9 +58,9 @@ record KeyRecord(RecordAccess access, List<RecordComponent> declared,
 				() -> "%s has more components than %s".formatted(Arrays.toString(parts), this.declared));
 		for (int i = 0; i < parts.length; i++) {
 			RecordComponent component = this.declared.get(i);
-			Class<?> type = ClassUtils.resolvePrimitiveIfNecessary(component.getType());
-			Object part = (type == Long.class && parts[i] instanceof Integer number) ? (Object) number.longValue()
-					: parts[i];
+			Class<?> type = UnderlyingKeys.typeOf(component.getType());
+			Object given = (parts[i] != null) ? UnderlyingKeys.unwrap(parts[i]) : null;
+			Object part = (type == Long.class && given instanceof Integer number) ? (Object) number.longValue() : given;
 			if (part != null && !type.isInstance(part)) {
 				throw new IllegalArgumentException(
 						"'%s' is a %s, but the component '%s' of %s is a %s".formatted(part, part.getClass().getName(),
@@ -74,7 +73,7 @@ record KeyRecord(RecordAccess access, List<RecordComponent> declared,
 	private void writeComponent(int index, @Nullable Object part, KeyOutput out) {
 		out.writeByte((part != null) ? 1 : 0);
 		if (part != null) {
-			this.components.get(index).write(part, out);
+			this.components.get(index).write(UnderlyingKeys.unwrap(part), out);
 		}
 	}
 
@@ -82,7 +81,8 @@ record KeyRecord(RecordAccess access, List<RecordComponent> declared,
 	public Object read(KeyInput in) {
 		@Nullable Object[] parts = new @Nullable Object[this.components.size()];
 		for (int i = 0; i < parts.length; i++) {
-			parts[i] = (in.readByte() == 1) ? this.components.get(i).read(in) : null;
+			parts[i] = (in.readByte() == 1)
+					? UnderlyingKeys.wrap(this.components.get(i).read(in), this.declared.get(i).getType()) : null;
 		}
 		try {
 			return this.access.create(parts);

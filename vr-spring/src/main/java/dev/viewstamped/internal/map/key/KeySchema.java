@@ -71,7 +71,7 @@ public record KeySchema(String type, String encoding, List<String> components, L
 
 	private static Stream<List<String>> constantsOf(Class<?> type) {
 		if (type.isRecord()) {
-			return Stream.of(type.getRecordComponents()).flatMap((part) -> constantsOf(part.getType()));
+			return Stream.of(type.getRecordComponents()).flatMap((part) -> constantsOf(typeOf(part)));
 		}
 		return Stream
 			.of(type.isEnum() ? Stream.of((Enum<?>[]) type.getEnumConstants()).map(EnumNames::of).toList() : List.of());
@@ -79,15 +79,19 @@ public record KeySchema(String type, String encoding, List<String> components, L
 
 	private static String describe(Class<?> type) {
 		return type.getSimpleName()
-				+ (type.isRecord() ? join(type, (part) -> describe(part.getType()) + " " + part.getName()) : "");
+				+ (type.isRecord() ? join(type, (part) -> describe(typeOf(part)) + " " + part.getName()) : "");
 	}
 
 	private static String encodingOf(Class<?> type) {
 		if (type.isRecord()) {
-			return join(type, (part) -> encodingOf(part.getType()));
+			return join(type, (part) -> encodingOf(typeOf(part)));
 		}
 		Class<?> scalar = type.isEnum() ? String.class : ClassUtils.resolvePrimitiveIfNecessary(type);
 		return INTEGERS.contains(scalar) ? "Integer" : scalar.getSimpleName();
+	}
+
+	private static Class<?> typeOf(RecordComponent part) {
+		return part.getType().isPrimitive() ? part.getType() : UnderlyingKeys.typeOf(part.getType());
 	}
 
 	private static String join(Class<?> type, Function<RecordComponent, String> text) {
@@ -100,7 +104,7 @@ public record KeySchema(String type, String encoding, List<String> components, L
 		}
 		return Stream.of(type.getRecordComponents()).flatMap((part) -> {
 			String path = prefix + part.getName();
-			return Stream.concat(Stream.of(path), paths(path + ".", part.getType()));
+			return Stream.concat(Stream.of(path), paths(path + ".", typeOf(part)));
 		});
 	}
 

@@ -48,10 +48,11 @@ public final class Partition {
 
 	/**
 	 * Return the partition of a key.
-	 * @param key a key; a record stands for its first component
+	 * @param declared a key; a record stands for its first component
 	 * @throws IllegalArgumentException if the key is not a valid partition key
 	 */
-	public static Partition of(Object key) {
+	public static Partition of(Object declared) {
+		Object key = UnderlyingKeys.unwrap(declared);
 		KeyFormat<Object> format = FORMATS
 			.get((key instanceof Enum<?> constant) ? constant.getDeclaringClass() : key.getClass());
 		if (format instanceof KeyRecord record) {

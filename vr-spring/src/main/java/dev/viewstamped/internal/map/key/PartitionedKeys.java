@@ -4,7 +4,6 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 
 import org.springframework.util.Assert;
-import org.springframework.util.ClassUtils;
 
 /**
  * Converts the keys of a partitioned map between two encodings. The <em>ordered</em> one
@@ -17,10 +16,11 @@ import org.springframework.util.ClassUtils;
  */
 record PartitionedKeys(int depth, Class<?> partitionKeyType) {
 
-	static PartitionedKeys of(Class<?> keyType) {
+	static PartitionedKeys of(Class<?> declared) {
+		Class<?> keyType = UnderlyingKeys.typeOf(declared);
 		Partition.checkType(keyType);
 		if (!keyType.isRecord()) {
-			return new PartitionedKeys(0, ClassUtils.resolvePrimitiveIfNecessary(keyType));
+			return new PartitionedKeys(0, keyType);
 		}
 		PartitionedKeys first = of(keyType.getRecordComponents()[0].getType());
 		return new PartitionedKeys(first.depth + 1, first.partitionKeyType);
@@ -32,7 +32,8 @@ record PartitionedKeys(int depth, Class<?> partitionKeyType) {
 	 */
 	Partition partitionOf(Object key) {
 		Partition partition = Partition.of(key);
-		Class<?> type = key.getClass().isRecord() ? of(key.getClass()).partitionKeyType : key.getClass();
+		Class<?> given = UnderlyingKeys.unwrap(key).getClass();
+		Class<?> type = given.isRecord() ? of(given).partitionKeyType : given;
 		Assert.isTrue(
 				this.partitionKeyType.isAssignableFrom(type)
 						|| (this.partitionKeyType == Long.class && type == Integer.class),

@@ -46,7 +46,7 @@ final class RecordAccess {
 	 * Return the field of a component. The accessor is not used, because it may return a
 	 * value that the constructor does not accept.
 	 */
-	private static Field field(RecordComponent component) {
+	static Field field(RecordComponent component) {
 		try {
 			return component.getDeclaringRecord().getDeclaredField(component.getName());
 		}

@@ -122,9 +122,9 @@ class FingerprintsTests {
 	void argumentsCompareLikeTheComponentsOfARecord() {
 		JavaType string = this.mapper.constructType(String.class);
 		JsonArguments arguments = new JsonArguments(this.mapper,
-				List.of(new JsonArguments.Parameter("note", List.of(), string, true),
-						new JsonArguments.Parameter("target", List.of("to"), string, false),
-						new JsonArguments.Parameter("from", List.of(), string, false)));
+				List.of(new JsonArguments.Parameter("note", List.of(), string, true, null),
+						new JsonArguments.Parameter("target", List.of("to"), string, false, null),
+						new JsonArguments.Parameter("from", List.of(), string, false, null)));
 		byte[] fingerprint = of(new Transfer("a", "b"));
 		assertThat(this.fingerprints.matches(fingerprint, arguments, new Object[] { null, "b", "a" })).isTrue();
 		assertThat(this.fingerprints.matches(fingerprint, arguments, new Object[] { null, "a", "b" })).isFalse();

@@ -3,6 +3,7 @@ package dev.viewstamped.internal.feature.maintenance;
 import java.math.BigDecimal;
 import java.time.DayOfWeek;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.YearMonth;
@@ -11,6 +12,7 @@ import java.util.Locale;
 import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
@@ -213,6 +215,46 @@ class ChangedModelTests {
 		assertThat(warnings()).hasSize(3).allMatch((warning) -> warning.contains("[email, enabled, logins]"));
 		ReplicatedMap<Object, Object> map = deploy(1, AliasedAccount.class);
 		assertThat(this.service.query(() -> map.get(1))).isEqualTo(new AliasedAccount("a@b", 3, true, "note"));
+	}
+
+	@Test
+	void migrationStoresNoDefaultBesideAnUnknownProperty() {
+		Contact original = new Contact(List.of("a@b"), "admin", Instant.EPOCH, List.of(), "Ann", " note ");
+		store(1, original);
+		ReplicatedMap<Integer, RenamedContact> renamed = this.service
+			.deploy((state) -> state.map("m", Integer.class, RenamedContact.class).migrate("trim", 1, (id, it) -> {
+				it.note = it.note.strip();
+				return it;
+			}));
+		this.service.settle();
+		assertThat(warnings()).hasSize(3).allMatch((warning) -> warning.contains("[createdAt, email, group]"));
+		assertThat(this.service.query(() -> Objects.requireNonNull(renamed.get(1)).fullName)).isEqualTo("Ann");
+		ReplicatedMap<Object, Object> map = deploy(1, AliasedContact.class);
+		assertThat(this.service.query(() -> map.get(1)))
+			.isEqualTo(new AliasedContact(List.of("a@b"), "admin", Instant.EPOCH, List.of(), "Ann", "note"));
+	}
+
+	@Test
+	void migrationStoresOnlyTheDefaultThatItsChangeWouldAffect() {
+		store(1, new Account("a@b", 3, true, " note "));
+		ReplicatedMap<Integer, SummarizedAccount> summarized = this.service
+			.deploy((state) -> state.map("m", Integer.class, SummarizedAccount.class)
+				.migrate("trim", 1, (id, it) -> new SummarizedAccount(it.email(), it.note().strip(), it.summary())));
+		this.service.settle();
+		assertThat(this.service.query(() -> summarized.get(1)))
+			.isEqualTo(new SummarizedAccount("none", "note", " note "));
+		ReplicatedMap<Object, Object> map = deploy(1, AliasedAccount.class);
+		assertThat(this.service.query(() -> map.get(1))).isEqualTo(new AliasedAccount("a@b", 3, true, "note"));
+	}
+
+	@Test
+	void updateStoresNoDefaultBesideAnUnknownPropertyAndAnAlias() {
+		store(1, new Account("a@b", 3, true, "note"));
+		ReplicatedMap<Integer, PartlyAliasedAccount> renamed = this.service
+			.deploy((state) -> state.map("m", Integer.class, PartlyAliasedAccount.class));
+		this.service.command(() -> Objects.requireNonNull(renamed.get(1)).note = "changed");
+		ReplicatedMap<Object, Object> map = deploy(1, AliasedAccount.class);
+		assertThat(this.service.query(() -> map.get(1))).isEqualTo(new AliasedAccount("a@b", 3, true, "changed"));
 	}
 
 	@Test
@@ -451,6 +493,56 @@ class ChangedModelTests {
 
 	record AliasedAccount(@JsonAlias("mail") String email, @JsonAlias("visits") int logins,
 			@JsonAlias("active") boolean enabled, String note) {
+	}
+
+	record SummarizedAccount(String email, String note, String summary) {
+
+		SummarizedAccount {
+			email = Objects.requireNonNullElse(email, "none");
+			summary = Objects.requireNonNullElse(summary, note);
+		}
+
+	}
+
+	static final class PartlyAliasedAccount {
+
+		String email = "none";
+
+		@JsonAlias("visits")
+		int logins;
+
+		boolean active;
+
+		String note = "";
+
+	}
+
+	record Contact(List<String> mail, String role, Instant created, List<String> labels, String name, String note) {
+	}
+
+	static final class RenamedContact {
+
+		private static final AtomicLong SECONDS = new AtomicLong();
+
+		List<String> email = List.of();
+
+		String group = "user";
+
+		/** Like the current time, this default differs for each object. */
+		Instant createdAt = Instant.ofEpochSecond(SECONDS.incrementAndGet());
+
+		@JsonAlias("labels")
+		List<String> tags = List.of();
+
+		@JsonAlias("name")
+		String fullName = "";
+
+		String note = "";
+
+	}
+
+	record AliasedContact(@JsonAlias("mail") List<String> email, @JsonAlias("role") String group,
+			@JsonAlias("created") Instant createdAt, List<String> tags, String fullName, String note) {
 	}
 
 	record Toggle(String name) implements Command<Void> {

@@ -231,17 +231,19 @@ class MigrationTests {
 	}
 
 	@Test
-	void aliasesAndDefaultsAreNotNeededAfterTheMigration() {
+	void migrationResolvesAliasesAndStoresDefaultsExceptBesideAnUnknownProperty() {
 		ReplicatedMap<Integer, Original> old = this.service
 			.deploy((state) -> state.map("m", Integer.class, Original.class));
 		this.service.command(() -> old.put(1, new Original("ann@example.com", "unknown to the migration")));
+		this.service.command(() -> old.put(2, new Original("bob@example.com", null)));
 		this.service
 			.deploy((state) -> state.map("m", Integer.class, Tolerant.class).migrate("a", 1, (key, value) -> value));
 		this.service.settle();
 		ReplicatedMap<Integer, Strict> strict = this.service
 			.deploy((state) -> state.map("m", Integer.class, Strict.class));
-		assertThat(this.service.query(() -> strict.values().toList()))
-			.containsExactly(new Strict("ann@example.com", "en", "unknown to the migration"));
+		assertThat(this.service.query(() -> strict.values().toList())).containsExactly(
+				new Strict("ann@example.com", null, "unknown to the migration"),
+				new Strict("bob@example.com", "en", null));
 	}
 
 	@Test
@@ -356,7 +358,7 @@ class MigrationTests {
 
 	}
 
-	record Original(String mail, String note) {
+	record Original(String mail, @Nullable String note) {
 	}
 
 	record Tolerant(@JsonAlias("mail") String email, @Nullable String language) {
@@ -367,7 +369,7 @@ class MigrationTests {
 
 	}
 
-	record Strict(String email, String language, String note) {
+	record Strict(String email, @Nullable String language, @Nullable String note) {
 	}
 
 }

@@ -15,6 +15,7 @@ import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import dev.viewstamped.internal.json.ValueCodec;
 import dev.viewstamped.internal.json.check.RoundTripCheck;
+import dev.viewstamped.internal.json.check.RoundTripCheck.Purpose;
 import dev.viewstamped.internal.json.mapper.ExactJson;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.RepeatedTest;
@@ -191,7 +192,9 @@ class ValueUpdateTests {
 		T value = change.apply(codec.decode(before));
 		byte[] after = codec.update(before, value);
 		assertThat(new String(after, StandardCharsets.UTF_8)).isEqualTo(expected);
-		assertThat(RoundTripCheck.compare(value, codec.decode(after))).isNull();
+		assertThat(RoundTripCheck.compare(value, codec.decode(after), Purpose.STORE,
+				ExactJson.mapper().deserializationConfig()))
+			.isNull();
 	}
 
 	enum Color {

@@ -120,8 +120,12 @@ class DirectCodecsTests {
 		Object direct = type.readDirect(json, 0, json.length);
 		if (direct != null) {
 			Object expected = Objects.requireNonNull(type.readWithJackson(json, 0, json.length));
-			assertThat(RoundTripCheck.compare(direct, expected)).as(text(json)).isNull();
-			assertThat(RoundTripCheck.compare(expected, direct)).as(text(json)).isNull();
+			assertThat(RoundTripCheck.compare(direct, expected, Purpose.STORE, MAPPER.deserializationConfig()))
+				.as(text(json))
+				.isNull();
+			assertThat(RoundTripCheck.compare(expected, direct, Purpose.STORE, MAPPER.deserializationConfig()))
+				.as(text(json))
+				.isNull();
 		}
 	}
 
@@ -159,7 +163,9 @@ class DirectCodecsTests {
 
 	@Test
 	void comparisonDoesNotDescendIntoACollectionAgainThroughItsElements() {
-		assertThat(RoundTripCheck.compare(Sibling.listOf(20_000), Sibling.listOf(20_000))).isNull();
+		assertThat(RoundTripCheck.compare(Sibling.listOf(20_000), Sibling.listOf(20_000), Purpose.STORE,
+				MAPPER.deserializationConfig()))
+			.isNull();
 	}
 
 	@Test

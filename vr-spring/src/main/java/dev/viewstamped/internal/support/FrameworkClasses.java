@@ -1,5 +1,6 @@
-package dev.viewstamped.internal.handler;
+package dev.viewstamped.internal.support;
 
+import java.security.CodeSource;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -23,7 +24,7 @@ public record FrameworkClasses(List<String> applicationPackages) {
 	/**
 	 * Create an instance that treats the given class's root package as the application.
 	 */
-	static FrameworkClasses seenFrom(Class<?> applicationClass) {
+	public static FrameworkClasses seenFrom(Class<?> applicationClass) {
 		return new FrameworkClasses(List.of(Stream.of(applicationClass.getPackageName().split("\\."))
 			.limit(PROJECT_SEGMENTS)
 			.collect(Collectors.joining("."))));
@@ -31,8 +32,24 @@ public record FrameworkClasses(List<String> applicationPackages) {
 
 	public boolean contains(Class<?> type) {
 		String name = type.getName();
-		return PREFIXES.stream().anyMatch(name::startsWith)
-				&& this.applicationPackages.stream().noneMatch((own) -> name.startsWith(own + "."));
+		return PREFIXES.stream().anyMatch(name::startsWith) && !isInApplicationPackage(name);
+	}
+
+	/**
+	 * Return whether a class belongs to the application, and not to any library. If no
+	 * packages are known, that is each class that is loaded from a directory.
+	 */
+	public boolean isApplication(Class<?> type) {
+		if (this.applicationPackages.isEmpty()) {
+			CodeSource source = type.getProtectionDomain().getCodeSource();
+			return source != null && String.valueOf(source.getLocation()).matches("file:.*/");
+		}
+		return isInApplicationPackage(type.getName());
+	}
+
+	private boolean isInApplicationPackage(String className) {
+		return this.applicationPackages.stream()
+			.anyMatch((own) -> own.isEmpty() ? !className.contains(".") : className.startsWith(own + "."));
 	}
 
 }
