@@ -26,11 +26,13 @@ jobs:
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
-          java-version: ${{ matrix.java }}
+          # The last version is the default
+          java-version: |
+            ${{ matrix.java == 17 && 25 || 17 }}
+            ${{ matrix.java }}
           cache: maven
-      - name: Test the start from an AOT cache too
-        if: matrix.java == 25
-        run: echo "JAVA_HOME_25=$JAVA_HOME" >> "$GITHUB_ENV"
+      - name: Name both JDKs, for the stored forms and the start from an AOT cache
+        run: printf 'JAVA_HOME_17=%s\nJAVA_HOME_25=%s\n' "$JAVA_HOME_17_X64" "$JAVA_HOME_25_X64" >> "$GITHUB_ENV"
       - uses: mamba-org/setup-micromamba@v2
       - run: .ci/run -DexcludedGroups=mutation,search
       - if: failure()

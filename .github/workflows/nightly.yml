@@ -80,6 +80,8 @@ jobs:
           - { name: stalls, tests: StalledHandlerVerification }
           - { name: sessions, tests: SessionCapacityVerification }
           - { name: models, tests: ChangedModelVerification }
+          # The runner's image also has JDK 25
+          - { name: jdks, tests: JdkChangeVerification }
           - { name: capacity, tests: CapacityVerification }
           - { name: heaps, tests: 'BulkVerification,ContainerVerification' }
           - { name: alerts, tests: AlertVerification, packages: prometheus }
