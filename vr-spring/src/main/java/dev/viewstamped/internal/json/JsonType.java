@@ -14,6 +14,7 @@ import dev.viewstamped.internal.json.direct.DirectCodecs;
 import dev.viewstamped.internal.json.direct.JsonInput;
 import dev.viewstamped.internal.json.direct.JsonOutput;
 import dev.viewstamped.internal.json.mapper.ExactJson;
+import dev.viewstamped.internal.json.mapper.UnknownPropertyHandler;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonParser;
@@ -23,7 +24,6 @@ import tools.jackson.databind.JavaType;
 import tools.jackson.databind.ObjectReader;
 import tools.jackson.databind.ObjectWriter;
 import tools.jackson.databind.ValueDeserializer;
-import tools.jackson.databind.deser.DeserializationProblemHandler;
 import tools.jackson.databind.json.JsonMapper;
 
 import org.springframework.util.ClassUtils;
@@ -281,16 +281,14 @@ public final class JsonType implements PayloadCodec {
 	}
 
 	private static ObjectReader collectingUnknown(ObjectReader reader, Set<String> names, boolean withNulls) {
-		return reader.withHandler(new DeserializationProblemHandler() {
+		return reader.withHandler(new UnknownPropertyHandler() {
 
 			@Override
-			public boolean handleUnknownProperty(DeserializationContext context, JsonParser parser,
-					ValueDeserializer<?> deserializer, Object object, String name) {
+			protected void onUnknown(String name, JsonParser parser, ValueDeserializer<?> deserializer,
+					DeserializationContext context) {
 				if (withNulls || !parser.hasToken(JsonToken.VALUE_NULL)) {
 					names.add(name);
 				}
-				parser.skipChildren();
-				return true;
 			}
 
 		});

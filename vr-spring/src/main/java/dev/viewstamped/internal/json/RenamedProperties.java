@@ -9,12 +9,12 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
+import dev.viewstamped.internal.json.mapper.UnknownPropertyHandler;
 import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
 import tools.jackson.databind.DeserializationContext;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.ValueDeserializer;
-import tools.jackson.databind.deser.DeserializationProblemHandler;
 import tools.jackson.databind.deser.bean.BeanDeserializerBase;
 
 /**
@@ -76,14 +76,14 @@ public final class RenamedProperties {
 	private record Unread(Class<?> type, String name) {
 	}
 
-	private static final class UnreadCollector extends DeserializationProblemHandler {
+	private static final class UnreadCollector extends UnknownPropertyHandler {
 
 		/** For each unread property, those of its class, by their names and aliases. */
 		private final Map<Unread, Map<String, String>> declared = new LinkedHashMap<>();
 
 		@Override
-		public boolean handleUnknownProperty(DeserializationContext context, JsonParser parser,
-				ValueDeserializer<?> deserializer, Object object, String name) {
+		protected void onUnknown(String name, JsonParser parser, ValueDeserializer<?> deserializer,
+				DeserializationContext context) {
 			if (!parser.hasToken(JsonToken.VALUE_NULL) && deserializer instanceof BeanDeserializerBase bean) {
 				Map<String, String> names = new HashMap<>();
 				bean.properties().forEachRemaining((property) -> {
@@ -93,8 +93,6 @@ public final class RenamedProperties {
 				});
 				this.declared.put(new Unread(bean.handledType(), name), names);
 			}
-			parser.skipChildren();
-			return true;
 		}
 
 	}

@@ -9,6 +9,7 @@ import com.example.stored.Boxed;
 import com.example.stored.Cents;
 import com.example.stored.Sample;
 import com.example.stored.Unboxed;
+import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import dev.viewstamped.internal.json.mapper.ExactJson;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -110,6 +111,13 @@ class OtherFormTests {
 			.matches(sample("annotated")::isSameAs));
 	}
 
+	@Test
+	void ignoredPropertyIsNoLossInAnyPosition() {
+		byte[] json = "{\"first\":1,\"kept\":2,\"last\":3}".getBytes(StandardCharsets.UTF_8);
+		MAPPERS.forEach(
+				(mapper) -> assertThat(ValueCodec.of(Reduced.class, mapper).decodeAll(json)).isEqualTo(new Reduced(2)));
+	}
+
 	private static void assertUnreadable(String sample, String json) {
 		MAPPERS.forEach((mapper) -> assertThatIllegalArgumentException()
 			.isThrownBy(() -> read(mapper, sample(sample).type(), json))
@@ -122,6 +130,10 @@ class OtherFormTests {
 
 	private static Object read(JsonMapper mapper, Type type, String json) {
 		return ValueCodec.of(type, mapper).decode(json.getBytes(StandardCharsets.UTF_8));
+	}
+
+	@JsonIgnoreProperties({ "first", "last" })
+	record Reduced(int kept) {
 	}
 
 }

@@ -54,7 +54,7 @@ final class KotlinConversions {
 		Method parse = ValueClass.function(companion.getClass(), "parseIsoString");
 		return Conversion.of(Object.class, Duration.class,
 				(value) -> Duration.parse((String) ReflectionUtils.invokeMethod(print, null, duration.unbox(value))),
-				// Kotlin 2.2 would read "PT-0.5S" as positive
+				// Kotlin 2.2 would read "PT-1.5S" as -0.5 seconds
 				(stored) -> duration.box(ReflectionUtils.invokeMethod(parse, companion,
 						(stored.isNegative() ? "-" : "") + stored.abs())))
 			.exact();

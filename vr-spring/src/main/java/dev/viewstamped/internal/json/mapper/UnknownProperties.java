@@ -15,7 +15,6 @@ import tools.jackson.databind.DeserializationContext;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.ObjectReader;
 import tools.jackson.databind.ValueDeserializer;
-import tools.jackson.databind.deser.DeserializationProblemHandler;
 import tools.jackson.databind.deser.bean.BeanDeserializerBase;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.JsonNodeFactory;
@@ -48,19 +47,17 @@ public record UnknownProperties(Set<String> names, MultiValueMap<String, String>
 	public static UnknownProperties in(byte[] stored, ObjectReader reader, Omitted omitted) {
 		UnknownProperties found = new UnknownProperties(new HashSet<>(), new LinkedMultiValueMap<>(), omitted);
 		Set<ValueDeserializer<?>> classes = new HashSet<>();
-		reader.withHandler(new DeserializationProblemHandler() {
+		reader.withHandler(new UnknownPropertyHandler() {
 
 			@Override
-			public boolean handleUnknownProperty(DeserializationContext context, JsonParser parser,
-					ValueDeserializer<?> deserializer, Object object, String name) {
+			protected void onUnknown(String name, JsonParser parser, ValueDeserializer<?> deserializer,
+					DeserializationContext context) {
 				found.names.add(name);
 				if (deserializer instanceof BeanDeserializerBase bean && classes.add(bean)) {
 					bean.properties()
 						.forEachRemaining((property) -> property.findAliases(context.getConfig())
 							.forEach((alias) -> found.aliases.add(property.getName(), alias.getSimpleName())));
 				}
-				parser.skipChildren();
-				return true;
 			}
 
 		}).readValue(stored);
