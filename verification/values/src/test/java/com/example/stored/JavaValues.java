@@ -62,7 +62,9 @@ import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import com.fasterxml.jackson.annotation.ObjectIdGenerators;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.annotation.JsonSerialize;
 import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.ser.std.ToStringSerializer;
 
 import org.springframework.data.domain.PageRequest;
 import org.springframework.data.domain.Sort;
@@ -294,6 +296,8 @@ public class JavaValues {
 
 	Node identifiedObject = new Node();
 
+	Printed printedNumber = new Printed(2e23);
+
 	private static InetAddress addressOf(@Nullable String host, byte[] address) {
 		try {
 			return InetAddress.getByAddress(host, address);
@@ -313,6 +317,9 @@ public class JavaValues {
 	record Quoted(@JsonFormat(shape = JsonFormat.Shape.STRING) double wide,
 			@JsonFormat(shape = JsonFormat.Shape.STRING) Float narrow,
 			@JsonFormat(shape = JsonFormat.Shape.STRING) List<Double> many) {
+	}
+
+	record Printed(@JsonSerialize(using = ToStringSerializer.class) double number) {
 	}
 
 	sealed interface Shape {

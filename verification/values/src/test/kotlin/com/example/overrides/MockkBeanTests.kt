@@ -3,7 +3,9 @@ package com.example.overrides
 import com.ninjasquad.springmockk.MockkBean
 import com.ninjasquad.springmockk.MockkSpyBean
 import dev.viewstamped.Command
+import dev.viewstamped.MapChange
 import dev.viewstamped.ReplicatedCommand
+import dev.viewstamped.ReplicatedEventListener
 import dev.viewstamped.ReplicatedQuery
 import dev.viewstamped.ReplicatedState
 import dev.viewstamped.VrOperations
@@ -43,6 +45,34 @@ class MockkBeanTests {
 	@SpringBootTest
 	@EmbeddedVr
 	inner class SpiesInTheApplication : Spies()
+
+	@Nested
+	@VrTest(Visitors::class)
+	inner class MockThatListensToItsOwnMap {
+
+		@MockkBean
+		lateinit var guests: Visitors
+
+		@Test
+		fun contextStartsWithoutThatMap() {
+			every { guests.count() } returns 3
+			assertThat(guests.count()).isEqualTo(3)
+		}
+
+	}
+
+	open class Visitors(state: ReplicatedState) {
+
+		private val guests = state.map("guests", String::class.java, String::class.java)
+
+		@ReplicatedQuery("guests.count")
+		open fun count() = guests.size()
+
+		@ReplicatedEventListener(map = "guests")
+		open fun on(change: MapChange<String, String>) {
+		}
+
+	}
 
 	@DirtiesContext
 	@Import(FinalDoors::class)

@@ -3,6 +3,7 @@ package com.example.stored
 import com.fasterxml.jackson.annotation.JsonAlias
 import com.fasterxml.jackson.annotation.JsonFormat
 import com.fasterxml.jackson.annotation.JsonProperty
+import com.fasterxml.jackson.annotation.JsonUnwrapped
 import java.time.LocalDate
 import kotlin.time.Duration
 import kotlin.time.Duration.Companion.days
@@ -57,6 +58,11 @@ value class Outline(val children: List<Outline>)
 
 @JvmInline
 value class Items<T>(val all: List<T>)
+
+@JvmInline
+value class Depot(@get:JsonProperty("site") val address: Address)
+
+data class Parcel(@JsonUnwrapped val home: Home, val grams: Int)
 
 data class Page<T>(val items: Items<T>, val reference: Reference<T>)
 
@@ -140,6 +146,8 @@ class KotlinValues {
 	val recursiveValueClasses = listOf(Outline(listOf(Outline(emptyList()))))
 	val valueClassKeys = mapOf(Name("a") to Cents(5))
 	val nestedValueClassKeys = mapOf(Price(Cents(5)) to 1)
+	val renamedValueClasses = listOf(Depot(Address("a")))
+	val unwrappedValueClass = Parcel(Home(Address("a")), 1)
 	val genericOwner = Page(Items(listOf(Address("a"))), Reference(7))
 	val keyNamedLikeTheProperty = listOf(Scores(mapOf("byName" to Address("b"))))
 	val unboxed = Unboxed()

@@ -104,7 +104,7 @@ class ValueClassTests @Autowired constructor(private val till: Till, private val
 	@CsvSource(
 		"UnsignedKeys, do not sort by its value", "UnsignedComponents, do not sort by its value",
 		"DurationKeys, do not sort by its value", "ValueClassCommands, Make that class a data class",
-		"ValueClassListener, Make that class a data class",
+		"ValueClassListener, Make that class a data class", "Finder, overrides no generic function",
 	)
 	fun unsupportedUseFailsTheStart(bean: String, message: String) {
 		WebApplicationContextRunner().withConfiguration(AutoConfigurations.of(VrAutoConfiguration::class.java))
@@ -203,6 +203,15 @@ class ValueClassTests @Autowired constructor(private val till: Till, private val
 		@ReplicatedCommand
 		open fun cancel(command: Cancel) {
 		}
+	}
+
+	interface Lookup<K> {
+		@ReplicatedQuery("find")
+		fun find(key: K): String
+	}
+
+	open class Finder : Lookup<Name> {
+		override fun find(key: Name) = key.text
 	}
 
 	open class ValueClassListener {

@@ -11,7 +11,6 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
-import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 
 import dev.viewstamped.GroupMonitor;
@@ -210,13 +209,6 @@ public final class ReplicaGroup implements GroupContext, AutoCloseable {
 	 * @throws StartupException if a handler or a listener is invalid
 	 */
 	public void register(List<CandidateBean> beans) {
-		register(beans, (bean) -> true);
-	}
-
-	/**
-	 * Register beans, but check only some of them for state that is not replicated.
-	 */
-	public void register(List<CandidateBean> beans, Predicate<CandidateBean> checked) {
 		Assert.state(!this.registered, "The beans of this group are already registered");
 		if (this.settings.isWitness()) {
 			this.registered = true;
@@ -229,7 +221,7 @@ public final class ReplicaGroup implements GroupContext, AutoCloseable {
 		}
 		this.handlers.register(all);
 		if (hasReplica()) {
-			this.handlers.checkState(checked);
+			this.handlers.checkState();
 		}
 		this.extensions.forEach((extension) -> extension.register(beans));
 		this.validator.checkHandlers();

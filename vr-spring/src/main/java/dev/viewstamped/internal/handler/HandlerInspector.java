@@ -55,6 +55,7 @@ record HandlerInspector(PayloadMapper mapper, BeanMethod bean, HandlerKind kind)
 		this.bean.checkSynchronous();
 		checkAdvice();
 		checkErasedResult();
+		checkNoBridge();
 		this.bean.checkNotUnboxed(this.kind.messageInterface());
 		boolean takesObject = HandlerSignature.takesObject(method(), this.bean.owner().type());
 		String name = takesObject ? objectName() : methodName();
@@ -104,6 +105,25 @@ record HandlerInspector(PayloadMapper mapper, BeanMethod bean, HandlerKind kind)
 		}
 	}
 
+	/**
+	 * Reject a Kotlin handler that fills a type parameter of its interface with a value
+	 * class. It is compiled to two methods, which Spring does not relate to each other.
+	 */
+	private void checkNoBridge() {
+		Class<?> type = this.bean.owner().type();
+		List<Method> methods = KotlinDetector.isKotlinType(type) ? List.of(type.getMethods()) : List.of();
+		if (methods.stream().anyMatch((each) -> each.isBridge() && each.getName().equals(sourceName()))
+				&& methods.stream().anyMatch((each) -> each.getName().startsWith(sourceName() + "-"))) {
+			throw invalid("it overrides a generic function with a value class, so no proxy can intercept its calls",
+					"Move the handler to a function that overrides no generic function");
+		}
+	}
+
+	/** Return the name of the method without the suffix that Kotlin may have added. */
+	private String sourceName() {
+		return method().getName().split("-")[0];
+	}
+
 	private ReadOptions readOptions() {
 		ReplicatedQuery query = AnnotatedElementUtils.findMergedAnnotation(method(), ReplicatedQuery.class);
 		if (query != null && query.consistency() == Consistency.CAUSAL) {
@@ -127,7 +147,7 @@ record HandlerInspector(PayloadMapper mapper, BeanMethod bean, HandlerKind kind)
 						.formatted(this.kind.messageInterface().getSimpleName()),
 					"Give it a name that stays the same in all releases, such as @%s(\"%s.%s\")".formatted(
 							this.kind.annotation().getSimpleName(),
-							StringUtils.uncapitalize(this.bean.owner().type().getSimpleName()), method().getName()));
+							StringUtils.uncapitalize(this.bean.owner().type().getSimpleName()), sourceName()));
 		}
 		return name;
 	}

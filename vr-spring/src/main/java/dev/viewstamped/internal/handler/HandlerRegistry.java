@@ -3,7 +3,6 @@ package dev.viewstamped.internal.handler;
 import java.lang.reflect.Method;
 import java.util.List;
 import java.util.Set;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 import dev.viewstamped.CommandRejectedException;
@@ -52,12 +51,11 @@ public final class HandlerRegistry {
 
 	/**
 	 * Check the command handler beans for state that would not be replicated.
-	 * @param checked selects the beans to check
 	 * @throws StartupException if a bean has such state
 	 */
-	public void checkState(Predicate<CandidateBean> checked) {
+	public void checkState() {
 		for (CandidateBean bean : this.commands.beans()) {
-			if (checked.test(bean)) {
+			if (!bean.replaced()) {
 				new StateInspector(bean.name()).inspect(bean.instance().get());
 			}
 		}

@@ -57,7 +57,7 @@ public final class HandlerAdvisor extends StaticMethodMatcherPointcutAdvisor imp
 	 */
 	public void takeFirstPlace(CandidateBean bean) {
 		List<Method> methods = HandlerMethods.toProxy(bean.type());
-		if (methods.isEmpty()) {
+		if (methods.isEmpty() || bean.replaced()) {
 			return;
 		}
 		Object instance = bean.instance().get();

@@ -27,10 +27,21 @@ import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
  * @param singleton whether {@code instance} always supplies the same object
  * @param instance supplies the object, including its proxy. A lazy bean is created only
  * if it has an annotated method
+ * @param replaced whether it is a test's replacement for a bean. Such an object has no
+ * proxy, may record its calls in fields, and may not have declared the bean's maps
  */
-public record CandidateBean(String name, Class<?> type, BooleanSupplier singleton, Supplier<Object> instance) {
+public record CandidateBean(String name, Class<?> type, BooleanSupplier singleton, Supplier<Object> instance,
+		boolean replaced) {
 
 	private static final Log logger = NonBlockingLog.of(CandidateBean.class);
+
+	public CandidateBean(String name, Class<?> type, BooleanSupplier singleton, Supplier<Object> instance) {
+		this(name, type, singleton, instance, false);
+	}
+
+	public CandidateBean asReplaced() {
+		return new CandidateBean(this.name, this.type, this.singleton, this.instance, true);
+	}
 
 	public static CandidateBean of(String name, Object instance) {
 		return new CandidateBean(name, AopUtils.getTargetClass(instance), () -> true, () -> instance);

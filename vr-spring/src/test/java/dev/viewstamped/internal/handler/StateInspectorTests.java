@@ -83,10 +83,10 @@ class StateInspectorTests {
 		beanFactory.registerSingleton("queries", new CachingQueries());
 		beanFactory.registerSingleton("other", new Counter());
 		registry.register(CandidateBean.allIn(beanFactory));
-		assertThatNoException().isThrownBy(() -> registry.checkState((bean) -> true));
+		assertThatNoException().isThrownBy(registry::checkState);
 		beanFactory.registerSingleton("commands", new CountingCommands());
 		registry.register(CandidateBean.allIn(beanFactory));
-		assertThatExceptionOfType(StartupException.class).isThrownBy(() -> registry.checkState((bean) -> true))
+		assertThatExceptionOfType(StartupException.class).isThrownBy(registry::checkState)
 			.withMessageContaining("'commands'");
 	}
 

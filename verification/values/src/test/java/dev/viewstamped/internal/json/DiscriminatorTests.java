@@ -1,6 +1,7 @@
 package dev.viewstamped.internal.json;
 
 import java.nio.charset.StandardCharsets;
+import java.util.LinkedHashMap;
 import java.util.Set;
 
 import com.example.stored.JavaValues.Cat;
@@ -34,7 +35,7 @@ class DiscriminatorTests {
 	@Test
 	void discriminatorThatDiffersFromTheTypeIdIsRefused() {
 		assertThatIllegalArgumentException().isThrownBy(() -> this.pets.encode(cat("dog")))
-			.withMessageContaining("petType is 'dog' but would be read back as 'cat'");
+			.withMessageContainingAll("petType is 'dog' but would be read back as 'cat'", "name of the type ID");
 	}
 
 	@Test
@@ -49,6 +50,7 @@ class DiscriminatorTests {
 		ValueCodec<Payment> payments = ValueCodec.of(Payment.class, ExactJson.mapper());
 		byte[] json = payments.encode(new Card("card", 5));
 		assertThat(json).asString().isEqualTo("{\"payment_kind\":\"card\",\"cents\":5}");
+		assertThat(payments.encode(new Card(null, 5))).isEqualTo(json);
 		assertThat(payments.decodeAll(json)).isEqualTo(new Card("card", 5));
 	}
 
@@ -58,10 +60,28 @@ class DiscriminatorTests {
 		assertThat(payments.unknownProperties(payments.write(new byte[0], new Cash(5)), 0)).isEmpty();
 	}
 
+	@Test
+	void typeIdStaysHiddenIfNoSubtypeHasADiscriminator() {
+		Labels labels = new Labels();
+		labels.put("a", "b");
+		ValueCodec<Attachment> attachments = ValueCodec.of(Attachment.class, ExactJson.mapper());
+		assertThat(attachments.decode(attachments.encode(labels))).isEqualTo(labels);
+	}
+
 	private static Cat cat(String petType) {
 		Cat cat = new Cat();
 		cat.setPetType(petType);
 		return cat;
+	}
+
+	@JsonTypeInfo(use = JsonTypeInfo.Id.NAME, property = "type")
+	sealed interface Attachment {
+
+	}
+
+	@SuppressWarnings("serial")
+	static final class Labels extends LinkedHashMap<String, String> implements Attachment {
+
 	}
 
 	record Shelter(Set<Pet> pets) {

@@ -23,6 +23,7 @@ import com.google.common.collect.ImmutableTable;
 import com.google.common.collect.LinkedListMultimap;
 import com.google.common.collect.Multimap;
 import com.google.common.collect.TreeMultimap;
+import com.google.protobuf.Api;
 import dev.viewstamped.internal.json.mapper.ExactJson;
 import dev.viewstamped.internal.support.FrameworkClasses;
 import kotlin.UIntArray;
@@ -65,7 +66,7 @@ class ForeignClassTests {
 	@ParameterizedTest
 	@ValueSource(classes = { BitSet.class, InetSocketAddress.class, Regex.class, UIntArray.class, Point.class,
 			Limit.class, HttpHeaders.class, ProblemDetail.class, OwnMediaType.class, HashMultimap.class,
-			ArrayListMultimap.class, TreeMultimap.class, Multimap.class })
+			ArrayListMultimap.class, TreeMultimap.class, Multimap.class, Api.class })
 	void classWithoutALastingFormIsRefusedAtStartup(Class<?> type) {
 		assertThatIllegalArgumentException().isThrownBy(() -> ValueCodec.of(generic(Holder.class, type), PLAIN))
 			.withMessageContainingAll("at content", REMEDY);

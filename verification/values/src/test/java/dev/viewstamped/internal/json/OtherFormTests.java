@@ -39,6 +39,7 @@ class OtherFormTests {
 			sealedValueClass      | {"@type":"Refunded","cents":5}
 			valueClassesOfObjects | [{"address":{"street":"a","number":0}}]
 			valueClassesOfObjects | [{"address":null}]
+			renamedValueClasses   | [{"site":{"street":"a","number":0}}]
 			valueClassesOfMaps    | [{"byName":{}}]
 			kotlinDurations       | [{"rawValue":60000000000}]
 			kotlinInstant         | {"epochSeconds":1,"nanosecondsOfSecond":0}

@@ -1,7 +1,6 @@
 package dev.viewstamped.internal.boot.context;
 
 import java.util.List;
-import java.util.function.Predicate;
 
 import dev.viewstamped.internal.group.ReplicaGroup;
 import dev.viewstamped.internal.proxy.HandlerAdvisor;
@@ -54,10 +53,11 @@ public final class HandlerDiscovery implements SmartInitializingSingleton {
 			beans = beans.stream().map((bean) -> this.hidden.reveal(bean, packages)).toList();
 			this.hidden.allowOnly(beans);
 		}
-		// A test's replacement needs no proxy, and may record its calls in fields
-		Predicate<CandidateBean> checked = (bean) -> !this.replaced.contains(bean.name(), this.beanFactory);
-		this.group.register(beans, checked);
-		beans.stream().filter(checked).forEach(this.advisor::takeFirstPlace);
+		beans = beans.stream()
+			.map((bean) -> this.replaced.contains(bean.name(), this.beanFactory) ? bean.asReplaced() : bean)
+			.toList();
+		this.group.register(beans);
+		beans.forEach(this.advisor::takeFirstPlace);
 		if (this.group.hasFullReplica()) {
 			beans.forEach(new RollbackAdvisor(this.group.maps().handlers())::surroundAdvice);
 		}

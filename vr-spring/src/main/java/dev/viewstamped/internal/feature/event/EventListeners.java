@@ -105,6 +105,8 @@ final class EventListeners {
 		BeanMethod.find(beans, ReplicatedEventListener.class, "an event listener")
 			.stream()
 			.map(ListenerMethod::new)
+			.filter((method) -> !method.isOfReplacedBean() || method.map().isEmpty()
+					|| this.maps.find(method.map()) != null)
 			.forEach(this::add);
 		if (this.outbox != null && !this.deliveries.isEmpty()) {
 			connectOutbox(this.outbox);

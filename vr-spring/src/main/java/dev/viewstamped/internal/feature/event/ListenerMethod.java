@@ -123,6 +123,10 @@ final class ListenerMethod {
 		return this.method.invalid(reason, action);
 	}
 
+	boolean isOfReplacedBean() {
+		return this.method.owner().replaced();
+	}
+
 	String beanName() {
 		return this.method.owner().name();
 	}

@@ -301,7 +301,8 @@ final class Fingerprints {
 			}
 			byte[] trusted = trustedJsonOf(value, declared);
 			if (trusted != null) {
-				return tagged('v', trusted);
+				// As a tree, so that the order of a hash table's keys does not count
+				return form(Fingerprints.this.plainMapper.readTree(trusted), UNKNOWN, place);
 			}
 			if (declared.hasRawClass(type)) {
 				return object(value, declared, place);

@@ -4,7 +4,9 @@ import java.lang.reflect.Field;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 
+import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.BeanDescription;
@@ -16,6 +18,7 @@ import tools.jackson.databind.deser.ValueDeserializerModifier;
 import tools.jackson.databind.introspect.Annotated;
 import tools.jackson.databind.introspect.BeanPropertyDefinition;
 
+import org.springframework.util.ReflectionUtils;
 import org.springframework.util.StringUtils;
 
 /**
@@ -31,6 +34,28 @@ public final class Discriminators extends ValueDeserializerModifier {
 
 	static Discriminators of(MapperConfig<?> config) {
 		return (Discriminators) Objects.requireNonNull(config.getAttributes().getAttribute(Discriminators.class));
+	}
+
+	/**
+	 * Return whether a class or one of its known subtypes seems to have a discriminator,
+	 * which the type ID must then be passed to. Jackson's names of the properties are not
+	 * known yet, so the names of the fields are compared loosely.
+	 */
+	public static boolean isLikelyIn(Class<?> type, String name) {
+		if (!type.isInterface() && RoundTripCheck.fieldsOf(type)
+			.stream()
+			.anyMatch((field) -> lettersOf(field.getName()).equalsIgnoreCase(lettersOf(name)))) {
+			return true;
+		}
+		JsonSubTypes listed = type.getAnnotation(JsonSubTypes.class);
+		Stream<Class<?>> subtypes = (listed != null) ? Stream.of(listed.value()).map(JsonSubTypes.Type::value)
+				: Stream.ofNullable(type.getPermittedSubclasses()).flatMap(Stream::of);
+		return subtypes
+			.anyMatch((subtype) -> subtype != type && type.isAssignableFrom(subtype) && isLikelyIn(subtype, name));
+	}
+
+	private static String lettersOf(String name) {
+		return name.replaceAll("[-_]", "");
 	}
 
 	/** Return the name of the type ID, if it is written among a class's properties. */
@@ -51,8 +76,10 @@ public final class Discriminators extends ValueDeserializerModifier {
 			builder.addIgnorable(name);
 		}
 		for (BeanPropertyDefinition property : description.get().findProperties()) {
-			if (property.getName().equals(name) && property.hasField()) {
-				this.fields.add(property.getField().getAnnotated());
+			Field field = property.getName().equals(name)
+					? ReflectionUtils.findField(description.getBeanClass(), property.getInternalName()) : null;
+			if (field != null) {
+				this.fields.add(field);
 			}
 		}
 		return builder;

@@ -19,6 +19,7 @@ import tools.jackson.databind.deser.bean.BeanDeserializerBase;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.ser.bean.BeanSerializerBase;
 
+import org.springframework.beans.BeanUtils;
 import org.springframework.util.ClassUtils;
 import org.springframework.util.function.SingletonSupplier;
 
@@ -54,9 +55,9 @@ public final class ForeignClasses {
 		this.frameworks = frameworks;
 		this.mapper = mapper;
 		this.uncustomized = uncustomized;
-		// JSON does not record the type of a number that is declared as Object
-		this.nested = SingletonSupplier.of(() -> new NestedObjects(mapper.get(),
-				(type) -> !isForeign(type) || (Number.class.isAssignableFrom(type) && !isTrusted(type))))::obtain;
+		// JSON does not record the type of a number or a time that is declared as Object
+		this.nested = SingletonSupplier.of(() -> new NestedObjects(mapper.get(), (type) -> !isForeign(type)
+				|| (BeanUtils.isSimpleValueType(type) && type != String.class && !isTrusted(type))))::obtain;
 	}
 
 	public static ForeignClasses of(JsonMapper mapper) {
@@ -69,9 +70,13 @@ public final class ForeignClasses {
 
 	boolean isForeign(Class<?> type) {
 		return this.foreign.computeIfAbsent(type,
-				(key) -> !this.frameworks.isApplication(type) || ClassUtils.getAllInterfacesForClassAsSet(type)
-					.stream()
-					.anyMatch((implemented) -> implemented.getName().startsWith(PROTOBUF_INTERFACES)));
+				(key) -> !this.frameworks.isApplication(type) || isProtobufMessage(type));
+	}
+
+	static boolean isProtobufMessage(Class<?> type) {
+		return ClassUtils.getAllInterfacesForClassAsSet(type)
+			.stream()
+			.anyMatch((implemented) -> implemented.getName().startsWith(PROTOBUF_INTERFACES));
 	}
 
 	/** Return whether a class belongs to the JDK, Kotlin's standard library or Spring. */

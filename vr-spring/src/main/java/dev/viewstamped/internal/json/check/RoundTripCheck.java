@@ -236,8 +236,13 @@ public final class RoundTripCheck {
 		for (Field field : fields) {
 			Object part = ReflectionUtils.getField(field, written);
 			Difference inside = difference(part, ReflectionUtils.getField(field, read));
-			if (inside != null && !(part == null && Discriminators.of(this.config).contains(field))) {
+			if (inside != null && !Discriminators.of(this.config).contains(field)) {
 				return inside.in("." + field.getName());
+			}
+			if (inside != null && part != null) {
+				return new Difference("." + field.getName(), inside.problem(),
+						"It has the name of the type ID, and only "
+								+ "that ID is stored. Give it the value of the ID, or give one of them another name");
 			}
 		}
 		boolean lost = HAS_HIDDEN_STATE.get(written.getClass()) && this.foreign.isForeign(written.getClass())

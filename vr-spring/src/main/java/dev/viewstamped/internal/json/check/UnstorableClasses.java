@@ -47,7 +47,7 @@ public final class UnstorableClasses extends ValueDeserializerModifier {
 		if ((type.isRecord() && Modifier.isPublic(type.getModifiers())) || type.getName().equals("java.sql.Time")) {
 			return null;
 		}
-		if (foreign.isPlatform(type)) {
+		if (foreign.isPlatform(type) || ForeignClasses.isProtobufMessage(type)) {
 			return "would be stored by its fields, which can change with any release of its library";
 		}
 		for (BeanPropertyDefinition property : description.get().findProperties()) {

@@ -31,6 +31,7 @@ import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonPropertyOrder;
 import dev.viewstamped.internal.json.check.RoundTripCheck;
 import dev.viewstamped.internal.json.form.Conversion;
+import dev.viewstamped.internal.json.form.ConvertedType;
 import dev.viewstamped.internal.json.form.ConvertingDeserializer;
 import dev.viewstamped.internal.json.mapper.EnumKeyedMaps;
 import dev.viewstamped.internal.json.mapper.ExactJson;
@@ -256,6 +257,8 @@ public final class DirectCodecs {
 					&& read.getType().equals(written.getType()));
 			boolean unboxed = read.getValueDeserializer() instanceof ConvertingDeserializer converting
 					&& converting.type().isUnboxed();
+			NotDirectException
+				.require(unboxed == (ConvertedType.ofUnboxed(this.writing.getConfig(), written.getMember()) != null));
 			codec.add(written, read, unboxed ? ofConverted(read.getValueDeserializer()) : of(read.getType()));
 		}
 		codec.complete();

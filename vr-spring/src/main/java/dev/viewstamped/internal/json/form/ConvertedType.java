@@ -38,7 +38,9 @@ public record ConvertedType(Class<?> raw, Conversion conversion, JavaType stored
 	/** Return the conversion for the field, accessor or parameter of a property. */
 	public static @Nullable ConvertedType ofUnboxed(MapperConfig<?> config, Annotated member) {
 		Field field = kotlinFieldOf(member);
-		Unboxed unboxed = (field != null) ? Unboxed.in(field) : null;
+		// An unwrapped property has no value of its own in the JSON
+		Unboxed unboxed = (field != null && config.getAnnotationIntrospector()
+			.findUnwrappingNameTransformer(config, (AnnotatedMember) member) == null) ? Unboxed.in(field) : null;
 		return (field != null && unboxed != null) ? new ConvertedType(field.getType(), unboxed.conversion(),
 				config.getTypeFactory().constructType(unboxed.type()), true) : null;
 	}

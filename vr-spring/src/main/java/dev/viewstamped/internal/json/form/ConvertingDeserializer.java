@@ -50,7 +50,7 @@ public final class ConvertingDeserializer extends ValueDeserializer<Object> {
 		}
 		TokenBuffer object = context.bufferAsCopyOfValue(parser);
 		if (!object.firstToken().isStructStart() || wraps(context.readTree(object.asParserOnFirstToken(context)),
-				valueClass.field().getName(), deserializer)) {
+				valueClass.propertyName(), deserializer)) {
 			return context.reportInputMismatch(this.type.raw(),
 					"the JSON wraps the underlying value of %s in an object", this.type.raw().getSimpleName());
 		}

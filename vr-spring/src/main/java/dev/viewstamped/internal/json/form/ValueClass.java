@@ -1,12 +1,15 @@
 package dev.viewstamped.internal.json.form;
 
+import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.util.Arrays;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.core.KotlinDetector;
@@ -71,6 +74,16 @@ public record ValueClass(Field field, Method constructor, Method boxer) {
 	 */
 	public boolean isStandard() {
 		return type().getName().startsWith("kotlin.");
+	}
+
+	/** Return the name that Jackson would give the field if it wrote an object. */
+	String propertyName() {
+		return Stream.<AnnotatedElement>concat(Stream.of(this.field), Stream.of(type().getDeclaredMethods()))
+			.map((member) -> member.getAnnotation(JsonProperty.class))
+			.filter((annotation) -> annotation != null && !annotation.value().isEmpty())
+			.map(JsonProperty::value)
+			.findFirst()
+			.orElse(this.field.getName());
 	}
 
 	public @Nullable Object unbox(Object value) {

@@ -30,6 +30,7 @@ import tools.jackson.databind.introspect.AnnotatedClass;
 import tools.jackson.databind.introspect.AnnotatedMember;
 import tools.jackson.databind.introspect.JacksonAnnotationIntrospector;
 import tools.jackson.databind.introspect.PotentialCreator;
+import tools.jackson.databind.ser.std.ToStringSerializer;
 
 import org.springframework.core.KotlinDetector;
 import org.springframework.util.ReflectionUtils;
@@ -61,19 +62,24 @@ public final class ExactAnnotations extends JacksonAnnotationIntrospector {
 		}
 		Class<?> type = annotated.getRawType();
 		if (declared != null) {
-			// Any subtype may have a discriminator
-			return (declared.getInclusionType() == As.PROPERTY) ? declared.withIdVisible(true) : declared;
+			String name = declared.getPropertyName();
+			return (declared.getInclusionType() == As.PROPERTY && name != null && Discriminators.isLikelyIn(type, name))
+					? declared.withIdVisible(true) : declared;
 		}
 		// An enum is also sealed if one of its constants has a body
 		return (type.isSealed() && !type.isEnum() && !ForeignClasses.of(config).isPlatform(type)) ? SIMPLE_NAME : null;
 	}
 
 	/**
-	 * Write a property that Kotlin has unboxed like its value class.
+	 * Write a property that Kotlin has unboxed like its value class, and a number in
+	 * quotes with the same digits on every JDK.
 	 */
 	@Override
 	public @Nullable Object findSerializer(MapperConfig<?> config, Annotated annotated) {
 		Object declared = super.findSerializer(config, annotated);
+		if (declared == ToStringSerializer.class && StableText.isFloatingPoint(annotated.getRawType())) {
+			return StableText.AS_STRING;
+		}
 		ConvertedType unboxed = (declared == null) ? ConvertedType.ofUnboxed(config, annotated) : null;
 		return (unboxed != null) ? unboxed.serializer() : declared;
 	}

@@ -17,8 +17,6 @@ import tools.jackson.databind.ser.std.DelegatingSerializer;
 import tools.jackson.databind.ser.std.ToStringSerializer;
 import tools.jackson.databind.ser.std.ToStringSerializerBase;
 
-import org.springframework.util.ClassUtils;
-
 /**
  * Fixes the text of values that Jackson would write with {@code toString}. Java 19 has
  * changed the digits of some floating-point numbers, and Jackson 3.3 the text of a
@@ -28,7 +26,7 @@ public final class StableText extends ValueSerializerModifier {
 
 	private static final long serialVersionUID = 1L;
 
-	private static final ValueSerializer<Object> AS_STRING = new ToStringSerializerBase(Object.class) {
+	static final ValueSerializer<Object> AS_STRING = new ToStringSerializerBase(Object.class) {
 
 		@Override
 		public String valueToString(Object value) {
@@ -74,8 +72,11 @@ public final class StableText extends ValueSerializerModifier {
 	@Override
 	public ValueSerializer<?> modifySerializer(SerializationConfig config, BeanDescription.Supplier description,
 			ValueSerializer<?> serializer) {
-		Class<?> type = ClassUtils.resolvePrimitiveIfNecessary(description.getBeanClass());
-		return (type == Double.class || type == Float.class) ? new FloatingPoint(serializer) : serializer;
+		return isFloatingPoint(description.getBeanClass()) ? new FloatingPoint(serializer) : serializer;
+	}
+
+	static boolean isFloatingPoint(Class<?> type) {
+		return type == double.class || type == Double.class || type == float.class || type == Float.class;
 	}
 
 	/** Replaces the serializer that Jackson chooses for a number in quotes. */

@@ -18,6 +18,7 @@ import tools.jackson.databind.ValueDeserializer;
 import tools.jackson.databind.deser.bean.BeanDeserializerBase;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.JsonNodeFactory;
+import tools.jackson.databind.node.MissingNode;
 import tools.jackson.databind.node.ObjectNode;
 
 import org.springframework.util.LinkedMultiValueMap;
@@ -109,10 +110,17 @@ public record UnknownProperties(Set<String> names, MultiValueMap<String, String>
 					? this.aliases.getOrDefault(name, List.of()).stream().noneMatch(stored::has)
 					: omits(value, aliased);
 			if (!absentAndUnchanged || !omit) {
-				merged.set(name, merge(stored.path(name), known.path(name), value));
+				merged.set(name, merge(stored.has(name) ? stored.get(name) : underAlias(value, aliased),
+						known.path(name), value));
 			}
 		});
 		return merged;
+	}
+
+	/** Return the only object or list that a value can have been read from, if any. */
+	private static JsonNode underAlias(JsonNode value, List<JsonNode> aliased) {
+		List<JsonNode> alike = aliased.stream().filter((other) -> other.getNodeType() == value.getNodeType()).toList();
+		return (alike.size() == 1) ? alike.get(0) : MissingNode.getInstance();
 	}
 
 	/**

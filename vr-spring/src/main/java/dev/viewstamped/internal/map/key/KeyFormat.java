@@ -1,5 +1,6 @@
 package dev.viewstamped.internal.map.key;
 
+import java.lang.reflect.Modifier;
 import java.lang.reflect.RecordComponent;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -41,8 +42,15 @@ interface KeyFormat<T> {
 		}
 		throw new IllegalArgumentException(("A replicated map cannot have %s, %s. Use strings, numbers, booleans, "
 				+ "UUID, Instant, LocalDate, LocalDateTime, YearMonth, enums, or records of these%s")
-			.formatted(keys, reason, (KotlinDetector.isKotlinType(type) && !type.getName().startsWith("kotlin."))
-					? ". Make it a data class with @JvmRecord" : ""));
+			.formatted(keys, reason, hintFor(type)));
+	}
+
+	private static String hintFor(Class<?> type) {
+		if (type.getName().startsWith("kotlin.")) {
+			return ". The classes that are named are those of the JDK";
+		}
+		return (KotlinDetector.isKotlinType(type) && !Modifier.isAbstract(type.getModifiers()))
+				? ". Make it a data class with @JvmRecord" : "";
 	}
 
 }

@@ -248,6 +248,17 @@ class ChangedModelTests {
 	}
 
 	@Test
+	void migrationKeepsAnUnknownPropertyInsideAnAliasedObject() {
+		store(1, new Customer(new Account("a@b", 3, true, "note")));
+		this.service
+			.deploy((state) -> state.map("m", Integer.class, Client.class).migrate("rename", 1, (id, it) -> it));
+		this.service.settle();
+		ReplicatedMap<Object, Object> map = deploy(1, AliasedClient.class);
+		assertThat(this.service.query(() -> map.get(1)))
+			.isEqualTo(new AliasedClient(new AliasedAccount("a@b", 3, true, "note")));
+	}
+
+	@Test
 	void updateStoresNoDefaultBesideAnUnknownPropertyAndAnAlias() {
 		store(1, new Account("a@b", 3, true, "note"));
 		ReplicatedMap<Integer, PartlyAliasedAccount> renamed = this.service
@@ -493,6 +504,15 @@ class ChangedModelTests {
 
 	record AliasedAccount(@JsonAlias("mail") String email, @JsonAlias("visits") int logins,
 			@JsonAlias("active") boolean enabled, String note) {
+	}
+
+	record Customer(Account account) {
+	}
+
+	record Client(@JsonAlias("account") PartlyAliasedAccount login) {
+	}
+
+	record AliasedClient(AliasedAccount login) {
 	}
 
 	record SummarizedAccount(String email, String note, String summary) {
