@@ -2,6 +2,7 @@ package dev.viewstamped.internal.handler.failure;
 
 import java.lang.reflect.Method;
 import java.util.List;
+import java.util.NoSuchElementException;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
@@ -14,6 +15,7 @@ import dev.viewstamped.CommandRejectedException;
 import dev.viewstamped.ExceptionTypes;
 import dev.viewstamped.ReplicaUnavailableException;
 import dev.viewstamped.VrException;
+import dev.viewstamped.internal.support.FrameworkClasses;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.util.Assert;
@@ -38,6 +40,13 @@ public final class AllowedExceptions implements ExceptionTypes {
 	/** Never rebuilt, as callers would mistake them for the outcome of their call. */
 	private static final List<Class<?>> OUTCOMES = List.of(CommandFailedException.class, CommandRejectedException.class,
 			CommandOutcomeUnknownException.class, ReplicaUnavailableException.class);
+
+	/** The JDK's exceptions with which a handler can refuse a call. */
+	private static final Set<Class<?>> REFUSALS = Set.of(IllegalArgumentException.class, IllegalStateException.class,
+			NoSuchElementException.class, UnsupportedOperationException.class, ArithmeticException.class,
+			NumberFormatException.class);
+
+	private static final FrameworkClasses FRAMEWORKS = new FrameworkClasses(List.of());
 
 	private final Set<String> packages = ConcurrentHashMap.newKeySet();
 
@@ -97,15 +106,27 @@ public final class AllowedExceptions implements ExceptionTypes {
 	}
 
 	/**
-	 * Return whether the application has made an exception part of a handler's contract.
+	 * Return whether the application has made an exception part of a handler's contract,
+	 * and it reports no fault. Its cause is not considered.
 	 */
 	boolean isExpected(Throwable failure, Method handler) {
+		boolean listed = declaredBy(handler).anyMatch((type) -> type.isInstance(failure));
 		for (Class<?> type = failure.getClass(); isSpecific(type); type = type.getSuperclass()) {
-			if (this.added.contains(type) || isInApplication(type.getPackageName()) || isLibraryRefusal(type)) {
+			if (isInApplication(type.getPackageName()) || isLibraryRefusal(type)) {
 				return true;
 			}
+			listed |= this.added.contains(type);
 		}
-		return declaredBy(handler).anyMatch((type) -> type.isInstance(failure));
+		return listed && !isFault(failure.getClass());
+	}
+
+	/**
+	 * Return whether a type is or extends an exception of the JDK or of Spring, such as
+	 * {@code IOException}, other than those that blame the caller.
+	 */
+	static boolean isFault(Class<?> type) {
+		return isSpecific(type) && !REFUSALS.contains(type)
+				&& (FRAMEWORKS.contains(type) || isFault(type.getSuperclass()));
 	}
 
 	/**
@@ -159,7 +180,7 @@ public final class AllowedExceptions implements ExceptionTypes {
 		return packageName.equals(parent) || packageName.startsWith(parent + ".");
 	}
 
-	private static boolean isLibraryRefusal(Class<?> type) {
+	static boolean isLibraryRefusal(Class<?> type) {
 		return type.getPackageName().equals(LIBRARY_PACKAGE) && type != VrException.class
 				&& OUTCOMES.stream().noneMatch((outcome) -> outcome.isAssignableFrom(type));
 	}

@@ -44,6 +44,9 @@ public final class FailureTranslator {
 	 */
 	private static final String REFUSED = "vr.refused.";
 
+	/** Limits the causes that are examined, because they may form a cycle. */
+	private static final int MAX_CAUSES = 16;
+
 	private static final Log logger = NonBlockingLog.of(FailureTranslator.class);
 
 	private final AllowedExceptions allowed = new AllowedExceptions();
@@ -63,16 +66,24 @@ public final class FailureTranslator {
 	 * unexpectedly.
 	 */
 	public boolean isRefusal(Throwable thrown, Method handler) {
+		return isRefusal(thrown, handler, MAX_CAUSES);
+	}
+
+	private boolean isRefusal(Throwable thrown, Method handler, int causes) {
 		// A handler is interrupted at its time limit
-		if (!(thrown instanceof Exception) || thrown instanceof InterruptedException) {
+		if (!(thrown instanceof Exception) || thrown instanceof InterruptedException || causes == 0) {
 			return false;
 		}
 		int status = HttpError.of(thrown).status();
 		if (status > 0) {
 			return status < 500;
 		}
-		return this.allowed.isExpected(thrown, handler) || Denial.of(thrown) != Denial.NONE
-				|| Violations.of(thrown) != null;
+		if (Denial.of(thrown) != Denial.NONE || Violations.of(thrown) != null
+				|| AllowedExceptions.isLibraryRefusal(thrown.getClass())) {
+			return true;
+		}
+		Throwable cause = thrown.getCause();
+		return this.allowed.isExpected(thrown, handler) && (cause == null || isRefusal(cause, handler, causes - 1));
 	}
 
 	/**
@@ -80,7 +91,8 @@ public final class FailureTranslator {
 	 * it count as a deliberate refusal of the call, instead of an unexpected failure.
 	 */
 	public static boolean canBeDeclaredAsRefusal(Throwable thrown) {
-		return AllowedExceptions.isSpecific(thrown.getClass()) && HttpError.of(thrown).status() == 0;
+		return AllowedExceptions.isSpecific(thrown.getClass()) && !AllowedExceptions.isFault(thrown.getClass())
+				&& thrown.getCause() == null && HttpError.of(thrown).status() == 0;
 	}
 
 	public static Failure toFailure(HandlerRefusal refusal) {
@@ -134,8 +146,8 @@ public final class FailureTranslator {
 			// not sent, so add a substitute cause that carries it
 			rebuilt.initCause(standIn);
 		}
-		if (details.refusal()) {
-			return new CommandFailedException(code, failure.message(), rebuilt, true);
+		if (details.refusal() || failure.status() == 0) {
+			return new CommandFailedException(code, failure.message(), rebuilt, details.refusal());
 		}
 		// Attach a note that names the member whose log has the original stack trace
 		CommandFailedException origin = new CommandFailedException(code, description);

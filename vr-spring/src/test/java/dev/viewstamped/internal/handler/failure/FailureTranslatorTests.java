@@ -10,6 +10,7 @@ import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.NoSuchFileException;
+import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -241,8 +242,28 @@ class FailureTranslatorTests {
 				new ResponseStatusException(HttpStatus.BAD_GATEWAY), new ReplicaUnavailableException("other")))
 			.noneMatch((thrown) -> this.primary.isRefusal(thrown, HANDLER));
 		Method declaring = ClassUtils.getMethod(Handlers.class, "declaring");
-		assertThat(this.primary.isRefusal(new EOFException(), declaring)).isTrue();
 		assertThat(this.primary.isRefusal(new NullPointerException(), declaring)).isFalse();
+	}
+
+	@Test
+	void declaredExceptionOfTheJdkIsARefusalOnlyIfItBlamesTheCaller() {
+		Method declaring = ClassUtils.getMethod(Declaring.class, "handle");
+		assertThat(List.of(new IllegalArgumentException(), new NumberFormatException(), new NoSuchElementException()))
+			.allMatch((thrown) -> this.primary.isRefusal(thrown, declaring));
+		assertThat(List.of(new EOFException(), new SQLException(), new TimeoutException(),
+				new IllegalArgumentException(new IOException())))
+			.noneMatch((thrown) -> this.primary.isRefusal(thrown, declaring));
+	}
+
+	@Test
+	void applicationsExceptionIsARefusalOnlyIfItsCauseIsOne() {
+		assertThat(this.primary.isRefusal(new Booking("no").initCause(new Booking("no")), HANDLER)).isTrue();
+		Throwable wrapper = new Booking("no").initCause(new NullPointerException());
+		assertThat(this.primary.isRefusal(wrapper, HANDLER)).isFalse();
+		assertThat(send(wrapper)).hasCauseExactlyInstanceOf(Booking.class);
+		assertThat(this.primary
+			.isRefusal(new ResponseStatusException(HttpStatus.BAD_REQUEST, "no", new NullPointerException()), HANDLER))
+			.isTrue();
 	}
 
 	private static FailureTranslator application() {
@@ -449,6 +470,13 @@ class FailureTranslatorTests {
 		public int getRow() {
 			return 4;
 		}
+
+	}
+
+	interface Declaring {
+
+		void handle()
+				throws IOException, SQLException, TimeoutException, IllegalArgumentException, NoSuchElementException;
 
 	}
 
