@@ -55,7 +55,6 @@ import dev.viewstamped.internal.web.ConnectionDrain;
 import tools.jackson.databind.json.JsonMapper;
 
 import org.springframework.beans.factory.ObjectProvider;
-import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.config.BeanDefinition;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
@@ -64,15 +63,12 @@ import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
-import org.springframework.boot.autoconfigure.condition.ConditionalOnThreading;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnWebApplication;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnWebApplication.Type;
 import org.springframework.boot.autoconfigure.ssl.SslAutoConfiguration;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
-import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.info.BuildProperties;
 import org.springframework.boot.ssl.SslBundles;
-import org.springframework.boot.thread.Threading;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
@@ -81,7 +77,6 @@ import org.springframework.context.annotation.Import;
 import org.springframework.context.annotation.Role;
 import org.springframework.core.env.Environment;
 import org.springframework.util.ClassUtils;
-import org.springframework.web.context.request.RequestContextHolder;
 import org.springframework.web.socket.WebSocketHandler;
 
 /**
@@ -96,11 +91,9 @@ import org.springframework.web.socket.WebSocketHandler;
 @Import({ ErrorHandlingConfiguration.class, ContextPropagationConfiguration.class, ReactorConfiguration.class,
 		HandlerProxyRegistrar.class, BackupConfiguration.class, CertificateConfiguration.class,
 		EventConfiguration.class, IdempotencyConfiguration.class, LockConfiguration.class, MapConfiguration.class,
-		PartitionConfiguration.class, ReadinessConfiguration.class, TimerConfiguration.class })
+		PartitionConfiguration.class, ReadinessConfiguration.class, RequestThreadConfiguration.class,
+		TimerConfiguration.class })
 public final class VrAutoConfiguration {
-
-	/** The default size of the request thread pool in both Tomcat and Jetty. */
-	private static final int DEFAULT_REQUEST_THREADS = 200;
 
 	private final VrProperties properties;
 
@@ -171,18 +164,6 @@ public final class VrAutoConfiguration {
 	@ConditionalOnMissingBean(VrConnectionDetails.class)
 	PropertiesVrConnectionDetails vrConnectionDetails(Environment environment) {
 		return new PropertiesVrConnectionDetails(this.properties, environment, LocalHosts.hostName());
-	}
-
-	@Bean
-	@ConditionalOnWebApplication(type = Type.SERVLET)
-	@ConditionalOnThreading(Threading.PLATFORM)
-	SmartInitializingSingleton vrRequestThreadProtection(ReplicaGroup group, Environment environment) {
-		Binder binder = Binder.get(environment);
-		int threads = binder.bind("server.tomcat.threads.max", Integer.class)
-			.orElseGet(() -> binder.bind("server.jetty.threads.max", Integer.class).orElse(DEFAULT_REQUEST_THREADS));
-		return () -> group.template()
-			.requestThreads()
-			.protect(threads, () -> RequestContextHolder.getRequestAttributes() != null);
 	}
 
 	@Bean

@@ -5,11 +5,10 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
-import java.util.function.Function;
 import java.util.function.LongSupplier;
 
 import dev.viewstamped.CommandRejectedException;
-import dev.viewstamped.internal.support.LibraryNames;
+import dev.viewstamped.VrException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -60,26 +59,20 @@ public final class RequestThreads {
 	}
 
 	/**
-	 * Make a call that blocks the calling thread, unless it must be refused.
-	 * @param call receives {@code null} to make the call, or the exception to fail it
-	 * with
+	 * Count the calling thread as blocked, until the result is ended.
+	 * @param name the command or query that the thread is about to wait for
+	 * @throws CommandRejectedException if the thread must not wait
 	 */
-	<T> T block(String name, Function<@Nullable CommandRejectedException, T> call) {
-		if (!this.isRequestThread.getAsBoolean() || name.startsWith(LibraryNames.PREFIX)) {
-			return call.apply(null);
+	public Wait enter(String name) {
+		if (!this.isRequestThread.getAsBoolean()) {
+			return Wait.UNCOUNTED;
 		}
 		long startNanos = this.nanoTime.getAsLong();
 		if (mustRefuse(name, startNanos)) {
-			return call.apply(new CommandRejectedException(
-					"The call '%s' was not sent and was not applied, because slow calls already block %s request threads of this instance. Try again later"
-						.formatted(name, this.limit),
-					true));
+			throw new Refusal(name, this.limit);
 		}
 		boolean crowded = this.blocked.incrementAndGet() > this.limit / 2;
-		try {
-			return call.apply(null);
-		}
-		finally {
+		return () -> {
 			if (crowded) {
 				this.latencies.put(name, this.nanoTime.getAsLong() - startNanos);
 			}
@@ -87,7 +80,12 @@ public final class RequestThreads {
 				this.scarceNanos = null;
 				this.latencies.clear();
 			}
-		}
+		};
+	}
+
+	/** Return whether a thread was refused, and so must not wait to try again either. */
+	public static boolean isRefusal(VrException failure) {
+		return failure instanceof Refusal;
 	}
 
 	private boolean mustRefuse(String name, long now) {
@@ -101,6 +99,26 @@ public final class RequestThreads {
 		}
 		long latencyNanos = this.latencies.getOrDefault(name, 0L);
 		return latencyNanos > this.timeoutNanos / SLOW_DIVISOR && now - sinceNanos + latencyNanos > this.timeoutNanos;
+	}
+
+	@SuppressWarnings("serial")
+	private static final class Refusal extends CommandRejectedException {
+
+		Refusal(String name, int limit) {
+			super("The call '%s' was not sent and was not applied, because slow calls already block %s request threads of this instance. Try again later"
+				.formatted(name, limit), true);
+		}
+
+	}
+
+	/** The time for which a thread is blocked. */
+	public interface Wait {
+
+		Wait UNCOUNTED = () -> {
+		};
+
+		void end();
+
 	}
 
 }

@@ -17,6 +17,7 @@ import java.util.stream.StreamSupport;
 import dev.viewstamped.Command;
 import dev.viewstamped.CommandFailedException;
 import dev.viewstamped.CommandOutcomeUnknownException;
+import dev.viewstamped.CommandRejectedException;
 import dev.viewstamped.CommandResult;
 import dev.viewstamped.InvalidIdempotencyKeyException;
 import dev.viewstamped.Query;
@@ -45,7 +46,9 @@ import dev.viewstamped.internal.map.key.Partition;
 import dev.viewstamped.internal.protocol.message.QueryReply;
 import dev.viewstamped.internal.protocol.message.Reply;
 import dev.viewstamped.internal.spi.CallRetry;
+import dev.viewstamped.internal.spi.Essential;
 import dev.viewstamped.internal.spi.LocalQuery;
+import dev.viewstamped.internal.spi.LongPoll;
 import dev.viewstamped.internal.spi.NonBlockingThreads;
 import dev.viewstamped.internal.support.LibraryNames;
 import org.jspecify.annotations.NullUnmarked;
@@ -329,11 +332,35 @@ public class VrTemplate implements VrOperations {
 
 	private <A, T> T await(Call call, Supplier<PendingCall<A, T>> send) {
 		NonBlockingThreads.refuse(call.kind(), call.name());
-		Supplier<T> attempt = () -> this.requestThreads.block(call.name(),
-				(refusal) -> ((refusal == null) ? send.get() : this.<A, T>refused(call, refusal)).await(this.threads,
-						this.requestTimeout.plus(MARGIN)));
+		Supplier<T> attempt = () -> block(call, send);
 		// The library's features have their own retries, or can do without the group
 		return call.name().startsWith(LibraryNames.PREFIX) ? attempt.get() : CallRetry.call(attempt);
+	}
+
+	private <A, T> T block(Call call, Supplier<PendingCall<A, T>> send) {
+		Duration timeout = this.requestTimeout.plus(MARGIN);
+		RequestThreads.Wait wait;
+		try {
+			// A long poll waits for something other than the group, such as a lock's
+			// holder
+			wait = (call.message() instanceof LongPoll) ? RequestThreads.Wait.UNCOUNTED
+					: this.requestThreads.enter(call.name());
+		}
+		catch (CommandRejectedException refusal) {
+			if (!(call.message() instanceof Essential)) {
+				return this.<A, T>refused(call, refusal).await(this.threads, timeout);
+			}
+			send(false, call, this.requestTimeout).future();
+			throw new CommandOutcomeUnknownException(("The command '%s' was sent, but too many request threads are "
+					+ "blocked to wait for it. The command may have been applied")
+				.formatted(call.name()));
+		}
+		try {
+			return send.get().await(this.threads, timeout);
+		}
+		finally {
+			wait.end();
+		}
 	}
 
 	private <A, T> PendingCall<A, T> refused(Call call, RuntimeException reason) {

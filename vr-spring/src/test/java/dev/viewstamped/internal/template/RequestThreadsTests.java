@@ -1,14 +1,17 @@
 package dev.viewstamped.internal.template;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
+import dev.viewstamped.CommandRejectedException;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests for {@link RequestThreads}. Nested calls stand for calls that block at once.
+ * Tests for {@link RequestThreads}.
  */
 class RequestThreadsTests {
 
@@ -43,21 +46,22 @@ class RequestThreadsTests {
 	}
 
 	private boolean isServed(String name, long takesMillis) {
-		return this.threads.block(name, (refusal) -> {
-			this.millis += (refusal == null) ? takesMillis : 0;
-			return refusal == null;
-		});
+		try {
+			RequestThreads.Wait wait = this.threads.enter(name);
+			this.millis += takesMillis;
+			wait.end();
+			return true;
+		}
+		catch (CommandRejectedException refusal) {
+			assertThat(refusal).matches(RequestThreads::isRefusal);
+			return false;
+		}
 	}
 
 	private void whileBlocked(int calls, Runnable action) {
-		if (calls == 0) {
-			action.run();
-			return;
-		}
-		this.threads.block("blocked", (refusal) -> {
-			whileBlocked(calls - 1, action);
-			return true;
-		});
+		List<RequestThreads.Wait> waits = Stream.generate(() -> this.threads.enter("blocked")).limit(calls).toList();
+		action.run();
+		waits.forEach(RequestThreads.Wait::end);
 	}
 
 }

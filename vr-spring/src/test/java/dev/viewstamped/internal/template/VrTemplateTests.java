@@ -11,6 +11,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 import dev.viewstamped.Command;
 import dev.viewstamped.CommandFailedException;
@@ -23,6 +25,7 @@ import dev.viewstamped.ReadOptions;
 import dev.viewstamped.ReadOptions.Consistency;
 import dev.viewstamped.ReadToken;
 import dev.viewstamped.ReplicaUnavailableException;
+import dev.viewstamped.ReplicatedName;
 import dev.viewstamped.ReplicatedQuery;
 import dev.viewstamped.Viewstamp;
 import dev.viewstamped.VrException;
@@ -31,6 +34,8 @@ import dev.viewstamped.internal.handler.PayloadMapper;
 import dev.viewstamped.internal.handler.context.ContextPropagation;
 import dev.viewstamped.internal.protocol.message.Reply;
 import dev.viewstamped.internal.spi.CandidateBean;
+import dev.viewstamped.internal.spi.Essential;
+import dev.viewstamped.internal.spi.LongPoll;
 import dev.viewstamped.internal.template.FakeVrClient.RecordedQuery;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -44,6 +49,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 /**
  * Tests for {@link VrTemplate}.
@@ -99,6 +105,28 @@ class VrTemplateTests {
 		this.template.query(new Estimate(), ReadOptions.linearizable());
 		assertThat(this.client.queries).extracting(FakeVrClient.RecordedQuery::consistency)
 			.containsExactly(Consistency.STALE, Consistency.STALE, Consistency.LINEARIZABLE);
+	}
+
+	@Test
+	void libraryCallIsRefusedIfRequestThreadsAreScarceButAnEssentialOneIsSent() {
+		VrTemplate crowded = template(Duration.ofMillis(1));
+		RequestThreads threads = crowded.requestThreads();
+		threads.protect(4, () -> true);
+		IntStream.range(0, 3).forEach((i) -> threads.enter("blocked"));
+		List<RequestThreads.Wait> slow = Stream.of("vr.save", "vr.release", "vr.poll").map(threads::enter).toList();
+		// Only a lower bound of the time matters
+		await().pollDelay(Duration.ofMillis(2)).until(() -> true);
+		slow.forEach(RequestThreads.Wait::end);
+
+		assertThatExceptionOfType(CommandRejectedException.class).isThrownBy(() -> crowded.execute(new Save()));
+		assertThat(this.client.commands).isEmpty();
+		this.client.replies.add(new CompletableFuture<>());
+		assertThatExceptionOfType(CommandOutcomeUnknownException.class).isThrownBy(() -> crowded.execute(new Release()))
+			.withMessageContaining("was sent");
+		assertThat(this.client.commands).hasSize(1);
+		this.client.queryReplies
+			.add(CompletableFuture.completedFuture(FakeVrClient.queryReply(FakeVrClient.GROUP, 9, result("1"))));
+		assertThat(crowded.query(new Poll(1000, List.of()))).isOne();
 	}
 
 	@Test
@@ -346,6 +374,24 @@ class VrTemplateTests {
 		@ReplicatedQuery(consistency = Consistency.STALE)
 		long estimate(Estimate query) {
 			return 1;
+		}
+
+	}
+
+	@ReplicatedName("vr.save")
+	record Save() implements Command<Void> {
+	}
+
+	@ReplicatedName("vr.release")
+	record Release() implements Command<Void>, Essential {
+	}
+
+	@ReplicatedName("vr.poll")
+	record Poll(long waitMillis, List<String> maps) implements LongPoll<Integer> {
+
+		@Override
+		public boolean isReady(Integer result) {
+			return true;
 		}
 
 	}

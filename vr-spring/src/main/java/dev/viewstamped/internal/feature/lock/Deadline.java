@@ -13,6 +13,9 @@ import dev.viewstamped.ReadOptions;
 import dev.viewstamped.ReplicaUnavailableException;
 import dev.viewstamped.VrOperations;
 import dev.viewstamped.internal.protocol.replica.port.Time;
+import dev.viewstamped.internal.spi.Essential;
+import dev.viewstamped.internal.template.RequestThreads;
+import dev.viewstamped.internal.template.VrTemplate;
 
 /**
  * The time by which all calls for one lock acquisition must complete. Without a deadline,
@@ -54,7 +57,18 @@ final class Deadline {
 	}
 
 	<R> CommandResult<R> execute(VrOperations operations, Command<R> command) throws InterruptedException {
-		return this.bounded ? await(operations.submit(command)) : operations.executeForResult(command);
+		if (!this.bounded) {
+			return operations.executeForResult(command);
+		}
+		// The template counts only the threads that it blocks itself
+		RequestThreads.Wait wait = (operations instanceof VrTemplate template && !(command instanceof Essential))
+				? template.requestThreads().enter("vr.lock.claim") : RequestThreads.Wait.UNCOUNTED;
+		try {
+			return await(operations.submit(command));
+		}
+		finally {
+			wait.end();
+		}
 	}
 
 	<R> QueryResult<R> query(VrOperations operations, Query<R> query, ReadOptions options) throws InterruptedException {

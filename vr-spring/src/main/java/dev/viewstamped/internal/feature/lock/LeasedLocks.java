@@ -21,6 +21,7 @@ import dev.viewstamped.internal.feature.lock.LockResponse.Outcome;
 import dev.viewstamped.internal.protocol.replica.port.Time;
 import dev.viewstamped.internal.spi.NonBlockingThreads;
 import dev.viewstamped.internal.spi.log.NonBlockingLog;
+import dev.viewstamped.internal.template.RequestThreads;
 import org.apache.commons.logging.Log;
 import org.jspecify.annotations.Nullable;
 
@@ -126,7 +127,7 @@ final class LeasedLocks implements ReplicatedLocks {
 			}
 			catch (VrException ex) {
 				checkInterrupt(name);
-				if (!isTransient(ex)) {
+				if (!isTransient(ex) || RequestThreads.isRefusal(ex)) {
 					throw ex;
 				}
 				if (!this.requests.isRunning() || remainingNanos(endNanos) <= 0 || deadline.hasExpired()) {

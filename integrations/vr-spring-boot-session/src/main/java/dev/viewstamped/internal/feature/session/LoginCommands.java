@@ -5,6 +5,7 @@ import java.util.UUID;
 
 import dev.viewstamped.Command;
 import dev.viewstamped.UsesGlobalState;
+import dev.viewstamped.internal.spi.Essential;
 import dev.viewstamped.internal.spi.LocalQuery;
 import org.jspecify.annotations.Nullable;
 
@@ -35,7 +36,7 @@ public final class LoginCommands {
 	 * whether it must be repeated for further sessions.
 	 */
 	@UsesGlobalState
-	public record DeleteProviderSessions(List<UUID> tags) implements Command<Boolean> {
+	public record DeleteProviderSessions(List<UUID> tags) implements Command<Boolean>, Essential {
 	}
 
 	/** Command that stores the hash of a one-time token. */

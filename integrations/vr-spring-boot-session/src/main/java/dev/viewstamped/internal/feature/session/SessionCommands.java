@@ -8,6 +8,7 @@ import java.util.UUID;
 import dev.viewstamped.Command;
 import dev.viewstamped.UsesGlobalState;
 import dev.viewstamped.internal.spi.BinaryValue;
+import dev.viewstamped.internal.spi.Essential;
 import dev.viewstamped.internal.spi.LocalQuery;
 import dev.viewstamped.internal.spi.codec.ByteReader;
 import dev.viewstamped.internal.spi.codec.ByteWriter;
@@ -149,7 +150,7 @@ public final class SessionCommands {
 	 * request has changed its ID, or {@code null} if the sender knows only the ID
 	 */
 	@UsesGlobalState
-	public record DeleteSession(String id, @Nullable UUID session) implements Command<Void> {
+	public record DeleteSession(String id, @Nullable UUID session) implements Command<Void>, Essential {
 	}
 
 	/**
