@@ -77,7 +77,7 @@ jobs:
           - { name: state, tests: 'QuotaVerification,TransferVerification,IdempotencyVerification,DeploymentVerification' }
           - { name: members, tests: 'BackupVerification,WitnessVerification,AutopilotVerification' }
           - { name: passing-faults, tests: 'BlockedLogVerification,BrokenLinkVerification,ClockStepVerification' }
-          - { name: stalls, tests: StalledHandlerVerification }
+          - { name: stalls, tests: 'StalledHandlerVerification,CircuitBreakerVerification' }
           - { name: sessions, tests: SessionCapacityVerification }
           - { name: models, tests: ChangedModelVerification }
           # The runner's image also has JDK 25

@@ -3,6 +3,10 @@ package dev.viewstamped.faults;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse.BodyHandlers;
 import java.time.Duration;
 
 import dev.viewstamped.Command;
@@ -48,6 +52,13 @@ class ProbeApplication {
 
 	}
 
+	/**
+	 * Calls a port with the JDK's HTTP client, which obeys an interrupt.
+	 */
+	record Fetch(int port) implements Command<Integer> {
+
+	}
+
 	record SetTimer(Duration delay) implements Command<Long> {
 	}
 
@@ -58,6 +69,8 @@ class ProbeApplication {
 	}
 
 	static class Probes {
+
+		private static final HttpClient HTTP = HttpClient.newHttpClient();
 
 		private final ReplicatedValue<Long> fired;
 
@@ -81,6 +94,12 @@ class ProbeApplication {
 				}
 			}
 			return Thread.currentThread().getName();
+		}
+
+		@ReplicatedCommand("probe.fetch")
+		int fetch(Fetch command) throws IOException, InterruptedException {
+			URI uri = URI.create("http://127.0.0.1:" + command.port());
+			return HTTP.send(HttpRequest.newBuilder(uri).build(), BodyHandlers.discarding()).statusCode();
 		}
 
 		@ReplicatedCommand("probe.timer")
@@ -118,6 +137,11 @@ class ProbeApplication {
 		@PostMapping("/work")
 		String work(@RequestParam(defaultValue = "false") boolean logs, @RequestParam(defaultValue = "0") int port) {
 			return this.vr.execute(new Work(logs, port));
+		}
+
+		@PostMapping("/fetch")
+		int fetch(@RequestParam int port) {
+			return this.vr.execute(new Fetch(port));
 		}
 
 		@PostMapping("/timers")

@@ -83,13 +83,13 @@ final class TimerSelector {
 	private long rescanNanos = Long.MAX_VALUE;
 
 	/**
-	 * When to check whether an aborted run has returned, if timers wait for that. A
+	 * When to check whether a stalled handler may run again, if timers wait for that. A
 	 * rescan would cost a log entry for every {@link #MAX_SKIPPED} of them.
 	 */
 	private long stallCheckNanos = Long.MAX_VALUE;
 
-	/** How many aborted runs had returned at the latest such check. */
-	private long returnedRuns;
+	/** {@link StalledHandlers#resumptions()} at the latest such check. */
+	private long resumptions;
 
 	/**
 	 * The time of the first search for due timers in this view. A timer that was already
@@ -195,7 +195,9 @@ final class TimerSelector {
 		}
 		Handler handler = this.registry.command(PayloadMapper.nameIn(command));
 		FailedTimers.History history = this.failed.historyOf(id, this.service::headTree);
-		if (handler != null && awaitsAbortedRun(handler, history.failure())) {
+		TimerFailure failure = history.failure();
+		if (handler != null
+				&& this.service.stalledHandlers().holdsTimer(handler, (failure != null) ? failure.id() : null)) {
 			this.waiting.remove(id);
 			this.stallCheckNanos = Math.min(this.stallCheckNanos, nowNanos + RESCAN_NANOS);
 			skipUntil(key, Long.MAX_VALUE);
@@ -226,19 +228,10 @@ final class TimerSelector {
 		return null;
 	}
 
-	/**
-	 * Return whether the handler is refused, or the timer's last run has not returned.
-	 * One timer that never returns thus takes one thread, and does not stall its handler.
-	 */
-	private boolean awaitsAbortedRun(Handler handler, @Nullable TimerFailure failure) {
-		StalledHandlers stalled = this.service.stalledHandlers();
-		return stalled.refuses(handler) || (failure != null && stalled.isStillRunning(failure.id()));
-	}
-
 	private void checkStall() {
-		long returned = this.service.stalledHandlers().returnedRuns();
-		if (returned != this.returnedRuns) {
-			this.returnedRuns = returned;
+		long current = this.service.stalledHandlers().resumptions();
+		if (current != this.resumptions) {
+			this.resumptions = current;
 			this.rescanNanos = this.lastNanos;
 		}
 		this.stallCheckNanos = this.lastNanos + RESCAN_NANOS;

@@ -124,6 +124,10 @@ final class CommandExecution {
 				&& !this.outcome.deferred();
 	}
 
+	boolean isAborted() {
+		return this.aborted;
+	}
+
 	boolean isAwaited() {
 		return this.aborted || this.context.isAwaited();
 	}

@@ -62,7 +62,7 @@ public final class ServiceStateMachine implements StateMachine {
 
 	private final CommandWatchdog watchdog = new CommandWatchdog();
 
-	private final StalledHandlers stalled = new StalledHandlers();
+	private final StalledHandlers stalled;
 
 	private final Plugins plugins = new Plugins();
 
@@ -115,6 +115,7 @@ public final class ServiceStateMachine implements StateMachine {
 		this.mapper = mapper;
 		this.maps = maps;
 		this.applied = applied;
+		this.stalled = new StalledHandlers(nanoTime);
 		this.changes = new ChangeFeed(this.applied, groupNumber);
 		this.speculative = new SpeculativeState(this.applied, this.changes);
 		HandlerFailures failures = new HandlerFailures(mapper.failures(), () -> this.memberId,
@@ -354,7 +355,7 @@ public final class ServiceStateMachine implements StateMachine {
 		this.execution = started;
 		if (this.stalled.refuses(origin.handler())) {
 			return HandlerResult.of(started.refuse(new HandlerRefusal(
-					"This attempt of the command '%s' is refused, because aborted runs of its handler have not returned. Try again later"
+					"This attempt of the command '%s' is refused, because its handler keeps timing out. Try again later"
 						.formatted(origin.handler().name()),
 					Reason.BUSY)));
 		}
@@ -408,6 +409,9 @@ public final class ServiceStateMachine implements StateMachine {
 		this.execution = null;
 		if (finished.hasFinishedInTime()) {
 			this.stalled.onFinishedInTime(finished.handler());
+		}
+		else if (finished.isAborted()) {
+			this.stalled.onTimedOut(finished);
 		}
 		if (finished.isTransaction()) {
 			this.lastTransactionNumber = opNumber;

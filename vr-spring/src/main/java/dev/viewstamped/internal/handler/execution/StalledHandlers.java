@@ -1,114 +1,145 @@
 package dev.viewstamped.internal.handler.execution;
 
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.LongSupplier;
+import java.util.stream.Collectors;
 
 import dev.viewstamped.internal.handler.Handler;
 import dev.viewstamped.internal.spi.log.NonBlockingLog;
 import org.apache.commons.logging.Log;
+import org.jspecify.annotations.Nullable;
 
 /**
- * A circuit breaker for each handler whose runs do not return when they are aborted, as
- * when they wait on a socket. Each such run holds a thread and the data that it has read.
+ * A circuit breaker for each handler whose runs time out. Each such run delays all other
+ * commands. If it ignores the interrupt, it also keeps its thread and the data that it
+ * has read.
  * <p>
- * A handler stalls if aborting it leaves too many such runs in this process, more than
- * one of them its own. Its commands are then refused. Once one of its runs returns, it
- * gets one run at a time until one finishes in time. Beyond the limit, each handler thus
- * adds at most two runs. Thread-safe.
+ * A breaker <em>opens</em> if several different calls time out in a row, or leave runs
+ * that do not return. It then refuses the handler's commands. After a delay that doubles,
+ * it is <em>half-open</em>, and the next run is a trial. A trial that finishes in time
+ * <em>closes</em> it, and one that times out opens it again. Thread-safe.
  */
 public final class StalledHandlers {
 
 	/** The delay between two calls of {@link #watch}. */
 	public static final Duration CHECK_INTERVAL = Duration.ofSeconds(5);
 
-	static final long CHECKS_UNTIL_LASTING = Duration.ofMinutes(5).dividedBy(CHECK_INTERVAL);
+	/** How many timeouts in a row, or aborted runs in the process, open a breaker. */
+	static final int FAILURE_THRESHOLD = 4;
 
-	static final int MAX_ABORTED = 4;
+	/** With this many aborted runs, a handler whose runs do not return gets no trial. */
+	static final int MAX_ABORTED = 32;
+
+	private static final long FIRST_DELAY_NANOS = Duration.ofSeconds(2).toNanos();
+
+	private static final long MAX_DELAY_NANOS = Duration.ofSeconds(30).toNanos();
+
+	private static final long CHECKS_UNTIL_LASTING = Duration.ofMinutes(5).dividedBy(CHECK_INTERVAL);
 
 	private static final Log logger = NonBlockingLog.of(ServiceStateMachine.class);
 
+	private final LongSupplier nanoTime;
+
 	private final List<CommandExecution> aborted = new CopyOnWriteArrayList<>();
 
-	private final Map<Handler, Stall> stalls = new ConcurrentHashMap<>();
+	/** The breakers of the handlers that have timed out. */
+	private final Map<Handler, CircuitBreaker> breakers = new ConcurrentHashMap<>();
 
-	private long aborts;
+	/** How often a run was aborted, or a breaker has opened or closed. */
+	private long events;
 
+	private boolean handedOver;
+
+	StalledHandlers(LongSupplier nanoTime) {
+		this.nanoTime = nanoTime;
+	}
+
+	/** Record an abort, which may also be due to a view change. */
 	synchronized void onAborted(CommandExecution run) {
 		forgetReturned();
-		this.aborts++;
 		this.aborted.add(run);
-		List<CommandExecution> own = this.aborted.stream().filter((it) -> it.handler() == run.handler()).toList();
-		Stall stall = this.stalls.get(run.handler());
-		if (stall != null) {
-			stall.awaited = List.of(run);
-		}
-		else if (this.aborted.size() >= MAX_ABORTED && own.size() > 1) {
-			this.stalls.put(run.handler(), new Stall(own));
-		}
+		this.events++;
+	}
+
+	synchronized void onTimedOut(CommandExecution run) {
+		this.breakers.computeIfAbsent(run.handler(), CircuitBreaker::new).onTimedOut(run);
 	}
 
 	void onFinishedInTime(Handler handler) {
-		if (this.stalls.remove(handler) != null) {
-			logger.info("The command '%s' finishes in time again".formatted(handler.name()));
+		CircuitBreaker breaker = this.breakers.get(handler);
+		if (breaker != null) {
+			synchronized (this) {
+				breaker.onFinishedInTime();
+			}
 		}
 	}
 
 	private void forgetReturned() {
 		this.aborted.removeIf((run) -> !run.isRunning());
-		this.stalls.values().stream().filter((stall) -> !stall.refuses()).forEach((stall) -> stall.awaited = List.of());
+		this.breakers.values().forEach((breaker) -> breaker.runs.removeIf((run) -> !run.isRunning()));
 	}
 
-	/**
-	 * Return whether a handler must not run now, and warn the first time in each stall.
-	 */
-	public boolean refuses(Handler handler) {
-		Stall stall = this.stalls.get(handler);
-		if (stall == null) {
+	/** Return whether a handler must not run now. Asking does not use up a trial. */
+	boolean refuses(Handler handler) {
+		CircuitBreaker breaker = this.breakers.get(handler);
+		if (breaker == null) {
 			return false;
 		}
 		synchronized (this) {
-			boolean refuses = stall.refuses();
-			if (refuses && !stall.logged) {
-				stall.logged = true;
-				logger.warn(stall.describe());
-			}
-			return refuses;
+			return breaker.isOpen();
 		}
 	}
 
 	/**
-	 * Measure for how long handlers are refused. Time is measured in calls, so that a
+	 * Return whether a timer must wait. While the breaker is closed, it waits for its own
+	 * aborted run, so one timer that never returns takes only one thread.
+	 * @param callId the ID of its earlier attempts, if it has failed
+	 */
+	public boolean holdsTimer(Handler handler, @Nullable UUID callId) {
+		CircuitBreaker breaker = this.breakers.get(handler);
+		if (breaker == null) {
+			return false;
+		}
+		synchronized (this) {
+			return breaker.isClosed() ? breaker.callsStillRunning().contains(callId) : breaker.isOpen();
+		}
+	}
+
+	/** Return a number that changes whenever a timer that was held may run again. */
+	public synchronized long resumptions() {
+		return this.events - abortedRuns() - this.breakers.values().stream().filter(CircuitBreaker::isOpen).count();
+	}
+
+	/**
+	 * Measure for how long handlers are stalled. Time is measured in calls, so that a
 	 * pause of the process counts as a single interval.
 	 * @param primary whether this replica is the primary
-	 * @return whether to transfer leadership, which is due once in a lasting stall
+	 * @return whether to transfer leadership, which is due once in each process
 	 */
 	public synchronized boolean watch(boolean primary) {
 		forgetReturned();
 		boolean due = false;
-		for (Stall stall : this.stalls.values()) {
-			if (stall.refuses() && ++stall.checks > CHECKS_UNTIL_LASTING && primary && !stall.handedOver) {
-				logger.warn(stall.describe());
+		for (CircuitBreaker breaker : this.breakers.values()) {
+			if (breaker.isStalled() && ++breaker.checks > CHECKS_UNTIL_LASTING && primary && !this.handedOver) {
+				logger.warn(breaker.describe());
 				due = true;
 			}
 		}
-		if (due) {
-			this.stalls.values().forEach((stall) -> stall.handedOver = true);
-		}
+		this.handedOver |= due;
 		return due;
 	}
 
-	/** Return the health details about the handlers that are refused. */
+	/** Return the health details about the handlers that are stalled. */
 	public synchronized List<String> warnings() {
-		return this.stalls.values().stream().filter(Stall::refuses).map(Stall::describe).toList();
-	}
-
-	/** Return whether an aborted run of a call or timer has not returned. */
-	public boolean isStillRunning(UUID callId) {
-		return this.aborted.stream().anyMatch((run) -> run.isRunning() && run.callId().equals(callId));
+		return this.breakers.values().stream().filter(CircuitBreaker::isStalled).map(CircuitBreaker::describe).toList();
 	}
 
 	/** Return how many aborted runs have not returned. */
@@ -116,36 +147,99 @@ public final class StalledHandlers {
 		return this.aborted.stream().filter(CommandExecution::isRunning).count();
 	}
 
-	/** Return how many aborted runs have returned. No refusal ends unless this rises. */
-	public synchronized long returnedRuns() {
-		return this.aborts - abortedRuns();
-	}
+	private final class CircuitBreaker {
 
-	private static final class Stall {
+		private final Handler handler;
 
-		/** The aborted runs of which one must return before the handler runs again. */
-		private List<CommandExecution> awaited;
+		/** The calls that have timed out since a run last finished in time. */
+		private final Set<UUID> callsInARow = new HashSet<>();
+
+		/**
+		 * The runs that have timed out since the breaker last closed, until they return.
+		 */
+		private final List<CommandExecution> runs = new ArrayList<>();
+
+		/** The time between the opening and the trial, or zero while it is closed. */
+		private long delayNanos;
+
+		private long openedNanos;
 
 		private long checks;
 
-		private boolean logged;
-
-		private boolean handedOver;
-
-		Stall(List<CommandExecution> awaited) {
-			this.awaited = awaited;
+		CircuitBreaker(Handler handler) {
+			this.handler = handler;
 		}
 
-		boolean refuses() {
-			return !this.awaited.isEmpty() && this.awaited.stream().allMatch(CommandExecution::isRunning);
+		void onTimedOut(CommandExecution run) {
+			this.runs.add(run);
+			if (!isClosed()) {
+				open(Math.min(2 * this.delayNanos, MAX_DELAY_NANOS));
+				return;
+			}
+			// The library's commands time out only because of the application's functions
+			// or a slow machine, and refusing them would also stop sessions and locks
+			if (!this.handler.isOwn()) {
+				this.callsInARow.add(run.callId());
+			}
+			if (this.callsInARow.size() >= FAILURE_THRESHOLD
+					|| (abortedRuns() >= FAILURE_THRESHOLD && callsStillRunning().size() > 1)) {
+				open(FIRST_DELAY_NANOS);
+				logger.warn(describe());
+			}
+		}
+
+		private void open(long newDelayNanos) {
+			this.delayNanos = newDelayNanos;
+			this.openedNanos = StalledHandlers.this.nanoTime.getAsLong();
+			StalledHandlers.this.events++;
+		}
+
+		void onFinishedInTime() {
+			this.callsInARow.clear();
+			if (!isClosed()) {
+				this.delayNanos = 0;
+				this.checks = 0;
+				this.runs.clear();
+				StalledHandlers.this.events++;
+				logger.info("The command '%s' finishes in time again".formatted(this.handler.name()));
+			}
+		}
+
+		boolean isClosed() {
+			return this.delayNanos == 0;
+		}
+
+		boolean isOpen() {
+			return !isClosed() && (StalledHandlers.this.nanoTime.getAsLong() - this.openedNanos < this.delayNanos
+					|| lacksThreads());
+		}
+
+		/** A half-open breaker whose runs have returned only waits for a call. */
+		boolean isStalled() {
+			return isOpen() || (!isClosed() && !callsStillRunning().isEmpty());
+		}
+
+		private boolean lacksThreads() {
+			return !callsStillRunning().isEmpty() && abortedRuns() >= MAX_ABORTED;
+		}
+
+		Set<UUID> callsStillRunning() {
+			return this.runs.stream()
+				.filter(CommandExecution::isRunning)
+				.map(CommandExecution::callId)
+				.collect(Collectors.toSet());
 		}
 
 		String describe() {
-			CommandExecution run = this.awaited.get(0);
-			return "The command '%s' is refused until an aborted run of its handler returns: %s waits at %s. %s"
-				.formatted(run.handler().name(), run.handler(), run.where(), (this.checks > CHECKS_UNTIL_LASTING)
-						? "This has lasted for five minutes. Restart this instance, once the group can do without it and its memory"
-						: "Check what it waits for, and give that call a timeout");
+			CommandExecution waiting = this.runs.stream().filter(CommandExecution::isRunning).findFirst().orElse(null);
+			boolean restart = lacksThreads() || (waiting != null && this.checks > CHECKS_UNTIL_LASTING);
+			return "The command '%s' is refused until a trial run finishes in time: %s %s. %s%s".formatted(
+					this.handler.name(), this.handler,
+					(waiting != null) ? "waits at " + waiting.where() : "keeps timing out",
+					lacksThreads() ? "No trial runs while %s aborted runs have not returned. ".formatted(MAX_ABORTED)
+							: "",
+					restart ? "Restart this instance, once the group can do without it and its memory"
+							: "Check what it waits for, and give that call a timeout");
 		}
 
 	}

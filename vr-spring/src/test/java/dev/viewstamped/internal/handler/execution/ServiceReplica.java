@@ -175,7 +175,11 @@ public final class ServiceReplica {
 	 * @param release creates the bean with the handlers
 	 */
 	public static ServiceReplica withPooledHandlers(Function<ReplicatedState, Object> release) {
-		return new ServiceReplica(new PayloadMapper(), false, () -> 0, IdempotencySettings.DEFAULT,
+		return withPooledHandlers(() -> 0, release);
+	}
+
+	static ServiceReplica withPooledHandlers(LongSupplier nanoTime, Function<ReplicatedState, Object> release) {
+		return new ServiceReplica(new PayloadMapper(), false, nanoTime, IdempotencySettings.DEFAULT,
 				(replica) -> List.of(release.apply(replica.maps)));
 	}
 

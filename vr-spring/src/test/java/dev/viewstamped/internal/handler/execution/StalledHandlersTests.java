@@ -39,7 +39,7 @@ import static org.mockito.BDDMockito.willAnswer;
 import static org.mockito.Mockito.mock;
 
 /**
- * Tests for {@link StalledHandlers}, with handlers that ignore interrupts.
+ * Tests for {@link StalledHandlers}. A run that hangs ignores its interrupt.
  */
 @Timeout(60)
 @ExtendWith(OutputCaptureExtension.class)
@@ -54,7 +54,10 @@ class StalledHandlersTests {
 
 	private final List<Run> runs = new ArrayList<>();
 
-	private final ServiceReplica replica = ServiceReplica.withPooledHandlers((state) -> new Handlers());
+	private final AtomicLong nanoTime = new AtomicLong();
+
+	private final ServiceReplica replica = ServiceReplica.withPooledHandlers(this.nanoTime::get,
+			(state) -> new Handlers());
 
 	private final ServiceStateMachine service = this.replica.service();
 
@@ -93,37 +96,113 @@ class StalledHandlersTests {
 		execute(new Other());
 		hang(new Other());
 		assertRefused(new Other());
-		assertThat(this.stalled.abortedRuns()).isEqualTo(StalledHandlers.MAX_ABORTED + 2);
+		assertThat(this.stalled.abortedRuns()).isEqualTo(StalledHandlers.FAILURE_THRESHOLD + 2);
 		assertThat(this.replica.fatalErrors).hasValue(0);
 	}
 
 	@Test
-	void handlerGetsOneRunAtATimeUntilOneFinishesInTime() throws InterruptedException {
+	void trialRunsAfterADelayThatDoublesAndClosesTheBreaker() {
 		stall();
-		this.runs.get(1).end();
-		hang(new Fetch());
-		this.runs.get(0).end();
-		assertRefused(new Fetch());
-		endAllRuns();
-		hang(new Fetch());
-		assertRefused(new Fetch());
-		endAllRuns();
-		assertThat(this.stalled.warnings()).isEmpty();
+		for (int seconds : List.of(2, 4, 8, 16, 30, 30)) {
+			advance(seconds - 1);
+			assertRefused(new Fetch());
+			advance(1);
+			hang(new Fetch());
+		}
+		advance(30);
 		execute(new Fetch());
+		assertThat(this.stalled.warnings()).isEmpty();
+		// The runs from before do not count against a single further timeout
 		hang(new Fetch());
 		execute(new Fetch());
 	}
 
 	@Test
-	void timersWaitWithoutUsingAnAttemptAndFireSoonAfterTheStall() throws InterruptedException {
+	void boundOfAbortedRunsStopsOnlyTheTrialsThatWouldAddToThem() throws InterruptedException {
+		stall();
+		for (int i = 0; i < StalledHandlers.FAILURE_THRESHOLD; i++) {
+			timeOut(new Other());
+		}
+		while (this.stalled.abortedRuns() < StalledHandlers.MAX_ABORTED) {
+			advance(30);
+			hang(new Fetch());
+		}
+		advance(3600);
+		assertRefused(new Fetch());
+		execute(new Other());
+		assertThat(this.stalled.warnings()).singleElement().asString().contains("Restart this instance");
+		this.runs.get(0).end();
+		execute(new Fetch());
+	}
+
+	@Test
+	void timeoutsInARowOpenTheBreakerAlthoughTheirRunsReturn() throws InterruptedException {
+		for (int i = 0; i < StalledHandlers.FAILURE_THRESHOLD; i++) {
+			timeOut(new Fetch());
+		}
+		assertRefused(new Fetch());
+		assertThat(this.stalled.warnings()).singleElement().asString().contains("keeps timing out");
+		advance(2);
+		assertThat(this.stalled.warnings()).isEmpty();
+		execute(new Fetch());
+	}
+
+	@Test
+	void timeoutsAmongSuccessfulCallsLeaveTheBreakerClosed() throws InterruptedException {
+		for (int i = 0; i < 10; i++) {
+			timeOut(new Fetch());
+			timeOut(new Fetch());
+			execute(new Fetch());
+		}
+	}
+
+	@Test
+	void retriesOfOneTimerLeaveTheBreakerClosed() throws InterruptedException {
+		execute(new Schedule());
+		for (int i = 0; i <= StalledHandlers.FAILURE_THRESHOLD; i++) {
+			advance(3600);
+			hang(this.service.execute(invocationNow(), Timers.runCommand()));
+			endAllRuns();
+		}
+		execute(new Fetch());
+	}
+
+	@Test
+	void abortsOfViewChangesLeaveTheBreakerClosed() throws InterruptedException {
+		for (int i = 0; i <= StalledHandlers.FAILURE_THRESHOLD; i++) {
+			HandlerResult result = start(new Fetch());
+			this.service.abort();
+			this.service.forgetAppended();
+			ServiceReplica.result(result);
+			this.opNumber--;
+		}
+		execute(new Fetch());
+	}
+
+	@Test
+	void timerWaitsWithoutUsingAnAttemptAndThenIsTheTrial() {
+		stall();
+		advance(2);
+		hang(new Fetch());
+		execute(new Schedule());
+		IntStream.range(0, 3).forEach((second) -> runTimerASecondLater());
+		assertThat(this.fetches).isEqualTo(StalledHandlers.FAILURE_THRESHOLD + 1);
+		runTimerASecondLater();
+		assertThat(this.fetches).isEqualTo(StalledHandlers.FAILURE_THRESHOLD + 2);
+		assertThat(this.replica.timers().failedAttempts()).isZero();
+	}
+
+	@Test
+	void timerWhoseTrialNeverReturnsRunsAgainOnceTheBreakerHasClosed() {
 		stall();
 		execute(new Schedule());
-		IntStream.range(0, 40).forEach((second) -> runTimerASecondLater());
-		assertThat(this.fetches).isEqualTo(StalledHandlers.MAX_ABORTED);
-		endAllRuns();
-		runTimerASecondLater();
-		assertThat(this.fetches).isEqualTo(StalledHandlers.MAX_ABORTED + 1);
-		assertThat(this.replica.timers().failedAttempts()).isZero();
+		advance(2);
+		hang(this.service.execute(invocationNow(), Timers.runCommand()));
+		advance(4);
+		execute(new Fetch());
+		int before = this.fetches;
+		IntStream.range(0, 10).forEach((second) -> runTimerASecondLater());
+		assertThat(this.fetches).isEqualTo(before + 1);
 	}
 
 	@Test
@@ -138,7 +217,7 @@ class StalledHandlersTests {
 	}
 
 	@Test
-	void waitingTimersCostOneLogEntryASecondAndLetOthersPass() throws InterruptedException {
+	void waitingTimersCostOneLogEntryASecondAndLetOthersPass() {
 		AtomicLong dueNanos = new AtomicLong(Long.MAX_VALUE);
 		this.replica.timers().onChanged(dueNanos::set);
 		stall();
@@ -148,9 +227,9 @@ class StalledHandlersTests {
 		execute(new ScheduleKeyed("a"));
 		triggerFor(1, dueNanos);
 		assertThat(this.keyedRuns).isOne();
-		endAllRuns();
+		this.nanoTime.addAndGet(TimeUnit.SECONDS.toNanos(2));
 		triggerFor(1, dueNanos);
-		assertThat(this.fetches).isEqualTo(StalledHandlers.MAX_ABORTED + 2000);
+		assertThat(this.fetches).isEqualTo(StalledHandlers.FAILURE_THRESHOLD + 2000);
 		assertThat(dueNanos).hasValue(Long.MAX_VALUE);
 	}
 
@@ -234,6 +313,18 @@ class StalledHandlersTests {
 	}
 
 	@Test
+	void laterStallCausesNoSecondHandover() {
+		stall();
+		assertThat(IntStream.range(0, 1000)).anyMatch((check) -> this.stalled.watch(true));
+		advance(2);
+		execute(new Fetch());
+		hang(new Fetch());
+		hang(new Fetch());
+		assertRefused(new Fetch());
+		assertThat(IntStream.range(0, 1000)).noneMatch((check) -> this.stalled.watch(true));
+	}
+
+	@Test
 	void backupHandsOverWhenItBecomesThePrimary() {
 		stall();
 		assertThat(IntStream.range(0, 1000)).noneMatch((check) -> this.stalled.watch(false));
@@ -244,6 +335,7 @@ class StalledHandlersTests {
 	void timeWithoutRefusalsDoesNotCount() throws InterruptedException {
 		stall();
 		endAllRuns();
+		advance(2);
 		assertThat(IntStream.range(0, 1000)).noneMatch((check) -> this.stalled.watch(true));
 		hang(new Fetch());
 		assertThat(this.stalled.watch(true)).isFalse();
@@ -269,7 +361,24 @@ class StalledHandlersTests {
 	}
 
 	private void stall() {
-		IntStream.range(0, StalledHandlers.MAX_ABORTED).forEach((run) -> hang(new Fetch()));
+		IntStream.range(0, StalledHandlers.FAILURE_THRESHOLD).forEach((run) -> hang(new Fetch()));
+	}
+
+	/** Let a run time out that obeys its interrupt. */
+	private void timeOut(Command<?> command) throws InterruptedException {
+		hang(command);
+		this.runs.get(this.runs.size() - 1).end();
+	}
+
+	private void advance(int seconds) {
+		this.nanoTime.addAndGet(TimeUnit.SECONDS.toNanos(seconds));
+		this.replica.clockOffsetNanos += TimeUnit.SECONDS.toNanos(seconds);
+	}
+
+	private Invocation invocationNow() {
+		Invocation usual = ServiceReplica.invocation(++this.opNumber, false);
+		return new Invocation(usual.opNumber(), usual.timestampNanos() + this.replica.clockOffsetNanos, usual.request(),
+				usual.versions(), Long.MAX_VALUE, usual.quotaSource(), false, false);
 	}
 
 	private void hang(Command<?> command) {
@@ -304,7 +413,7 @@ class StalledHandlersTests {
 	}
 
 	private void runTimerASecondLater() {
-		this.replica.clockOffsetNanos += TimeUnit.SECONDS.toNanos(1);
+		advance(1);
 		this.replica.runTimer(++this.opNumber);
 	}
 
