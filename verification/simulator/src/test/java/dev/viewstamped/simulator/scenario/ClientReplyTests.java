@@ -122,7 +122,7 @@ class ClientReplyTests {
 	@Test
 	@Tag("mutation")
 	void acceptingReplyToEarlierIdentityIsCaught() {
-		NaiveRule.replace("else if (message.client().equals(this.registration.client())) {", "else {")
+		NaiveRule.replace("else if (message.client().equals(this.registration.client())) {", "else if (true) {")
 			.isCaughtBy(getClass(), "replyToAnEarlierIdentityIsDropped", "ACKNOWLEDGED");
 	}
 

@@ -1,6 +1,7 @@
 package dev.viewstamped.simulator.scenario;
 
 import dev.viewstamped.internal.protocol.message.Evicted;
+import dev.viewstamped.internal.protocol.message.Refused;
 import dev.viewstamped.internal.protocol.message.Reply;
 import dev.viewstamped.internal.protocol.message.Request;
 import dev.viewstamped.simulator.history.Invocation.Outcome;
@@ -100,6 +101,87 @@ class SessionEvictionTests {
 									dev.viewstamped.internal.protocol.replica.session.SessionLimits.of(this.state.options()).encode()));
 							""")
 			.isCaughtBy(getClass(), "allReplicasUseSessionLimitsOfPrimary", "S9-SAME-CLIENT-TABLE");
+	}
+
+	@Test
+	void commandsOfAQuietClientAreSentAgainInANewSession() {
+		Story story = evicted().write().write().write().succeeds().converges();
+		assertThat(story.appliedCommands()).isEqualTo(1 + MORE + 3);
+	}
+
+	@Test
+	void commandOfAQuietBackupIsSentAgainInANewSession() {
+		Story.bootstrapped(3).writeAt(B).succeeds().later(5).crowd(MORE).later(0.7).writeAt(B).succeeds().converges();
+	}
+
+	@Test
+	@Tag("mutation")
+	void reportingOnlyTheEvictionIsCaught() {
+		NaiveRule.replace("request.session())); return Reason.NO_PRIMARY;", "request.session())); return null;")
+			.isCaughtBy(getClass(), "commandsOfAQuietClientAreSentAgainInANewSession", "STORY");
+	}
+
+	@Test
+	void commandIsSentAgainIfItsRefusalIsDelayed() {
+		evicted().hold(-1, Story.CLIENT, Refused.class)
+			.write()
+			.later(0.05)
+			.pending()
+			.pass()
+			.release()
+			.succeeds()
+			.converges();
+	}
+
+	@Test
+	void commandIsSentAgainIfAllItsRetransmissionsWereRefused() {
+		Story story = evicted().drop(-1, -1, Evicted.class).write().later(1).pending().pass().succeeds().converges();
+		assertThat(story.appliedCommands()).isEqualTo(1 + MORE + 1);
+	}
+
+	@Test
+	void outcomeIsUnknownIfOneRefusalIsLost() {
+		Story story = evicted().drop(-1, -1, Refused.class, Evicted.class)
+			.write()
+			.later(0.05)
+			.pass()
+			.completesWith(Outcome.UNKNOWN)
+			.converges();
+		assertThat(story.appliedCommands()).isEqualTo(1 + MORE);
+	}
+
+	/** The first transmission is executed, and only a later one is refused. */
+	@Test
+	void executedCommandIsNotSentAgainAfterARefusal() {
+		Story story = Story.bootstrapped(3)
+			.write()
+			.succeeds()
+			.drop(-1, -1, Reply.class)
+			.write()
+			.later(2.5)
+			.hold(-1, Story.CLIENT, Refused.class)
+			.crowd(MORE)
+			.eventuallyHeld(-1, Story.CLIENT, Refused.class)
+			.later(0.05)
+			.pass()
+			.release()
+			.completesWith(Outcome.UNKNOWN)
+			.converges();
+		assertThat(story.appliedCommands()).isEqualTo(2 + MORE);
+	}
+
+	@Test
+	@Tag("mutation")
+	void sendingACommandAgainAfterOneRefusalIsCaught() {
+		NaiveRule
+			.replace("&& request.isCertainlyNotLogged()) { this.clients.remove(request);",
+					") { this.clients.remove(request);")
+			.isCaughtBy(getClass(), "executedCommandIsNotSentAgainAfterARefusal", "EXACTLY-ONCE");
+	}
+
+	/** Return a story whose client does not know that its session has been evicted. */
+	private static Story evicted() {
+		return Story.bootstrapped(3).write().succeeds().later(5).crowd(MORE).later(0.7);
 	}
 
 	/**

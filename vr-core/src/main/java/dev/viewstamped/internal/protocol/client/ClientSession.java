@@ -166,7 +166,7 @@ public final class ClientSession {
 
 	/**
 	 * Handle a message from a replica. A message addressed to an earlier ID of this
-	 * client is dropped.
+	 * client is dropped, unless it is a refusal.
 	 * @param target the target that sent the message
 	 */
 	public void onMessage(int target, ClientMessage message) {
@@ -179,6 +179,10 @@ public final class ClientSession {
 		}
 		else if (message.client().equals(this.registration.client())) {
 			onMessage(target, message, now);
+		}
+		else if (message instanceof Refused refused) {
+			this.commands.onEarlierSessionRefused(refused, now);
+			register(now);
 		}
 	}
 
@@ -211,7 +215,8 @@ public final class ClientSession {
 		}
 		else if (message instanceof Evicted evicted && this.registration.isOpen()
 				&& evicted.session() == this.registration.session()) {
-			leaveSession("The group evicted the client session", now);
+			this.commands.onEvicted(now);
+			renewSession(now);
 		}
 	}
 
@@ -420,16 +425,16 @@ public final class ClientSession {
 
 	private void moveTo(UUID groupId, long now) {
 		this.routing.bind(groupId);
-		leaveSession("The group was replaced by a new one", now);
+		List<PendingRequest> unknown = this.commands.leaveSession(now);
+		renewSession(now);
+		for (PendingRequest request : unknown) {
+			request.completion().failed(request.toException("The group was replaced by a new one", now));
+		}
 	}
 
-	private void leaveSession(String reason, long now) {
-		List<PendingRequest> unknown = this.commands.leaveSession(now);
+	private void renewSession(long now) {
 		this.registration.renew(now);
 		this.queries.forEach((query) -> query.resetTransmissions(now));
-		for (PendingRequest request : unknown) {
-			request.completion().failed(request.toException(reason, now));
-		}
 		register(now);
 	}
 

@@ -52,6 +52,8 @@ final class CommandWindow {
 	/** Commands waiting for a session or for a slot in the window. */
 	private final ArrayDeque<PendingRequest> queue = new ArrayDeque<>();
 
+	private final EvictedCommands evicted = new EvictedCommands();
+
 	/** Cached to avoid an allocation for each command. */
 	private final LongSupplier completedUpTo = this::acknowledged;
 
@@ -84,7 +86,7 @@ final class CommandWindow {
 	}
 
 	int size() {
-		return this.inFlight.size() + this.queue.size();
+		return this.inFlight.size() + this.queue.size() + this.evicted.size();
 	}
 
 	boolean hasQueued() {
@@ -192,8 +194,21 @@ final class CommandWindow {
 		}
 	}
 
+	/**
+	 * Handle a refusal that is addressed to an earlier ID of this client.
+	 */
+	void onEarlierSessionRefused(Refused refused, long now) {
+		PendingRequest request = this.evicted.onRefused(refused);
+		if (request != null) {
+			request.moveToNewSession(now);
+			this.queue.add(request);
+			dispatch(now);
+		}
+	}
+
 	void tick(long now) {
 		this.inFlight.tick(now);
+		this.evicted.tick(now);
 		List<PendingRequest> expired = new ArrayList<>(0);
 		this.queue.removeIf((request) -> request.isExpired(now) && expired.add(request));
 		for (PendingRequest request : expired) {
@@ -209,7 +224,7 @@ final class CommandWindow {
 	}
 
 	long nanosUntilDue(long now) {
-		return hasQueued() ? 0 : this.inFlight.nanosUntilDue(now);
+		return (hasQueued() || this.evicted.size() > 0) ? 0 : this.inFlight.nanosUntilDue(now);
 	}
 
 	/**
@@ -266,8 +281,19 @@ final class CommandWindow {
 		return unknown;
 	}
 
+	/**
+	 * Discard an evicted session. Commands that may be in the log wait for their refusals
+	 * for as long as a transmission waits for its response.
+	 */
+	void onEvicted(long now) {
+		for (PendingRequest request : leaveSession(now)) {
+			this.evicted.add(request, this.registration.client(), now + this.options.retryNanos());
+		}
+	}
+
 	void failAll(String reason, long now) {
 		this.inFlight.failAll(reason, now);
+		this.evicted.failAll(now);
 		for (PendingRequest request = this.queue.poll(); request != null; request = this.queue.poll()) {
 			request.completion().failed(request.toException(reason, now));
 		}

@@ -4,7 +4,8 @@ import java.util.UUID;
 
 /**
  * Notifies a client that its session was evicted from the client table or is unknown to
- * the group. Unanswered requests of that session have an unknown outcome.
+ * the group. A request of that session has an unknown outcome, unless each of its
+ * transmissions is {@link Refused}.
  *
  * @param groupId the group ID
  * @param client the client ID

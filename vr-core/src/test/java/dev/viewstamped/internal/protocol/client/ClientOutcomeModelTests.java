@@ -182,6 +182,8 @@ class ClientOutcomeModelTests {
 			Session session = this.sessions.get(request.client());
 			if (session == null || session.number != request.session()) {
 				respond(target, new Evicted(request.groupId(), request.client(), request.session()));
+				respond(target,
+						new Refused(request.client(), request.requestNumber(), request.attempt(), Reason.NO_PRIMARY));
 				return;
 			}
 			session.low = Math.max(session.low, request.acknowledged());

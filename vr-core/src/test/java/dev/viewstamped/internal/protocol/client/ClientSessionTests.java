@@ -238,11 +238,13 @@ class ClientSessionTests {
 		client.refuse(refused, Reason.NO_PRIMARY);
 		client.network.clearSent();
 		client.evict(other);
+		Sent register = client.network.next();
+		client.advance(100);
+		client.network.clearSent();
 		assertThat(sent.get(0).isDone()).as("all attempts were rejected").isFalse();
 		for (int i = 1; i < 4; i++) {
 			assertThat(sent.get(i).failure(CommandOutcomeUnknownException.class)).hasMessageContaining("evicted");
 		}
-		Sent register = client.network.next();
 		assertThat(register.request().client()).isNotEqualTo(other.request().client());
 		client.replyExecuted(other);
 		client.refuse(other, Reason.BUSY);
@@ -259,6 +261,31 @@ class ClientSessionTests {
 		client.replyExecuted(second);
 		sent.get(0).reply();
 		queued.reply();
+	}
+
+	@Test
+	void commandOfAnEvictedSessionIsSentAgainOnceEveryTransmissionIsRefused() {
+		ClientFixture client = ClientFixture.registered(1);
+		Outcome<Reply> outcome = client.submit("a");
+		Sent first = client.network.next();
+		Sent second = client.awaitSent();
+		client.evict(second);
+		client.refuse(second, Reason.NO_PRIMARY);
+		client.refuse(second, Reason.NO_PRIMARY);
+		assertThat(client.network.isQuiet()).isTrue();
+		client.refuse(first, Reason.NO_PRIMARY);
+		client.accept(client.network.next(), 77);
+		client.replyExecuted(client.network.next());
+		outcome.reply();
+	}
+
+	@Test
+	void closingEndsTheWaitForRefusals() {
+		ClientFixture client = ClientFixture.registered(1);
+		Outcome<Reply> outcome = client.submit("a");
+		client.evict(client.network.next());
+		client.session.close();
+		outcome.failure(CommandOutcomeUnknownException.class);
 	}
 
 	@Test

@@ -172,8 +172,7 @@ public final class ClientRequests {
 		}
 		UUID client = request.client();
 		if (!request.groupId().equals(this.state.groupId())) {
-			this.routes.reply(origin, new Evicted(this.state.groupId(), client, request.session()));
-			return null;
+			return reportEviction(origin, request);
 		}
 		ClientTableEntry session = this.applier.clientTable().find(client, request.session());
 		if (session == null) {
@@ -183,8 +182,7 @@ public final class ClientRequests {
 			if (this.applier.appliedNumber() < request.session()) {
 				return Reason.NO_PRIMARY;
 			}
-			this.routes.reply(origin, new Evicted(this.state.groupId(), client, request.session()));
-			return null;
+			return reportEviction(origin, request);
 		}
 		if (request.operation() == Operation.COMMAND) {
 			if (session.isFinished(request.requestNumber())) {
@@ -226,6 +224,15 @@ public final class ClientRequests {
 			}
 		}
 		return append(arrival);
+	}
+
+	/**
+	 * Tell a client that its session is gone. That says nothing about its requests, so
+	 * this transmission is refused as well, for a reason that never ends a command.
+	 */
+	private Reason reportEviction(long origin, Request request) {
+		this.routes.reply(origin, new Evicted(this.state.groupId(), request.client(), request.session()));
+		return Reason.NO_PRIMARY;
 	}
 
 	private @Nullable Reason register(Arrival arrival) {

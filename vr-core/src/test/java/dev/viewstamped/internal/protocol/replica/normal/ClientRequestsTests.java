@@ -166,7 +166,8 @@ class ClientRequestsTests {
 	@Test
 	void clientOfAnotherGroupIsEvicted() {
 		this.replica.request(new Request(new UUID(8, 8), A, 1, 1, 0, 1, Operation.COMMAND, Entries.bytes("x")));
-		assertThat(this.replica.onlyReply(Evicted.class)).isEqualTo(new Evicted(LoneReplica.GROUP, A, 1));
+		assertThat(this.replica.replies).containsExactly(new Evicted(LoneReplica.GROUP, A, 1),
+				new Refused(A, 1, 1, Reason.NO_PRIMARY));
 		assertThat(this.replica.state.log().opNumber()).isEqualTo(1);
 	}
 
@@ -175,7 +176,8 @@ class ClientRequestsTests {
 		this.replica.applyAll(register(2, A));
 		this.replica.replies.clear();
 		this.replica.request(B, 2, 1, 0, "x");
-		assertThat(this.replica.onlyReply(Evicted.class).session()).isEqualTo(2);
+		assertThat(this.replica.replies).containsExactly(new Evicted(LoneReplica.GROUP, B, 2),
+				new Refused(B, 1, 3, Reason.NO_PRIMARY));
 		this.replica.replies.clear();
 		this.replica.request(B, 3, 1, 0, "x");
 		assertRefused(1, Reason.NO_PRIMARY);
