@@ -210,6 +210,7 @@ public final class Timeline {
 			case PRIMARY_STOPPING -> "Member %s transferred leadership before it stopped.";
 			case NOT_READY -> "Member %s transferred leadership because its application had not been ready yet.";
 			case SLOW_SWEEP -> "Member %s transferred leadership because it waited for its temporary disk.";
+			case SLOW_CHECKPOINT -> "Member %s transferred leadership because it waited for its checkpoint.";
 			case SLOW_PROCESS -> "Member %s transferred leadership because its process was slow.";
 			case UPGRADE -> "Member %s transferred leadership to a member with a newer release.";
 			case FOLLOWED -> "The other members ended the view of member %s. Their timelines have the reason.";

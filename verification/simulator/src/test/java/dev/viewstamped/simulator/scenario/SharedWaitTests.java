@@ -272,6 +272,53 @@ class SharedWaitTests {
 	}
 
 	@Test
+	void eachPrimaryWhoseCheckpointAloneHangsHandsOver() {
+		this.story = inMemory(5000);
+		for (int round = 0; round < 2; round++) {
+			int primary = primary();
+			this.story.happens((cluster) -> cluster.replica(primary).occupyBackground(30 * SECOND));
+			write(25);
+			assertThat(primary()).as("the primary").isNotEqualTo(primary);
+			this.story.writes(1).later(15);
+		}
+		this.story.converges();
+	}
+
+	@Test
+	@Tag("mutation")
+	void reportingACheckpointOnlyAtTheLimitOfABackupIsCaught() {
+		NaiveRule.replace("logExceeds(STOPPING_FRACTION)", "logExceeds(4.0 / 3)")
+			.isCaughtBy(getClass(), "eachPrimaryWhoseCheckpointAloneHangsHandsOver", "the primary");
+	}
+
+	@Test
+	void viewStaysWhileAllCheckpointsHang() {
+		this.story = inMemory(5000)
+			.happens((cluster) -> cluster.members().forEach((member) -> member.occupyBackground(30 * SECOND)));
+		write(25);
+		assertViewStays();
+		this.story.later(10).writes(1).converges();
+	}
+
+	@Test
+	void leadershipDoesNotCircleIfEachPrimaryTakesItsCheckpointsSlowly() {
+		this.story = inMemory(5000);
+		for (int round = 0; round < 4; round++) {
+			int primary = primary();
+			this.story.happens((cluster) -> cluster.replica(primary).occupyBackground(7 * SECOND));
+			write(12);
+		}
+		this.story.inspect(A, (report) -> assertThat(report.statistics().viewChanges()).as("view changes").isOne());
+	}
+
+	@Test
+	@Tag("mutation")
+	void notCountingTransfersForCheckpointsIsCaught() {
+		NaiveRule.replace("this.failureDetector.obstacleOf(memberId) == Obstacle.CHECKPOINT", "false")
+			.isCaughtBy(getClass(), "leadershipDoesNotCircleIfEachPrimaryTakesItsCheckpointsSlowly", "view changes");
+	}
+
+	@Test
 	void leadershipDoesNotCircleIfEachPrimarySweepsSlowly() {
 		this.story = inMemory(Long.MAX_VALUE);
 		for (int second = 0; second < 120; second++) {

@@ -44,7 +44,7 @@ class WriteLimitTests {
 
 	@Test
 	void floodDelaysOnlyItselfAndLeavesRoomForEssentialCommands() {
-		this.story.happens((cluster) -> cluster.replica(A).occupyBackground(60 * SECOND));
+		this.story.happens((cluster) -> cluster.members().forEach((member) -> member.occupyBackground(60 * SECOND)));
 		flood(3);
 		assertLimit(this.story, Cause.CHECKPOINT, A);
 		assertSucceedsAtOnce("login");

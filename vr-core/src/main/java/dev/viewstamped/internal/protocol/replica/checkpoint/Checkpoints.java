@@ -44,6 +44,12 @@ public final class Checkpoints {
 
 	private static final long NONE = Long.MAX_VALUE;
 
+	/**
+	 * The part of the log's limit at which a primary has all but stopped its commands.
+	 * Pacing makes the log approach 90 % without reaching it.
+	 */
+	private static final double STOPPING_FRACTION = 0.89;
+
 	private final ReplicaState state;
 
 	private final StateMachine stateMachine;
@@ -129,7 +135,8 @@ public final class Checkpoints {
 	 * the replica is idle and due to compare its digest with other members.
 	 */
 	public void tick() {
-		this.state.memory().observe(this.applier.oldPages(), awaitsCheckpoint(), this.state.nowNanos());
+		boolean stopsWrites = isInProgress() && logExceeds(STOPPING_FRACTION);
+		this.state.memory().observe(this.applier.oldPages(), stopsWrites, this.state.nowNanos());
 		if (this.applier.oldPages().isOutOfRoom()) {
 			// Writes wait, so no truncation would ever release the latest checkpoint
 			onLogTruncated(this.state.commitNumber());

@@ -31,7 +31,8 @@ public final class MemoryWatch {
 
 	/**
 	 * Record what the replica waits for now. A sweep that hangs counts before it is
-	 * behind, because a few more entries would stop this replica too.
+	 * behind, because a few more entries would stop this replica too. A checkpoint counts
+	 * once it would stop a primary, so that a backup in that state is not made one.
 	 */
 	public void observe(OldPages oldPages, boolean awaitsCheckpoint, long nowNanos) {
 		// A longer gap is a pause of the process, which has paused the sweep too
@@ -52,9 +53,9 @@ public final class MemoryWatch {
 		return (this.waitedNanos > this.timeoutNanos / 2) ? this.awaited : Obstacle.NONE;
 	}
 
-	/** Return for how long the current wait for a sweep has lasted, or 0. */
-	public long blockedNanos() {
-		return (this.awaited == Obstacle.SWEEP) ? this.waitedNanos : 0;
+	/** Return for how long the current wait has lasted if it has that cause, or 0. */
+	public long blockedNanos(Obstacle cause) {
+		return (this.awaited == cause) ? this.waitedNanos : 0;
 	}
 
 	/** Return the times in which a sweep was behind. */

@@ -71,6 +71,9 @@ public record ViewChangeReport(long epoch, long view, int primary, int previousP
 		 */
 		SLOW_SWEEP,
 
+		/** The primary transferred leadership because it waited for its checkpoint. */
+		SLOW_CHECKPOINT,
+
 		/** This replica transferred leadership to a member that runs a newer release. */
 		UPGRADE,
 

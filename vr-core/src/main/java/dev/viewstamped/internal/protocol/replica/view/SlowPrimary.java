@@ -1,5 +1,6 @@
 package dev.viewstamped.internal.protocol.replica.view;
 
+import dev.viewstamped.internal.protocol.model.Obstacle;
 import dev.viewstamped.internal.protocol.replica.core.FailureDetector;
 import dev.viewstamped.internal.protocol.replica.core.ReplicaState;
 import dev.viewstamped.internal.protocol.replica.core.StallWatch;
@@ -7,7 +8,7 @@ import dev.viewstamped.internal.protocol.replica.report.ViewChangeReport.Reason;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes a primary that alone is held up, by its process or by its sweeps, transfer
+ * Makes a primary that alone is held up, by its process, sweeps or checkpoint, transfer
  * leadership. Not in the paper, where a primary stays for as long as it sends anything.
  * <p>
  * The load of being the primary may be the cause, and each successor then becomes as
@@ -20,8 +21,8 @@ public final class SlowPrimary {
 	private static final long BACKOFF_TIMEOUTS = 300;
 
 	/**
-	 * The view-change timeouts after which a primary that applies nothing at all hands
-	 * over despite the backoff. It quadruples each time.
+	 * The view-change timeouts after which a primary that holds all writes hands over
+	 * despite the backoff. It quadruples each time.
 	 */
 	private static final long BLOCKED_TIMEOUTS = 2;
 
@@ -83,16 +84,20 @@ public final class SlowPrimary {
 	}
 
 	private boolean isRunningSlowly(int memberId) {
-		return this.state.isMember(memberId) && this.failureDetector.isStalling(memberId)
-				&& (memberId == this.state.self() || (this.failureDetector.isInContact(memberId)
-						&& !this.failureDetector.hasProbablyExited(memberId)));
+		boolean slow = this.failureDetector.isStalling(memberId)
+				|| this.failureDetector.obstacleOf(memberId) == Obstacle.CHECKPOINT;
+		return this.state.isMember(memberId) && slow && (memberId == this.state.self()
+				|| (this.failureDetector.isInContact(memberId) && !this.failureDetector.hasProbablyExited(memberId)));
 	}
 
 	private @Nullable Reason reasonToTransfer(long now) {
 		long blockedTimeouts = Math.min(BLOCKED_TIMEOUTS << (2 * this.transfers), MAX_BLOCKED_TIMEOUTS);
 		long aloneNanos = this.failureDetector.nanosSinceSharedWait();
-		if (Math.min(this.state.memory().blockedNanos(), aloneNanos) > timeouts(blockedTimeouts)) {
+		if (Math.min(this.state.memory().blockedNanos(Obstacle.SWEEP), aloneNanos) > timeouts(blockedTimeouts)) {
 			return Reason.SLOW_SWEEP;
+		}
+		if (Math.min(this.state.memory().blockedNanos(Obstacle.CHECKPOINT), aloneNanos) > timeouts(blockedTimeouts)) {
+			return Reason.SLOW_CHECKPOINT;
 		}
 		boolean slowSweeps = this.state.memory().sweepWaits().isStillSlow(now);
 		// A replica still counts as slow for a while after a shared wait

@@ -1,5 +1,6 @@
 package dev.viewstamped.internal.protocol.replica.view;
 
+import dev.viewstamped.internal.protocol.model.Obstacle;
 import dev.viewstamped.internal.protocol.replica.core.FailureDetector;
 import dev.viewstamped.internal.protocol.replica.core.ReplicaState;
 import dev.viewstamped.internal.protocol.replica.normal.NormalCase;
@@ -130,7 +131,7 @@ final class StepDown {
 		long writesNanos = Math.max(this.normalCase.stalledNanos(), this.state.durability().stalledNanos());
 		if (this.state.participants().endsEpoch()) {
 			// No leadership transfer can relieve a primary whose sweep hangs now
-			writesNanos = Math.max(writesNanos, this.state.memory().blockedNanos());
+			writesNanos = Math.max(writesNanos, this.state.memory().blockedNanos(Obstacle.SWEEP));
 		}
 		long unexcusedNanos = Math.min(writesNanos, this.failureDetector.nanosSinceSharedWait());
 		long stalledNanos = Math.max(unexcusedNanos, this.reads.stalledNanos());
