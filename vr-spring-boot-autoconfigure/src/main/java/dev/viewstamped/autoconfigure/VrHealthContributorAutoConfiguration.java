@@ -107,9 +107,7 @@ public final class VrHealthContributorAutoConfiguration {
 			return "The group lacks a voter, is about to lose one, or has yet to take this standby back. Once its application is ready, it waits for that, in memory mode for up to 10 s";
 		}
 		String ofMaps = (maps != null) ? maps.obstacle() : null;
-		String initializer = (ready != null) ? ready.pendingInitializer() : null;
-		return (ofMaps != null || initializer == null) ? ofMaps
-				: "The GroupInitializer '%s' has not succeeded yet".formatted(initializer);
+		return (ofMaps != null || ready == null) ? ofMaps : ready.obstacle();
 	}
 
 	@Configuration(proxyBeanMethods = false)

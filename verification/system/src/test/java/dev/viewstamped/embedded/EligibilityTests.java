@@ -9,6 +9,7 @@ import dev.viewstamped.GroupInitializer;
 import dev.viewstamped.GroupMonitor;
 import dev.viewstamped.ReplicatedCommand;
 import dev.viewstamped.VrOperations;
+import dev.viewstamped.internal.boot.context.GroupReadyPublisher;
 import dev.viewstamped.internal.protocol.replica.report.Role;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
@@ -55,6 +56,17 @@ class EligibilityTests {
 			DiscoveredInstances.await(() -> next.seeded);
 			assertThat(instances.report(3).role()).isEqualTo(Role.PRIMARY);
 			DiscoveredInstances.await(() -> output.getAll().contains("'vr.bootstrap=first-rollout' is still set"));
+		}
+	}
+
+	@Test
+	void instanceWhoseInitializerFailsSaysThatItsReleaseCountsAsOlder(CapturedOutput output) throws IOException {
+		try (DiscoveredInstances instances = new DiscoveredInstances("vr.application.release=1.0")) {
+			instances.launch(3, (builder) -> builder.sources(NextRelease.class)
+				.properties("vr.application.release=1.0-3", "vr.address=" + instances.address(3)));
+			String hint = "The release '1.0-3' of this instance counts as older than '1.0'";
+			DiscoveredInstances.await(() -> output.getAll().contains(hint));
+			assertThat(instances.group(3).extension(GroupReadyPublisher.class).orElseThrow().obstacle()).contains(hint);
 		}
 	}
 

@@ -12,6 +12,9 @@ import dev.viewstamped.CommandRejectedException;
 import dev.viewstamped.GroupInitializer;
 import dev.viewstamped.GroupReadyEvent;
 import dev.viewstamped.internal.group.ReplicaGroup;
+import dev.viewstamped.internal.protocol.model.ReleaseOrder;
+import dev.viewstamped.internal.protocol.replica.report.PeerReport;
+import dev.viewstamped.internal.protocol.replica.report.ReplicaReport;
 import dev.viewstamped.internal.spi.CandidateBean;
 import dev.viewstamped.internal.spi.GroupExtension;
 import dev.viewstamped.internal.spi.Stage;
@@ -127,8 +130,8 @@ public final class GroupReadyPublisher implements GroupExtension {
 					continue;
 				}
 				logger.error(
-						"The GroupInitializer '%s' failed, so this instance is not ready. It is called again in %s ms"
-							.formatted(name, pause),
+						"The GroupInitializer '%s' failed, so this instance is not ready. It is called again in %s ms%s"
+							.formatted(name, pause, olderRelease()),
 						ex);
 			}
 			Thread.sleep(pause);
@@ -142,11 +145,31 @@ public final class GroupReadyPublisher implements GroupExtension {
 	}
 
 	/**
-	 * Return the bean name of the first initializer that has not succeeded, if any.
+	 * Return a further sentence if a member runs a release that counts as newer, which
+	 * keeps this instance from becoming the primary that knows its new commands.
 	 */
-	public @Nullable String pendingInitializer() {
+	private String olderRelease() {
+		ReplicaReport replica = this.group.node().report().replica();
+		if (replica == null) {
+			return "";
+		}
+		String own = replica.membership().upgrade().build().release();
+		for (PeerReport peer : replica.peers()) {
+			if (ReleaseOrder.compare(own, peer.build().release()) < 0) {
+				return ". The release '%s' of this instance counts as older than '%s' of member %s, so commands that only this release knows cannot run"
+					.formatted(own, peer.build().release(), peer.memberId());
+			}
+		}
+		return "";
+	}
+
+	/**
+	 * Describe the first initializer that has not succeeded, if any.
+	 */
+	public @Nullable String obstacle() {
 		Map.Entry<String, GroupInitializer> next = this.initializers.peek();
-		return (next != null) ? next.getKey() : null;
+		return (next != null)
+				? "The GroupInitializer '%s' has not succeeded yet%s".formatted(next.getKey(), olderRelease()) : null;
 	}
 
 	/**

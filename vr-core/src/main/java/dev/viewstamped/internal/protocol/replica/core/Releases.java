@@ -1,12 +1,11 @@
 package dev.viewstamped.internal.protocol.replica.core;
 
-import java.lang.module.ModuleDescriptor.Version;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 import dev.viewstamped.internal.protocol.model.Build;
 import dev.viewstamped.internal.protocol.model.Lifecycle;
 import dev.viewstamped.internal.protocol.model.Member;
+import dev.viewstamped.internal.protocol.model.ReleaseOrder;
 import dev.viewstamped.internal.protocol.model.Standby;
 import dev.viewstamped.internal.protocol.model.StateCheck;
 
@@ -17,14 +16,6 @@ import dev.viewstamped.internal.protocol.model.StateCheck;
  * paper, where all replicas run the same code.
  */
 public final class Releases {
-
-	private static final Pattern VERSION = Pattern.compile("\\d+([.-].*[^-])?");
-
-	/**
-	 * Matches nine digits of a longer number, such as a timestamp. Such numbers are
-	 * split, because {@link Version} parses each number as an {@code int}.
-	 */
-	private static final Pattern LONG_NUMBER = Pattern.compile("\\d{9}(?=\\d)");
 
 	private final ReplicaState state;
 
@@ -42,41 +33,14 @@ public final class Releases {
 	 * is, or else 0
 	 */
 	public int compare(int memberId, int other) {
-		int order = compare(of(memberId), of(other));
+		int order = ReleaseOrder.compare(of(memberId), of(other));
 		StateCheck newer = this.failureDetector.stateCheck((order > 0) ? memberId : other);
 		StateCheck older = this.failureDetector.stateCheck((order > 0) ? other : memberId);
 		return (newer == StateCheck.PASSED || (newer == StateCheck.UNREADABLE && newer == older)) ? order : 0;
 	}
 
 	private boolean isNewerThanOwn(int other) {
-		return compare(of(other), of(this.state.self())) > 0;
-	}
-
-	/**
-	 * Compare releases like Java module versions: numerically, with a pre-release before
-	 * its release. The part after a plus sign is the build time.
-	 */
-	private static int compare(String release, String other) {
-		String[] first = release.split("\\+", 2);
-		String[] second = other.split("\\+", 2);
-		if (release.equals(other) || !isVersion(first[0]) || !isVersion(second[0])) {
-			return 0;
-		}
-		int order = parse(first[0]).compareTo(parse(second[0]));
-		boolean timed = first.length == 2 && second.length == 2;
-		return (order == 0 && timed) ? first[1].compareTo(second[1]) : order;
-	}
-
-	private static Version parse(String value) {
-		return Version.parse(LONG_NUMBER.matcher(value).replaceAll("$0."));
-	}
-
-	/**
-	 * Return whether a string is a version number rather than a commit hash, which may
-	 * also start with a digit.
-	 */
-	private static boolean isVersion(String value) {
-		return VERSION.matcher(value).matches();
+		return ReleaseOrder.compare(of(other), of(this.state.self())) > 0;
 	}
 
 	/**

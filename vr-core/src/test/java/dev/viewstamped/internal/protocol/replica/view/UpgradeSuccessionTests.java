@@ -51,7 +51,7 @@ class UpgradeSuccessionTests {
 
 	@ParameterizedTest
 	@CsvSource({ "1.9, 1.9", "1.9, 1.8", "1.9, ''", "'', 1.9", "3f2a, 9c0d", "1.9, 1.9-SNAPSHOT", "1.9, 1.9-",
-			"1.9, 1.9+2026-12-22T09:30:00Z", "1.9+2026-12-22T09:30:00Z, 1.9-SNAPSHOT+2026-12-23T09:30:00Z" })
+			"1.9+2026-12-22T09:30:00Z, 1.9", "1.9+2026-12-22T09:30:00Z, 1.9-SNAPSHOT+2026-12-23T09:30:00Z" })
 	void leadershipStaysWhenNoReleaseIsNewer(String current, String other) {
 		ChangingGroup mixed = group(current);
 		mixed.with(2, other).restart(2);
@@ -63,7 +63,7 @@ class UpgradeSuccessionTests {
 	@ParameterizedTest
 	@CsvSource({ "1.9-SNAPSHOT+2026-12-22T09:30:00Z, 1.9-SNAPSHOT+2026-12-22T10:00:00Z",
 			"1.9-SNAPSHOT+2026-12-22T09:30:00Z, 1.9+2026-12-22T09:30:00Z", "20261222-1, 20261222-12", "1.9-RC1, 1.9",
-			"1.9.20261231093000, 1.9.20270101093000" })
+			"1.9.20261231093000, 1.9.20270101093000", "1.4.0+9, 1.4.0+10", "1.4.0, 1.4.0-3-g1a2b3c4" })
 	void leadershipMovesToNewerRelease(String current, String other) {
 		ChangingGroup mixed = group(current);
 		mixed.with(1, other).restart(1);
