@@ -17,6 +17,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class StateLoader {
 
+	/** The most segments that the journal may have beyond those that its size needs. */
+	private static final int MAX_EXCESS_SEGMENTS = 32;
+
 	private final JournalContext context;
 
 	private final StorageDirectory directory;
@@ -126,8 +129,33 @@ final class StateLoader {
 				this.directory.trim(SegmentHeader.fileName(scan.last().number()), scan.last().bytes());
 			}
 			Journal journal = Journal.resume(this.context, current, scan, unsynced, state.persistentState());
-			return new Loaded(files(current, journal), state, null);
+			StateFiles files = files(current, journal);
+			compact(files, journal, state);
+			return new Loaded(files, state, null);
 		};
+	}
+
+	/**
+	 * Write the state again if the journal has many short segments. Each start begins
+	 * one, and a replica that writes little takes no checkpoint that would drop them.
+	 */
+	private void compact(StateFiles files, Journal journal, StoredState state) throws IOException {
+		JournalMeter meter = this.context.meter();
+		// A segment that has been written to its end can be half empty
+		if (meter.segments() - 2 * meter.bytes() / this.context.options().segmentBytes() <= MAX_EXCESS_SEGMENTS) {
+			return;
+		}
+		DiskBudget budget = new DiskBudget(files);
+		budget.measure(journal, budget.neededBytes(
+				new StorageQueue.Replace(0, state.checkpoint(), state.entries(), state.persistentState()), false));
+		if (budget.hasRoom()) {
+			List<String> obsolete = files.install(state.checkpoint(), state.entries(), state.persistentState(),
+					(bytes) -> {
+					});
+			for (String name : obsolete) {
+				this.context.spare().recycle(name);
+			}
+		}
 	}
 
 	/**
