@@ -271,7 +271,9 @@ final class Connector {
 
 	private void failed(ConnectFailedException failure) {
 		Refusal refusal = failure.refusal();
-		if (this.problem.set(failure) && failure.kind() == ConnectFailedException.Kind.MISCONFIGURED) {
+		// Any process may take over the address of a member that has left
+		if (this.problem.set(failure) && failure.kind() == ConnectFailedException.Kind.MISCONFIGURED
+				&& !this.context.addressBook().isFormer(this.memberId)) {
 			logger.warn(StringUtils.capitalize(describeOther(expected())) + ": " + failure.getMessage());
 		}
 		this.context.refusals().outbound(this.memberId, refusal);

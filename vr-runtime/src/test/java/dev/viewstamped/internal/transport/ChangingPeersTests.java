@@ -17,6 +17,10 @@ import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -160,6 +164,19 @@ class ChangingPeersTests {
 		assertThat(first.gone).doesNotContain(2);
 		first.transport.setPeers(List.of(second.member(), new Member(2, "unused")));
 		awaitExchange(first, third);
+	}
+
+	@Test
+	@ExtendWith(OutputCaptureExtension.class)
+	void newOwnerOfAFormerMembersAddressCausesNoWarning(CapturedOutput output) {
+		TransportNode first = member(0, new Ports(1));
+		TransportNode owner = node(TransportNode.settings("another", 0, 1, "a secret"), new Ports(1));
+		owner.transport.start();
+		first.transport.setPeers(List.of(owner.member(7)), Set.of(7));
+		eventually().until(() -> problem(first, 7).contains("secret") || problem(first, 7).contains("another"));
+		first.transport.setPeers(List.of(owner.member(7), owner.member(8)), Set.of(7));
+		eventually().until(() -> output.getAll().contains("Member 8 at "));
+		assertThat(output).doesNotContain("Member 7 at ");
 	}
 
 	@Test

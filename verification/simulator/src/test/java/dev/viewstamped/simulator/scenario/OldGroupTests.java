@@ -6,6 +6,7 @@ import dev.viewstamped.internal.protocol.message.OperatorReply.Outcome;
 import dev.viewstamped.internal.protocol.message.Prepare;
 import dev.viewstamped.internal.protocol.replica.report.Status;
 import dev.viewstamped.simulator.naive.NaiveRule;
+import dev.viewstamped.simulator.process.Cluster;
 import dev.viewstamped.simulator.story.Story;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -67,6 +68,68 @@ class OldGroupTests {
 			.eventuallyRetired(2)
 			.writeAt(2)
 			.converges();
+	}
+
+	@Test
+	void callsToADepartedMemberEnd() {
+		replaceMemberTwo(Story.bootstrapped(3).join(3)).eventuallyRetired(2)
+			.later(70)
+			.now("it is called while it runs", (cluster) -> isCalled(cluster, 2))
+			.switchOff(2)
+			.later(70)
+			.now("the calls have ended", (cluster) -> !isCalled(cluster, 2))
+			.converges();
+	}
+
+	@Test
+	@Tag("mutation")
+	void callingADepartedMemberForGoodIsCaught() {
+		NaiveRule.replace("this.replacedMembers.tick();", "")
+			.isCaughtBy(getClass(), "callsToADepartedMemberEnd", "the calls have ended");
+	}
+
+	@Test
+	void replacedMemberThatReturnsLateIsCalledAgain() {
+		replaceMemberTwo(Story.bootstrapped(3).join(3).isolate(2)).later(70)
+			.now("the calls have ended", (cluster) -> !isCalled(cluster, 2))
+			.heal()
+			.eventuallyRetired(2)
+			.later(2)
+			.now("it is called again", (cluster) -> isCalled(cluster, 2))
+			.writeAt(2)
+			.succeeds()
+			.converges();
+	}
+
+	@Test
+	@Tag("mutation")
+	void ignoringTheReturnOfAReplacedMemberIsCaught() {
+		NaiveRule.replace("this.replacedMembers.onConnection(memberId);", "")
+			.isCaughtBy(getClass(), "replacedMemberThatReturnsLateIsCalledAgain", "it is called again");
+	}
+
+	@Test
+	void replacedMemberThatKnowsNoCurrentMemberIsCalledForLonger() {
+		Story.bootstrapped(3)
+			.join(3, 4, 5)
+			.isolate(2)
+			.reconfigure(3, 4, 5)
+			.operatorReceives(Outcome.ACCEPTED)
+			.eventuallyRetired(0, 1)
+			.switchOff(0, 1)
+			.later(70)
+			.now("it is still called", (cluster) -> isCalled(cluster, 2))
+			.heal()
+			.eventuallyRetired(2)
+			.converges();
+	}
+
+	private static Story replaceMemberTwo(Story story) {
+		return story.reconfigure(0, 1, 3).operatorReceives(Outcome.ACCEPTED).eventuallyChecked(1);
+	}
+
+	private static boolean isCalled(Cluster cluster, int memberId) {
+		return cluster.members().stream().anyMatch((member) -> member.exchangesWith(memberId));
 	}
 
 	/**

@@ -59,6 +59,9 @@ public final class Participants {
 	/** The replaced members that were last reported to the network. */
 	private Set<Integer> former = Set.of();
 
+	/** The replaced members that the network need not connect to. */
+	private Set<Integer> gone = Set.of();
+
 	/** The protocol version that the network was last asked to require. */
 	private int protocol;
 
@@ -140,11 +143,20 @@ public final class Participants {
 		}
 	}
 
+	/** Set the replaced members that the network need not connect to. */
+	public void stopConnectingTo(Set<Integer> memberIds) {
+		if (!memberIds.equals(this.gone)) {
+			this.gone = memberIds;
+			updatePeers();
+		}
+	}
+
 	/**
-	 * Start monitoring the {@link #others()}, and have the network connect to them.
+	 * Start monitoring the {@link #others()} that are not gone, and have the network
+	 * connect to them.
 	 */
 	public void updatePeers() {
-		List<Member> peers = others();
+		List<Member> peers = others().stream().filter((other) -> !this.gone.contains(other.memberId())).toList();
 		this.othersChanged = false;
 		peers.forEach((other) -> this.state.peer(other.memberId()).monitor(this.state.nowNanos()));
 		Set<Integer> replaced = membership().replaced();

@@ -53,6 +53,8 @@ public final class Epochs {
 
 	private final EpochAnnouncements announcements;
 
+	private final ReplacedMembers replacedMembers;
+
 	/** The announcement of a later epoch whose log this replica is fetching. */
 	private @Nullable StartEpoch next;
 
@@ -71,6 +73,7 @@ public final class Epochs {
 		this.normalCase = normalCase;
 		this.transitions = transitions;
 		this.announcements = new EpochAnnouncements(state);
+		this.replacedMembers = new ReplacedMembers(state, failureDetector);
 	}
 
 	/**
@@ -290,6 +293,7 @@ public final class Epochs {
 	 */
 	public void onUnknownPeer(Member unknownPeer) {
 		int memberId = unknownPeer.memberId();
+		this.replacedMembers.onConnection(memberId);
 		boolean recovering = this.state.status() == Status.RECOVERING;
 		if (recovering || this.failureDetector.reachable() < this.state.quorums().viewChange()) {
 			this.state.network().listenTo(unknownPeer);
@@ -329,6 +333,7 @@ public final class Epochs {
 			maybeRetire();
 		}
 		fallBack();
+		this.replacedMembers.tick();
 		if (this.state.epoch() > 0 && (waits || this.state.isPrimary())) {
 			this.announcements.repeat(waits, this.started.keySet(), this.state.participants().isChecked());
 		}
