@@ -21,6 +21,70 @@ tests:
     values: 0x60
   promql_expr_test:
   - {expr: *firing, eval_time: 45m}
+- name: Entries wait for disks that hang
+  interval: 15s
+  input_series:
+  - series: vr_primary{job="vr", instance="vr-0"}
+    values: 1x240
+  - series: vr_commit{job="vr", instance="vr-0"}
+    values: 0+10x79 790x99 800+10x60
+  - series: vr_requests_pending{job="vr", instance="vr-0"}
+    values: 3x240
+  promql_expr_test:
+  - {expr: *firing, eval_time: 19m}
+  - {expr: *firing, eval_time: 21m, exp_samples: [{labels: '{alertname="VrNoPrimary"}', value: 1}]}
+  - {expr: *firing, eval_time: 44m, exp_samples: [{labels: '{alertname="VrNoPrimary"}', value: 1}]}
+  - {expr: *firing, eval_time: 46m}
+- name: Commands are held before they enter the log
+  interval: 15s
+  input_series:
+  - series: vr_primary{job="vr", instance="vr-0"}
+    values: 1x240
+  - series: vr_commit{job="vr", instance="vr-0"}
+    values: 0+10x79 790x160
+  - series: vr_requests_pending{job="vr", instance="vr-0"}
+    values: 0x240
+  - series: vr_writes_held_seconds_total{job="vr", instance="vr-0", cause="checkpoint"}
+    values: 0x79 15+15x160
+  - series: vr_queue_size{job="vr", instance="vr-0"}
+    values: 0x79 2x39 0x120
+  - series: vr_queue_refusals_total{job="vr", instance="vr-0"}
+    values: 0x119 1+1x120
+  promql_expr_test:
+  - {expr: *firing, eval_time: 19m}
+  - {expr: *firing, eval_time: 21m, exp_samples: [{labels: '{alertname="VrNoPrimary"}', value: 1}]}
+  - {expr: *firing, eval_time: 33m, exp_samples: [{labels: '{alertname="VrNoPrimary"}', value: 1}]}
+- name: A paced group commits, and then is idle
+  interval: 15s
+  input_series:
+  - series: vr_primary{job="vr", instance="vr-0"}
+    values: 1x240
+  - series: vr_commit{job="vr", instance="vr-0"}
+    values: 0+1x79 79x160
+  - series: vr_requests_pending{job="vr", instance="vr-0"}
+    values: 3x79 0x160
+  - series: vr_writes_held_seconds_total{job="vr", instance="vr-0", cause="catch-up"}
+    values: 0+15x240
+  - series: vr_queue_size{job="vr", instance="vr-0"}
+    values: 9x79 0x160
+  promql_expr_test:
+  - {expr: *firing, eval_time: 19m}
+  - {expr: *firing, eval_time: 45m}
+- name: Only queries wait
+  interval: 15s
+  input_series:
+  - series: vr_primary{job="vr", instance="vr-0"}
+    values: 1x240
+  - series: vr_commit{job="vr", instance="vr-0"}
+    values: 7x240
+  - series: vr_requests_pending{job="vr", instance="vr-0"}
+    values: 0x240
+  - series: vr_writes_held_seconds_total{job="vr", instance="vr-0", cause="disk"}
+    values: 0x240
+  - series: vr_queue_size{job="vr", instance="vr-0"}
+    values: 9x240
+  promql_expr_test:
+  - {expr: *firing, eval_time: 45m}
 - name: VrGroupUnreachable
   interval: 1m
   input_series:

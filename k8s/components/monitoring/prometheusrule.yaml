@@ -10,14 +10,20 @@ spec:
     rules:
     - alert: VrNoPrimary
       # A first installation has no users yet, and may wait for its instances.
+      # A primary is of no use either if it commits nothing between two scrapes, while entries or held commands wait.
       expr: >-
         max by (namespace, job) (vr_primary) == 0
         and (max by (namespace, job) (max_over_time(vr_primary[7d])) == 1 or max by (namespace, job) (vr_group_formed_seconds) > 0)
+        or max by (namespace, job) (
+        vr_primary == 1 and idelta(vr_commit[5m]) == 0
+        and (vr_requests_pending > 0
+        or (vr_queue_size > 0 or idelta(vr_queue_refusals_total[5m]) > 0)
+        and on (namespace, job, instance) idelta(vr_writes_held_seconds_total[5m]) > 0))
       for: 1m
       labels:
         severity: critical
       annotations:
-        summary: The group has no primary with a quorum, so writes have stopped.
+        summary: Writes have stopped, because the group has no primary with a quorum, or its primary commits nothing.
         runbook: docs/reference/conditions.md#conditions
     - alert: VrGroupUnreachable
       expr: max by (namespace, job) (max_over_time(vr_members[1h])) unless on (namespace, job) vr_members

@@ -216,6 +216,48 @@ class AlertVerification {
 	}
 
 	@Test
+	void hangingDisksRaiseACriticalAlert() throws Exception {
+		String name = "disks";
+		try (ScrapedJob job = job(name, ScrapedJob.DISCOVERY, VOLUME)) {
+			List<FaultyDisk> disks = new ArrayList<>();
+			for (int number : FIRST) {
+				disks.add(job.mountFaultyDisk(number));
+			}
+			job.start(FIRST);
+			job.repeat(Duration.ofMillis(300), "/book?seats=1");
+			awaitWritesAndCanLose(job, name, 1, 1);
+
+			FaultyDisk first = disks.get(FIRST.indexOf(job.withRole("backup").get(0)));
+			first.hang();
+			awaitWritesAndCanLose(job, name, 1, 0);
+			assertThat(job.fired()).doesNotContain("VrNoPrimary");
+
+			for (FaultyDisk disk : disks) {
+				if (!disk.equals(first)) {
+					disk.hang();
+				}
+			}
+			job.awaitFiring("VrNoPrimary");
+			awaitWritesAndCanLose(job, name, 0, 0);
+			assertThat(prometheus.query("vr_primary{job='%s'} == 1".formatted(name))).hasSize(1);
+
+			for (FaultyDisk disk : disks) {
+				disk.heal();
+			}
+			awaitWritesAndCanLose(job, name, 1, 1);
+			job.await("the alert ends")
+				.until(() -> prometheus.query("ALERTS{job='%s', alertname='VrNoPrimary'}".formatted(name)).isEmpty());
+		}
+	}
+
+	private static void awaitWritesAndCanLose(ScrapedJob job, String name, int writes, int canLose) {
+		job.await("the panels show the state").untilAsserted(() -> {
+			assertThat(prometheus.query("(%s) == %s".formatted(panel("Writes", name), writes))).hasSize(1);
+			assertThat(prometheus.query("(%s) == %s".formatted(panel("Can lose", name), canLose))).hasSize(1);
+		});
+	}
+
+	@Test
 	void secondGroupAndLostVolumeAlertUntilTheRestore() throws Exception {
 		try (ScrapedJob job = job("volumes", VOLUME, "--vr.backup.directory=${folder}/backups-${number}")) {
 			job.start(ONE);

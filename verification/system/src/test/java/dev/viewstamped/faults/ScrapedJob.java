@@ -13,6 +13,7 @@ import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Set;
@@ -67,6 +68,8 @@ final class ScrapedJob implements AutoCloseable {
 	/** The instances that get the repeated calls. */
 	private final Set<Integer> serving = ConcurrentHashMap.newKeySet();
 
+	private final Map<Integer, FaultyDisk> disks = new ConcurrentHashMap<>();
+
 	private final int subnet = subnets.incrementAndGet();
 
 	private final Prometheus prometheus;
@@ -95,6 +98,13 @@ final class ScrapedJob implements AutoCloseable {
 
 	ChildProcess process(int number) {
 		return Objects.requireNonNull(this.processes.get(number));
+	}
+
+	/** Give an instance that has not started a disk that can be made to fail. */
+	FaultyDisk mountFaultyDisk(int number) throws IOException, InterruptedException {
+		FaultyDisk disk = new FaultyDisk(this.folder.resolve("volume-" + number));
+		this.disks.put(number, disk);
+		return disk;
 	}
 
 	/** Start instances together, and wait until they are ready. */
@@ -132,8 +142,10 @@ final class ScrapedJob implements AutoCloseable {
 				"--management.metrics.distribution.slo.vr.request=1ms,10ms,100ms,1s,5s"));
 		all.addAll(this.arguments);
 		all.addAll(List.of(more));
-		this.processes.put(number, new Program(AlertedApplication.class, options, classPath).start(host(number),
-				this.folder.resolve("instance-" + number + ".log"), all));
+		FaultyDisk disk = this.disks.get(number);
+		Map<String, String> environment = (disk != null) ? disk.environment() : Map.of();
+		this.processes.put(number, new Program(AlertedApplication.class, options, classPath, environment)
+			.start(host(number), this.folder.resolve("instance-" + number + ".log"), all));
 		this.prometheus.add(this.name, address(number));
 	}
 

@@ -175,6 +175,8 @@ public class VrMeterBinder implements MeterBinder {
 		gauge(meters, "vr.sessions", "Open client sessions", (replica) -> replica.statistics().sessions());
 		gauge(meters, "vr.quorum.reachable", "Reachable members, including this one",
 				(replica) -> replica.quorum().reachable());
+		gauge(meters, "vr.quorum.acknowledging", "Reachable members that acknowledge entries, including this one",
+				ReplicaReport::acknowledging);
 		gauge(meters.in(SECONDS), "vr.clock.error",
 				"How far the group's time can be from a right clock, or NaN if no majority of the clocks agrees",
 				(replica) -> replica.statistics().clock().isAgreed()
