@@ -10,6 +10,7 @@ import java.util.function.Supplier;
 
 import dev.viewstamped.ReplicaUnavailableException;
 import dev.viewstamped.VrOperations;
+import dev.viewstamped.internal.feature.lock.LockCommands.EndLease;
 import dev.viewstamped.internal.protocol.replica.port.Time;
 import dev.viewstamped.internal.spi.log.NonBlockingLog;
 import org.apache.commons.logging.Log;
@@ -88,7 +89,8 @@ final class CurrentSession {
 		LockSession session = current();
 		if (session != null && !session.isOpen()) {
 			this.latest = null;
-			endInGroup(session).whenComplete((ended, failure) -> {
+			// Unless the process is stopping, its jobs may still be using their locks
+			endInGroup(this.stopped ? session.endCommand() : session.lossCommand()).whenComplete((ended, failure) -> {
 				if (failure != null) {
 					logger.debug("Failed to close this instance's lock session; it will end when its lease expires",
 							failure);
@@ -97,9 +99,9 @@ final class CurrentSession {
 		}
 	}
 
-	private CompletableFuture<?> endInGroup(LockSession ended) {
-		return this.operations.submit(ended.endCommand())
-			.thenCompose((more) -> more.value() ? endInGroup(ended) : CompletableFuture.completedFuture(null));
+	private CompletableFuture<?> endInGroup(EndLease command) {
+		return this.operations.submit(command)
+			.thenCompose((more) -> more.value() ? endInGroup(command) : CompletableFuture.completedFuture(null));
 	}
 
 	/**
@@ -155,7 +157,7 @@ final class CurrentSession {
 	CompletableFuture<?> end(CompletableFuture<LockSession> session) {
 		return session.thenCompose((opened) -> {
 			opened.end();
-			return endInGroup(opened);
+			return endInGroup(opened.endCommand());
 		});
 	}
 

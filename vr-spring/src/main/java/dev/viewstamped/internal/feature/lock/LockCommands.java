@@ -44,6 +44,9 @@ final class LockCommands {
 	@UsesGlobalState
 	record EndLease(LockRequestId id, long renewed) implements Command<Boolean>, Essential {
 
+		/** Like 0, from a process that has lost its session but keeps running. */
+		static final long LOST = -1;
+
 	}
 
 	/**

@@ -1,5 +1,7 @@
 package dev.viewstamped.internal.feature.lock;
 
+import java.time.Instant;
+
 /**
  * Replicated record of a granted or waiting lock request: its owner, its state and its
  * position in the lock's queue.
@@ -7,8 +9,8 @@ package dev.viewstamped.internal.feature.lock;
  * @param lock the name of the lock
  * @param owner the requester that operators see
  * @param queuePosition the position in the queue, which is the op-number of the request
- * @param leaseMillis the length of the explicit lease, or 0 if the lock lasts as long as
- * the session
+ * @param leaseMillis the time from the grant to the end of the explicit lease, with its
+ * renewals, or 0 if the lock lasts as long as the session
  * @param state the state of the request
  * @param fencingToken the fencing token of the grant, or 0 if the lock has not been
  * granted
@@ -32,6 +34,10 @@ record LockRequest(String lock, String owner, long queuePosition, long leaseMill
 	LockRequest renewed(long number, long newLeaseMillis, RequestState newState) {
 		return new LockRequest(this.lock, this.owner, this.queuePosition, newLeaseMillis, newState, this.fencingToken,
 				this.sinceMillis, number, this.grantedAt);
+	}
+
+	Instant leaseEnd() {
+		return Instant.ofEpochMilli(this.sinceMillis + this.leaseMillis);
 	}
 
 	/**

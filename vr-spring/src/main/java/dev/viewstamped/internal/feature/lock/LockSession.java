@@ -145,4 +145,11 @@ final class LockSession {
 		return new EndLease(LockRequestId.ofSession(this.id), 0);
 	}
 
+	/**
+	 * Variant of {@link #endCommand()} for a process that keeps running.
+	 */
+	EndLease lossCommand() {
+		return new EndLease(LockRequestId.ofSession(this.id), EndLease.LOST);
+	}
+
 }

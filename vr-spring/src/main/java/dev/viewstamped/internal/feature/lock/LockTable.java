@@ -42,8 +42,9 @@ import org.jspecify.annotations.Nullable;
  * lock's holder, waiters and leases. Each lock has a queue of requests, and the first
  * request holds the lock.
  * <p>
- * {@link LeaseWatch} decides when a lease has expired. Only a lock with a delayed release
- * also expires by replicated time.
+ * {@link LeaseWatch} decides when a lease has expired. It counts from zero when a replica
+ * restarts, so two kinds of lock also expire by replicated time: one with a delayed
+ * release, and a job's lock whose holder is gone.
  * <p>
  * A forced recovery keeps the table, so locks with a lease of their own survive. If the
  * recovery may have lost log entries, it ends all lock sessions and starts a
@@ -57,6 +58,9 @@ public final class LockTable {
 	static final String REQUESTS = "vr.lock.requests";
 
 	static final String RECALLED_REQUESTS = "vr.lock.recalled";
+
+	/** The prefix that the ShedLock provider gives to the names of its locks. */
+	private static final String JOB_PREFIX = "shedlock:";
 
 	/**
 	 * The maximum number of requests that one command removes, so that it does not hold
@@ -249,10 +253,11 @@ public final class LockTable {
 		if (command.number() <= request.renewals()) {
 			return request.state() == RequestState.HELD;
 		}
-		LockRequest renewed = request.renewed(command.number(), command.leaseMillis(),
+		long heldMillis = Math.max(0, context.time().toEpochMilli() - request.sinceMillis());
+		LockRequest renewed = request.renewed(command.number(), heldMillis + command.leaseMillis(),
 				command.last() ? RequestState.LEAVING : RequestState.HELD);
 		this.requests.put(command.id(), renewed);
-		lease(command.id(), renewed, context);
+		lease(command.id(), renewed.owner(), command.leaseMillis(), context);
 		if (command.last()) {
 			// This is a delayed release. Schedule a replicated timer for it, because
 			// LeaseWatch starts counting from zero when a replica restarts. The timer may
@@ -302,13 +307,16 @@ public final class LockTable {
 			return false;
 		}
 		LockLease lease = this.leases.get(command.id());
-		boolean renewedSince = lease != null && command.renewed() != 0 && command.renewed() != lease.renewed();
+		boolean renewedSince = lease != null && command.renewed() > 0 && command.renewed() != lease.renewed();
 		if (lease == null || (renewedSince && !lease.ended())) {
 			return false;
 		}
 		if (command.id().number() != 0) {
 			expireRequest(command.id(), context);
 			return false;
+		}
+		if (!lease.ended() && command.renewed() != EndLease.LOST) {
+			scheduleEndOfJobLocks(command.id().session(), context);
 		}
 		boolean more = endSession(command.id().session(), context);
 		if (more) {
@@ -336,14 +344,30 @@ public final class LockTable {
 	}
 
 	/**
+	 * Let the job locks of a process that is gone end on time. They need no margin, and a
+	 * clock step does no harm, because nobody uses them.
+	 */
+	private void scheduleEndOfJobLocks(UUID session, CommandContext context) {
+		requestsOf(session)
+			.filter((entry) -> entry.getValue().outlastsSession() && entry.getValue().lock().startsWith(JOB_PREFIX))
+			.limit(MAX_REMOVED)
+			.forEach((entry) -> {
+				LockLease lease = Objects.requireNonNull(this.leases.get(entry.getKey()));
+				context.schedule(entry.getValue().leaseEnd(), new EndLease(entry.getKey(), lease.renewed()));
+			});
+	}
+
+	private Stream<Map.Entry<LockRequestId, LockRequest>> requestsOf(UUID session) {
+		return this.requests.range(LockRequestId.ofSession(session), new LockRequestId(session, Long.MAX_VALUE))
+			.entries();
+	}
+
+	/**
 	 * Remove a batch of a session's requests.
 	 * @return whether more requests may remain
 	 */
 	private boolean endSession(UUID session, CommandContext context) {
-		List<LockRequestId> batch = this.requests
-			.range(LockRequestId.ofSession(session), new LockRequestId(session, Long.MAX_VALUE))
-			.entries()
-			.filter((entry) -> !entry.getValue().outlastsSession())
+		List<LockRequestId> batch = requestsOf(session).filter((entry) -> !entry.getValue().outlastsSession())
 			.limit(MAX_REMOVED)
 			.map(Map.Entry::getKey)
 			.toList();
@@ -435,15 +459,15 @@ public final class LockTable {
 				context.time().toEpochMilli());
 		this.requests.put(id, granted);
 		if (granted.leaseMillis() > 0) {
-			lease(id, granted, context);
+			lease(id, granted.owner(), granted.leaseMillis(), context);
 		}
 		return granted;
 	}
 
-	private void lease(LockRequestId id, LockRequest request, CommandContext context) {
+	private void lease(LockRequestId id, String owner, long millis, CommandContext context) {
 		LockLease session = this.leases.get(LockRequestId.ofSession(id.session()));
-		String holder = (session != null) ? session.holder() : request.owner();
-		this.leases.put(id, new LockLease(holder, request.leaseMillis(), context.opNumber(), 0, false));
+		String holder = (session != null) ? session.holder() : owner;
+		this.leases.put(id, new LockLease(holder, millis, context.opNumber(), 0, false));
 	}
 
 	/**

@@ -11,6 +11,7 @@ import dev.viewstamped.HeldLock;
 import dev.viewstamped.ReplicaUnavailableException;
 import dev.viewstamped.VrException;
 import dev.viewstamped.internal.feature.lock.LockCommands.ClaimLock;
+import dev.viewstamped.internal.feature.lock.LockCommands.EndLease;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -95,6 +96,24 @@ class LocalLockRequestsTests {
 		lock.close();
 		this.process.requests.stop(Duration.ofDays(1));
 		assertThat(output).contains("has not confirmed the release of the locks [job]").doesNotContain("still uses");
+	}
+
+	@Test
+	void stopDuringAJobSchedulesTheEndOfItsLock() throws Exception {
+		this.process.locks.tryLock("shedlock:job", Duration.ZERO, Duration.ofHours(1));
+		this.process.requests.stop(Duration.ZERO);
+		assertThat(locks()).isOne();
+		assertThat(this.world.snapshot().mapNames()).anyMatch((map) -> map.startsWith("vr.timer"));
+	}
+
+	@Test
+	void processThatLosesItsSessionDuringAJobDoesNotCountAsGone() throws Exception {
+		this.process.locks.tryLock("shedlock:job", Duration.ZERO, Duration.ofHours(1));
+		List<Command<?>> delayed = new ArrayList<>();
+		this.process.delayedCommands = delayed;
+		this.world.pass(Duration.ofSeconds(11));
+		assertThat(delayed).filteredOn(EndLease.class::isInstance).singleElement().satisfies(this.world::run);
+		assertThat(this.world.snapshot().mapNames()).noneMatch((map) -> map.startsWith("vr.timer"));
 	}
 
 	@Test

@@ -34,6 +34,8 @@ class LockTableTests {
 
 	private static final UUID DEPOT = new UUID(1, 2);
 
+	private static final String JOB = "shedlock:report";
+
 	private final ServiceReplica group = new ServiceReplica((state) -> new LockTable(state, Duration.ofSeconds(10)));
 
 	private long opNumber;
@@ -211,6 +213,84 @@ class LockTableTests {
 		this.group.runTimer(this.opNumber += TimeUnit.HOURS.toMicros(23) - 1000);
 		assertThat(locks()).hasSize(1);
 		this.group.runTimer(this.opNumber += 10_000);
+		assertThat(locks()).isEmpty();
+	}
+
+	@Test
+	void jobLockEndsOnTimeWithoutLeaseWatchAfterItsHolderIsKilled() {
+		requestForHours(JOB, 23);
+		run(new EndLease(LockRequestId.ofSession(SHOP), renewed(SHOP)));
+		assertLockEndsAfterHours(23);
+	}
+
+	@Test
+	void jobLockOfAStoppedHolderEndsOnTimeAfterItsLastExtension() {
+		requestForHours(JOB, 6);
+		passHours(5);
+		run(new RenewLock(new LockRequestId(SHOP, 1), 1, TimeUnit.HOURS.toMillis(9), false, false));
+		passHours(4);
+		run(new RenewLock(new LockRequestId(SHOP, 1), 2, TimeUnit.HOURS.toMillis(3), false, false));
+		assertThat(locks()).singleElement().extracting(ListedLock::leaseMillis).isEqualTo(TimeUnit.HOURS.toMillis(3));
+		passHours(1);
+		run(new EndLease(LockRequestId.ofSession(SHOP), 0));
+		assertLockEndsAfterHours(2);
+	}
+
+	@Test
+	void jobLockOutlastsAClockStepUntilItsHolderIsGone() {
+		requestForHours(JOB, 6);
+		passHours(7);
+		assertThat(locks()).hasSize(1);
+		run(new EndLease(LockRequestId.ofSession(SHOP), renewed(SHOP)));
+		this.group.runTimer(++this.opNumber);
+		assertThat(locks()).isEmpty();
+	}
+
+	@Test
+	void jobLockOutlastsAClockStepThatCostsItsHolderTheSession() {
+		requestForHours(JOB, 6);
+		run(new EndLease(LockRequestId.ofSession(SHOP), EndLease.LOST));
+		assertThat(run(new RenewSession(SHOP, "shop:8080", 10_000, false))).isFalse();
+		passHours(7);
+		assertThat(locks()).hasSize(1);
+	}
+
+	@Test
+	void extensionByAHolderThatWasCutOffKeepsTheJobLock() {
+		requestForHours(JOB, 6);
+		run(new EndLease(LockRequestId.ofSession(SHOP), renewed(SHOP)));
+		run(new RenewLock(new LockRequestId(SHOP, 1), 1, TimeUnit.HOURS.toMillis(9), false, false));
+		passHours(7);
+		assertThat(locks()).hasSize(1);
+	}
+
+	@Test
+	void otherLockDoesNotEndByTheTimeOfTheGroup() {
+		requestForHours("stock", 6);
+		run(new EndLease(LockRequestId.ofSession(SHOP), renewed(SHOP)));
+		passHours(7);
+		assertThat(locks()).hasSize(1);
+	}
+
+	@Test
+	void ordinaryRunOfAJobLeavesNoTimer() {
+		requestForHours(JOB, 6);
+		release(SHOP, 1);
+		assertThat(this.group.service().snapshot().mapNames()).noneMatch((map) -> map.startsWith("vr.timer"));
+	}
+
+	private void requestForHours(String lock, int hours) {
+		run(new ClaimLock(new LockRequestId(SHOP, 1), lock, "thread", false, false, TimeUnit.HOURS.toMillis(hours)));
+	}
+
+	private void passHours(int hours) {
+		this.group.runTimer(this.opNumber += TimeUnit.HOURS.toMicros(hours));
+	}
+
+	private void assertLockEndsAfterHours(int hours) {
+		this.group.runTimer(this.opNumber += TimeUnit.HOURS.toMicros(hours) - 1000);
+		assertThat(locks()).hasSize(1);
+		this.group.runTimer(this.opNumber += 2000);
 		assertThat(locks()).isEmpty();
 	}
 
