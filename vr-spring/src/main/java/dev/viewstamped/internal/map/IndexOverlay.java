@@ -4,11 +4,12 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
-import java.util.NavigableMap;
+import java.util.Objects;
 import java.util.TreeMap;
 
 import dev.viewstamped.internal.map.EntryScan.PendingEntry;
 import dev.viewstamped.internal.map.key.KeyRange;
+import dev.viewstamped.internal.protocol.state.MergedCursor;
 import dev.viewstamped.internal.protocol.state.Tree;
 import org.jspecify.annotations.Nullable;
 
@@ -22,6 +23,8 @@ final class IndexOverlay<V> {
 	private final MapIndex<?, ?, V> index;
 
 	private final Tree stored;
+
+	private final EmptyRanges emptyRanges = new EmptyRanges();
 
 	/**
 	 * The command's changes to the index tree. Each key is an index key plus a map key,
@@ -48,11 +51,13 @@ final class IndexOverlay<V> {
 	}
 
 	/**
-	 * Return a snapshot of the command's changes to a range of the index tree.
+	 * Iterate over a range of the index tree, with a snapshot of the command's changes.
 	 */
-	NavigableMap<byte[], @Nullable PendingEntry<V>> snapshot(KeyRange range) {
+	MergedCursor<PendingEntry<V>> cursor(KeyRange range) {
 		this.unsettled.entrySet().removeIf(this::settle);
-		return new TreeMap<>(new KeyRange(range.from(), range.to(), false).select(this.positions));
+		KeyRange rest = this.emptyRanges.skip(range, this.stored, this.positions, Objects::isNull);
+		return rest.cursor(this.stored,
+				new TreeMap<>(new KeyRange(rest.from(), rest.to(), false).select(this.positions)));
 	}
 
 	/**
@@ -83,8 +88,11 @@ final class IndexOverlay<V> {
 			this.positions.put(IndexTree.position(indexKey, key), null);
 		}
 		if (value != null) {
-			after.forEach((indexKey) -> this.positions.put(IndexTree.position(indexKey, key),
-					new PendingEntry<>(key, value)));
+			for (byte[] indexKey : after) {
+				byte[] position = IndexTree.position(indexKey, key);
+				this.positions.put(position, new PendingEntry<>(key, value));
+				this.emptyRanges.added(position);
+			}
 		}
 	}
 

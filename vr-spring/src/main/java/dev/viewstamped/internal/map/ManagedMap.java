@@ -42,15 +42,9 @@ final class ManagedMap<V> {
 
 	private final TreeMap<byte[], ManagedValue<V>> values = new TreeMap<>(Arrays::compareUnsigned);
 
+	private final EmptyRanges emptyRanges = new EmptyRanges();
+
 	private long size;
-
-	/**
-	 * The inclusive start of a key range in which the command has removed all entries.
-	 */
-	private byte[] emptyFrom = KeyRange.MIN_KEY;
-
-	/** The exclusive end of the emptied key range that starts at {@link #emptyFrom}. */
-	private byte[] emptyTo = KeyRange.MIN_KEY;
 
 	ManagedMap(TypedMap<?, V> map, UnitOfWork view) {
 		this.map = map;
@@ -122,9 +116,7 @@ final class ManagedMap<V> {
 		}
 		entry.set(value, origin);
 		this.size++;
-		if (isInEmptyRange(key)) {
-			this.emptyTo = key;
-		}
+		this.emptyRanges.added(key);
 		return entry;
 	}
 
@@ -165,7 +157,7 @@ final class ManagedMap<V> {
 	 * Start a scan over a snapshot of a range of keys.
 	 */
 	EntryScan<V> scan(KeyRange keys) {
-		KeyRange range = keys.descending() ? keys : new KeyRange(skipRemoved(keys.from(), keys.to()), keys.to(), false);
+		KeyRange range = this.emptyRanges.skip(keys, this.stored, this.values, (entry) -> entry.value() == null);
 		TreeMap<byte[], @Nullable PendingEntry<V>> touched = new TreeMap<>(Arrays::compareUnsigned);
 		range.select(this.values).forEach((key, entry) -> {
 			V value = entry.value();
@@ -178,35 +170,12 @@ final class ManagedMap<V> {
 	 * Start a scan over a snapshot of a range of a fully built index.
 	 */
 	EntryScan<V> scan(MapIndex<?, ?, V> index, KeyRange range) {
-		Tree positions = this.view.tree(index.treeName());
 		IndexOverlay<V> overlay = this.overlays.computeIfAbsent(index.treeName(), (key) -> {
-			IndexOverlay<V> created = new IndexOverlay<>(index, positions);
+			IndexOverlay<V> created = new IndexOverlay<>(index, this.view.tree(index.treeName()));
 			this.values.forEach(created::accessed);
 			return created;
 		});
-		return new EntryScan<>(this.view, this.map, range.cursor(positions, overlay.snapshot(range)), true);
-	}
-
-	/**
-	 * Skip the removed entries at the start of a range. The skipped range is cached, so
-	 * that a command that drains a queue from its head does not rescan them each time.
-	 * @return a start key that yields the same entries
-	 */
-	byte[] skipRemoved(byte[] from, byte @Nullable [] to) {
-		byte[] start = isInEmptyRange(from) ? this.emptyTo : from;
-		for (Map.Entry<byte[], ManagedValue<V>> next : new KeyRange(start, to, false).select(this.values).entrySet()) {
-			if (next.getValue().value() != null || this.stored.cursor(start, next.getKey()).next()) {
-				break;
-			}
-			start = KeyRange.successor(next.getKey());
-			this.emptyFrom = from;
-			this.emptyTo = start;
-		}
-		return start;
-	}
-
-	private boolean isInEmptyRange(byte[] key) {
-		return Arrays.compareUnsigned(key, this.emptyTo) < 0 && Arrays.compareUnsigned(key, this.emptyFrom) >= 0;
+		return new EntryScan<>(this.view, this.map, overlay.cursor(range), true);
 	}
 
 	/**

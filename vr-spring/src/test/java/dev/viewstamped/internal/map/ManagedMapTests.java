@@ -2,12 +2,13 @@ package dev.viewstamped.internal.map;
 
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
+import dev.viewstamped.EntryRange;
 import dev.viewstamped.internal.handler.PayloadMapper;
-import dev.viewstamped.internal.map.key.KeyRange;
 import dev.viewstamped.internal.protocol.model.Versions;
 import dev.viewstamped.internal.protocol.state.PageTree;
 import dev.viewstamped.internal.protocol.state.StateMap;
@@ -47,9 +48,11 @@ class ManagedMapTests {
 	private void step(TreeMap<String, Integer> model, Random random, int value) {
 		String from = KEYS.get(random.nextInt(KEYS.size()));
 		String to = KEYS.get(random.nextInt(KEYS.size()));
-		Stream<Map.Entry<String, Integer>> range = this.map.range(from, to).entries();
-		List<Map.Entry<String, Integer>> expected = model.tailMap(from)
-			.entrySet()
+		boolean descending = random.nextBoolean();
+		EntryRange<String, Integer> keys = this.map.range(from, to);
+		Stream<Map.Entry<String, Integer>> range = (descending ? keys.descending() : keys).entries();
+		NavigableMap<String, Integer> tail = model.tailMap(from, true);
+		List<Map.Entry<String, Integer>> expected = (descending ? tail.descendingMap() : tail).entrySet()
 			.stream()
 			.filter((entry) -> entry.getKey().compareTo(to) < 0)
 			.map(Map.Entry::copyOf)
@@ -68,17 +71,6 @@ class ManagedMapTests {
 		}
 		assertThat(range.toList()).as("as of the time of the request").isEqualTo(expected);
 		assertThat(this.map.size()).isEqualTo(model.size());
-	}
-
-	@Test
-	void rangeSkipsEntriesRemovedFromItsHead() {
-		ManagedMap<Integer> queue = new ManagedMap<>(this.map, new UnitOfWork(
-				(name) -> name.equals("m") ? stored(KEYS.stream()).entries() : PageTree.EMPTY, 0, Versions.FIRST));
-		for (String key : KEYS) {
-			queue.remove(this.map.keyCodec().encode(key));
-			assertThat(queue.skipRemoved(KeyRange.MIN_KEY, null))
-				.isEqualTo(KeyRange.successor(this.map.keyCodec().encode(key)));
-		}
 	}
 
 	private StateMap stored(Stream<String> keys) {

@@ -76,6 +76,13 @@ public record KeyRange(byte[] from, byte @Nullable [] to, boolean descending) {
 	}
 
 	/**
+	 * Return the part of this range that precedes one of its keys in its direction.
+	 */
+	public KeyRange before(byte[] key) {
+		return this.descending ? new KeyRange(successor(key), this.to, true) : new KeyRange(this.from, key, false);
+	}
+
+	/**
 	 * Return the part of this range that follows a paging cursor.
 	 * @param position a result of {@link #position}, or {@code null} or an empty string
 	 * for the whole range
