@@ -25,7 +25,9 @@ final class JobLog {
 				logger.info("The %s has ended after %s ms".formatted(job, TimeUnit.NANOSECONDS.toMillis(nanos)));
 			}
 		}
-		jobs.stream().filter((job) -> job.entries() > 0 && !job.failed()).forEach((job) -> update(job, nowNanos));
+		jobs.stream()
+			.filter((job) -> job.job().kind() != Job.Kind.EXPIRY && job.entries() > 0 && !job.failed())
+			.forEach((job) -> update(job, nowNanos));
 	}
 
 	private void update(PendingJob pending, long nowNanos) {

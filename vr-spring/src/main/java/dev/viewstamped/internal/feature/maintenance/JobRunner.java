@@ -4,12 +4,15 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
+import java.util.stream.Stream;
 
 import dev.viewstamped.CommandFailedException;
 import dev.viewstamped.CommandRejectedException;
+import dev.viewstamped.CommandResult;
 import dev.viewstamped.VrException;
 import dev.viewstamped.VrOperations;
 import dev.viewstamped.internal.feature.maintenance.MaintenanceCommands.RecordFailure;
@@ -35,6 +38,11 @@ final class JobRunner {
 
 	private static final int MAX_ENTRIES = 1024;
 
+	/**
+	 * More would wait so long that fair queueing would limit them to half of the time.
+	 */
+	private static final int MAX_EXTRA_BATCHES = 8;
+
 	private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(1);
 
 	private static final long MAX_RETRY_NANOS = TimeUnit.MINUTES.toNanos(1);
@@ -57,6 +65,8 @@ final class JobRunner {
 
 	private final AtomicLong batches = new AtomicLong();
 
+	private volatile int extraBatches;
+
 	JobRunner(VrOperations operations, LongSupplier wallClockNanos) {
 		this.operations = operations;
 		this.wallClockNanos = wallClockNanos;
@@ -73,6 +83,14 @@ final class JobRunner {
 	/** Return how many batches of builds and migrations were sent. Any thread may ask. */
 	long batches() {
 		return this.batches.get();
+	}
+
+	/**
+	 * Return the most extra batches that a job sent in the last round. Any thread may
+	 * ask.
+	 */
+	int extraBatches() {
+		return this.extraBatches;
 	}
 
 	/**
@@ -101,6 +119,7 @@ final class JobRunner {
 	 */
 	boolean runDue(List<PendingJob> jobs) {
 		this.log.update(jobs, this.wallClockNanos.getAsLong());
+		this.extraBatches = 0;
 		boolean any = false;
 		for (PendingJob pending : jobs) {
 			if (dueNanos(pending) <= this.wallClockNanos.getAsLong()) {
@@ -132,7 +151,9 @@ final class JobRunner {
 		Job job = pending.job();
 		this.batches.addAndGet((job.kind() != Job.Kind.EXPIRY) ? 1 : 0);
 		try {
-			int entries = this.operations.execute(new RunBatch(job, known.maxEntries));
+			RunBatch batch = new RunBatch(job, known.maxEntries);
+			int entries = (job.kind() == Job.Kind.EXPIRY) ? removeExpired(batch, pending, known)
+					: this.operations.execute(batch);
 			known.maxEntries = Math.min(MAX_ENTRIES, Math.max(known.maxEntries, 2 * entries));
 			known.problem = null;
 			known.backoffNanos = 0;
@@ -166,6 +187,29 @@ final class JobRunner {
 		}
 	}
 
+	/**
+	 * Run a batch of removals, and return its number of entries. A batch waits for its
+	 * turn like any command, so one at a time cannot keep up with many callers. If the
+	 * last round left expired entries behind, extra batches are therefore sent along, for
+	 * as many entries as have been added since. A backlog alone causes none.
+	 */
+	private int removeExpired(RunBatch batch, PendingJob pending, Attempts known) {
+		boolean behind = known.removed > 0 && pending.dueNanos() <= known.removalNanos;
+		long added = Math.max(0, pending.entries() - known.remaining);
+		known.removalNanos = this.wallClockNanos.getAsLong();
+		List<CompletableFuture<Integer>> extra = Stream.generate(() -> this.operations.submit(batch))
+			.limit(behind ? Math.min(MAX_EXTRA_BATCHES, Math.round((double) added / known.removed)) : 0)
+			// The last batch stands for all if they fail
+			.map((result) -> result.thenApply(CommandResult::value).exceptionally((failure) -> 0))
+			.toList();
+		this.extraBatches = Math.max(this.extraBatches, extra.size());
+		// Send no extra batches after a failure
+		known.removed = 0;
+		known.removed = this.operations.execute(batch);
+		known.remaining = pending.entries() - known.removed - extra.stream().mapToInt(CompletableFuture::join).sum();
+		return known.removed;
+	}
+
 	private void recordFailure(Job job, VrException failure) {
 		this.operations.execute(new RecordFailure(job, String.valueOf(failure.getMessage())));
 	}
@@ -182,6 +226,15 @@ final class JobRunner {
 		private long notBeforeNanos;
 
 		private long backoffNanos;
+
+		/** When the last round of removals began. */
+		private long removalNanos;
+
+		/** The entries that the last batch of that round removed. */
+		private int removed;
+
+		/** The entries with an expiry time that the round left, whether due or not. */
+		private long remaining;
 
 		/** Whether the job is a migration that failed, which this primary won't retry. */
 		private boolean stopped;

@@ -31,7 +31,8 @@ import org.jspecify.annotations.Nullable;
  * Adds the background work on maps to a group. On the primary, a thread looks for pending
  * jobs whenever the state may call for a new one. While other commands arrive, it pauses
  * between batches for as long as they took, so that those commands retain at least half
- * of the primary's time.
+ * of the primary's time. Extra batches, which only remove as many entries as those
+ * commands add, earn no pause.
  */
 public final class MaintenanceExtension implements GroupExtension {
 
@@ -161,8 +162,8 @@ public final class MaintenanceExtension implements GroupExtension {
 			return Duration.ZERO;
 		}
 		// Pause as long as the work took, which also throttles frequent wake-ups
-		return Duration
-			.ofMillis(1 + TimeUnit.NANOSECONDS.toMillis(Math.min(System.nanoTime() - startNanos, MAX_PAUSE_NANOS)));
+		long workNanos = (System.nanoTime() - startNanos) / (1 + this.runner.extraBatches());
+		return Duration.ofMillis(1 + TimeUnit.NANOSECONDS.toMillis(Math.min(workNanos, MAX_PAUSE_NANOS)));
 	}
 
 	private Duration retryLater() {

@@ -23,7 +23,8 @@ import org.jspecify.annotations.Nullable;
  * Unix epoch
  * @param failed whether the state records that its last batch failed
  * @param processed the number of entries that a build or a migration has passed
- * @param entries the number of entries that it must pass, or 0 for any other job
+ * @param entries the number of entries that it must pass or that have an expiry time, or
+ * 0 for any other job
  */
 public record PendingJob(Job job, long dueNanos, boolean failed, long processed, long entries) {
 
@@ -36,9 +37,11 @@ public record PendingJob(Job job, long dueNanos, boolean failed, long processed,
 			if (map.missingMigration(state) != null || map.keyProblem(state) != null || map.isRefused()) {
 				continue;
 			}
-			long expiryNanos = state.expiry(map).firstNanos();
+			ExpiryTimes expiry = state.expiry(map);
+			long expiryNanos = expiry.firstNanos();
 			if (expiryNanos != ExpiryTimes.NEVER) {
-				jobs.add(new PendingJob(new Job(Job.Kind.EXPIRY, map.name(), ""), expiryNanos, false, 0, 0));
+				jobs.add(new PendingJob(new Job(Job.Kind.EXPIRY, map.name(), ""), expiryNanos, false, 0,
+						expiry.count()));
 			}
 			addIndexes(map, map.status(state).indexes(), state.tree(map.name()).size(), jobs);
 		}

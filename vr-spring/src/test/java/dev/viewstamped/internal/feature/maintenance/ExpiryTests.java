@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -15,6 +16,8 @@ import dev.viewstamped.ReplicatedState;
 import dev.viewstamped.ValueType;
 import dev.viewstamped.internal.map.MapStatus;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -49,6 +52,41 @@ class ExpiryTests {
 		assertThat(this.service.query(this.map::size)).isOne();
 		this.service.settle();
 		assertThat(this.service.storedMaps()).containsExactly(MapStatus.MAP);
+	}
+
+	/** A round of batches waits for one command of each caller. */
+	@ParameterizedTest
+	@CsvSource({ "0, 2000", "1000000, 50" })
+	void removalKeepsUpWithShortLivedEntries(long nanosPerEntry, int entriesPerRound) {
+		this.service.nanosPerEntry = nanosPerEntry;
+		for (int round = 0; round < 14; round++) {
+			put("round " + round, entriesPerRound, Duration.ofSeconds(1));
+			this.service.advance(Duration.ofSeconds(1));
+			this.service.runBatch();
+		}
+		assertThat(this.service.query(this.map::size)).isLessThan(3 * entriesPerRound);
+	}
+
+	@Test
+	void massExpiryTakesOneBatchInEachRoundBesidesWhatIsAdded() {
+		this.service.nanosPerEntry = TimeUnit.MILLISECONDS.toNanos(1);
+		put("first", 1, Duration.ofSeconds(1));
+		this.service.advance(Duration.ofSeconds(1));
+		this.service.runBatch();
+		put("mass", 500, MINUTE);
+		this.service.advance(MINUTE);
+		for (int round = 0; round < 10; round++) {
+			int added = (round < 5) ? 2 : 10;
+			put("round " + round, added, MINUTE);
+			long before = this.service.query(this.map::size);
+			this.service.runBatch();
+			assertThat(before - this.service.query(this.map::size)).isBetween(1L, (round < 5) ? 10L : 20L);
+		}
+	}
+
+	private void put(String prefix, int entries, Duration timeToLive) {
+		this.service.command(() -> IntStream.range(0, entries)
+			.forEach((entry) -> this.map.put(prefix + "/" + entry, List.of(), timeToLive)));
 	}
 
 	@Test
