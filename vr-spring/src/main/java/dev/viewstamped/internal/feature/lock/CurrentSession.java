@@ -59,7 +59,8 @@ final class CurrentSession {
 	 * session.
 	 */
 	LockSession open(Deadline deadline) throws InterruptedException {
-		return deadline.await(openAsync());
+		CompletableFuture<LockSession> session = openAsync();
+		return session.isDone() ? deadline.await(session) : deadline.awaitGroup(this.operations, () -> session);
 	}
 
 	synchronized CompletableFuture<LockSession> openAsync() {

@@ -4,6 +4,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Supplier;
 
 import dev.viewstamped.Command;
 import dev.viewstamped.CommandResult;
@@ -60,11 +61,19 @@ final class Deadline {
 		if (!this.bounded) {
 			return operations.executeForResult(command);
 		}
-		// The template counts only the threads that it blocks itself
-		RequestThreads.Wait wait = (operations instanceof VrTemplate template && !(command instanceof Essential))
+		return (command instanceof Essential) ? await(operations.submit(command))
+				: awaitGroup(operations, () -> operations.submit(command));
+	}
+
+	/**
+	 * Make a call and wait for it, unless too many request threads wait for the group.
+	 * The template counts only the threads that it blocks itself.
+	 */
+	<T> T awaitGroup(VrOperations operations, Supplier<Future<T>> call) throws InterruptedException {
+		RequestThreads.Wait wait = (operations instanceof VrTemplate template)
 				? template.requestThreads().enter("vr.lock.claim") : RequestThreads.Wait.UNCOUNTED;
 		try {
-			return await(operations.submit(command));
+			return await(call.get());
 		}
 		finally {
 			wait.end();

@@ -350,10 +350,16 @@ public final class LockTable {
 	private void scheduleEndOfJobLocks(UUID session, CommandContext context) {
 		requestsOf(session)
 			.filter((entry) -> entry.getValue().outlastsSession() && entry.getValue().lock().startsWith(JOB_PREFIX))
+			// A delayed release has a timer of its own, which includes the margin
+			.filter((entry) -> entry.getValue().state() == RequestState.HELD)
 			.limit(MAX_REMOVED)
 			.forEach((entry) -> {
 				LockLease lease = Objects.requireNonNull(this.leases.get(entry.getKey()));
-				context.schedule(entry.getValue().leaseEnd(), new EndLease(entry.getKey(), lease.renewed()));
+				LockRequest request = entry.getValue();
+				// An earlier build did not record when it extended a lease
+				boolean undated = request.renewals() > 0 && request.leaseMillis() == lease.millis();
+				context.schedule(undated ? context.time().plusMillis(lease.millis()) : request.leaseEnd(),
+						new EndLease(entry.getKey(), lease.renewed()));
 			});
 	}
 

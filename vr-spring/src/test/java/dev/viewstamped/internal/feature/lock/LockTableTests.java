@@ -265,6 +265,26 @@ class LockTableTests {
 	}
 
 	@Test
+	void delayedReleaseOfAJobLockGetsNoSecondTimer() {
+		requestForHours(JOB, 23);
+		run(new RenewLock(new LockRequestId(SHOP, 1), 1, TimeUnit.HOURS.toMillis(20), true, false));
+		run(new EndLease(LockRequestId.ofSession(SHOP), 0));
+		this.group.runTimer(this.opNumber += TimeUnit.MINUTES.toMicros(20 * 60 + 30));
+		assertThat(locks()).hasSize(1);
+	}
+
+	@Test
+	void extensionWhoseTimeIsUnknownCountsFromTheEndOfTheSession() {
+		requestForHours(JOB, 6);
+		// An earlier build stored every extension like this one, which follows its grant
+		// at once
+		run(new RenewLock(new LockRequestId(SHOP, 1), 1, TimeUnit.HOURS.toMillis(6), false, false));
+		passHours(7);
+		run(new EndLease(LockRequestId.ofSession(SHOP), 0));
+		assertLockEndsAfterHours(6);
+	}
+
+	@Test
 	void otherLockDoesNotEndByTheTimeOfTheGroup() {
 		requestForHours("stock", 6);
 		run(new EndLease(LockRequestId.ofSession(SHOP), renewed(SHOP)));
