@@ -12,6 +12,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -255,6 +256,45 @@ class AlertVerification {
 			assertThat(prometheus.query("(%s) == %s".formatted(panel("Writes", name), writes))).hasSize(1);
 			assertThat(prometheus.query("(%s) == %s".formatted(panel("Can lose", name), canLose))).hasSize(1);
 		});
+	}
+
+	@Test
+	void loginsAndLocksLeaveThreadsForTheProbeWhileDisksHang() throws Exception {
+		ExecutorService users = Executors.newCachedThreadPool();
+		try (ScrapedJob job = job("threads", ScrapedJob.DISCOVERY, VOLUME, "--server.tomcat.threads.max=40")) {
+			List<FaultyDisk> disks = new ArrayList<>();
+			for (int number : FIRST) {
+				disks.add(job.mountFaultyDisk(number));
+			}
+			job.start(FIRST);
+			for (FaultyDisk disk : disks) {
+				disk.hang();
+			}
+			List<Future<Long>> probeMillis = new ArrayList<>();
+			for (int call = 0; call < 14 * 40; call++) {
+				users.submit(() -> job.post(1, "/login?user=ada&bytes=10"));
+				users.submit(() -> job.post(1, "/lock"));
+				if (call % 14 == 0) {
+					probeMillis.add(users.submit(() -> {
+						long startNanos = System.nanoTime();
+						assertThat(job.send(1, "GET", "/actuator/health/liveness").status()).isEqualTo(200);
+						return TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNanos);
+					}));
+				}
+				Thread.sleep(1000 / 14);
+			}
+			List<Long> millis = new ArrayList<>();
+			for (Future<Long> probe : probeMillis) {
+				millis.add(probe.get());
+			}
+			System.out.println("The probes took these milliseconds: " + millis);
+			// The bound applies once calls have proved slow, which takes a request
+			// timeout
+			assertThat(millis.subList(15, millis.size())).allMatch((each) -> each < 5000);
+		}
+		finally {
+			users.shutdownNow();
+		}
 	}
 
 	@Test
