@@ -2,7 +2,6 @@ package dev.viewstamped.internal.handler.failure;
 
 import java.lang.reflect.Method;
 import java.util.List;
-import java.util.NoSuchElementException;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
@@ -40,11 +39,6 @@ public final class AllowedExceptions implements ExceptionTypes {
 	/** Never rebuilt, as callers would mistake them for the outcome of their call. */
 	private static final List<Class<?>> OUTCOMES = List.of(CommandFailedException.class, CommandRejectedException.class,
 			CommandOutcomeUnknownException.class, ReplicaUnavailableException.class);
-
-	/** The JDK's exceptions with which a handler can refuse a call. */
-	private static final Set<Class<?>> REFUSALS = Set.of(IllegalArgumentException.class, IllegalStateException.class,
-			NoSuchElementException.class, UnsupportedOperationException.class, ArithmeticException.class,
-			NumberFormatException.class);
 
 	private static final FrameworkClasses FRAMEWORKS = new FrameworkClasses(List.of());
 
@@ -121,11 +115,12 @@ public final class AllowedExceptions implements ExceptionTypes {
 	}
 
 	/**
-	 * Return whether a type is or extends an exception of the JDK or of Spring, such as
-	 * {@code IOException}, other than those that blame the caller.
+	 * Return whether a type is or extends a checked exception of the JDK or of Spring,
+	 * such as {@code IOException}. A handler declares it only because the compiler
+	 * demands that.
 	 */
 	static boolean isFault(Class<?> type) {
-		return isSpecific(type) && !REFUSALS.contains(type)
+		return isSpecific(type) && !RuntimeException.class.isAssignableFrom(type)
 				&& (FRAMEWORKS.contains(type) || isFault(type.getSuperclass()));
 	}
 

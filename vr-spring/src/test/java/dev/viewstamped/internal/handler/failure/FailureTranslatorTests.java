@@ -246,7 +246,7 @@ class FailureTranslatorTests {
 	}
 
 	@Test
-	void declaredExceptionOfTheJdkIsARefusalOnlyIfItBlamesTheCaller() {
+	void declaredExceptionOfTheJdkIsARefusalOnlyIfItIsUnchecked() {
 		Method declaring = ClassUtils.getMethod(Declaring.class, "handle");
 		assertThat(List.of(new IllegalArgumentException(), new NumberFormatException(), new NoSuchElementException()))
 			.allMatch((thrown) -> this.primary.isRefusal(thrown, declaring));
