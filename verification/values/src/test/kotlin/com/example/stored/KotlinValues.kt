@@ -62,7 +62,7 @@ value class Items<T>(val all: List<T>)
 @JvmInline
 value class Depot(@get:JsonProperty("site") val address: Address)
 
-data class Parcel(@JsonUnwrapped val home: Home, val grams: Int)
+data class Parcel(val grams: Int, @JsonUnwrapped val home: Home)
 
 data class Page<T>(val items: Items<T>, val reference: Reference<T>)
 
@@ -147,7 +147,7 @@ class KotlinValues {
 	val valueClassKeys = mapOf(Name("a") to Cents(5))
 	val nestedValueClassKeys = mapOf(Price(Cents(5)) to 1)
 	val renamedValueClasses = listOf(Depot(Address("a")))
-	val unwrappedValueClass = Parcel(Home(Address("a")), 1)
+	val unwrappedValueClass = Parcel(1, Home(Address("a")))
 	val genericOwner = Page(Items(listOf(Address("a"))), Reference(7))
 	val keyNamedLikeTheProperty = listOf(Scores(mapOf("byName" to Address("b"))))
 	val unboxed = Unboxed()

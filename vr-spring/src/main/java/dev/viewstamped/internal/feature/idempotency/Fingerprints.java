@@ -136,6 +136,11 @@ final class Fingerprints {
 		for (BeanPropertyDefinition property : introspector
 			.introspectForDeserialization(type, introspector.introspectClassAnnotations(type))
 			.findProperties()) {
+			// Some versions of Jackson list an unwrapped constructor parameter a second
+			// time, under a placeholder that is not a name in the JSON.
+			if (property.getName().startsWith("@JsonUnwrapped")) {
+				continue;
+			}
 			List<String> names = new ArrayList<>(List.of(property.getName()));
 			AnnotatedMember member = property.getPrimaryMember();
 			List<PropertyName> aliases = (member != null)
