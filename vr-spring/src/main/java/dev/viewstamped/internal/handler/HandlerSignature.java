@@ -30,9 +30,8 @@ public record HandlerSignature(String name, MessageType type, Method method, Rea
 		if (this.unboxedResult == null) {
 			return returned;
 		}
-		// The sender of a message expects the boxed result, so it would take an
-		// underlying
-		// null for no result at all
+		// The sender of a message expects the boxed result, so it would mistake an
+		// underlying null for no result at all
 		boolean aroundNull = returned == null && !this.unboxedResult.nullable() && !this.type.isArguments();
 		return aroundNull ? this.unboxedResult.valueClass().box(null) : this.unboxedResult.box(returned);
 	}

@@ -341,8 +341,7 @@ public class VrTemplate implements VrOperations {
 		Duration timeout = this.requestTimeout.plus(MARGIN);
 		RequestThreads.Wait wait;
 		try {
-			// A long poll waits for something other than the group, such as a lock's
-			// holder
+			// A long poll waits for an event, such as an unlock, and not for the group
 			wait = (call.message() instanceof LongPoll) ? RequestThreads.Wait.UNCOUNTED
 					: this.requestThreads.enter(call.name());
 		}

@@ -203,7 +203,7 @@ final class JobRunner {
 			.map((result) -> result.thenApply(CommandResult::value).exceptionally((failure) -> 0))
 			.toList();
 		this.extraBatches = Math.max(this.extraBatches, extra.size());
-		// Send no extra batches after a failure
+		// If the batch throws, this 0 keeps the next round from sending extra batches
 		known.removed = 0;
 		known.removed = this.operations.execute(batch);
 		known.remaining = pending.entries() - known.removed - extra.stream().mapToInt(CompletableFuture::join).sum();

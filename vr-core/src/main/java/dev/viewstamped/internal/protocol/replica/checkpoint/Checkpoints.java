@@ -135,8 +135,8 @@ public final class Checkpoints {
 	 * the replica is idle and due to compare its digest with other members.
 	 */
 	public void tick() {
-		boolean stopsWrites = isInProgress() && logExceeds(STOPPING_FRACTION);
-		this.state.memory().observe(this.applier.oldPages(), stopsWrites, this.state.nowNanos());
+		boolean checkpointIsLate = isInProgress() && logExceeds(STOPPING_FRACTION);
+		this.state.memory().observe(this.applier.oldPages(), checkpointIsLate, this.state.nowNanos());
 		if (this.applier.oldPages().isOutOfRoom()) {
 			// Writes wait, so no truncation would ever release the latest checkpoint
 			onLogTruncated(this.state.commitNumber());

@@ -34,7 +34,7 @@ public final class MemoryWatch {
 	 * behind, because a few more entries would stop this replica too. A checkpoint counts
 	 * once it would stop a primary, so that a backup in that state is not made one.
 	 */
-	public void observe(OldPages oldPages, boolean awaitsCheckpoint, long nowNanos) {
+	public void observe(OldPages oldPages, boolean checkpointIsLate, long nowNanos) {
 		// A longer gap is a pause of the process, which has paused the sweep too
 		long nanos = Math.min(nowNanos - this.observedNanos, StallWatch.MIN_STALL_NANOS);
 		this.observedNanos = nowNanos;
@@ -44,7 +44,7 @@ public final class MemoryWatch {
 		}
 		boolean hangs = oldPages.isSweeping() && oldPages.progress() == this.sweepProgress;
 		this.sweepProgress = oldPages.progress();
-		this.awaited = (behind || hangs) ? Obstacle.SWEEP : awaitsCheckpoint ? Obstacle.CHECKPOINT : Obstacle.NONE;
+		this.awaited = (behind || hangs) ? Obstacle.SWEEP : checkpointIsLate ? Obstacle.CHECKPOINT : Obstacle.NONE;
 		this.waitedNanos = (this.awaited != Obstacle.NONE) ? this.waitedNanos + nanos : 0;
 	}
 
