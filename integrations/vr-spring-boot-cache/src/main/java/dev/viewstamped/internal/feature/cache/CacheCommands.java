@@ -6,6 +6,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 
 import dev.viewstamped.Command;
+import dev.viewstamped.CommandOutcomeUnknownException;
 import dev.viewstamped.UsesGlobalState;
 import dev.viewstamped.VrOperations;
 import dev.viewstamped.internal.feature.cache.InvalidationLog.Invalidation;
@@ -101,13 +102,26 @@ final class CacheCommands {
 			return new Remove(cache, new UUID(0, 0), true, new Invalidation(origin, cache.hashCode(), null));
 		}
 
-		/** Execute all batches, and return whether there was a shared entry. */
-		boolean execute(Function<Remove, Removed> batch) {
-			Removed first = batch.apply(this);
-			for (UUID next = first.next(); next != null;) {
-				next = batch.apply(from(next)).next();
+		/**
+		 * Execute all batches, and return whether there was a shared entry. If the
+		 * calling thread cannot wait for a batch, the remaining ones are still sent.
+		 */
+		boolean execute(VrOperations operations, Function<Remove, Removed> executor) {
+			Remove batch = this;
+			try {
+				Removed first = executor.apply(batch);
+				for (UUID next = first.next(); next != null; next = executor.apply(batch).next()) {
+					batch = from(next);
+				}
+				return first.any();
 			}
-			return first.any();
+			catch (CommandOutcomeUnknownException ex) {
+				if (this.onwards) {
+					// The caller gets the exception whatever becomes of these batches
+					batch.submit(operations);
+				}
+				throw ex;
+			}
 		}
 
 		/** Execute all batches without blocking. */

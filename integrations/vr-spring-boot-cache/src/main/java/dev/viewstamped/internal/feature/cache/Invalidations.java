@@ -149,7 +149,7 @@ final class Invalidations {
 
 	private void execute(Remove remove) {
 		try {
-			remove.execute(this.operations::execute);
+			remove.execute(this.operations, this.operations::execute);
 		}
 		catch (RuntimeException ex) {
 			onSendFailed();

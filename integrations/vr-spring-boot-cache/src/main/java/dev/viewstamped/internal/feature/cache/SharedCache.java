@@ -244,7 +244,7 @@ public final class SharedCache extends AbstractValueAdaptingCache {
 			return false;
 		}
 		awaitPending(key);
-		return remove.execute((batch) -> CallRetry.call(() -> this.operations.execute(batch)));
+		return remove.execute(this.operations, (batch) -> CallRetry.call(() -> this.operations.execute(batch)));
 	}
 
 	private void writeLater(@Nullable UUID key, int bytes, Supplier<CompletableFuture<?>> write,

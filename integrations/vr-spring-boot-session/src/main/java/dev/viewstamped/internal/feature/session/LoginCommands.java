@@ -23,7 +23,7 @@ public final class LoginCommands {
 	 * them
 	 */
 	@UsesGlobalState
-	public record SaveTokens(String user, UUID client, byte @Nullable [] packed) implements Command<Void> {
+	public record SaveTokens(String user, UUID client, byte @Nullable [] packed) implements Command<Void>, Essential {
 	}
 
 	/** Query for what {@link SaveTokens} has stored. */
