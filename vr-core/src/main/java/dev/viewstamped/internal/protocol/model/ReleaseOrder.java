@@ -18,7 +18,7 @@ public final class ReleaseOrder {
 	private static final Pattern VERSION = Pattern.compile("""
 			v?(?<number>\\d+(\\.[^-+]+)?)
 			(-(?<preRelease>[^+]*?[^-+]))??
-			(-(?<commits>\\d+)-g\\p{XDigit}{4,}(-[^+]+)?)?(-dirty)?   # from git describe
+			(-(?<commits>\\d+)-g\\p{XDigit}{4,}([-._][^+]+)?)?(-dirty)?   # from git describe
 			(\\+(?<build>.*?))??
 			(\\+(?<time>\\d{4}-\\d\\d-\\d\\dT[\\d:.]+)Z)?
 			""", Pattern.COMMENTS);

@@ -37,7 +37,7 @@ class ReleaseOrderTests {
 			1.4.0+99999999999999999999
 			1.4.0+build.9
 			1.4.0+build.10
-			1.4.0-3-g1a2b3c4 v1.4.0-3-gfedcba9 1.4.0-3-g1234567-dirty 1.4.0-3-g1a2b3c4-SNAPSHOT
+			1.4.0-3-g1a2b3c4 v1.4.0-3-gfedcba9 1.4.0-3-g1234567-dirty 1.4.0-3-g1a2b3c4.dirty 1.4.0-3-g1a2b3c4-SNAPSHOT
 			1.4.0-3-g1a2b3c4+2026-12-22T09:30:00Z
 			1.4.0-10-g0a2b3c4
 			1.4.0.1

@@ -108,8 +108,9 @@ final class CommandExecution {
 		return this.inline;
 	}
 
+	/** Return an ID that the attempts of a timer share, but not the retries of a key. */
 	UUID callId() {
-		return this.context.id();
+		return this.context.uniqueId();
 	}
 
 	Handler handler() {

@@ -128,7 +128,8 @@ public final class StalledHandlers {
 		forgetReturned();
 		boolean due = false;
 		for (CircuitBreaker breaker : this.breakers.values()) {
-			if (breaker.isStalled() && ++breaker.checks > CHECKS_UNTIL_LASTING && primary && !this.handedOver) {
+			breaker.checks += breaker.isStalled() ? 1 : 0;
+			if (breaker.isLasting() && primary && !this.handedOver) {
 				logger.warn(breaker.describe());
 				due = true;
 			}
@@ -181,8 +182,10 @@ public final class StalledHandlers {
 			if (!this.handler.isOwn()) {
 				this.callsInARow.add(run.callId());
 			}
+			// Among successful calls, only the process's bound limits lost threads
+			int maxAborted = (this.callsInARow.size() == 1) ? MAX_ABORTED : FAILURE_THRESHOLD;
 			if (this.callsInARow.size() >= FAILURE_THRESHOLD
-					|| (abortedRuns() >= FAILURE_THRESHOLD && callsStillRunning().size() > 1)) {
+					|| (abortedRuns() >= maxAborted && callsStillRunning().size() > 1)) {
 				open(FIRST_DELAY_NANOS);
 				logger.warn(describe());
 			}
@@ -219,6 +222,11 @@ public final class StalledHandlers {
 			return isOpen() || (!isClosed() && !callsStillRunning().isEmpty());
 		}
 
+		/** A half-open breaker gets its trial first, however long it has waited. */
+		boolean isLasting() {
+			return isOpen() && this.checks > CHECKS_UNTIL_LASTING;
+		}
+
 		private boolean lacksThreads() {
 			return !callsStillRunning().isEmpty() && abortedRuns() >= MAX_ABORTED;
 		}
@@ -232,7 +240,7 @@ public final class StalledHandlers {
 
 		String describe() {
 			CommandExecution waiting = this.runs.stream().filter(CommandExecution::isRunning).findFirst().orElse(null);
-			boolean restart = lacksThreads() || (waiting != null && this.checks > CHECKS_UNTIL_LASTING);
+			boolean restart = lacksThreads() || (waiting != null && isLasting());
 			return "The command '%s' is refused until a trial run finishes in time: %s %s. %s%s".formatted(
 					this.handler.name(), this.handler,
 					(waiting != null) ? "waits at " + waiting.where() : "keeps timing out",

@@ -13,6 +13,7 @@ import java.util.stream.LongStream;
 import dev.viewstamped.Command;
 import dev.viewstamped.CommandContext;
 import dev.viewstamped.CommandRejectedException;
+import dev.viewstamped.IdempotencyKey;
 import dev.viewstamped.PartitionKey;
 import dev.viewstamped.Query;
 import dev.viewstamped.ReplicatedCommand;
@@ -93,11 +94,45 @@ class StalledHandlersTests {
 	void eachFurtherHandlerAddsTwoRuns() {
 		stall();
 		hang(new Other());
-		execute(new Other());
 		hang(new Other());
 		assertRefused(new Other());
 		assertThat(this.stalled.abortedRuns()).isEqualTo(StalledHandlers.FAILURE_THRESHOLD + 2);
 		assertThat(this.replica.fatalErrors).hasValue(0);
+	}
+
+	@Test
+	void timeoutAmongSuccessfulCallsAfterAnOutageLeavesTheBreakerClosed() throws InterruptedException {
+		stall();
+		hang(new Other());
+		execute(new Other());
+		timeOut(new Other());
+		execute(new Other());
+	}
+
+	@Test
+	void runsThatNeverReturnAreBoundedAmongSuccessfulCallsToo() {
+		for (int i = 0; i < StalledHandlers.MAX_ABORTED; i++) {
+			execute(new Fetch());
+			hang(new Fetch());
+		}
+		assertRefused(new Fetch());
+	}
+
+	@Test
+	void retriesWithOneIdempotencyKeyOpenTheBreaker() {
+		IntStream.range(0, StalledHandlers.FAILURE_THRESHOLD).forEach((retry) -> hang(new Pay("order-1")));
+		assertRefused(new Pay("order-1"));
+	}
+
+	@Test
+	void formerBackupAllowsATrialBeforeItHandsOver() {
+		stall();
+		advance(3600);
+		IntStream.range(0, 720).forEach((check) -> this.stalled.watch(false));
+		assertThat(this.stalled.watch(true)).isFalse();
+		assertThat(this.stalled.warnings()).noneMatch((warning) -> warning.contains("Restart"));
+		hang(new Fetch());
+		assertThat(this.stalled.watch(true)).isTrue();
 	}
 
 	@Test
@@ -452,6 +487,10 @@ class StalledHandlersTests {
 
 	}
 
+	record Pay(@IdempotencyKey String key) implements Command<Void> {
+
+	}
+
 	record Schedule() implements Command<Void> {
 
 	}
@@ -496,6 +535,11 @@ class StalledHandlersTests {
 		@ReplicatedCommand
 		void fetch(Fetch command) {
 			StalledHandlersTests.this.fetches++;
+			passGate();
+		}
+
+		@ReplicatedCommand
+		void pay(Pay command) {
 			passGate();
 		}
 
