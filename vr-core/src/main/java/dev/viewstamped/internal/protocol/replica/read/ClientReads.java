@@ -1,6 +1,8 @@
 package dev.viewstamped.internal.protocol.replica.read;
 
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
 
@@ -32,6 +34,9 @@ public final class ClientReads {
 
 	private static final long NANOS_PER_MILLI = 1_000_000;
 
+	/** With this many queries that have not returned, no further queue is replaced. */
+	private static final int MAX_STALLED_QUERIES = 32;
+
 	private final ReplicaState state;
 
 	private final LogApplier applier;
@@ -48,6 +53,9 @@ public final class ClientReads {
 
 	/** One queue for each kind of query, so that a slow kind delays only itself. */
 	private final Map<String, QueryQueue> queues = new LinkedHashMap<>();
+
+	/** The queues that were replaced, until their queries return. */
+	private final List<QueryQueue> stalled = new ArrayList<>();
 
 	/** How often this replica has refused a query as busy. */
 	private long refusals;
@@ -85,6 +93,24 @@ public final class ClientReads {
 
 	public void tick() {
 		this.queues.values().forEach(QueryQueue::tick);
+		this.queues.values().removeIf(this::setAsideIfStalled);
+	}
+
+	/**
+	 * Give up a queue whose queries do not return, so that later ones of its kind get new
+	 * threads. What they wait for, such as a database, may be available again.
+	 */
+	private boolean setAsideIfStalled(QueryQueue queue) {
+		if (!queue.isStalled()) {
+			return false;
+		}
+		this.stalled.removeIf(QueryQueue::isEmpty);
+		if (this.stalled.stream().mapToInt(QueryQueue::runningCount).sum() >= MAX_STALLED_QUERIES) {
+			return false;
+		}
+		queue.refuseWaiting();
+		this.stalled.add(queue);
+		return true;
 	}
 
 	/**

@@ -36,6 +36,8 @@ final class QueryQueue {
 
 	private static final long MIN_INTERVAL_NANOS = 1000;
 
+	private static final long STALLED_NANOS = 30_000_000_000L;
+
 	private final ReplicaState state;
 
 	private final ReplyRoutes routes;
@@ -136,6 +138,21 @@ final class QueryQueue {
 
 	boolean isEmpty() {
 		return this.running.isEmpty() && this.waiting.isEmpty();
+	}
+
+	/** Return whether queries have run for a long time, and nobody waits for them. */
+	boolean isStalled() {
+		return !this.running.isEmpty() && this.state.nowNanos() - this.lastEndNanos > STALLED_NANOS
+				&& this.running.values().stream().allMatch((query) -> query.abandoned);
+	}
+
+	int runningCount() {
+		return this.running.size();
+	}
+
+	void refuseWaiting() {
+		this.waiting.values().forEach((query) -> query.refuse(Reason.BUSY));
+		this.waiting.clear();
 	}
 
 	private void sendKeepAlive(Key key, SlowQuery query) {

@@ -170,6 +170,44 @@ class QueryQueueTests implements CallClassifier, Network, Time, EchoService, Bac
 	}
 
 	@Test
+	void queriesThatNeverReturnBlockTheirKindForHalfAMinute() {
+		hang(1);
+		query(5, 10, 5000);
+		assertThat(this.inProgress).isEmpty();
+		skipSeconds(31);
+		query(5, 11, 5000);
+		work(1);
+		assertThat(replies(QueryReply.class)).extracting(QueryReply::queryNumber).containsExactly(11L);
+	}
+
+	@Test
+	void queriesThatNeverReturnAreBoundedUntilSomeDo() {
+		List<Runnable> stuck = new ArrayList<>();
+		for (int round = 0; round < 40; round++) {
+			stuck.addAll(hang(10L * round + 1));
+			skipSeconds(31);
+		}
+		assertThat(stuck).hasSizeBetween(32, 36);
+		stuck.subList(0, 4).forEach(Runnable::run);
+		skipSeconds(1);
+		assertThat(hang(1000)).isNotEmpty();
+	}
+
+	/** Send queries, and return those that have started and now do not end. */
+	private List<Runnable> hang(long firstNumber) {
+		for (int i = 0; i < 3; i++) {
+			query(5, firstNumber + i, 5000);
+		}
+		List<Runnable> started = List.copyOf(this.inProgress);
+		this.inProgress.clear();
+		return started;
+	}
+
+	private void skipSeconds(int seconds) {
+		advance(200 * seconds);
+	}
+
+	@Test
 	void floodOfOneKindDoesNotStarveAnother() {
 		for (int number = 1; number <= 200; number++) {
 			query(5, number, 5000);
