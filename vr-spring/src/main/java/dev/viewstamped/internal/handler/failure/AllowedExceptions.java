@@ -17,6 +17,7 @@ import dev.viewstamped.VrException;
 import dev.viewstamped.internal.support.FrameworkClasses;
 import org.jspecify.annotations.Nullable;
 
+import org.springframework.core.NestedRuntimeException;
 import org.springframework.util.Assert;
 import org.springframework.util.ClassUtils;
 
@@ -115,13 +116,15 @@ public final class AllowedExceptions implements ExceptionTypes {
 	}
 
 	/**
-	 * Return whether a type is or extends a checked exception of the JDK or of Spring,
-	 * such as {@code IOException}. A handler declares it only because the compiler
-	 * demands that.
+	 * Return whether a type is or extends an exception with which the JDK or Spring
+	 * reports a fault: a checked one such as {@code IOException}, or one such as
+	 * {@code DataAccessException} that stands in for those.
 	 */
 	static boolean isFault(Class<?> type) {
-		return isSpecific(type) && !RuntimeException.class.isAssignableFrom(type)
-				&& (FRAMEWORKS.contains(type) || isFault(type.getSuperclass()));
+		if (RuntimeException.class.isAssignableFrom(type)) {
+			return NestedRuntimeException.class.isAssignableFrom(type);
+		}
+		return isSpecific(type) && (FRAMEWORKS.contains(type) || isFault(type.getSuperclass()));
 	}
 
 	/**

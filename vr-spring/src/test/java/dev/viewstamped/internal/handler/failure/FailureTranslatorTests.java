@@ -42,6 +42,7 @@ import org.springframework.security.authorization.RequiredFactorError;
 import org.springframework.security.config.annotation.AlreadyBuiltException;
 import org.springframework.util.ClassUtils;
 import org.springframework.web.ErrorResponseException;
+import org.springframework.web.client.RestClientException;
 import org.springframework.web.server.ResponseStatusException;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -246,12 +247,12 @@ class FailureTranslatorTests {
 	}
 
 	@Test
-	void declaredExceptionOfTheJdkIsARefusalOnlyIfItIsUnchecked() {
+	void declaredExceptionIsARefusalUnlessItReportsAFault() {
 		Method declaring = ClassUtils.getMethod(Declaring.class, "handle");
 		assertThat(List.of(new IllegalArgumentException(), new NumberFormatException(), new NoSuchElementException()))
 			.allMatch((thrown) -> this.primary.isRefusal(thrown, declaring));
 		assertThat(List.of(new EOFException(), new SQLException(), new TimeoutException(),
-				new IllegalArgumentException(new IOException())))
+				new RestClientException("down"), new IllegalArgumentException(new IOException())))
 			.noneMatch((thrown) -> this.primary.isRefusal(thrown, declaring));
 	}
 
@@ -475,8 +476,8 @@ class FailureTranslatorTests {
 
 	interface Declaring {
 
-		void handle()
-				throws IOException, SQLException, TimeoutException, IllegalArgumentException, NoSuchElementException;
+		void handle() throws IOException, SQLException, TimeoutException, IllegalArgumentException,
+				NoSuchElementException, RestClientException;
 
 	}
 
