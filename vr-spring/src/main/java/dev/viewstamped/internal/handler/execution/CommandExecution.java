@@ -68,6 +68,8 @@ final class CommandExecution {
 
 	private volatile boolean interrupted;
 
+	private StackTraceElement @Nullable [] interruptedAt;
+
 	/** The handler's trace ID, kept so that a thread that aborts it can report it. */
 	private volatile @Nullable String traceId;
 
@@ -380,8 +382,9 @@ final class CommandExecution {
 		return this.thread != null;
 	}
 
+	/** Return where the handler was at its first interrupt. */
 	synchronized String where() {
-		return (this.thread != null) ? StackText.of(this.thread.getStackTrace()) : "its end";
+		return (this.interruptedAt != null) ? StackText.of(this.interruptedAt) : "its end";
 	}
 
 	/**
@@ -391,7 +394,8 @@ final class CommandExecution {
 		Thread running = this.thread;
 		if (running != null) {
 			if (!this.interrupted) {
-				this.failures.logInterrupt(failedCall(), running.getStackTrace());
+				this.interruptedAt = running.getStackTrace();
+				this.failures.logInterrupt(failedCall(), this.interruptedAt);
 			}
 			this.handler.cost().markSlow();
 			this.interrupted = true;
