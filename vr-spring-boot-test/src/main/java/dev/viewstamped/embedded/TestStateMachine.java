@@ -243,6 +243,11 @@ final class TestStateMachine implements StateMachine, CallClassifier {
 	}
 
 	@Override
+	public int weightOf(String commandName) {
+		return this.service.calls().weightOf(commandName);
+	}
+
+	@Override
 	public boolean isEssential(String commandName) {
 		return this.service.calls().isEssential(commandName);
 	}

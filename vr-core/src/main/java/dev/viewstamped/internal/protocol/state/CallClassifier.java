@@ -49,6 +49,14 @@ public interface CallClassifier {
 	}
 
 	/**
+	 * Return a command's share of the time of an overloaded primary, as a multiple of the
+	 * usual share.
+	 */
+	default int weightOf(String commandName) {
+		return 1;
+	}
+
+	/**
 	 * Return whether a command releases a resource, such as a lock, that other callers
 	 * wait for. Load shedding never drops such commands.
 	 */

@@ -38,10 +38,7 @@ final class JobRunner {
 
 	private static final int MAX_ENTRIES = 1024;
 
-	/**
-	 * More would wait so long that fair queueing would limit them to half of the time.
-	 */
-	private static final int MAX_EXTRA_BATCHES = 8;
+	private static final int MAX_EXTRA_BATCHES = 64;
 
 	private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(1);
 

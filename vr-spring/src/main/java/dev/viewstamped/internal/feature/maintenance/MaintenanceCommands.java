@@ -11,6 +11,7 @@ import dev.viewstamped.CommandContext;
 import dev.viewstamped.ReplicatedCommand;
 import dev.viewstamped.ReplicatedName;
 import dev.viewstamped.UniqueIndexViolationException;
+import dev.viewstamped.internal.handler.SelfPaced;
 import dev.viewstamped.internal.handler.execution.JobContext;
 import dev.viewstamped.internal.map.MapIndex;
 import dev.viewstamped.internal.map.MapStatus.IndexStatus;
@@ -282,7 +283,7 @@ public final class MaintenanceCommands {
 	 * Performs the next batch of a job, and returns the number of map entries processed.
 	 */
 	@ReplicatedName("vr.maps.batch")
-	public record RunBatch(Job job, int maxEntries) implements Command<Integer> {
+	public record RunBatch(Job job, int maxEntries) implements Command<Integer>, SelfPaced {
 
 		/** The result of a batch that had to stop because a partition is locked. */
 		static final int BLOCKED = -1;

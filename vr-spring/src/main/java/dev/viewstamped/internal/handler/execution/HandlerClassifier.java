@@ -4,6 +4,7 @@ import dev.viewstamped.internal.handler.CallEnvelope;
 import dev.viewstamped.internal.handler.Handler;
 import dev.viewstamped.internal.handler.HandlerRegistry;
 import dev.viewstamped.internal.handler.PayloadMapper;
+import dev.viewstamped.internal.handler.SelfPaced;
 import dev.viewstamped.internal.protocol.state.CallClassifier;
 import dev.viewstamped.internal.spi.Urgent;
 import org.jspecify.annotations.Nullable;
@@ -24,6 +25,13 @@ record HandlerClassifier(HandlerRegistry registry, PayloadMapper mapper, Plugins
 	@Override
 	public String nameOf(byte[] call) {
 		return PayloadMapper.nameOf(call);
+	}
+
+	@Override
+	public int weightOf(String commandName) {
+		Handler handler = this.registry.command(commandName);
+		return (handler != null && SelfPaced.class.isAssignableFrom(handler.type().messageClass())) ? SelfPaced.WEIGHT
+				: 1;
 	}
 
 	@Override

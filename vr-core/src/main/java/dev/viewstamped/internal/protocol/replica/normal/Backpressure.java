@@ -246,7 +246,8 @@ public final class Backpressure {
 	 */
 	void charge(Request command, long startNanos) {
 		long now = this.state.time().monotonicNanos();
-		this.queue.executed(commandName(command), now - startNanos, now);
+		String name = commandName(command);
+		this.queue.executed(name, now - startNanos, this.applier.calls().weightOf(name), now);
 	}
 
 	void enteredView() {

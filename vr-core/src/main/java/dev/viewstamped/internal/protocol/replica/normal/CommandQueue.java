@@ -284,12 +284,13 @@ final class CommandQueue {
 	/**
 	 * Add a command's execution time to the time that its kind has used. The first
 	 * execution of a kind is not charged, because it mostly loads classes.
+	 * @param weight the kind's share of the time, as a multiple of the usual share
 	 */
-	void executed(String commandName, long nanos, long now) {
+	void executed(String commandName, long nanos, int weight, long now) {
 		Lane lane = lane(commandName);
 		this.virtualNanos = Math.max(this.virtualNanos, lane.usedNanos);
 		lane.usedNanos = Math.max(lane.usedNanos, (lane.size() == 0) ? this.virtualNanos : 0)
-				+ (lane.cost.hasSamples() ? nanos : 0);
+				+ (lane.cost.hasSamples() ? nanos / weight : 0);
 		lane.cost.record(nanos, now);
 		lane.executions++;
 		for (Lane other : this.active) {
