@@ -50,11 +50,11 @@ final class CheckpointFiles {
 	 * @return the metadata of the file, which has yet to be published
 	 * @throws IOException if an I/O error occurs
 	 */
-	CheckpointFile write(Checkpoint checkpoint, long generation, long nowMillis, SequentialOutput.Progress progress)
-			throws IOException {
+	CheckpointFile write(Checkpoint checkpoint, long generation, long nowMillis, Housekeeping housekeeping,
+			SequentialOutput.Progress progress) throws IOException {
 		String fileName = CheckpointFile.fileName(checkpoint.opNumber(), generation);
 		this.directory.delete(fileName + TEMP_SUFFIX);
-		SequentialOutput out = new SequentialOutput(this.directory, fileName + TEMP_SUFFIX, progress);
+		SequentialOutput out = new SequentialOutput(this.directory, fileName + TEMP_SUFFIX, housekeeping, progress);
 		Digest digest = checkpoint.digest();
 		out.write(ByteBuffer.allocate(DIGEST_BYTES)
 			.putLong(digest.first())

@@ -78,6 +78,10 @@ final class CheckpointWrite {
 		return bytesPerSecond();
 	}
 
+	boolean isHurried() {
+		return this.hurried;
+	}
+
 	private long bytesPerSecond() {
 		return this.context.options().checkpointBytesPerSecond() * (this.hurried ? SHUTDOWN_RATE_FACTOR : 1);
 	}

@@ -84,10 +84,13 @@ final class DiskBudget {
 			if (CheckpointFile.isName(name) && CheckpointFiles.isTemporary(name)) {
 				temporaryBytes += size(name);
 			}
-			else if (CheckpointFile.isName(name) || SegmentHeader.segment(name) > 0) {
+			else if (!name.equals(Housekeeping.OBSOLETE_FILE)
+					&& (CheckpointFile.isName(name) || SegmentHeader.segment(name) > 0)) {
 				usedBytes += size(name);
 			}
 		}
+		// Measured last, because a listed file may have got this name meanwhile
+		usedBytes += size(Housekeeping.OBSOLETE_FILE);
 		long latestBytes = latestBytes();
 		long largestBytes = Math.max(this.options.quotaBytes(), latestBytes);
 		// A state that replaces the stored one comes with log entries, so a quarter of

@@ -6,18 +6,17 @@ import java.nio.ByteBuffer;
 import java.util.zip.CRC32C;
 
 /**
- * Writes a file in a {@link StorageDirectory} sequentially. Syncs periodically, so that
- * the disk never has a large backlog to flush.
+ * Writes a file in a {@link StorageDirectory} sequentially.
  */
 final class SequentialOutput extends OutputStream {
 
 	static final int BUFFER_BYTES = 1 << 16;
 
-	private static final int SYNC_BYTES = 1 << 22;
-
 	private final StorageDirectory directory;
 
 	private final String fileName;
+
+	private final PeriodicSync sync;
 
 	private final Progress progress;
 
@@ -26,8 +25,6 @@ final class SequentialOutput extends OutputStream {
 	private final CRC32C checksum = new CRC32C();
 
 	private long position;
-
-	private long syncedTo;
 
 	/**
 	 * Callback for the progress of a write.
@@ -44,9 +41,10 @@ final class SequentialOutput extends OutputStream {
 
 	}
 
-	SequentialOutput(StorageDirectory directory, String fileName, Progress progress) {
+	SequentialOutput(StorageDirectory directory, String fileName, Housekeeping housekeeping, Progress progress) {
 		this.directory = directory;
 		this.fileName = fileName;
+		this.sync = housekeeping.syncOf(fileName);
 		this.progress = progress;
 	}
 
@@ -76,10 +74,7 @@ final class SequentialOutput extends OutputStream {
 		this.directory.write(this.fileName, this.position, this.buffer);
 		this.buffer.clear();
 		this.position += count;
-		if (this.position - this.syncedTo >= SYNC_BYTES) {
-			this.directory.sync(this.fileName);
-			this.syncedTo = this.position;
-		}
+		this.sync.onWritten(count);
 		this.progress.written(this.position);
 	}
 

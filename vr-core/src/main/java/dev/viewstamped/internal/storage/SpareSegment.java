@@ -4,6 +4,8 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.concurrent.atomic.AtomicBoolean;
 
+import org.jspecify.annotations.Nullable;
+
 /**
  * A preallocated file for the next journal segment. Overwriting existing bytes is faster
  * than growing a file. The file's contents do not matter, because a record is valid only
@@ -39,10 +41,10 @@ final class SpareSegment {
 	 * full. Runs on the background lane.
 	 * @throws IOException if an I/O error occurs
 	 */
-	void allocate() throws IOException {
+	void allocate(Housekeeping housekeeping) throws IOException {
 		if (!this.ready.get() && hasRoom()) {
 			this.directory.delete(FILE);
-			fill(FILE);
+			fill(FILE, housekeeping.syncOf(FILE));
 			this.ready.set(true);
 		}
 	}
@@ -52,13 +54,13 @@ final class SpareSegment {
 	 * on the background lane.
 	 * @throws IOException if an I/O error occurs
 	 */
-	void recycle(String fileName) throws IOException {
+	void recycle(String fileName, Housekeeping housekeeping) throws IOException {
 		if (SegmentHeader.segment(fileName) > 0 && !this.ready.get() && this.directory.size(fileName) >= this.bytes) {
 			this.directory.rename(fileName, FILE);
 			this.ready.set(true);
 		}
 		else {
-			this.directory.delete(fileName);
+			housekeeping.delete(fileName);
 		}
 	}
 
@@ -76,7 +78,7 @@ final class SpareSegment {
 			this.ready.set(false);
 		}
 		else if (wait && hasRoom()) {
-			fill(fileName);
+			fill(fileName, null);
 		}
 	}
 
@@ -99,11 +101,14 @@ final class SpareSegment {
 		return this.directory.usableBytes() >= 2 * this.bytes;
 	}
 
-	private void fill(String fileName) throws IOException {
+	private void fill(String fileName, @Nullable PeriodicSync steps) throws IOException {
 		ByteBuffer zeros = ByteBuffer.allocate((int) Math.min(this.bytes, CHUNK_BYTES));
 		for (long position = 0; position < this.bytes; position += zeros.capacity()) {
 			zeros.clear().limit((int) Math.min(zeros.capacity(), this.bytes - position));
 			this.directory.write(fileName, position, zeros);
+			if (steps != null) {
+				steps.onWritten(zeros.limit());
+			}
 		}
 		this.directory.sync(fileName);
 	}

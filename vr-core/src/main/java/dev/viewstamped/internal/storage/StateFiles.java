@@ -98,7 +98,7 @@ final class StateFiles {
 		List<CheckpointFile> files = new ArrayList<>();
 		if (checkpoint != null) {
 			CheckpointFile file = this.checkpointFiles.write(checkpoint, generation,
-					this.context.lanes().currentTimeMillis(), progress);
+					this.context.lanes().currentTimeMillis(), Housekeeping.atFullSpeed(this.context), progress);
 			this.checkpointFiles.publish(file);
 			files.add(file);
 			// Do not delete the new checkpoint file if an obsolete one had the same name

@@ -153,7 +153,7 @@ final class StateLoader {
 					(bytes) -> {
 					});
 			for (String name : obsolete) {
-				this.context.spare().recycle(name);
+				this.context.spare().recycle(name, Housekeeping.atFullSpeed(this.context));
 			}
 		}
 	}

@@ -63,7 +63,7 @@ public interface StorageDirectory extends AutoCloseable {
 	void sync(String name) throws IOException;
 
 	/**
-	 * Free the space after the given position. Implementations may do nothing.
+	 * Free the space after the given position.
 	 * @param name the file name
 	 * @param size the number of bytes to retain
 	 * @throws IOException if an I/O error occurs

@@ -41,6 +41,8 @@ final class StorageWorker {
 
 	private final CheckpointWrite checkpointWrite;
 
+	private final Housekeeping housekeeping;
+
 	private @Nullable Checkpoint offered;
 
 	private boolean preparingSpare;
@@ -82,6 +84,8 @@ final class StorageWorker {
 		this.budget = new DiskBudget(files);
 		this.lanes = files.context().lanes();
 		this.checkpointWrite = new CheckpointWrite(this.context);
+		this.housekeeping = new Housekeeping(this.context,
+				() -> !this.budget.hasRoom() || this.checkpointWrite.isHurried() || stopped.getAsBoolean());
 		this.listener = listener;
 		this.stopped = stopped;
 		this.failure = failure;
@@ -359,7 +363,7 @@ final class StorageWorker {
 	private void writeTemporary(Checkpoint checkpoint, long generation, long lossesBefore) throws IOException {
 		this.checkpointWrite.start(checkpoint.opNumber());
 		CheckpointFile file = this.files.checkpointFiles()
-			.write(checkpoint, generation, this.lanes.currentTimeMillis(), this::pace);
+			.write(checkpoint, generation, this.lanes.currentTimeMillis(), this.housekeeping, this::pace);
 		inBackground(lossesBefore, () -> {
 			boolean replacesPrevious = this.budget.shouldReplacePrevious(file)
 					&& this.files.checkpointFiles().isIntact(file, false);
@@ -394,7 +398,7 @@ final class StorageWorker {
 	private void remove(List<String> files) {
 		inBackground(this.losses, () -> {
 			for (String file : files) {
-				this.context.spare().recycle(file);
+				this.context.spare().recycle(file, this.housekeeping);
 			}
 		});
 	}
@@ -403,7 +407,7 @@ final class StorageWorker {
 		if (!this.context.spare().isReady() && !this.preparingSpare) {
 			this.preparingSpare = true;
 			inBackground(this.losses, () -> {
-				this.context.spare().allocate();
+				this.context.spare().allocate(this.housekeeping);
 				this.lanes.execute(Lane.COMMIT, () -> this.preparingSpare = false);
 			});
 		}

@@ -42,8 +42,7 @@ final class SimulatedFile {
 	}
 
 	/**
-	 * Cut the file off. Journals do so only beyond their last record, so the moment at
-	 * which that becomes durable is not modeled.
+	 * Cut the file off. That is durable at once, which is the worst case for a crash.
 	 */
 	void truncate(int size) {
 		this.unsynced.removeIf((write) -> write.position() >= size);

@@ -62,12 +62,10 @@ public final class SimulatedStorage {
 	}
 
 	/**
-	 * Free the space after a position, if the size of the files matters in this run.
+	 * Free the space after a position.
 	 */
 	void trim(String name, int size) throws IOException {
-		if (this.bound != null) {
-			file(name).truncate(size);
-		}
+		file(name).truncate(size);
 	}
 
 	/**

@@ -22,6 +22,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
@@ -30,6 +31,7 @@ import dev.viewstamped.internal.protocol.state.BackupFile;
 import dev.viewstamped.internal.protocol.state.BackupHeader;
 import dev.viewstamped.internal.spi.log.NonBlockingLog;
 import dev.viewstamped.internal.storage.OwnerOnly;
+import dev.viewstamped.internal.storage.PeriodicSync;
 import org.apache.commons.logging.Log;
 import org.jspecify.annotations.Nullable;
 
@@ -245,6 +247,29 @@ public final class BackupDirectory {
 		public boolean hasRival(Instant now, Duration patience) throws IOException {
 			return draftsChanged((time) -> Duration.between(time, now).abs().compareTo(patience) < 0).stream()
 				.anyMatch((other) -> !other.equals(this.file));
+		}
+
+		/**
+		 * Make content sync the file in steps, because the journal may be on the same
+		 * disk. Only a block device qualifies: a mounted bucket may upload the whole file
+		 * at each sync.
+		 */
+		Content syncedInSteps(Content content, LongSupplier nanoTime) {
+			if (!isOnBlockDevice()) {
+				return content;
+			}
+			PeriodicSync sync = new PeriodicSync(() -> this.channel.force(false), nanoTime, () -> false);
+			return (out) -> content.writeTo(new Backups.ProgressStream(out, sync::onWritten));
+		}
+
+		private boolean isOnBlockDevice() {
+			try {
+				return Files.getFileStore(this.file).name().startsWith("/dev/");
+			}
+			catch (IOException ex) {
+				logger.debug("The file system of " + this.file + " is unknown", ex);
+				return false;
+			}
 		}
 
 		/**

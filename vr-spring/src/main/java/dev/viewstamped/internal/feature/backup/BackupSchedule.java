@@ -7,6 +7,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -179,7 +180,9 @@ public final class BackupSchedule {
 					|| untilDue(replica.groupId()).compareTo(Duration.ZERO) > 0) {
 				return false;
 			}
-			header = this.source.take(this::recordProgress, draft::publish);
+			LongSupplier nanoTime = () -> Duration.between(this.startedAt, this.clock.get()).toNanos();
+			header = this.source.take(this::recordProgress,
+					(taken, content) -> draft.publish(taken, draft.syncedInSteps(content, nanoTime)));
 		}
 		this.lastFailure = null;
 		logger.info("Wrote the backup %s (%s bytes)"

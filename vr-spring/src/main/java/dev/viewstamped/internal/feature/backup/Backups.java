@@ -164,7 +164,7 @@ public final class Backups {
 		BackupFile backup = state.toBackup(this.settings.transport().group(),
 				Instant.ofEpochSecond(0, this.time.wallClockNanos()), progress);
 		target.accept(backup.header(), (out) -> {
-			OutputStream buffered = new BufferedOutputStream(new ProgressStream(out, progress), BUFFER_BYTES);
+			OutputStream buffered = new BufferedOutputStream(new ProgressStream(out, progress::accept), BUFFER_BYTES);
 			backup.write(buffered);
 			buffered.flush();
 		});
@@ -301,9 +301,9 @@ public final class Backups {
 	 */
 	static final class ProgressStream extends FilterOutputStream {
 
-		private final IntConsumer progress;
+		private final Progress progress;
 
-		ProgressStream(OutputStream out, IntConsumer progress) {
+		ProgressStream(OutputStream out, Progress progress) {
 			super(out);
 			this.progress = progress;
 		}
@@ -315,6 +315,12 @@ public final class Backups {
 				this.progress.accept(part);
 				this.out.write(bytes, offset + done, part);
 			}
+		}
+
+		interface Progress {
+
+			void accept(int bytes) throws IOException;
+
 		}
 
 	}
