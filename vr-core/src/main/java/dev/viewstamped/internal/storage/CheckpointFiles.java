@@ -46,6 +46,7 @@ final class CheckpointFiles {
 	 * @param checkpoint the checkpoint
 	 * @param generation the generation of the journal that it belongs to
 	 * @param nowMillis the current wall-clock time
+	 * @param housekeeping decides how often the file is synced
 	 * @param progress the progress callback
 	 * @return the metadata of the file, which has yet to be published
 	 * @throws IOException if an I/O error occurs

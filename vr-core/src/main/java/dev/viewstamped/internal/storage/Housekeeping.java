@@ -12,7 +12,7 @@ final class Housekeeping {
 
 	/**
 	 * The name of a file while it is being deleted. Every release takes it for an
-	 * obsolete checkpoint, and deletes it at its start.
+	 * obsolete checkpoint, and deletes it once it has loaded or replaced the state.
 	 */
 	static final String OBSOLETE_FILE = "checkpoint-obsolete";
 
@@ -56,6 +56,7 @@ final class Housekeeping {
 		for (bytes -= stepBytes; bytes > 0 && !isSpaceAwaited(); bytes -= stepBytes) {
 			directory.trim(OBSOLETE_FILE, bytes);
 			directory.sync(OBSOLETE_FILE);
+			// The simulator runs the journal only where background work pauses
 			this.context.lanes().pause(0);
 		}
 		directory.delete(OBSOLETE_FILE);

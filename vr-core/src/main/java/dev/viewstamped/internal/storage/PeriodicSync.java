@@ -10,7 +10,7 @@ import java.util.function.LongSupplier;
  * same disk then never waits behind more than one step.
  * <p>
  * Small steps are slow if each sync is, as on a network disk. So a step is the smallest
- * that sustains 100 MB a second, judging by the previous sync.
+ * that sustains 100 MB a second, judging by the shortest sync so far.
  */
 public final class PeriodicSync {
 
@@ -27,6 +27,8 @@ public final class PeriodicSync {
 	private final BooleanSupplier urgent;
 
 	private long stepBytes = MIN_STEP_BYTES;
+
+	private long shortestSyncNanos = Long.MAX_VALUE;
 
 	private long unsyncedBytes;
 
@@ -52,7 +54,8 @@ public final class PeriodicSync {
 				|| (this.unsyncedBytes >= this.stepBytes && !this.urgent.getAsBoolean())) {
 			long startNanos = this.nanoTime.getAsLong();
 			this.sync.flush();
-			this.stepBytes = Math.max(MIN_STEP_BYTES, (this.nanoTime.getAsLong() - startNanos) / NANOS_PER_BYTE);
+			this.shortestSyncNanos = Math.min(this.shortestSyncNanos, this.nanoTime.getAsLong() - startNanos);
+			this.stepBytes = Math.max(MIN_STEP_BYTES, this.shortestSyncNanos / NANOS_PER_BYTE);
 			this.unsyncedBytes = 0;
 		}
 	}

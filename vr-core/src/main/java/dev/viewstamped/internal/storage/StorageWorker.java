@@ -84,8 +84,7 @@ final class StorageWorker {
 		this.budget = new DiskBudget(files);
 		this.lanes = files.context().lanes();
 		this.checkpointWrite = new CheckpointWrite(this.context);
-		this.housekeeping = new Housekeeping(this.context,
-				() -> !this.budget.hasRoom() || this.checkpointWrite.isHurried() || stopped.getAsBoolean());
+		this.housekeeping = new Housekeeping(this.context, this::isHousekeepingUrgent);
 		this.listener = listener;
 		this.stopped = stopped;
 		this.failure = failure;
@@ -375,6 +374,15 @@ final class StorageWorker {
 	private void pace(long bytes) throws IOException {
 		checkOpen();
 		this.checkpointWrite.pace(bytes, this.budget.isCheckpointUrgent(bytes));
+	}
+
+	/**
+	 * Return whether the journal or a shutdown waits for background work, or soon may.
+	 */
+	private boolean isHousekeepingUrgent() {
+		return !this.budget.hasRoom() || this.checkpointWrite.isHurried() || this.stopped.getAsBoolean()
+				|| (this.checkpointWrite.isInProgress()
+						&& this.budget.isCheckpointUrgent(this.checkpointWrite.writtenBytes()));
 	}
 
 	private void checkOpen() throws IOException {

@@ -68,6 +68,18 @@ class HousekeepingTests {
 	}
 
 	@Test
+	void stepsStaySmallOnADiskWithLittleBandwidth() throws IOException {
+		AtomicLong nanos = new AtomicLong();
+		AtomicLong unsyncedBytes = new AtomicLong();
+		PeriodicSync sync = new PeriodicSync(() -> nanos.addAndGet(1_000_000 + 20 * unsyncedBytes.getAndSet(0)),
+				nanos::get, () -> false);
+		for (int bytes = 0; bytes < 16 * MEGABYTE; bytes += 1024) {
+			assertThat(unsyncedBytes.addAndGet(1024)).isLessThan(MEGABYTE);
+			sync.onWritten(1024);
+		}
+	}
+
+	@Test
 	void largeFileIsRenamedDurablyBeforeItShrinks() throws IOException {
 		this.relaxed.delete(OLD);
 		assertThat(this.calls).containsExactly("rename[checkpoint-7-1, checkpoint-obsolete]", "syncDirectory[]",

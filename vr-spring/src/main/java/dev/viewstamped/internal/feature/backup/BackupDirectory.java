@@ -250,9 +250,9 @@ public final class BackupDirectory {
 		}
 
 		/**
-		 * Make content sync the file in steps, because the journal may be on the same
-		 * disk. Only a block device qualifies: a mounted bucket may upload the whole file
-		 * at each sync.
+		 * Wrap content so that the file is synced in steps, because the journal may be on
+		 * the same disk. Only a block device qualifies: a mounted bucket may upload the
+		 * whole file at each sync.
 		 */
 		Content syncedInSteps(Content content, LongSupplier nanoTime) {
 			if (!isOnBlockDevice()) {
