@@ -1,5 +1,8 @@
 package dev.viewstamped.internal.runtime;
 
+import java.util.ArrayDeque;
+import java.util.Deque;
+
 import dev.viewstamped.internal.status.JvmMemory;
 import org.apache.commons.logging.Log;
 import org.jspecify.annotations.Nullable;
@@ -11,8 +14,8 @@ import org.jspecify.annotations.Nullable;
  * The application's size is what a collection leaves, less the most that the replica can
  * hold. Old garbage would count too, so only the first collection beside a small state
  * and those of the old generation can raise the warning. Any collection can end it. G1
- * misses what becomes garbage while it collects, so the pages that the replica has
- * replaced meanwhile do not count either.
+ * takes many collections to remove garbage, so the pages that the replica has replaced
+ * during those do not count either. The estimate is thus a lower bound.
  */
 public final class HeapWatch {
 
@@ -26,6 +29,9 @@ public final class HeapWatch {
 
 	/** G1 takes up to eight collections to remove the old garbage that it has found. */
 	private static final int G1_COLLECTIONS = 9;
+
+	/** Those, and the ones during the marking that has missed the garbage. */
+	private static final int G1_GARBAGE_COLLECTIONS = 3 * G1_COLLECTIONS;
 
 	/** A single full collection may find a large command. */
 	private static final int FULL_COLLECTIONS = 2;
@@ -42,8 +48,8 @@ public final class HeapWatch {
 
 	private int crowdedCollections;
 
-	/** What the replica had replaced before the first of those collections. */
-	private long replacedBytes;
+	/** What the replica had replaced at each collection whose garbage may remain. */
+	private final Deque<Long> replacedBytes = new ArrayDeque<>();
 
 	private volatile @Nullable String warning;
 
@@ -64,6 +70,12 @@ public final class HeapWatch {
 		}
 	}
 
+	/** Warn of the ZGC of Java 17 and 21, which the options for Java 25 select there. */
+	public void warnOfSingleGeneration() {
+		this.log.warn("This JVM runs ZGC without generations, which must traverse the whole heap to free any of it. "
+				+ "Use Java 25, or replace -XX:+UseZGC with -XX:+UseG1GC -XX:MaxGCPauseMillis=10");
+	}
+
 	public synchronized void onCollection(Sample sample) {
 		checkCollector(sample);
 		checkApplication(sample);
@@ -74,7 +86,7 @@ public final class HeapWatch {
 			this.warnedOfCollector = true;
 			this.log
 				.warn(("The state has %s MB, and the JVM uses the serial collector, whose pauses stop the whole group. "
-						+ "Set -XX:+UseG1GC -XX:MaxGCPauseMillis=10")
+						+ "On Java 25 with a heap of 700 MB or more, set -XX:+UseZGC. Otherwise, set -XX:+UseG1GC -XX:MaxGCPauseMillis=10")
 					.formatted(sample.stateBytes() >> 20));
 		}
 	}
@@ -82,8 +94,9 @@ public final class HeapWatch {
 	private void checkApplication(Sample sample) {
 		boolean fresh = !this.collected && sample.stateBytes() < this.heap.bytes() / HEAP_PER_SMALL_STATE;
 		this.collected = true;
-		if (this.crowdedCollections == 0 || this.collector != Collector.G1) {
-			this.replacedBytes = sample.replacedBytes();
+		this.replacedBytes.addLast(sample.replacedBytes());
+		if (this.replacedBytes.size() > ((this.collector == Collector.G1) ? G1_GARBAGE_COLLECTIONS : 1)) {
+			this.replacedBytes.removeFirst();
 		}
 		long roomBytes = this.heap.applicationBytes(sample.quotaBytes());
 		if (sample.usedBytes() - sample.stateBytes() - sample.logBytes() <= roomBytes) {
@@ -93,8 +106,9 @@ public final class HeapWatch {
 		else if (fresh || sample.includedOld()) {
 			long pageBytes = Math.max(sample.stateBytes(),
 					sample.hasSnapshots() ? Math.min(2 * sample.stateBytes(), this.heap.oldPages().heapBytes()) : 0);
-			long garbageBytes = Math.max(0, sample.replacedBytes() - this.replacedBytes);
-			long applicationBytes = sample.usedBytes() - pageBytes - sample.logBytes() - garbageBytes;
+			long garbageBytes = Math.max(0, sample.replacedBytes() - this.replacedBytes.getFirst());
+			long applicationBytes = sample.usedBytes() - sample.uncertainBytes() - pageBytes - sample.logBytes()
+					- garbageBytes;
 			this.crowdedCollections = (applicationBytes > roomBytes) ? this.crowdedCollections + 1 : 0;
 			int needed = (this.collector == Collector.G1) ? G1_COLLECTIONS : FULL_COLLECTIONS;
 			if (this.crowdedCollections >= (fresh ? 1 : needed)) {
@@ -122,7 +136,7 @@ public final class HeapWatch {
 
 	public enum Collector {
 
-		SERIAL, PARALLEL, G1
+		SERIAL, PARALLEL, G1, ZGC
 
 	}
 
@@ -130,12 +144,13 @@ public final class HeapWatch {
 	 * The heap and the replica after a collection.
 	 *
 	 * @param usedBytes the heap that the collection has left
+	 * @param uncertainBytes the part of it that may have become garbage meanwhile
 	 * @param includedOld whether it has collected the old generation
 	 * @param writtenBytes the total size of the pages that were added or replaced so far
 	 * @param hasSnapshots whether anything may hold old pages of the state
 	 */
-	public record Sample(long usedBytes, boolean includedOld, long stateBytes, long writtenBytes, boolean hasSnapshots,
-			long logBytes, long quotaBytes) {
+	public record Sample(long usedBytes, long uncertainBytes, boolean includedOld, long stateBytes, long writtenBytes,
+			boolean hasSnapshots, long logBytes, long quotaBytes) {
 
 		long replacedBytes() {
 			return this.writtenBytes - this.stateBytes;

@@ -29,6 +29,8 @@ class HeapWatchTests {
 
 	private long replacedMegabytes;
 
+	private long uncertainMegabytes;
+
 	@Test
 	void heapThatLeavesNoReserveIsNamedWithTheLargestThatDoes() {
 		this.watch.checkContainer(new JvmMemory(256L << 20, 512L << 20));
@@ -95,15 +97,39 @@ class HeapWatchTests {
 	}
 
 	@Test
+	void garbageThatG1IsBehindOnAfterHeavyRewritingIsNotTheApplication() {
+		collect(30, false, 0);
+		for (int index = 0; index < 10; index++) {
+			this.replacedMegabytes += 13;
+			collect(200 + 13 * index, false, 140);
+		}
+		IntStream.range(0, 12).forEach((index) -> collect(320, true, 140));
+		verifyNoInteractions(this.log);
+	}
+
+	@Test
 	void largeApplicationWarnsAfterARestartWithAState() {
 		this.hasSnapshots = false;
 		IntStream.range(0, 9).forEach((index) -> collect(140, true, 40));
 		assertThat(this.watch.warning()).contains("about 100 MB");
 	}
 
+	@Test
+	void whatIsAllocatedDuringACycleOfZgcIsNotTheApplication() {
+		this.watch = new HeapWatch(HEAP, Collector.ZGC, this.log);
+		this.uncertainMegabytes = 150;
+		IntStream.range(0, 20).forEach((index) -> collect(180, true, 0));
+		verifyNoInteractions(this.log);
+		collect(250, true, 0);
+		this.replacedMegabytes += 500;
+		collect(250, true, 0);
+		assertThat(this.watch.warning()).contains("about 100 MB");
+	}
+
 	private void collect(long usedMegabytes, boolean includedOld, long stateMegabytes) {
-		this.watch.onCollection(new HeapWatch.Sample(usedMegabytes << 20, includedOld, stateMegabytes << 20,
-				(stateMegabytes + this.replacedMegabytes) << 20, this.hasSnapshots, 0, this.quotaBytes));
+		this.watch.onCollection(new HeapWatch.Sample(usedMegabytes << 20, this.uncertainMegabytes << 20, includedOld,
+				stateMegabytes << 20, (stateMegabytes + this.replacedMegabytes) << 20, this.hasSnapshots, 0,
+				this.quotaBytes));
 	}
 
 }

@@ -1,9 +1,9 @@
 package dev.viewstamped.internal.group;
 
+import java.lang.management.GarbageCollectorMXBean;
 import java.lang.management.ManagementFactory;
 import java.lang.management.MemoryPoolMXBean;
 import java.lang.management.MemoryType;
-import java.lang.management.MemoryUsage;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -25,13 +25,14 @@ import javax.management.NotificationListener;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reports each garbage collection to a {@link HeapWatch}. Collectors that run beside the
- * application, such as ZGC, never show what is in use, so they report nothing.
+ * Reports each garbage collection to a {@link HeapWatch}. A concurrent collector without
+ * generations, such as the ZGC of Java 17, never shows what is in use, so it reports
+ * nothing.
  */
 public final class HeapExtension implements GroupExtension {
 
 	private static final Map<String, Collector> OLD_GENERATIONS = Map.of("Tenured Gen", Collector.SERIAL, "PS Old Gen",
-			Collector.PARALLEL, "G1 Old Gen", Collector.G1);
+			Collector.PARALLEL, "G1 Old Gen", Collector.G1, "ZGC Old Generation", Collector.ZGC);
 
 	private final List<MemoryPoolMXBean> pools = ManagementFactory.getMemoryPoolMXBeans()
 		.stream()
@@ -43,7 +44,7 @@ public final class HeapExtension implements GroupExtension {
 		.findFirst()
 		.orElse(null);
 
-	private final NotificationListener listener = (notification, handback) -> onCollection();
+	private final NotificationListener listener = (notification, handback) -> onCollection((String) handback);
 
 	private final HeapWatch watch;
 
@@ -51,10 +52,13 @@ public final class HeapExtension implements GroupExtension {
 
 	private final Supplier<@Nullable ReplicaReport> replica;
 
-	private List<NotificationEmitter> collectors = List.of();
+	private List<GarbageCollectorMXBean> collectors = List.of();
 
 	/** The size of the old generation after its latest collection. */
 	private volatile long collectedOldBytes;
+
+	/** The position of the old pages when ZGC began its major cycle, or else -1. */
+	private volatile long cycleStartPosition = -1;
 
 	public HeapExtension(HeapBudget heap, OldPages oldPages, Supplier<@Nullable ReplicaReport> replica) {
 		this.watch = new HeapWatch(heap,
@@ -67,37 +71,68 @@ public final class HeapExtension implements GroupExtension {
 	@Override
 	public void start() {
 		this.watch.checkContainer(JvmMemory.CURRENT);
+		if (this.pools.stream().anyMatch((pool) -> pool.getName().equals("ZHeap"))) {
+			this.watch.warnOfSingleGeneration();
+		}
 		if (this.oldGeneration != null) {
 			this.collectors = ManagementFactory.getGarbageCollectorMXBeans()
 				.stream()
 				.filter(NotificationEmitter.class::isInstance)
-				.map(NotificationEmitter.class::cast)
 				.toList();
-			this.collectors.forEach((collector) -> collector.addNotificationListener(this.listener, null, null));
+			this.collectors.forEach((collector) -> ((NotificationEmitter) collector)
+				.addNotificationListener(this.listener, null, collector.getName()));
 		}
 	}
 
-	private void onCollection() {
-		MemoryUsage old = Objects.requireNonNull(this.oldGeneration).getCollectionUsage();
-		boolean includedOld = old.getUsed() != this.collectedOldBytes;
-		this.collectedOldBytes = old.getUsed();
+	private void onCollection(String collector) {
+		switch (collector) {
+			case "ZGC Minor Pauses" -> {
+				// A pause frees nothing
+			}
+			case "ZGC Major Pauses" -> {
+				if (this.cycleStartPosition < 0) {
+					this.cycleStartPosition = this.oldPages.position();
+				}
+			}
+			case "ZGC Minor Cycles" -> report(false, youngBytes());
+			case "ZGC Major Cycles" -> {
+				// The cycle cannot free the pages that were replaced while it ran
+				report(true, youngBytes() + this.oldPages.position() - this.cycleStartPosition);
+				this.cycleStartPosition = -1;
+			}
+			default -> {
+				long oldBytes = Objects.requireNonNull(this.oldGeneration).getCollectionUsage().getUsed();
+				report(oldBytes != this.collectedOldBytes, 0);
+				this.collectedOldBytes = oldBytes;
+			}
+		}
+	}
+
+	private void report(boolean includedOld, long uncertainBytes) {
 		ReplicaReport report = this.replica.get();
 		// A replica that fetches the state holds more than it reports
 		if (report != null && report.status() == Status.NORMAL && report.statistics().transfer() == null
 				&& report.statistics().quota().isEnforced()) {
 			ReplicaStatistics statistics = report.statistics();
-			long usedBytes = this.pools.stream().mapToLong((pool) -> pool.getUsage().getUsed()).sum();
-			this.watch.onCollection(new HeapWatch.Sample(usedBytes, includedOld, statistics.quota().used().totalBytes(),
-					this.oldPages.position(), this.oldPages.hasHolders(), statistics.logBytes(),
-					statistics.quota().quotaBytes()));
+			this.watch.onCollection(new HeapWatch.Sample(usedBytes(), uncertainBytes, includedOld,
+					statistics.quota().used().totalBytes(), this.oldPages.position(), this.oldPages.hasHolders(),
+					statistics.logBytes(), statistics.quota().quotaBytes()));
 		}
+	}
+
+	private long usedBytes() {
+		return this.pools.stream().mapToLong((pool) -> pool.getUsage().getUsed()).sum();
+	}
+
+	private long youngBytes() {
+		return usedBytes() - Objects.requireNonNull(this.oldGeneration).getUsage().getUsed();
 	}
 
 	@Override
 	public void stop() {
-		for (NotificationEmitter collector : this.collectors) {
+		for (GarbageCollectorMXBean collector : this.collectors) {
 			try {
-				collector.removeNotificationListener(this.listener);
+				((NotificationEmitter) collector).removeNotificationListener(this.listener);
 			}
 			catch (ListenerNotFoundException ex) {
 				throw new IllegalStateException("The listener for collections was never added", ex);
