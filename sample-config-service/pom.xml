@@ -235,7 +235,7 @@
 			<!-- Builds the container image target/sample-config-service-image.tar without a container engine. The image includes the dependencies that the sample needs in a cluster. -->
 			<id>image</id>
 			<properties>
-				<image.base>eclipse-temurin:17-jre</image.base>
+				<image.base>eclipse-temurin:25-jre</image.base>
 				<image.name>sample-config-service:${project.version}</image.name>
 				<image.tar>${project.build.directory}/sample-config-service-image.tar</image.tar>
 			</properties>

@@ -83,6 +83,7 @@ jobs:
           # The runner's image also has JDK 25
           - { name: jdks, tests: JdkChangeVerification }
           - { name: capacity, tests: CapacityVerification }
+          # Also needs JDK 25
           - { name: heaps, tests: 'BulkVerification,ContainerVerification' }
           - { name: alerts, tests: AlertVerification, packages: prometheus }
           - { name: overload, tests: OverloadVerification }

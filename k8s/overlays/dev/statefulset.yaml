@@ -16,6 +16,7 @@ spec:
           value: 10s
         - name: VR_LOG_MAXSIZE
           value: 64MB
+        # A heap of this size is too small for ZGC.
         - name: JAVA_TOOL_OPTIONS
           value: >-
             -Xmx256m -XX:+UseG1GC -XX:MaxGCPauseMillis=10 -XX:ParallelGCThreads=2 -XX:CICompilerCount=2 -XX:+UseTransparentHugePages -XX:+ExitOnOutOfMemoryError

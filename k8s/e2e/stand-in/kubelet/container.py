@@ -27,8 +27,9 @@ IMAGES = {os.environ["E2E_IMAGE"]: SAMPLE, os.environ["E2E_NEXT_IMAGE"]: SAMPLE,
           os.environ["E2E_EARLIER_SHOP_IMAGE"]: EARLIER_SHOP, os.environ["E2E_SHOP_IMAGE"]: SHOP, os.environ["E2E_H2_IMAGE"]: H2}
 JAVA = Path(shutil.which("java")).resolve()
 SYSTEM_DIRECTORIES = ["/usr", "/bin", "/lib", "/lib64", JAVA.parent.parent, *glob.glob("/etc/java*")]
-# Up to nine JVMs share the machine, so they start and run as cheaply as they can
-JAVA_OPTIONS = ["-XX:TieredStopAtLevel=1", "-Xms128m",
+# Up to nine JVMs share the machine, so they start and run as cheaply as they can.
+# The machine's JDK may be older than 25, and the archives of classes do not suit ZGC.
+JAVA_OPTIONS = ["-XX:TieredStopAtLevel=1", "-Xms128m", "-XX:-UseZGC", "-XX:+UseG1GC",
                 "-XX:+UnlockDiagnosticVMOptions", "-XX:-BytecodeVerificationRemote"]
 
 

@@ -13,6 +13,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 import dev.viewstamped.faults.Browser.Response;
+import dev.viewstamped.manifests.JvmOptionsTests;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -54,14 +55,19 @@ class ContainerVerification {
 
 	/** The manifests set no CPU limit, so the JVM sees all cores of a large node. */
 	@ParameterizedTest
-	@CsvSource({ "overlays/dev, 512", "base, 1024" })
-	void fullAndBusyReplicasFitTheirContainers(String directory, int megabytes) throws Exception {
+	@CsvSource({ "base, 1024, 25", "overlays/dev, 512, 25", "base, 1024, 17", "overlays/dev, 512, 17" })
+	void fullAndBusyReplicasFitTheirContainers(String directory, int megabytes, int jdk) throws Exception {
 		String options = variable(Path.of("../../k8s", directory, "statefulset.yaml"), "JAVA_TOOL_OPTIONS");
+		if (jdk == 17) {
+			options = options.replace(JvmOptionsTests.checklistLine("ZGC"), JvmOptionsTests.checklistLine("G1GC"));
+		}
+		String name = "container-" + megabytes + "-java" + jdk;
 		Program program = new Program(RewrittenApplication.class,
 				List.of("-XX:MaxRAM=" + megabytes + "m", "-XX:ActiveProcessorCount=" + NODE_CORES,
-						"-Xlog:gc:file=target/container-" + megabytes + "/gc-%p.log"))
-			.with(Map.of("JAVA_TOOL_OPTIONS", options, "MALLOC_ARENA_MAX", variable(BASE, "MALLOC_ARENA_MAX")));
-		try (LocalGroup group = new LocalGroup(program, "container-" + megabytes, LocalGroup.MEMBERS, ARGUMENTS);
+						"-Xlog:gc:file=target/" + name + "/gc-%p.log"))
+			.with(Map.of("JAVA_TOOL_OPTIONS", options, "MALLOC_ARENA_MAX", variable(BASE, "MALLOC_ARENA_MAX")))
+			.onJava(jdk);
+		try (LocalGroup group = new LocalGroup(program, name, LocalGroup.MEMBERS, ARGUMENTS);
 				GroupDriver driver = new GroupDriver(group)) {
 			driver.awaitAllNormal();
 			driver.repeat(Duration.ofMillis(100), () -> measure(group));
@@ -77,10 +83,11 @@ class ContainerVerification {
 			replaceReplica(group, driver);
 			awaitRewrite(driver);
 			driver.finishLoad();
-			System.out.printf("Anonymous memory in %d MB: %s%n", megabytes, this.peakMegabytes);
+			System.out.printf("Anonymous and shared memory of %s: %s%n", name, this.peakMegabytes);
 			for (int id = 0; id < LocalGroup.MEMBERS; id++) {
 				assertThat(this.peakMegabytes.get(id)).isBetween(megabytes / 2L, megabytes * 95L / 100);
-				assertThat(group.process(id).readLog()).doesNotContain("leaves the JVM too little", "serial collector");
+				assertThat(group.process(id).readLog()).doesNotContain("leaves the JVM too little", "serial collector",
+						"without generations");
 				// In the small heap, the request threads alone bring the application to
 				// the limit of this warning
 				if (megabytes > 512) {
@@ -103,6 +110,31 @@ class ContainerVerification {
 			addUntil(driver, 80);
 			assertThat(group.process(0).readLog()).containsOnlyOnce("leaves too little room")
 				.containsOnlyOnce("serial collector");
+		}
+	}
+
+	@Test
+	void largeApplicationGetsItsWarningWithZgc() throws Exception {
+		Program program = new Program(RewrittenApplication.class,
+				List.of("-XX:MaxRAM=900m", "-Xmx704m", "-XX:+UseZGC", "-Dballast.megabytes=250"))
+			.onJava(25);
+		try (LocalGroup group = new LocalGroup(program, "container-zgc-warnings", LocalGroup.MEMBERS, ARGUMENTS);
+				GroupDriver driver = new GroupDriver(group)) {
+			driver.awaitAllNormal();
+			assertThat(group.process(0).readLog()).contains("too little of the 900 MB");
+			addUntil(driver, 170);
+			assertThat(new Browser().get(0, "/actuator/health").body()).contains("heapWarning", "vr.limits.state-size");
+			assertThat(group.process(0).readLog()).containsOnlyOnce("leaves too little room");
+		}
+	}
+
+	@Test
+	void optionsForJava25GetAWarningOnJava17() throws Exception {
+		Program program = new Program(RewrittenApplication.class, List.of("-Xmx704m", "-XX:+UseZGC")).onJava(17);
+		try (LocalGroup group = new LocalGroup(program, "container-old-zgc", LocalGroup.MEMBERS, ARGUMENTS);
+				GroupDriver driver = new GroupDriver(group)) {
+			driver.awaitAllNormal();
+			assertThat(group.process(0).readLog()).contains("ZGC without generations");
 		}
 	}
 
@@ -161,16 +193,17 @@ class ContainerVerification {
 
 	private void measure(LocalGroup group) {
 		for (int id = 0; id < LocalGroup.MEMBERS; id++) {
-			long kilobytes = anonymousKilobytes(group.process(id).pid());
+			long kilobytes = residentKilobytes(group.process(id).pid());
 			this.peakMegabytes.accumulateAndGet(id, kilobytes >> 10, Math::max);
 		}
 	}
 
-	private static long anonymousKilobytes(long pid) {
+	/** Return the memory that Linux cannot drop. The heap of ZGC is shared memory. */
+	private static long residentKilobytes(long pid) {
 		try {
 			return Files.readAllLines(Path.of("/proc/" + pid + "/status"))
 				.stream()
-				.filter((line) -> line.startsWith("RssAnon:"))
+				.filter((line) -> line.startsWith("RssAnon:") || line.startsWith("RssShmem:"))
 				.mapToLong((line) -> Long.parseLong(line.split("\\s+")[1]))
 				.sum();
 		}

@@ -21,8 +21,10 @@ import org.springframework.boot.SpringApplication;
  * @param jvmOptions the JVM options
  * @param classPath the class path
  * @param environment additional environment variables
+ * @param jdk the version of Java
  */
-record Program(Class<?> application, List<String> jvmOptions, String classPath, Map<String, String> environment) {
+record Program(Class<?> application, List<String> jvmOptions, String classPath, Map<String, String> environment,
+		int jdk) {
 
 	static final Duration EXIT_TIMEOUT = Duration.ofMinutes(5);
 
@@ -37,11 +39,15 @@ record Program(Class<?> application, List<String> jvmOptions, String classPath, 
 	}
 
 	Program(Class<?> application, List<String> jvmOptions, String classPath) {
-		this(application, jvmOptions, classPath, Map.of());
+		this(application, jvmOptions, classPath, Map.of(), Runtime.version().feature());
 	}
 
 	Program with(Map<String, String> variables) {
-		return new Program(this.application, this.jvmOptions, this.classPath, variables);
+		return new Program(this.application, this.jvmOptions, this.classPath, variables, this.jdk);
+	}
+
+	Program onJava(int version) {
+		return new Program(this.application, this.jvmOptions, this.classPath, this.environment, version);
 	}
 
 	/**
@@ -53,8 +59,8 @@ record Program(Class<?> application, List<String> jvmOptions, String classPath, 
 		Path hosts = Path.of(log + ".hosts");
 		Files.writeString(hosts, localhost + " localhost " + InetAddress.getLocalHost().getHostName() + "\n");
 		return Launcher
-			.java("-XX:+UnlockDiagnosticVMOptions", "-XX:-BytecodeVerificationRemote", "-Djdk.net.hosts.file=" + hosts,
-					"-Dmanagement.prometheus.metrics.export.enabled=false")
+			.java(this.jdk, "-XX:+UnlockDiagnosticVMOptions", "-XX:-BytecodeVerificationRemote",
+					"-Djdk.net.hosts.file=" + hosts, "-Dmanagement.prometheus.metrics.export.enabled=false")
 			.arguments(this.jvmOptions)
 			.arguments("-cp", this.classPath, Program.class.getName(), this.application.getName())
 			.arguments(arguments)

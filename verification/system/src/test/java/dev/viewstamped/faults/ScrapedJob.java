@@ -144,7 +144,7 @@ final class ScrapedJob implements AutoCloseable {
 		all.addAll(List.of(more));
 		FaultyDisk disk = this.disks.get(number);
 		Map<String, String> environment = (disk != null) ? disk.environment() : Map.of();
-		this.processes.put(number, new Program(AlertedApplication.class, options, classPath, environment)
+		this.processes.put(number, new Program(AlertedApplication.class, options, classPath).with(environment)
 			.start(host(number), this.folder.resolve("instance-" + number + ".log"), all));
 		this.prometheus.add(this.name, address(number));
 	}

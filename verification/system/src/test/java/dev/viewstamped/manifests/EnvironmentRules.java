@@ -55,17 +55,18 @@ final class EnvironmentRules {
 
 	private void memory() {
 		String options = this.manifests.value("JAVA_TOOL_OPTIONS");
-		require(options.contains(JvmOptionsTests.advisedOptions())
+		Matcher heap = Pattern.compile("-Xmx(\\d+)m").matcher(options);
+		long heapMegabytes = heap.find() ? Long.parseLong(heap.group(1)) : 0;
+		require(options.contains(JvmOptionsTests.advisedOptions(heapMegabytes))
 				&& this.manifests.value("MALLOC_ARENA_MAX").equals("2"),
 				"JAVA_TOOL_OPTIONS or MALLOC_ARENA_MAX: differs from the checklist");
-		Matcher heap = Pattern.compile("-Xmx(\\d+)m").matcher(options);
 		long limitBytes = this.manifests.container()
 			.getResources()
 			.getLimits()
 			.get("memory")
 			.getNumericalAmount()
 			.longValue();
-		require(heap.find() && !new JvmMemory(Long.parseLong(heap.group(1)) << 20, limitBytes).exceedsContainer(),
+		require(heapMegabytes > 0 && !new JvmMemory(heapMegabytes << 20, limitBytes).exceedsContainer(),
 				"JAVA_TOOL_OPTIONS: -Xmx leaves the JVM too little of the memory limit");
 	}
 

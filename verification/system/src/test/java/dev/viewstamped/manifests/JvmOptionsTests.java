@@ -13,26 +13,29 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Checks the JVM options of the files that {@link EnvironmentRules} does not read.
  */
-class JvmOptionsTests {
+public class JvmOptionsTests {
 
 	private static final String PREFIX = "JAVA_TOOL_OPTIONS=";
+
+	private static final int MIN_ZGC_MEGABYTES = 700;
 
 	@ParameterizedTest
 	@ValueSource(strings = { "docs/operations/compose.yaml", "k8s/overlays/deployment/deployment.yaml" })
 	void fileHasTheOptionsOfTheChecklist(String file) {
-		assertThat(Path.of("../..", file)).content().contains(checklistLine(), "MALLOC_ARENA_MAX");
+		assertThat(Path.of("../..", file)).content().contains(checklistLine("ZGC"), "MALLOC_ARENA_MAX");
 	}
 
-	/** Return the checklist's options without the size of the heap. */
-	static String advisedOptions() {
-		return checklistLine().replaceFirst("-Xmx\\S+ ", "");
+	/** Return the checklist's options for a heap on Java 25, without its size. */
+	static String advisedOptions(long heapMegabytes) {
+		return checklistLine((heapMegabytes >= MIN_ZGC_MEGABYTES) ? "ZGC" : "G1GC").replaceFirst("-Xmx\\S+ ", "");
 	}
 
-	private static String checklistLine() {
+	/** Return the checklist's options for a collector. */
+	public static String checklistLine(String collector) {
 		try {
 			return Files.readAllLines(Path.of("../../docs/operations/checklist.md"))
 				.stream()
-				.filter((line) -> line.startsWith(PREFIX))
+				.filter((line) -> line.startsWith(PREFIX) && line.contains(collector))
 				.findFirst()
 				.orElseThrow()
 				.substring(PREFIX.length());

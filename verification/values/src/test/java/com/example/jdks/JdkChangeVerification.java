@@ -1,6 +1,5 @@
 package com.example.jdks;
 
-import java.io.File;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -11,15 +10,12 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.regex.Pattern;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 import dev.viewstamped.ChildProcess;
 import dev.viewstamped.FreePorts;
@@ -107,7 +103,7 @@ class JdkChangeVerification {
 			.mapToObj((i) -> "localhost:" + (this.firstPort + i))
 			.toList();
 		this.processes.put(replica,
-				Launcher.of(javaOf(jdk), "-XX:TieredStopAtLevel=1", "-Xmx256m")
+				Launcher.java(jdk, "-Xmx256m")
 					.mainClass(ValuesApplication.class.getName())
 					.arguments("--server.port=" + (this.firstPort + replica), "--vr.member-id=" + replica,
 							"--vr.members=" + String.join(",", members), "--vr.timing.request-timeout=30s",
@@ -140,25 +136,6 @@ class JdkChangeVerification {
 				.method(method, BodyPublishers.noBody())
 				.timeout(PATIENCE)
 				.build(), BodyHandlers.ofString());
-	}
-
-	/** Find a JDK in the same places as the script {@code verification/values/run}. */
-	private static String javaOf(int jdk) throws IOException {
-		List<Path> homes = new ArrayList<>();
-		Stream.of(System.getenv("JAVA_HOME_" + jdk), System.getProperty("java.home"))
-			.filter(Objects::nonNull)
-			.map(Path::of)
-			.forEach(homes::add);
-		File[] installed = new File("/usr/lib/jvm").listFiles();
-		Stream.ofNullable(installed).flatMap(Stream::of).map(File::toPath).forEach(homes::add);
-		for (Path home : homes) {
-			Path release = home.resolve("release");
-			if (Files.exists(release)
-					&& Pattern.compile("JAVA_VERSION=\"" + jdk + "\\b").matcher(Files.readString(release)).find()) {
-				return home.resolve("bin/java").toString();
-			}
-		}
-		throw new IllegalStateException("Set JAVA_HOME_%s to the directory of a JDK %1$s".formatted(jdk));
 	}
 
 }

@@ -21,7 +21,8 @@ import org.HdrHistogram.Histogram;
 /**
  * Measures the latency of {@link WorkloadA} on a durable state at nine tenths of its
  * quota. A turn lasts until a file with the whole state has been written and, for this
- * library, the old generation has been collected.
+ * library, the old generation has been collected. Further turns measure how many updates
+ * each system takes at most.
  */
 final class FullState {
 
@@ -30,8 +31,11 @@ final class FullState {
 	/** Only this library, for trying JVM options. */
 	static final String ALONE = NAME + "-alone";
 
-	/** The JVM's own collector in 1 GB, with a heap of 70 %. */
-	static final String SERIAL = "serial";
+	/** This library with the advice for Java 17. The other systems run on Java 25. */
+	static final String JAVA_17 = "java-17";
+
+	/** The build in {@code bench.before}, with its own advice, on Java 17. */
+	static final String BEFORE = "before";
 
 	private static final double QUOTA_PER_HEAP = 0.4;
 
@@ -58,11 +62,15 @@ final class FullState {
 
 	private static final int MIN_TURN_SECONDS = 60;
 
+	private static final Duration SATURATED_TURN = Duration.ofSeconds(15);
+
 	private static final int MAX_WAIT_SECONDS = 900;
 
 	private static final int POLL_MILLIS = 500;
 
 	private static final double MICROS_PER_MILLI = 1000;
+
+	private static final double NANOS_PER_MILLI = 1e6;
 
 	private final String system;
 
@@ -92,7 +100,11 @@ final class FullState {
 	}
 
 	static void compare(Options options, Results results) throws Exception {
-		measure(List.of(ShopRows.OURS, SERIAL, ShopRows.REFERENCE), options, results);
+		List<String> systems = new ArrayList<>(List.of(ShopRows.OURS, JAVA_17, ShopRows.REFERENCE));
+		if (!System.getProperty("bench.before", "").isEmpty()) {
+			systems.add(BEFORE);
+		}
+		measure(systems, options, results);
 	}
 
 	static void measureAlone(Options options, Results results) throws Exception {
@@ -100,30 +112,37 @@ final class FullState {
 	}
 
 	private static void measure(List<String> systems, Options options, Results results) throws Exception {
-		String advised = advisedOptions(options);
-		int records = (int) (FILLED * QUOTA_PER_HEAP * (Long.parseLong(find("-Xmx(\\d+)m", advised)) << 20)
-				/ ENTRY_BYTES);
 		try (Clusters clusters = new Clusters()) {
 			List<FullState> entrants = new ArrayList<>();
 			for (String system : systems) {
-				String build = system.equals(SERIAL) ? System.getProperty("bench.before", "") : "";
-				entrants.add(new FullState(system,
-						clusters.start(row(system, advised),
-								build.isEmpty() ? options : options.at(Path.of(build), options.output())),
-						records, Duration.ofSeconds(BURN_IN_FACTOR * options.burnInSeconds())));
+				Options build = system.equals(BEFORE)
+						? options.at(Path.of(System.getProperty("bench.before")), options.output()) : options;
+				int jdk = (system.equals(JAVA_17) || system.equals(BEFORE)) ? 17 : 25;
+				String advised = advisedOptions(build, jdk);
+				// The last option counts, as it does for the JVM
+				long heapMegabytes = Long.parseLong(find(".*-Xmx(\\d+)m", advised + " " + options.flags()));
+				int records = (int) (FILLED * QUOTA_PER_HEAP * (heapMegabytes << 20) / ENTRY_BYTES);
+				entrants.add(new FullState(system, clusters.start(row(system, advised).jdk(jdk), build), records,
+						Duration.ofSeconds(BURN_IN_FACTOR * options.burnInSeconds())));
 			}
 			for (int turn = 1; turn <= options.rounds(); turn++) {
 				for (FullState entrant : entrants) {
-					entrant.takeTurn(turn, results);
+					entrant.takeTurn(turn, options.output(), results);
+				}
+				Collections.reverse(entrants);
+			}
+			for (int turn = 1; turn <= options.rounds(); turn++) {
+				for (FullState entrant : entrants) {
+					entrant.takeSaturatedTurn(turn, results);
 				}
 				Collections.reverse(entrants);
 			}
 		}
 	}
 
-	private static String advisedOptions(Options options) throws IOException {
-		return find("JAVA_TOOL_OPTIONS=(.*)",
-				Files.readString(options.systems().resolve("../../docs/operations/checklist.md")));
+	private static String advisedOptions(Options build, int jdk) throws IOException {
+		return find("JAVA_TOOL_OPTIONS=(.*Use%s.*)".formatted((jdk == 17) ? "G1GC" : "ZGC"),
+				Files.readString(build.systems().resolve("../../docs/operations/checklist.md")));
 	}
 
 	private static String find(String pattern, String text) {
@@ -143,10 +162,10 @@ final class FullState {
 			.arguments("--vr.storage.mode=durable", "--spring.security.filter.dispatcher-types=error",
 					"--management.observations.enable.all=false")
 			.flags("-Dbench.append-only=true")
-			.flags((system.equals(SERIAL) ? "-Xmx716m -XX:+UseSerialGC" : advised).split(" "));
+			.flags(advised.split(" "));
 	}
 
-	private void takeTurn(int turn, Results results) throws Exception {
+	private void takeTurn(int turn, Path directory, Results results) throws Exception {
 		do {
 			skipUpdates();
 			CompilerPriority.raisedDuring(this.cluster.pids(), () -> this.workload
@@ -161,6 +180,7 @@ final class FullState {
 			return System.nanoTime() - minEndNanos > 0 && !now.file().equals(before.file())
 					&& (this.system.equals(ShopRows.REFERENCE) || now.isCollectedSince(before));
 		});
+		Future<Long> longestSyncNanos = SyncProbe.runUntil(end, directory);
 		Histogram micros = this.workload.runPaced(end);
 		end.get();
 		Series series = new Series(NAME, this.system, 0);
@@ -168,10 +188,22 @@ final class FullState {
 		results.add(series, turn, Metric.P99, micros.getValueAtPercentile(99));
 		results.add(series, turn, Metric.P999, micros.getValueAtPercentile(99.9));
 		results.add(series, turn, Metric.LONGEST, micros.getMaxValue() / MICROS_PER_MILLI);
+		results.add(series, turn, Metric.LONGEST_SYNC, longestSyncNanos.get() / NANOS_PER_MILLI);
 		results.add(series, turn, Metric.ERRORS, this.workload.pollErrors());
 		results.add(series, turn, Metric.VIEW_CHANGES, progress().view() - before.view());
 		System.out.printf("  turn %d, %s: %,d calls, p99.9 %,d us%n", turn, this.system, micros.getTotalCount(),
 				micros.getValueAtPercentile(99.9));
+	}
+
+	private void takeSaturatedTurn(int turn, Results results) throws InterruptedException {
+		long before = this.workload.updates();
+		this.workload.updateFast(SATURATED_TURN);
+		results.add(new Series(NAME, this.system, 0), turn, Metric.THROUGHPUT,
+				(double) (this.workload.updates() - before) / SATURATED_TURN.toSeconds());
+		if (this.workload.pollErrors() > 0) {
+			throw new IllegalStateException("Calls to '" + this.system + "' failed at saturation");
+		}
+		this.cluster.awaitIdle();
 	}
 
 	private void skipUpdates() throws IOException, InterruptedException {

@@ -68,6 +68,9 @@ enum Metric {
 	/** The latency of the slowest request. */
 	LONGEST("longest request ms"),
 
+	/** The longest sync of a plain loop beside the turn. */
+	LONGEST_SYNC("longest plain sync ms"),
+
 	/**
 	 * The share of the calls that neither succeeded nor were refused.
 	 */

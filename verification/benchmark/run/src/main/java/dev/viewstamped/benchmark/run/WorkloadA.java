@@ -14,9 +14,7 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
-import java.util.function.IntFunction;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 
 import dev.viewstamped.benchmark.Settings;
@@ -92,14 +90,24 @@ final class WorkloadA {
 
 	/** Make calls as fast as possible. */
 	void runFast(Duration duration) {
+		repeat(this::call, FAST_THREADS, duration);
+	}
+
+	/** Make only updates, as fast as possible. */
+	void updateFast(Duration duration) {
+		repeat(() -> call(false), THREADS, duration);
+	}
+
+	private static void repeat(Runnable call, int clients, Duration duration) {
 		long endNanos = System.nanoTime() + duration.toNanos();
-		IntFunction<Runnable> client = (index) -> () -> {
-			while (endNanos - System.nanoTime() > 0) {
-				call();
-			}
-		};
-		ExecutorService threads = Executors.newFixedThreadPool(FAST_THREADS);
-		IntStream.range(0, FAST_THREADS).mapToObj(client).forEach(threads::execute);
+		ExecutorService threads = Executors.newFixedThreadPool(clients);
+		for (int client = 0; client < clients; client++) {
+			threads.execute(() -> {
+				while (endNanos - System.nanoTime() > 0) {
+					call.run();
+				}
+			});
+		}
 		awaitEnd(threads);
 	}
 
@@ -137,9 +145,13 @@ final class WorkloadA {
 	}
 
 	private void call() {
+		call(this.operations.nextValue().equals(READ));
+	}
+
+	private void call(boolean read) {
 		long number = this.keys.nextValue();
 		try {
-			if (!this.operations.nextValue().equals(READ)) {
+			if (!read) {
 				send("PUT", "/api/records", line(number));
 				this.updates.incrementAndGet();
 			}
