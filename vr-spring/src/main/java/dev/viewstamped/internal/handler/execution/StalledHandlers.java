@@ -56,6 +56,8 @@ public final class StalledHandlers {
 	/** How often a run was aborted, or a breaker has opened or closed. */
 	private long events;
 
+	private long checksAsPrimary;
+
 	private boolean handedOver;
 
 	StalledHandlers(LongSupplier nanoTime) {
@@ -126,10 +128,13 @@ public final class StalledHandlers {
 	 */
 	public synchronized boolean watch(boolean primary) {
 		forgetReturned();
+		this.checksAsPrimary = primary ? this.checksAsPrimary + 1 : 0;
 		boolean due = false;
 		for (CircuitBreaker breaker : this.breakers.values()) {
-			breaker.checks += breaker.isStalled() ? 1 : 0;
-			if (breaker.isLasting() && primary && !this.handedOver) {
+			// On a backup, a half-open breaker has had no chance of a trial
+			boolean tried = breaker.isOpen() || this.checksAsPrimary > CHECKS_UNTIL_LASTING;
+			if (breaker.isStalled() && ++breaker.checks > CHECKS_UNTIL_LASTING && primary && tried
+					&& !this.handedOver) {
 				logger.warn(breaker.describe());
 				due = true;
 			}
@@ -222,11 +227,6 @@ public final class StalledHandlers {
 			return isOpen() || (!isClosed() && !callsStillRunning().isEmpty());
 		}
 
-		/** A half-open breaker gets its trial first, however long it has waited. */
-		boolean isLasting() {
-			return isOpen() && this.checks > CHECKS_UNTIL_LASTING;
-		}
-
 		private boolean lacksThreads() {
 			return !callsStillRunning().isEmpty() && abortedRuns() >= MAX_ABORTED;
 		}
@@ -240,14 +240,20 @@ public final class StalledHandlers {
 
 		String describe() {
 			CommandExecution waiting = this.runs.stream().filter(CommandExecution::isRunning).findFirst().orElse(null);
-			boolean restart = lacksThreads() || (waiting != null && isLasting());
+			boolean restart = lacksThreads() || (waiting != null && this.checks > CHECKS_UNTIL_LASTING);
 			return "The command '%s' is refused until a trial run finishes in time: %s %s. %s%s".formatted(
 					this.handler.name(), this.handler,
-					(waiting != null) ? "waits at " + waiting.where() : "keeps timing out",
-					lacksThreads() ? "No trial runs while %s aborted runs have not returned. ".formatted(MAX_ABORTED)
-							: "",
+					(waiting != null) ? "waits at " + waiting.where() : "keeps timing out", trialAdvice(),
 					restart ? "Restart this instance, once the group can do without it and its memory"
 							: "Check what it waits for, and give that call a timeout");
+		}
+
+		private String trialAdvice() {
+			if (lacksThreads()) {
+				return "No trial runs while %s aborted runs have not returned. ".formatted(MAX_ABORTED);
+			}
+			return isOpen() ? ""
+					: "Its next call on this instance is that trial. If it succeeds, ignore this warning. ";
 		}
 
 	}

@@ -125,12 +125,19 @@ class StalledHandlersTests {
 	}
 
 	@Test
+	void primaryHandsOverAlthoughNobodyCallsTheStalledHandler() {
+		stall();
+		advance(3600);
+		assertThat(IntStream.range(0, 61)).anyMatch((check) -> this.stalled.watch(true));
+	}
+
+	@Test
 	void formerBackupAllowsATrialBeforeItHandsOver() {
 		stall();
 		advance(3600);
 		IntStream.range(0, 720).forEach((check) -> this.stalled.watch(false));
 		assertThat(this.stalled.watch(true)).isFalse();
-		assertThat(this.stalled.warnings()).noneMatch((warning) -> warning.contains("Restart"));
+		assertThat(this.stalled.warnings()).singleElement().asString().contains("is that trial");
 		hang(new Fetch());
 		assertThat(this.stalled.watch(true)).isTrue();
 	}
