@@ -105,7 +105,7 @@ public final class ClientReads {
 			return false;
 		}
 		this.stalled.removeIf(QueryQueue::isEmpty);
-		if (this.stalled.stream().mapToInt(QueryQueue::runningCount).sum() >= MAX_STALLED_QUERIES) {
+		if (this.stalled.stream().mapToInt(QueryQueue::threadCount).sum() >= MAX_STALLED_QUERIES) {
 			return false;
 		}
 		queue.refuseWaiting();

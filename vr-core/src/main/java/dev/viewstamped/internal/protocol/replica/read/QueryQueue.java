@@ -146,8 +146,9 @@ final class QueryQueue {
 				&& this.running.values().stream().allMatch((query) -> query.abandoned);
 	}
 
-	int runningCount() {
-		return this.running.size();
+	/** Return how many queries have a thread. Others may be submitted in advance. */
+	int threadCount() {
+		return Math.min(this.running.size(), this.background.parallelism());
 	}
 
 	void refuseWaiting() {

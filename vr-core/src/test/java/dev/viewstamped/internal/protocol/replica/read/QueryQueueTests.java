@@ -187,7 +187,8 @@ class QueryQueueTests implements CallClassifier, Network, Time, EchoService, Bac
 			stuck.addAll(hang(10L * round + 1));
 			skipSeconds(31);
 		}
-		assertThat(stuck).hasSizeBetween(32, 36);
+		// Each round leaves one query on a thread, and one that waits behind it
+		assertThat(stuck).hasSize(2 * (32 + 1));
 		stuck.subList(0, 4).forEach(Runnable::run);
 		skipSeconds(1);
 		assertThat(hang(1000)).isNotEmpty();
