@@ -4,6 +4,8 @@ import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
@@ -62,6 +64,9 @@ final class StorageWorker {
 	private volatile boolean hasBackgroundWork;
 
 	private boolean droppingFallback;
+
+	/** The obsolete files that are yet to be deleted, which may make enough room. */
+	private final Set<String> obsolete = ConcurrentHashMap.newKeySet();
 
 	/** Whether the last batch had several tasks, which suggests concurrent commands. */
 	private boolean sharedLastSync;
@@ -183,7 +188,7 @@ final class StorageWorker {
 			return Step.WRITE;
 		}
 		this.budget.measure(journal, neededBytes);
-		if (this.budget.shouldDropFallback() && !this.droppingFallback) {
+		if (this.budget.shouldDropFallback() && !this.droppingFallback && this.obsolete.isEmpty()) {
 			verifyAndDropFallback(superblock().checkpoints().get(0));
 		}
 		if (this.budget.hasRoom()) {
@@ -404,9 +409,11 @@ final class StorageWorker {
 	}
 
 	private void remove(List<String> files) {
+		this.obsolete.addAll(files);
 		inBackground(this.losses, () -> {
 			for (String file : files) {
 				this.context.spare().recycle(file, this.housekeeping);
+				this.obsolete.remove(file);
 			}
 		});
 	}
@@ -481,6 +488,7 @@ final class StorageWorker {
 		this.losses++;
 		this.preparingSpare = false;
 		this.droppingFallback = false;
+		this.obsolete.clear();
 		this.queue.abandon();
 		this.listener
 			.onNotice(this.loss + ". This member does not count as durable until it has written its state again");

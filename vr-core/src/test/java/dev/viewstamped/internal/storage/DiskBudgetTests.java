@@ -26,6 +26,27 @@ class DiskBudgetTests {
 	}
 
 	@Test
+	void olderCheckpointStaysIfADeletionInProgressMakesRoom() {
+		start(Samples.SMALL);
+		writeCheckpoints(2);
+		this.run.append(1, 10);
+		this.run.commit(30);
+		this.run.flushAndRun();
+		this.run.checkpoint(30);
+		while (!this.directory.list().contains("checkpoint-30-1")) {
+			this.run.lanes.run(1);
+		}
+		// Register the file, which queues the deletion of the oldest one
+		this.run.lanes.run(1);
+		this.directory.capacityBytes = this.directory.usedBytes() + 3200;
+		this.run.append(1, 3);
+		this.run.storage().flush();
+		this.run.lanes.deferFirst();
+		this.run.lanes.runAll();
+		assertThat(checkpoints(this.directory)).containsExactlyInAnyOrder("checkpoint-20-1", "checkpoint-30-1");
+	}
+
+	@Test
 	void olderCheckpointGoesToKeepTheBound() {
 		DurableOptions options = Samples.SMALL.withQuota(900);
 		start(options);

@@ -15,6 +15,11 @@ final class QueuedLanes implements StorageLanes {
 		this.tasks.add(task);
 	}
 
+	/** Let the other queued tasks overtake the first one. */
+	void deferFirst() {
+		this.tasks.add(this.tasks.remove());
+	}
+
 	void runAll() {
 		run(Integer.MAX_VALUE);
 	}
