@@ -90,7 +90,6 @@ nav:
           - operations/platforms.md
           - Discovery: operations/discovery.md
           - Volumes: operations/volumes.md
-          - Two instances: operations/two-instances.md
           - operations/kubernetes.md
           - operations/storage.md
           - operations/security.md

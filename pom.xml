@@ -122,11 +122,6 @@
 			</dependency>
 			<dependency>
 				<groupId>dev.viewstamped</groupId>
-				<artifactId>vr-spring-boot-jdbc</artifactId>
-				<version>${project.version}</version>
-			</dependency>
-			<dependency>
-				<groupId>dev.viewstamped</groupId>
 				<artifactId>vr-spring-boot-kubernetes</artifactId>
 				<version>${project.version}</version>
 			</dependency>

@@ -17,7 +17,6 @@
 	<modules>
 		<module>vr-spring-boot-cache</module>
 		<module>vr-spring-boot-gateway</module>
-		<module>vr-spring-boot-jdbc</module>
 		<module>vr-spring-boot-kubernetes</module>
 		<module>vr-spring-boot-lock-adapters</module>
 		<module>vr-spring-boot-messaging</module>

@@ -21,7 +21,6 @@
 		<module>shop</module>
 		<module>webflux</module>
 		<module>gateway</module>
-		<module>jdbc</module>
 	</modules>
 
 	<properties>

@@ -32,10 +32,6 @@
 		</dependency>
 		<dependency>
 			<groupId>dev.viewstamped</groupId>
-			<artifactId>vr-spring-boot-jdbc</artifactId>
-		</dependency>
-		<dependency>
-			<groupId>dev.viewstamped</groupId>
 			<artifactId>vr-spring-boot-kubernetes</artifactId>
 		</dependency>
 		<dependency>

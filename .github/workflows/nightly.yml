@@ -90,9 +90,7 @@ jobs:
           - { name: groups, tests: 'Group*Verification,MapMigrationVerification' }
           - { name: disks, tests: 'DiskFaultVerification,ForcedRecoveryVerification' }
           - { name: brokers, tests: 'BrokersVerification,RabbitListenerVerification,*StreamVerification', packages: rabbitmq-server }
-          - { name: databases, tests: 'PostgresqlArbiterVerification,MariadbArbiterVerification', packages: postgresql mariadb-server }
           - { name: discovery, tests: 'DiscoveryVerification,SharedFateVerification', root: true, packages: dnsmasq-base iptables }
-          - { name: arbiter-database, tests: ArbiterDatabaseVerification, root: true, packages: dnsmasq-base iptables postgresql pgbouncer }
           - { name: volumes, tests: VolumesVerification, root: true, packages: dnsmasq-base iptables }
           - { name: exhaustion, tests: 'ExhaustionVerification,TrainingRunVerification', root: true }
           - { name: unattended, tests: UnattendedVerification, root: true, packages: dnsmasq-base iptables }
@@ -139,25 +137,6 @@ jobs:
         with:
           name: chaos-${{ matrix.storage }}
           path: verification/system/target/chaos/*/*.*
-
-  arbiter:
-    name: Random faults (two instances and an arbiter)
-    runs-on: ubuntu-24.04
-    timeout-minutes: 60
-    steps:
-      - uses: actions/checkout@v5
-      - uses: actions/setup-java@v5
-        with:
-          distribution: temurin
-          java-version: 17
-          cache: maven
-      - run: sudo apt-get update && sudo apt-get install -y postgresql dnsmasq-base iptables
-      - run: sudo -E env "PATH=$PATH" verification/chaos $CHAOS_MINUTES arbiter
-      - if: failure()
-        uses: actions/upload-artifact@v4
-        with:
-          name: chaos-arbiter
-          path: verification/shop/target/discovery-logs
 
   kubernetes:
     name: Kubernetes (${{ matrix.scenarios }})

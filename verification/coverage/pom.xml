@@ -40,10 +40,6 @@
 		</dependency>
 		<dependency>
 			<groupId>dev.viewstamped</groupId>
-			<artifactId>vr-spring-boot-jdbc</artifactId>
-		</dependency>
-		<dependency>
-			<groupId>dev.viewstamped</groupId>
 			<artifactId>vr-spring-boot-kubernetes</artifactId>
 		</dependency>
 		<dependency>
@@ -101,12 +97,6 @@
 		<dependency>
 			<groupId>dev.viewstamped</groupId>
 			<artifactId>vr-gateway-tests</artifactId>
-			<version>${project.version}</version>
-			<scope>test</scope>
-		</dependency>
-		<dependency>
-			<groupId>dev.viewstamped</groupId>
-			<artifactId>vr-jdbc-tests</artifactId>
 			<version>${project.version}</version>
 			<scope>test</scope>
 		</dependency>

@@ -124,18 +124,6 @@
 					<type>test-jar</type>
 					<scope>test</scope>
 				</dependency>
-				<dependency>
-					<groupId>dev.viewstamped</groupId>
-					<artifactId>vr-spring-boot-jdbc</artifactId>
-					<version>${project.version}</version>
-					<type>test-jar</type>
-					<scope>test</scope>
-				</dependency>
-				<dependency>
-					<groupId>org.postgresql</groupId>
-					<artifactId>postgresql</artifactId>
-					<scope>test</scope>
-				</dependency>
 			</dependencies>
 		</profile>
 		<profile>

@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 public final class Layers {
 
 	/** The values, messages and state that the protocol works with. */
-	public static final List<List<String>> DATA = below("internal.", "spi.codec spi.arbiter", "protocol.model",
+	public static final List<List<String>> DATA = below("internal.", "spi.codec", "protocol.model",
 			"protocol.message", "protocol.codec", "protocol.state");
 
 	/** The parts of a replica. */

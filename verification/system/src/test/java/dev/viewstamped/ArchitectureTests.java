@@ -210,8 +210,7 @@ class ArchitectureTests {
 			.resideInAnyPackage(ROOT, PROTOCOL + "..", CODEC)
 			.should()
 			.onlyDependOnClassesThat()
-			.resideInAnyPackage("java..", "org.jspecify..", ROOT, PROTOCOL + "..", CODEC,
-					ROOT + ".internal.spi.arbiter")
+			.resideInAnyPackage("java..", "org.jspecify..", ROOT, PROTOCOL + "..", CODEC)
 			.check(CLASSES);
 	}
 

@@ -101,6 +101,7 @@ public final class VrAutoConfiguration {
 
 	VrAutoConfiguration(VrProperties properties, ObjectProvider<SslBundles> sslBundles, ApplicationContext context) {
 		new VrPropertiesCheck(properties).check(sslBundles.getIfAvailable());
+		refuseArbiter(context);
 		refuseCacheWithoutItsModule(context);
 		this.properties = properties;
 		this.context = context;
@@ -110,6 +111,19 @@ public final class VrAutoConfiguration {
 	 * Fail startup if the cache is enabled without its module. Spring Boot would then
 	 * provide a cache whose evictions reach no other instance.
 	 */
+	/**
+	 * Spring would ignore the removed property, and a team with two instances would
+	 * believe that it is protected.
+	 */
+	private static void refuseArbiter(ApplicationContext context) {
+		String arbiter = context.getEnvironment().getProperty("vr.discovery.arbiter");
+		if (arbiter != null) {
+			throw StartupException.ofProperty("vr.discovery.arbiter", arbiter,
+					"the arbiter has been removed, so a group of two stops when either instance is lost",
+					"Remove the property, and run at least three instances. With 'vr.members', the third can be a witness.");
+		}
+	}
+
 	private static void refuseCacheWithoutItsModule(ApplicationContext context) {
 		if (context.getEnvironment().getProperty("vr.cache.enabled", Boolean.class, false) && !ClassUtils
 			.isPresent("dev.viewstamped.cache.autoconfigure.VrCacheAutoConfiguration", context.getClassLoader())) {

@@ -128,28 +128,9 @@ public record VrProperties(@DefaultValue("true") boolean enabled, @DefaultValue(
 	 * replaces it.
 	 * @param location Failure domains of this instance, from the widest to the narrowest,
 	 * such as 'zone/node'. Votes are spread over them. A part may be empty.
-	 * @param arbiter Third place that lets one of two voters continue when the other is
-	 * lost. Experimental, and only for memory mode.
 	 */
 	public record Discovery(@Nullable String dns, @DefaultValue("3") int voters, @Nullable Integer minInstances,
-			@DefaultValue("10s") Duration replaceAfter, @Nullable String location,
-			@DefaultValue("none") ArbiterType arbiter) {
-	}
-
-	/**
-	 * Where two voters decide which of them continues alone.
-	 */
-	public enum ArbiterType {
-
-		/** Nowhere, so the group waits for an operator. */
-		NONE,
-
-		/** In a table of the application's PostgreSQL or MariaDB database. */
-		JDBC,
-
-		/** In a Kubernetes Lease. */
-		LEASE
-
+			@DefaultValue("10s") Duration replaceAfter, @Nullable String location) {
 	}
 
 	/**

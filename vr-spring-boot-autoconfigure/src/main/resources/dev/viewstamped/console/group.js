@@ -94,8 +94,7 @@ export function tolerance(members, { replicationQuorumMax, underReplicated } = {
 
 /** What the group can survive now. */
 export function toleranceOf(node) {
-	const now = tolerance(membersOf(node), { replicationQuorumMax: node.quorum?.replicationQuorumMax, underReplicated: node.witness?.underReplicated });
-	return (node.arbiter?.ready && now.size === 2 && now.available === 2) ? { ...now, spare: 1, tone: 'ok' } : now;
+	return tolerance(membersOf(node), { replicationQuorumMax: node.quorum?.replicationQuorumMax, underReplicated: node.witness?.underReplicated });
 }
 
 /** The state of the group as { tone, sentence, explanation }. */
@@ -120,9 +119,6 @@ export function healthOf(node) {
 		return health('info', 'Joining: this replica is not a member yet', 'It becomes a standby, copies the state, and waits until the group or an operator gives it a vote.');
 	}
 	const { size, available, replication, viewChange, needed, spare, spareBackups, serving, tone } = toleranceOf(node);
-	if (!serving && node.arbiter?.lost) {
-		return health('danger', 'Taken over: the other member continues alone', 'This replica refuses calls, and rejoins by itself when it reaches that member.');
-	}
 	if (!serving) {
 		return health(tone, 'No quorum: writes stopped',
 			`As this replica sees it, ${available} of ${size} members can vote, and the group needs ${needed}. Writes resume by themselves when enough are back with their state.`);
@@ -143,9 +139,6 @@ export function healthOf(node) {
 			`The group accepts writes and can lose ${formatCount(spareBackups, 'backup')}. If the primary fails, choosing a new one needs ${viewChange} other members.`);
 	}
 	const count = `${available} of ${size}, can lose ${(spare > 0) ? spare : 'none'}`;
-	if (size === 1 && node.recovery?.takeover) {
-		return health(tone, `At risk: ${count}`, 'The group has continued with a takeover, and has lost nothing. Only one replica has the state until a second instance joins.');
-	}
 	if (size === 1) {
 		return health(tone, `At risk: ${count}`, 'A group of one tolerates no failure. Add two members to make it survive one.');
 	}

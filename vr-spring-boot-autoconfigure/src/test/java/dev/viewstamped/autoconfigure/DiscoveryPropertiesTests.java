@@ -41,20 +41,6 @@ class DiscoveryPropertiesTests {
 
 	@ParameterizedTest
 	@CsvSource(delimiter = '|', textBlock = """
-			vr.storage.mode=durable                         | only in memory mode
-			vr.on-state-loss=wait                           | without an operator
-			vr.bootstrap=never                              | without an operator
-			vr.discovery.dns= vr.members=a:1 vr.member-id=0 | needs discovery
-			vr.discovery.dns= vr.join=a:1                   | needs discovery
-			vr.discovery.arbiter=jdbc                       | spring-boot-starter-jdbc
-			vr.discovery.arbiter=lease                      | kubernetes-client
-			""")
-	void arbiterThatCannotWorkIsRefused(String settings, String reason) {
-		assertRefused("vr.discovery.arbiter=jdbc " + settings, "Property 'vr.discovery.arbiter'", reason);
-	}
-
-	@ParameterizedTest
-	@CsvSource(delimiter = '|', textBlock = """
 			continue            | vr.bootstrap=never                              | which 'vr.bootstrap=never' forbids
 			continue-with-proof | vr.bootstrap=never                              | which 'vr.bootstrap=never' forbids
 			continue            | vr.storage.mode=durable                         | directory is lost
@@ -85,8 +71,13 @@ class DiscoveryPropertiesTests {
 	}
 
 	@Test
+	void removedArbiterIsRefused() {
+		assertRefused("vr.discovery.arbiter=jdbc", "Property 'vr.discovery.arbiter'", "three instances");
+	}
+
+	@Test
 	void mockWebEnvironmentRunsGroupOfOne() {
-		this.runner.withPropertyValues("vr.discovery.arbiter=jdbc", "vr.on-state-loss=continue-with-proof")
+		this.runner.withPropertyValues("vr.on-state-loss=continue-with-proof")
 			.run((context) -> Awaitility.await()
 				.atMost(Duration.ofMinutes(1))
 				.until(() -> context.getBean(GroupMonitor.class).status().available()));

@@ -37,7 +37,7 @@ class ReleaseVerification {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "vr-spring-boot-parent", "vr-integrations", "vr-spring-boot-bom", "vr-core", "vr-runtime",
-			"vr-spring", "vr-spring-boot-cache", "vr-spring-boot-gateway", "vr-spring-boot-jdbc",
+			"vr-spring", "vr-spring-boot-cache", "vr-spring-boot-gateway", 
 			"vr-spring-boot-kubernetes", "vr-spring-boot-lock-adapters", "vr-spring-boot-messaging",
 			"vr-spring-boot-session", "vr-spring-boot-autoconfigure", "vr-spring-boot-starter",
 			"vr-spring-boot-starter-core", "vr-spring-boot-test" })
@@ -54,7 +54,7 @@ class ReleaseVerification {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "vr-core", "vr-runtime", "vr-spring", "vr-spring-boot-cache", "vr-spring-boot-gateway",
-			"vr-spring-boot-jdbc", "vr-spring-boot-kubernetes", "vr-spring-boot-lock-adapters",
+			 "vr-spring-boot-kubernetes", "vr-spring-boot-lock-adapters",
 			"vr-spring-boot-messaging", "vr-spring-boot-session", "vr-spring-boot-autoconfigure",
 			"vr-spring-boot-starter", "vr-spring-boot-starter-core", "vr-spring-boot-test" })
 	void jarHasSourcesJavadocAndBillOfMaterials(String artifact) throws IOException {
@@ -65,7 +65,7 @@ class ReleaseVerification {
 
 	@ParameterizedTest
 	@CsvSource({ "vr-core, core", "vr-runtime, runtime", "vr-spring-boot-cache, cache",
-			"vr-spring-boot-gateway, gateway", "vr-spring-boot-jdbc, jdbc", "vr-spring-boot-kubernetes, kubernetes",
+			"vr-spring-boot-gateway, gateway",  "vr-spring-boot-kubernetes, kubernetes",
 			"vr-spring-boot-lock-adapters, locks", "vr-spring-boot-messaging, messaging",
 			"vr-spring-boot-session, session", "vr-spring, spring", "vr-spring-boot-autoconfigure, autoconfigure",
 			"vr-spring-boot-starter, starter", "vr-spring-boot-starter-core, starter.core",

@@ -168,23 +168,6 @@ abstract class ShopProcesses {
 		}
 	}
 
-	/**
-	 * Wait until both instances vote in one group, and either could take over.
-	 */
-	void awaitProtection() {
-		await(() -> {
-			for (int host : this.serving) {
-				JsonNode status = status(host);
-				assertThat(status.path("status").asString()).as("%s", status).isEqualTo("normal");
-				assertThat(status.has("condition")).as("%s", status).isFalse();
-				assertThat(status.path("arbiter").path("ready").asBoolean(false)).as("%s", status).isTrue();
-				assertThat(members(host)).containsExactlyInAnyOrderElementsOf(this.serving);
-				assertThat(status.get("groupId")).isEqualTo(status(this.serving.get(0)).get("groupId"));
-				assertThat(health(host).propertyNames()).doesNotContain("membersWarning", "arbiterWarning");
-			}
-		});
-	}
-
 	List<Integer> backups() throws Exception {
 		int primary = primary();
 		return members(primary).stream().filter((host) -> host != primary).toList();

@@ -36,7 +36,6 @@ class PolicyCoverageTests {
 			"autopilot.UnmountedVolumeStoryTests#repairOfEachInstanceInTurnKeepsTheData",
 			"autopilot.AutopilotWaitTests#groupResumesWithoutInstancesThatHaveStoppedMeanwhile",
 			"autopilot.AutopilotWaitTests#dismissedStandbyJoinsTheSuccessorByItself",
-			"autopilot.ArbiterStoryTests#winnerThatHasRestartedNeitherRevivesTheOldGroupNorHidesTheLoss",
 			"autopilot.AutopilotStoryTests#replicasWhosePeersAreAllGoneJoinAgain", "recovery.RemovedMemberStoryTests");
 
 	@Test

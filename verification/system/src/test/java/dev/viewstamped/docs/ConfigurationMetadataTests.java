@@ -30,9 +30,9 @@ class ConfigurationMetadataTests {
 			"vr.transport.port", "vr.cache.shared");
 
 	private static final Set<String> CONTRACT = Set.of("vr.enabled", "vr.mode", "vr.group", "vr.members", "vr.address",
-			"vr.discovery.arbiter", "vr.member-id", "vr.join", "vr.bootstrap", "vr.witness.keep", "vr.restore.from",
-			"vr.restore.reset-time", "vr.restore.salvage", "vr.on-state-loss", "vr.embedded.replicas",
-			"vr.backup.directory", "vr.backup.interval", "vr.backup.retain", "vr.storage.mode", "vr.storage.directory",
+			"vr.member-id", "vr.join", "vr.bootstrap", "vr.witness.keep", "vr.restore.from", "vr.restore.reset-time",
+			"vr.restore.salvage", "vr.on-state-loss", "vr.embedded.replicas", "vr.backup.directory",
+			"vr.backup.interval", "vr.backup.retain", "vr.storage.mode", "vr.storage.directory",
 			"vr.timing.heartbeat-interval", "vr.timing.view-change-timeout", "vr.timing.request-timeout",
 			"vr.pipeline.max-requests", "vr.pipeline.max-batch", "vr.client.window", "vr.client.max-sessions",
 			"vr.client.secret", "vr.client.accepted-secret", "vr.transport.accepted-secret",
@@ -44,11 +44,11 @@ class ConfigurationMetadataTests {
 			"vr.application.release", "vr.application.level", "vr.locks.lease", "vr.console.enabled",
 			"vr.console.home-url", "vr.console.notice", "vr.idempotency.retention", "vr.idempotency.max-size",
 			"vr.idempotency.scope-headers", "vr.gateway.store-buckets", "vr.gateway.timeout", "vr.kubernetes.enabled",
-			"vr.kubernetes.namespace", "vr.kubernetes.bootstrap-marker", "vr.kubernetes.lease", "vr.groups.number",
-			"vr.groups.first", "vr.embedded.groups", "vr.discovery.dns", "vr.discovery.voters",
-			"vr.discovery.min-instances", "vr.discovery.replace-after", "vr.discovery.location", "vr.cache.enabled",
-			"vr.cache.time-to-live", "vr.cache.max-entries", "vr.cache.max-staleness", "vr.cache.shared",
-			"vr.limits.state-shares.caches", "vr.transport.port");
+			"vr.kubernetes.namespace", "vr.kubernetes.bootstrap-marker", "vr.groups.number", "vr.groups.first",
+			"vr.embedded.groups", "vr.discovery.dns", "vr.discovery.voters", "vr.discovery.min-instances",
+			"vr.discovery.replace-after", "vr.discovery.location", "vr.cache.enabled", "vr.cache.time-to-live",
+			"vr.cache.max-entries", "vr.cache.max-staleness", "vr.cache.shared", "vr.limits.state-shares.caches",
+			"vr.transport.port");
 
 	@Test
 	void everyPropertyHasDescriptionAndDefault() throws IOException {

@@ -22,7 +22,7 @@ class TrainingRunVerification {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "--vr.discovery.dns=shop --vr.discovery.voters=1 --vr.bootstrap=never" + FILES,
-			"--vr.discovery.dns=shop --vr.discovery.arbiter=lease --vr.transport.secret=${A} --vr.transport.accepted-secret=${B}",
+			"--vr.discovery.dns=shop --vr.transport.secret=${A} --vr.transport.accepted-secret=${B}",
 			"--vr.members=a:8080,b:8080,c:8080 --vr.restore.from=missing.vrbackup" + FILES,
 			"--vr.members=localhost:8081,localhost:8082,localhost:8083 --server.port=8081",
 			"--vr.mode=client --vr.members=a:8080 --vr.client.secret=${A}" })

@@ -13,10 +13,6 @@ final class ApiAccess {
 	/** The name of the ConfigMap that records that the group was bootstrapped. */
 	static final String MARKER = "vr-cluster";
 
-	/** The permissions that the arbiter needs. */
-	static final Set<String> ARBITER = Set.of(permission("get", "coordination.k8s.io", "leases", "vr-arbiter"),
-			permission("update", "coordination.k8s.io", "leases", "vr-arbiter"));
-
 	private static final String SET = "vr";
 
 	private static final Set<String> ROLLOUT = Set.of(permission("create", "", "pods/eviction", ""));

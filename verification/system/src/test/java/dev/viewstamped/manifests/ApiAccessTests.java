@@ -1,7 +1,6 @@
 package dev.viewstamped.manifests;
 
 import java.net.URI;
-import java.time.Duration;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
@@ -16,7 +15,6 @@ import com.tngtech.archunit.core.domain.JavaClass;
 import dev.viewstamped.LibraryClasses;
 import dev.viewstamped.internal.feature.kubernetes.DeploymentPods;
 import dev.viewstamped.internal.feature.kubernetes.KubernetesCluster;
-import dev.viewstamped.internal.feature.kubernetes.LeaseArbiter;
 import dev.viewstamped.internal.feature.kubernetes.Marker;
 import dev.viewstamped.internal.feature.kubernetes.ObservedStatefulSet;
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
@@ -27,7 +25,6 @@ import io.fabric8.kubernetes.api.model.StatusBuilder;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import io.fabric8.kubernetes.api.model.apps.StatefulSetBuilder;
 import io.fabric8.kubernetes.api.model.autoscaling.v1.ScaleBuilder;
-import io.fabric8.kubernetes.api.model.coordination.v1.LeaseBuilder;
 import io.fabric8.kubernetes.client.KubernetesClient;
 import io.fabric8.kubernetes.client.dsl.NonDeletingOperation;
 import io.fabric8.kubernetes.client.server.mock.EnableKubernetesMockClient;
@@ -54,8 +51,7 @@ class ApiAccessTests {
 			+ "/(?<resource>[a-z]+)(?:/(?<name>[a-z0-9-]+))?(?:/(?<sub>[a-z]+))?");
 
 	/** The classes that call the API server. The tests below exercise all of them. */
-	private static final Set<String> CALLERS = Set.of("KubernetesCluster", "MarkerConfigMap", "DeploymentPods",
-			"LeaseArbiter");
+	private static final Set<String> CALLERS = Set.of("KubernetesCluster", "MarkerConfigMap", "DeploymentPods");
 
 	KubernetesMockServer server;
 
@@ -95,25 +91,6 @@ class ApiAccessTests {
 		assertThatIllegalStateException().isThrownBy(() -> pods.instances("deleted:8080"));
 		takeRequests();
 		assertThat(this.permissions).containsExactly("get on services vr-peers", "list on pods");
-	}
-
-	@Test
-	void arbiterOnlyReadsAndUpdatesItsLease() throws InterruptedException {
-		this.client
-			.resource(new LeaseBuilder().withNewMetadata()
-				.withName("vr-arbiter")
-				.withNamespace(NAMESPACE)
-				.endMetadata()
-				.build())
-			.create();
-		takeRequests();
-		this.permissions.clear();
-		try (LeaseArbiter arbiter = new LeaseArbiter(this.client.getConfiguration(), NAMESPACE, "vr-arbiter",
-				Duration.ofMinutes(1))) {
-			assertThat(arbiter.replace(arbiter.read(), "text")).isTrue();
-		}
-		takeRequests();
-		assertThat(this.permissions).isEqualTo(ApiAccess.ARBITER);
 	}
 
 	@Test

@@ -10,18 +10,9 @@ import java.util.stream.Collectors;
 
 import io.fabric8.kubernetes.api.model.EnvVar;
 import io.fabric8.kubernetes.api.model.HasMetadata;
-import io.fabric8.kubernetes.api.model.IntOrString;
-import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 import io.fabric8.kubernetes.api.model.Service;
-import io.fabric8.kubernetes.api.model.TopologySpreadConstraint;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
-import io.fabric8.kubernetes.api.model.apps.DeploymentSpec;
-import io.fabric8.kubernetes.api.model.coordination.v1.Lease;
-import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
-import io.fabric8.kubernetes.api.model.rbac.Role;
-import io.fabric8.kubernetes.api.model.rbac.RoleBinding;
-import io.fabric8.kubernetes.api.model.rbac.Subject;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -29,7 +20,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.tuple;
 
 /**
  * Verifies that the overlays in {@code k8s/} meet the application's requirements.
@@ -81,7 +71,7 @@ class OverlaysTests {
 	 * The other rules concern StatefulSets.
 	 */
 	@ParameterizedTest
-	@ValueSource(strings = { "deployment", "deployment-with-all", "two-instances", "two-instances-with-all" })
+	@ValueSource(strings = { "deployment", "deployment-with-all" })
 	void deploymentDiscoversAllOfItsPods(String overlay) {
 		Map<String, HasMetadata> objects = objects(overlay);
 		PodTemplateSpec pod = ((Deployment) Objects.requireNonNull(objects.get("Deployment vr"))).getSpec()
@@ -98,41 +88,6 @@ class OverlaysTests {
 			assertThat(service.getSpec().getPublishNotReadyAddresses()).isTrue();
 			assertThat(service.getSpec().getSelector()).isEqualTo(pod.getMetadata().getLabels());
 		});
-	}
-
-	@Test
-	void twoInstancesMayUseOnlyTheirLease() {
-		Map<String, HasMetadata> objects = objects("two-instances");
-		assertThat(objects.values()).filteredOn(Role.class::isInstance)
-			.flatMap((role) -> ((Role) role).getRules())
-			.flatMap(AccessRules::permissions)
-			.containsExactlyInAnyOrderElementsOf(ApiAccess.ARBITER);
-		assertThat(objects.get("RoleBinding vr-arbiter")).isInstanceOfSatisfying(RoleBinding.class, (binding) -> {
-			assertThat(objects).containsKey("Role " + binding.getRoleRef().getName());
-			assertThat(binding.getSubjects())
-				.containsExactly(new Subject(null, "ServiceAccount", "vr", "vr-two-instances"));
-		});
-		assertThat(objects.get("Lease vr-arbiter")).isInstanceOfSatisfying(Lease.class,
-				(lease) -> assertThat(lease.getMetadata().getAnnotations()).as("what each apply would overwrite")
-					.isEmpty());
-	}
-
-	@Test
-	void twoInstancesAreNeverStoppedOrPlacedTogether() {
-		Map<String, HasMetadata> objects = objects("two-instances");
-		assertThat(objects).doesNotContainKey("HorizontalPodAutoscaler vr");
-		DeploymentSpec spec = ((Deployment) Objects.requireNonNull(objects.get("Deployment vr"))).getSpec();
-		assertThat(spec.getReplicas()).isEqualTo(2);
-		assertThat(spec.getStrategy().getRollingUpdate().getMaxUnavailable()).isEqualTo(new IntOrString(0));
-		assertThat(objects.get("PodDisruptionBudget vr")).isInstanceOfSatisfying(PodDisruptionBudget.class,
-				(budget) -> assertThat(budget.getSpec().getMaxUnavailable()).isEqualTo(new IntOrString(1)));
-		PodSpec pod = spec.getTemplate().getSpec();
-		assertThat(pod.getAutomountServiceAccountToken()).isTrue();
-		assertThat(pod.getContainers().get(0).getEnv()).contains(new EnvVar("VR_DISCOVERY_ARBITER", "lease", null));
-		assertThat(pod.getTopologySpreadConstraints())
-			.extracting(TopologySpreadConstraint::getTopologyKey, TopologySpreadConstraint::getWhenUnsatisfiable,
-					TopologySpreadConstraint::getMaxSkew, TopologySpreadConstraint::getMinDomains)
-			.contains(tuple("kubernetes.io/hostname", "DoNotSchedule", 1, 2));
 	}
 
 	private Map<String, HasMetadata> objects(String overlay) {

@@ -13,22 +13,12 @@ import dev.viewstamped.internal.protocol.replica.options.PolicySettings.Peers;
  */
 public record PolicyConflict(String property, Predicate<PolicySettings> applies, String reason, String action) {
 
-	private static final String ARBITER = "vr.discovery.arbiter";
-
 	private static final String ON_STATE_LOSS = "vr.on-state-loss";
 
-	private static final List<PolicyConflict> TABLE = List.of(
-			new PolicyConflict(ARBITER, (it) -> it.hasArbiter() && it.peers() == Peers.LISTED,
-					"an arbiter needs discovery", "Set 'vr.discovery.dns' instead of a list of addresses."),
-			new PolicyConflict(ARBITER, (it) -> it.hasArbiter() && it.peers().areDiscovered() && it.durable(),
-					"an arbiter works only in memory mode",
-					"Run three instances without an arbiter, or set 'vr.storage.mode=memory'."),
-			new PolicyConflict(ARBITER, (it) -> it.hasArbiter() && it.peers().areDiscovered() && !it.continues(),
-					"the settings forbid a group to continue without an operator",
-					"Remove 'vr.on-state-loss=wait' and 'vr.bootstrap=never'."),
-			new PolicyConflict(ON_STATE_LOSS, (it) -> it.continues() && it.severalGroups(),
-					"the application has several groups, and one of them cannot continue by itself, because it may hold half of a transaction",
-					"Remove the property in all groups, and schedule backups with 'vr.backup.directory'."),
+	private static final List<PolicyConflict> TABLE = List.of(new PolicyConflict(ON_STATE_LOSS,
+			(it) -> it.continues() && it.severalGroups(),
+			"the application has several groups, and one of them cannot continue by itself, because it may hold half of a transaction",
+			"Remove the property in all groups, and schedule backups with 'vr.backup.directory'."),
 			new PolicyConflict(ON_STATE_LOSS,
 					(it) -> it.continues() && it.peers().areDiscovered() && !it.mayBootstrap(),
 					"with discovery, continuing includes forming a new group, which 'vr.bootstrap=never' forbids",

@@ -27,9 +27,6 @@ public final class RecoveryText {
 	}
 
 	private static String kind(RecoveryOutcome.Recovered it) {
-		if (it.succession().takeover()) {
-			return "A takeover (vr.discovery.arbiter)";
-		}
 		return it.automatic() ? "An automatic recovery (vr.on-state-loss)" : "A forced recovery";
 	}
 
@@ -47,8 +44,7 @@ public final class RecoveryText {
 		return kept + lost + ((it.uncommitted() > 0)
 				? ". Entries that were not known to be committed have now taken effect: " + it.uncommitted() : "")
 				+ tokens(it.tokensAheadNanos())
-				+ ". The new group starts with this member alone, and takes the others back "
-				+ (it.succession().takeover() ? "when they reach it" : "once they run without state");
+				+ ". The new group starts with this member alone, and takes the others back once they run without state";
 	}
 
 	/** Only the operator can know whether the members that are gone have continued. */
@@ -118,10 +114,6 @@ public final class RecoveryText {
 			case SILENT -> "There is no answer from " + replicas
 					+ ". If they come back with their state, nothing is lost, and if "
 					+ "they still serve, a recovery creates a second group. Make sure that they are gone for good, and "
-					+ confirm;
-			case TAKEN_OVER -> "The arbiter has let " + replicas
-					+ " continue alone, and this replica rejoins when it reaches that member. "
-					+ "If that member and all that have joined it are gone for good, their commands are lost. Then "
 					+ confirm;
 			case UNKNOWN_INSTANCE -> "The instances " + it.detail()
 					+ " have not said that they are without state. They may still be starting, or the group may have moved to them";

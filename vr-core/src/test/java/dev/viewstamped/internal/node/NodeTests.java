@@ -135,7 +135,7 @@ class NodeTests {
 
 	private static Host discovering(OnStateLoss onStateLoss) {
 		return new Host(Node.NO_MEMBER,
-				PolicySettings.resolve(Peers.DISCOVERED, false, Bootstrap.AUTO, onStateLoss, null, false, false))
+				PolicySettings.resolve(Peers.DISCOVERED, false, Bootstrap.AUTO, onStateLoss, null, false))
 			.after(Node::start);
 	}
 
@@ -162,7 +162,7 @@ class NodeTests {
 			ReplicaOptions options = Entries.options(0)
 				.withStart(new StartOptions(0, ID, ALONE, true))
 				.withPolicy(policy)
-				.withAutopilot(discovers ? new AutopilotOptions(3, 1, 1, "", false, null, null) : null);
+				.withAutopilot(discovers ? new AutopilotOptions(3, 1, 1, "", false, null) : null);
 			this.node = new Node(options,
 					IdentitySource.of(options, memberId, memberId == Node.NO_MEMBER,
 							discovers ? new NodeDiscovery(options, ID) : null, new NodeStorage("test", this)),

@@ -328,7 +328,7 @@ final class Discovery {
 
 	/**
 	 * Report another group. It is no error if one group has replaced the other without a
-	 * loss, as after a takeover, because the replicas of the old group then rejoin.
+	 * loss, because the replicas of the old group then rejoin.
 	 */
 	private void reportOtherGroup(Round round, ReplicaReport replica, GroupSummary other) {
 		String name = NodeWatch.name(this.reports.get()) + ": ";

@@ -93,23 +93,8 @@ public record NodeReport(String group, @Nullable ReplicaReport replica, int prim
 		}
 		boolean durable = this.storage != null;
 		GroupCondition it = this.diagnosis.describe(durable);
-		String message = (it.code() == GroupCondition.Code.NO_QUORUM) ? withArbiter(it.message()) : it.message();
 		return new GroupCondition(it.code(), it.unreachable(),
-				message + ". " + ConditionGuide.of(this.diagnosis.condition(), durable, this.replica));
-	}
-
-	private String withArbiter(String noQuorum) {
-		if (VoterWarnings.hasLostClaim(this.replica)) {
-			return VoterWarnings.TAKEN_OVER
-					+ ". Do not stop that voter, which may be the only replica with the latest commands. If it is gone for good, force a recovery here";
-		}
-		if (this.replica != null && VoterWarnings.arbiterFails(this.replica)) {
-			String arbiter = VoterWarnings.arbiter(this.replica);
-			return VoterWarnings.isArbitrated(this.replica)
-					? "The other voter does not answer. " + arbiter + ". The group continues once either works again"
-					: noQuorum + ". An automatic recovery may also be waiting for the arbiter. " + arbiter;
-		}
-		return noQuorum;
+				it.message() + ". " + ConditionGuide.of(this.diagnosis.condition(), durable, this.replica));
 	}
 
 	/**

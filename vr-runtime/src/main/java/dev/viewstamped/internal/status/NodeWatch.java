@@ -12,7 +12,6 @@ import dev.viewstamped.internal.diagnostics.RecoveryText;
 import dev.viewstamped.internal.protocol.message.Header;
 import dev.viewstamped.internal.protocol.model.GroupAge;
 import dev.viewstamped.internal.protocol.model.Member;
-import dev.viewstamped.internal.protocol.replica.report.ArbiterReport;
 import dev.viewstamped.internal.protocol.replica.report.Condition;
 import dev.viewstamped.internal.protocol.replica.report.RecoveryOutcome;
 import dev.viewstamped.internal.protocol.replica.report.ReplicaReport;
@@ -54,10 +53,6 @@ public final class NodeWatch {
 
 	private @Nullable String votersWarning;
 
-	private boolean arbiterFails;
-
-	private boolean arbiterChecked;
-
 	public NodeWatch(Log log, long graceNanos) {
 		this.log = log;
 		this.conditions = new ConditionWatch(log, graceNanos);
@@ -87,7 +82,6 @@ public final class NodeWatch {
 			logResumption(report, replica);
 			logRecovery(report, replica);
 			logVoters(report, replica);
-			logArbiter(report, replica);
 			replica.decisionsSince((this.last != null) ? this.last.replica() : null)
 				.forEach((decision) -> this.log.info(name(report) + ": " + DecisionText.of(decision)));
 			logStatus(report, replica);
@@ -112,8 +106,7 @@ public final class NodeWatch {
 			// Nor does each write of another group count
 			Object condition = (replica.condition() instanceof Condition.Discovering it)
 					? List.of(it.reason(), it.subjects()) : replica.condition();
-			return Arrays.asList(condition, diagnosis != null && diagnosis.missingMayBeAlive(),
-					VoterWarnings.hasLostClaim(replica), VoterWarnings.arbiterFails(replica));
+			return Arrays.asList(condition, diagnosis != null && diagnosis.missingMayBeAlive());
 		}
 		return (diagnosis == null) ? List.of() : List.of(diagnosis.condition(),
 				diagnosis.unreachable().stream().map(ConnectionReport::failure).toList());
@@ -129,7 +122,7 @@ public final class NodeWatch {
 		WitnessReport witness = replica.membership().witness();
 		String kept = witness.kind().keepsState() ? "its state"
 				: "at most " + witness.maxLogBytes() / MEGABYTE + " MB of the log";
-		String inMemory = (member || size > 1) ? survival(size, VoterWarnings.isArbitrated(replica) ? 1 : spare)
+		String inMemory = (member || size > 1) ? survival(size, spare)
 				: "The group stops with its only member";
 		String where = (storage != null) ? " on disk in " + storage.location() + ". " + durability(spare)
 				: " in memory only. " + inMemory;
@@ -203,7 +196,7 @@ public final class NodeWatch {
 
 	private void logVoters(NodeReport report, ReplicaReport replica) {
 		if (replica.status() == Status.NORMAL && replica.configuration().contains(replica.memberId())) {
-			String warning = VoterWarnings.size(replica, report.storage() != null);
+			String warning = VoterWarnings.size(replica);
 			if (warning != null && !warning.equals(this.votersWarning)) {
 				this.log.warn(name(report) + ": " + warning);
 			}
@@ -211,29 +204,14 @@ public final class NodeWatch {
 		}
 	}
 
-	private void logArbiter(NodeReport report, ReplicaReport replica) {
-		ArbiterReport arbiter = replica.membership().recovery().arbiter();
-		if (arbiter != null && !this.arbiterFails && arbiter.failure() != null) {
-			this.arbiterFails = true;
-			this.log.warn(name(report) + ": " + VoterWarnings.arbiter(replica));
-		}
-		else if (arbiter != null && (this.arbiterFails || !this.arbiterChecked) && arbiter.failure() == null
-				&& arbiter.checked()) {
-			this.log.info(name(report) + ": The arbiter works" + (this.arbiterFails ? " again" : ""));
-			this.arbiterFails = false;
-			this.arbiterChecked = true;
-		}
-	}
-
 	private void logRecovery(NodeReport report, ReplicaReport replica) {
 		RecoveryOutcome latest = replica.membership().recovery().latest();
 		RecoveryOutcome settled = (latest instanceof RecoveryOutcome.Refused) ? latest : replica.recovered();
 		if (settled != null && !settled.equals(this.recovery)) {
-			String arbiter = VoterWarnings.arbiterFails(replica) ? VoterWarnings.arbiter(replica) + ". " : "";
 			this.log
 				.warn(name(report) + ": "
 						+ ((settled instanceof RecoveryOutcome.Refused)
-								? "The group does not continue by itself yet. " + arbiter : "")
+								? "The group does not continue by itself yet. " : "")
 						+ RecoveryText.of(settled));
 		}
 		this.recovery = settled;

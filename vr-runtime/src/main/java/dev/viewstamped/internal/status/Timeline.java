@@ -17,7 +17,6 @@ import dev.viewstamped.internal.protocol.model.Versions;
 import dev.viewstamped.internal.protocol.replica.port.Time;
 import dev.viewstamped.internal.protocol.replica.report.PeerReport;
 import dev.viewstamped.internal.protocol.replica.report.RecoveryOutcome;
-import dev.viewstamped.internal.protocol.replica.report.RecoveryReport;
 import dev.viewstamped.internal.protocol.replica.report.ReplicaReport;
 import dev.viewstamped.internal.protocol.replica.report.Status;
 import dev.viewstamped.internal.protocol.replica.report.ViewChangeReport;
@@ -75,9 +74,6 @@ public final class Timeline {
 	public void accept(NodeReport report) {
 		ReplicaReport replica = Objects.requireNonNull(report.replica());
 		replica.decisionsSince(this.last).forEach((it) -> add(Type.DECISION, replica, DecisionText.of(it) + "."));
-		if (VoterWarnings.hasLostClaim(replica) && !VoterWarnings.hasLostClaim(this.last)) {
-			add(Type.RECOVERY, replica, VoterWarnings.TAKEN_OVER + ".");
-		}
 		this.last = replica;
 		if (replica.status() == Status.RECOVERING || replica.status() == Status.RETIRED
 				|| replica.status() == Status.STOPPED) {
@@ -123,7 +119,7 @@ public final class Timeline {
 				add(Type.MEMBER_DOWN, replica, report.reaches(peer)
 						? "Member " + memberId + " restarted without its state."
 						: "Lost contact with member " + memberId + "."
-								+ ((replica.membership().autopilot() != null && !VoterWarnings.isArbitrated(replica))
+								+ ((replica.membership().autopilot() != null )
 										? KEEPS_VOTE : ""));
 			}
 		}
@@ -154,12 +150,6 @@ public final class Timeline {
 	private void acceptNormal(ReplicaReport replica) {
 		ReplicaReport before = this.lastNormal;
 		this.lastNormal = replica;
-		RecoveryReport recovery = replica.membership().recovery();
-		if ((before == null || !before.groupId().equals(replica.groupId())) && recovery.isTakeover()
-				&& !(recovery.latest() instanceof RecoveryOutcome.Recovered)) {
-			add(Type.RECOVERY, replica,
-					"This replica has joined the group after a takeover, which lost no acknowledged command.");
-		}
 		if (before == null) {
 			String start = replica.membership().formedGroup() ? "formed the group" : "started with the group's state";
 			add(Type.STARTED, replica,

@@ -7,37 +7,34 @@ import dev.viewstamped.internal.protocol.message.Header;
 import dev.viewstamped.internal.protocol.model.GroupAncestry;
 import dev.viewstamped.internal.protocol.model.Member;
 import dev.viewstamped.internal.protocol.model.Succession;
-import dev.viewstamped.internal.protocol.replica.report.ArbiterReport;
 import dev.viewstamped.internal.protocol.replica.report.AutopilotReport;
 import dev.viewstamped.internal.protocol.replica.report.ReplicaReport;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Builds warnings about too few voters, badly spread voters, the arbiter and a past loss
+ * Builds warnings about too few voters, badly spread voters and a past loss
  * of the majority. Each method returns {@code null} if its warning does not apply.
  */
 public final class VoterWarnings {
 
 	private static final String ONLY_READY = ". An instance gets a vote only once its application has been ready";
 
-	static final String TAKEN_OVER = "The other voter has taken over, and this replica rejoins when it reaches that voter";
-
 	private VoterWarnings() {
 	}
 
 	/** Warn of too few voters, or else of members that have yet to return. */
-	public static @Nullable String members(ReplicaReport replica, boolean durable) {
+	public static @Nullable String members(ReplicaReport replica) {
 		List<Member> absent = replica.membership().recovery().ancestry().absent();
-		String size = size(replica, durable);
+		String size = size(replica);
 		return (size != null || absent.isEmpty() || replica.membership().autopilot() != null) ? size
 				: "The members %s have not returned since a forced recovery. Start them, or change the members"
 					.formatted(absent.stream().map(Member::address).toList());
 	}
 
-	static @Nullable String size(ReplicaReport replica, boolean durable) {
+	static @Nullable String size(ReplicaReport replica) {
 		AutopilotReport autopilot = replica.membership().autopilot();
 		if (autopilot == null || replica.configuration().size() >= autopilot.options().voters()
-				|| isArbitrated(replica)) {
+				) {
 			return null;
 		}
 		if (replica.configuration().size() > 2) {
@@ -46,44 +43,9 @@ public final class VoterWarnings {
 		}
 		return (replica.configuration().size() == 2)
 				? "The group has two voters and tolerates no crash. A crash stops it, but a recovery at the other voter loses nothing. Run at least three instances"
-						+ (durable ? "" : ", or set vr.discovery.arbiter") + ONLY_READY
-				: "The group has one voter and tolerates no crash. Run at least "
-						+ ((replica.membership().recovery().arbiter() != null) ? "two" : "three") + " instances"
+						 + ONLY_READY
+				: "The group has one voter and tolerates no crash. Run at least three instances"
 						+ ONLY_READY;
-	}
-
-	/**
-	 * Return whether the group has two voters and an arbiter, whose problems
-	 * {@link #arbiter} reports.
-	 */
-	static boolean isArbitrated(ReplicaReport replica) {
-		return replica.configuration().size() == 2 && replica.membership().recovery().arbiter() != null;
-	}
-
-	public static boolean hasLostClaim(@Nullable ReplicaReport replica) {
-		ArbiterReport arbiter = (replica != null) ? replica.membership().recovery().arbiter() : null;
-		return arbiter != null && arbiter.lost();
-	}
-
-	static boolean arbiterFails(@Nullable ReplicaReport replica) {
-		ArbiterReport arbiter = (replica != null) ? replica.membership().recovery().arbiter() : null;
-		return arbiter != null && arbiter.failure() != null;
-	}
-
-	public static @Nullable String arbiter(ReplicaReport replica) {
-		ArbiterReport arbiter = replica.membership().recovery().arbiter();
-		if (arbiter == null || arbiter.isReady()) {
-			return null;
-		}
-		if (arbiter.lost()) {
-			return TAKEN_OVER;
-		}
-		if (arbiter.failure() != null) {
-			return "No takeover is possible while the arbiter fails. " + arbiter.failure();
-		}
-		return !arbiter.checked() ? "No takeover is possible until the arbiter has been checked"
-				: "No takeover is possible from the voters %s, which have not confirmed that they use the same arbiter. If this lasts, check their settings and their health"
-					.formatted(arbiter.unconfirmed().stream().map(Member::address).toList());
 	}
 
 	public static @Nullable String location(ReplicaReport replica) {
@@ -97,7 +59,7 @@ public final class VoterWarnings {
 	public static @Nullable String recovery(ReplicaReport replica) {
 		GroupAncestry ancestry = replica.membership().recovery().ancestry();
 		Succession succession = ancestry.succession();
-		return (succession == null || succession.takeover()) ? null
+		return (succession == null ) ? null
 				: "The group has replaced group " + Header.format(ancestry.predecessors().get(0))
 						+ " in a recovery after a lost majority. "
 						+ (succession.complete() ? "No acknowledged command was lost"

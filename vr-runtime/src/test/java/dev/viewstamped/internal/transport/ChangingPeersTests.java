@@ -243,7 +243,7 @@ class ChangingPeersTests {
 		TransportNode node = newcomer(TransportSettings.NO_MEMBER);
 		node.transport.identifyPeersAs(Entries.options(0)
 			.withPolicy(PolicySettings.resolve(PolicySettings.Peers.DISCOVERED, true, PolicySettings.Bootstrap.AUTO,
-					null, null, false, false)));
+					null, null, false)));
 		node.transport.setGroup(new Identity.Group(groupId, false));
 		node.become(memberId);
 		return node;

@@ -20,7 +20,6 @@ export default function overview(page) {
 		node.condition && !status.error && banner((node.status === 'stopped') ? 'danger' : 'warn', el('strong', `Condition ${node.condition.code}. `),
 			node.condition.message, node.condition.code === 'diverged' && el('.row', el('a.button.small', { href: '#/members' }, 'Go to repair')),
 			offersRecovery(node) && el('.row', el('a.button.small', { href: '#/members' }, 'Go to recovery'))),
-		!status.error && node.arbiter?.warning && !node.arbiter.lost && banner('warn', el('strong', 'The arbiter is not ready. '), node.arbiter.warning),
 		!status.error && clockWarnings(node),
 		demo.data && node.configuration && demoCard(node, demo.data),
 		isClient(node) ? connectionsCard(node) : node.configuration && groupCard(node, demo.data),
@@ -66,7 +65,7 @@ function contact({ self, reachable, roundTripMillis, silentMillis }) {
 	return el('span.muted', (silentMillis === undefined) ? 'None' : `${formatDuration(Math.max(1000, Math.floor(silentMillis / 1000) * 1000))} ago`);
 }
 
-function figures({ state, log, checkpoint, journal, transfer, arbiter, recovery }) {
+function figures({ state, log, checkpoint, journal, transfer }) {
 	return stats(
 		state && { label: 'State', value: formatSize(state.sizeBytes), detail: `of a quota of ${formatSize(state.quotaBytes)}`,
 			tone: state.sizeBytes >= 0.8 * state.quotaBytes && 'warn' },
@@ -75,7 +74,5 @@ function figures({ state, log, checkpoint, journal, transfer, arbiter, recovery 
 			: { label: 'Checkpoint', value: `${formatDuration(Math.max(1000, Math.round(checkpoint.ageMillis / 1000) * 1000))} ago`, detail: `at op ${formatNumber(checkpoint.opNumber)}` }),
 		journal ? { label: 'Journal', value: formatSize(journal.bytes), detail: `last sync took ${formatDuration(journal.lastSyncMillis)}` }
 			: { label: 'Storage', value: 'Memory', detail: 'lost if all members stop' },
-		arbiter && { label: 'Arbiter', value: arbiter.ready ? 'Ready' : 'Not ready', tone: !arbiter.ready && 'warn',
-			detail: recovery?.takeover ? 'this group began with a takeover' : 'lets one of two voters take over' },
 		transfer && { label: 'State transfer', value: `${transfer.percent}%`, detail: `${formatSize(transfer.bytes)} from member ${transfer.from}` });
 }

@@ -17,10 +17,9 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * bootstrapped. Defaults to 'vr-cluster', followed by a hyphen and 'vr.groups.number' in
  * any group but the first. With 'vr.discovery.dns' there is no default, and the
  * Kubernetes API is used only if this is set.
- * @param lease Name of the Lease for 'vr.discovery.arbiter=lease'.
  */
 @ConfigurationProperties("vr.kubernetes")
 public record VrKubernetesProperties(@DefaultValue("true") boolean enabled, @Nullable String namespace,
-		@Nullable String bootstrapMarker, @DefaultValue("vr-arbiter") String lease) {
+		@Nullable String bootstrapMarker) {
 
 }

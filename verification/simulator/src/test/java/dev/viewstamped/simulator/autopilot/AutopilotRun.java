@@ -11,7 +11,6 @@ import java.util.stream.LongStream;
 import dev.viewstamped.internal.protocol.replica.options.PolicySettings;
 import dev.viewstamped.internal.protocol.replica.options.PolicySettings.Bootstrap;
 import dev.viewstamped.simulator.SimulationFailure;
-import dev.viewstamped.simulator.autopilot.SimulatedArbiter.Mode;
 import dev.viewstamped.simulator.network.PacketOptions;
 import dev.viewstamped.simulator.network.PacketSimulator;
 import org.jspecify.annotations.Nullable;
@@ -74,22 +73,12 @@ public final class AutopilotRun {
 	}
 
 	/**
-	 * Give the instances an arbiter, which has faults of its own.
-	 */
-	AutopilotRun withArbiter() {
-		this.fleet.useArbiter();
-		return this;
-	}
-
-	/**
 	 * Perform the run.
 	 * @return the situations that it has reached
 	 */
 	Set<String> run() {
 
-		SimulatedArbiter arbiter = this.template.arbiter;
-		PolicySettings settings = DeployedSettings.draw(this.random, this.fleet.options(),
-				(it) -> it.hasArbiter() == (arbiter != null));
+		PolicySettings settings = DeployedSettings.draw(this.random, this.fleet.options());
 		this.fleet.use(settings);
 		this.template.usesFeatures = settings.continues() || settings.durable();
 		this.fleet.run(0, (empty) -> {
@@ -112,12 +101,6 @@ public final class AutopilotRun {
 				}
 				this.fleet.later(this.random.nextDouble(this.random.nextBoolean() ? 0.4 : 2.5));
 				noteVoters();
-				if (arbiter != null && this.faulty && this.random.nextInt(4) == 0) {
-					arbiter.setMode(Mode.values()[this.random.nextInt(Mode.values().length)]);
-				}
-			}
-			if (arbiter != null) {
-				arbiter.setMode(Mode.RELIABLE);
 			}
 			settle();
 		});

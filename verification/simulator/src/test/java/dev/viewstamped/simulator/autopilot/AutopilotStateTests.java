@@ -102,14 +102,15 @@ class AutopilotStateTests extends DefaultSettingsStories {
 
 	@Test
 	void heirRetriesUntilItHasBuiltItsGroup() {
-		SimulatedArbiter arbiter = this.fleet.useArbiter();
+		this.fleet.template().useDefaults();
+		this.fleet.template().usesFeatures = true;
 		this.fleet.run(5, (fleet) -> {
 			crashAndRestart(continueAndDiscard());
-			arbiter.failToBuild(true);
+			fleet.failToBuild(true);
 			fleet.packets().setFilter(null);
 			fleet.later(40);
 			expect(fleet.instances().stream().noneMatch(Instance::isReady), "no empty group forms");
-			arbiter.failToBuild(false);
+			fleet.failToBuild(false);
 			fleet.settle();
 			expect(!fleet.continuity().hasLostWrites(), "no write is lost");
 		});

@@ -53,14 +53,12 @@ final class Callers {
 	void read(Instance at, Consistency consistency) {
 		String text = "get key";
 		Invocation call = this.history.invoke(0, text, consistency, 0);
-		long invokedNanos = this.fleet.nowNanos();
 		Source source = new Source(at.memberId(), at.replica().number());
 		at.replica()
 			.client()
 			.query(text.getBytes(StandardCharsets.UTF_8), consistency, 0, TIMEOUT_NANOS, completion(call, (reply) -> {
 				this.history.queryCompleted(call, source, reply.groupId(), reply.opNumber(),
 						new String(reply.result(), StandardCharsets.UTF_8));
-				this.fleet.continuity().onRead(this.fleet.group(reply.groupId()), invokedNanos);
 			}));
 	}
 

@@ -65,7 +65,7 @@ final class ContinuityChecker {
 	 * Record that the founders of a group have reported it as new and empty.
 	 */
 	void onFormed(GroupChecker group) {
-		this.origins.putIfAbsent(group, new Origin(null, true, false, false, false));
+		this.origins.putIfAbsent(group, new Origin(null, true, false, false));
 	}
 
 	/**
@@ -75,8 +75,7 @@ final class ContinuityChecker {
 		String text = RecoveryText.of(outcome);
 		this.origins.put(this.fleet.group(outcome.groupId()),
 				new Origin(this.fleet.group(outcome.predecessor()), !outcome.complete(),
-						text.contains("have continued as a group of their own"), !outcome.automatic(),
-						outcome.succession().takeover()));
+						text.contains("have continued as a group of their own"), !outcome.automatic()));
 		if (!outcome.complete()) {
 			this.fleet.note("LOSS_REPORTED");
 		}
@@ -94,34 +93,7 @@ final class ContinuityChecker {
 				checkSessions(group, at.features());
 			}
 		}
-		for (GroupChecker later : this.origins.keySet()) {
-			if (hasTakenOver(later, group)) {
-				Applied kept = later.safety().canon(later.id()).get(opNumber);
-				check(kept != null && kept.command().equals(command), "S36-ONE-HISTORY",
-						"'%s' is acknowledged after a takeover that lacks it", command);
-			}
-		}
 		this.writes.add(new Acknowledged(group, command, opNumber, this.fleet.nowNanos()));
-	}
-
-	/**
-	 * Check that a group does not answer a read that began after its successor had
-	 * acknowledged a write.
-	 */
-	void onRead(GroupChecker group, long invokedNanos) {
-		for (Acknowledged write : this.writes) {
-			check(write.group() == group || write.nanos() >= invokedNanos || !hasTakenOver(write.group(), group),
-					"S36-ONE-HISTORY", "a read misses '%s', which was written after a takeover", write.subject());
-		}
-	}
-
-	/**
-	 * Return whether only takeovers lead from one group to a later one.
-	 */
-	private boolean hasTakenOver(GroupChecker later, GroupChecker earlier) {
-		Origin origin = this.origins.get(later);
-		return origin != null && origin.takeover() && (origin.predecessor() == earlier
-				|| hasTakenOver(Objects.requireNonNull(origin.predecessor()), earlier));
 	}
 
 	private void checkWrites(GroupChecker group) {
@@ -271,10 +243,9 @@ final class ContinuityChecker {
 	 * @param warnsOfSibling whether it may lack those of its predecessor's other
 	 * successor
 	 * @param byOperator whether an operator has asked for it, and has been told so
-	 * @param takeover whether an arbiter has allowed it
 	 */
 	private record Origin(@Nullable GroupChecker predecessor, boolean reportsLoss, boolean warnsOfSibling,
-			boolean byOperator, boolean takeover) {
+			boolean byOperator) {
 	}
 
 	/**

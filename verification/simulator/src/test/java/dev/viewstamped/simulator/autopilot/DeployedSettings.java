@@ -9,10 +9,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 import dev.viewstamped.SourceTree;
 import dev.viewstamped.internal.diagnostics.PolicyConflict;
@@ -36,15 +34,13 @@ final class DeployedSettings {
 			"VR_TRANSPORT_PORT");
 
 	private static final List<PolicySettings> OVERLAYS = List.of(read("overlays/deployment"),
-			read("overlays/deployment", "components/deployment-api"),
-			read("overlays/deployment", "overlays/two-instances"),
-			read("overlays/deployment", "overlays/two-instances", "components/deployment-api"));
+			read("overlays/deployment", "components/deployment-api"));
 
 	private DeployedSettings() {
 	}
 
-	static PolicySettings draw(RandomGenerator random, FleetOptions options, Predicate<PolicySettings> suitable) {
-		List<PolicySettings> permitted = permitted(options).stream().filter(suitable).toList();
+	static PolicySettings draw(RandomGenerator random, FleetOptions options) {
+		List<PolicySettings> permitted = permitted(options);
 		List<PolicySettings> shipped = OVERLAYS.stream().filter(permitted::contains).toList();
 		List<PolicySettings> choices = (random.nextBoolean() && !shipped.isEmpty()) ? shipped : permitted;
 		return choices.get(random.nextInt(choices.size()));
@@ -56,9 +52,8 @@ final class DeployedSettings {
 			for (Bootstrap bootstrap : Bootstrap.values()) {
 				for (OnStateLoss onStateLoss : OnStateLoss.values()) {
 					for (Integer minInstances : Arrays.asList(null, 1, 2, options.members(), options.members() + 1)) {
-						Stream.of(false, true)
-							.forEach((arbiter) -> all.add(new PolicySettings(peers, options.durable(), bootstrap,
-									onStateLoss, minInstances, arbiter, false)));
+						all.add(new PolicySettings(peers, options.durable(), bootstrap, onStateLoss, minInstances,
+								false));
 					}
 				}
 			}
@@ -86,8 +81,7 @@ final class DeployedSettings {
 		String minInstances = variables.remove("VR_DISCOVERY_MININSTANCES");
 		PolicySettings settings = PolicySettings.resolve(
 				(variables.remove("VR_KUBERNETES_BOOTSTRAPMARKER") != null) ? Peers.PLATFORM : Peers.DISCOVERED, false,
-				Bootstrap.AUTO, null, (minInstances != null) ? Integer.valueOf(minInstances) : null,
-				variables.remove("VR_DISCOVERY_ARBITER") != null, false);
+				Bootstrap.AUTO, null, (minInstances != null) ? Integer.valueOf(minInstances) : null, false);
 		assertThat(variables.keySet()).as("variables that are not simulated").isEqualTo(IRRELEVANT);
 		return settings;
 	}

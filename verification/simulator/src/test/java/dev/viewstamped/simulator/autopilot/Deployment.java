@@ -4,12 +4,9 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
-
-import dev.viewstamped.simulator.autopilot.SimulatedArbiter.Mode;
 
 import static dev.viewstamped.simulator.autopilot.FleetOptions.SECOND;
 
@@ -92,17 +89,6 @@ final class Deployment {
 				this.fleet.heal();
 			}
 		});
-	}
-
-	/**
-	 * Change the behaviour of the arbiter. An outage ends like any other fault.
-	 */
-	void disturbArbiter(Mode mode) {
-		SimulatedArbiter arbiter = Objects.requireNonNull(this.fleet.template().arbiter);
-		arbiter.setMode(mode);
-		if (mode == Mode.DOWN) {
-			after(FAULT_SECONDS, () -> arbiter.setMode(Mode.RELIABLE));
-		}
 	}
 
 	void freezeDns() {

@@ -7,6 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeSet;
@@ -123,6 +124,8 @@ final class Fleet {
 
 	private @Nullable GroupChecker latestGroup;
 
+	private boolean failsToBuild;
+
 	Fleet(FleetOptions options, boolean printing) {
 		this.options = options;
 		this.template = new Template(options);
@@ -137,8 +140,7 @@ final class Fleet {
 	 * events to the failure.
 	 */
 	void run(int count, Consumer<Fleet> steps) {
-		run((this.template.arbiter != null) ? "Arbiter" : this.options.durable() ? "Volume" : "Autopilot", count,
-				steps);
+		run(this.options.durable() ? "Volume" : "Autopilot", count, steps);
 	}
 
 	/**
@@ -350,15 +352,18 @@ final class Fleet {
 	}
 
 	/**
-	 * Give the instances that start from now on the defaults of memory mode, locks,
-	 * sessions and a new arbiter.
+	 * Let the building of a successor fail, or succeed again.
 	 */
-	SimulatedArbiter useArbiter() {
-		SimulatedArbiter arbiter = new SimulatedArbiter(this);
-		this.template.useDefaults();
-		this.template.usesFeatures = true;
-		this.template.arbiter = arbiter;
-		return arbiter;
+	void failToBuild(boolean fails) {
+		this.failsToBuild = fails;
+	}
+
+	/**
+	 * Return whether the background work with this result fails. Only the building of a
+	 * successor has an optional result in these runs.
+	 */
+	boolean fails(Object result) {
+		return this.failsToBuild && result instanceof Optional;
 	}
 
 	void use(PolicySettings settings) {
@@ -510,10 +515,6 @@ final class Fleet {
 		if (membership == null || membership.checkedEpoch() < membership.epoch() || !checker().canServe()) {
 			return false;
 		}
-		if (this.template.arbiter != null && this.template.arbiter.hasClaim(checker(), membership.epoch())) {
-			// The claimant takes over even though the quorum is back
-			return false;
-		}
 		long voters = this.instances.stream()
 			.filter((it) -> membership.configuration().contains(it.memberId()))
 			.count();
@@ -523,8 +524,7 @@ final class Fleet {
 					.allMatch((it) -> !it.isStopping() && it.group() == checker()
 							&& membership.incarnation(it.memberId()) >= 0
 							&& it.replica().inside().epoch() == membership.epoch() && it.isReady()
-							&& isConnectedToAll(it) && !it.replica().inside().hasOpenClaim()
-							&& !it.replica().inside().isAtEndOfEpoch());
+							&& isConnectedToAll(it) && !it.replica().inside().isAtEndOfEpoch());
 	}
 
 	private boolean isConnectedToAll(Instance instance) {

@@ -79,7 +79,7 @@ record FleetOptions(long seed, int members, long replaceAfterNanos, boolean dura
 			.withUpgrades(new UpgradeOptions(new Build(new Versions(Versions.NEWEST_PROTOCOL, release), release + ".0"),
 					2 * SECOND, true))
 			.withAutopilot(new AutopilotOptions(template.members, this.replaceAfterNanos, DRAIN_TIMEOUT_NANOS, location,
-					false, null, template.arbiter))
+					false, null))
 			.withPolicy(template.policy());
 	}
 

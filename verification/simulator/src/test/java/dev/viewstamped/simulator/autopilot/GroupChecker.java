@@ -96,12 +96,6 @@ final class GroupChecker {
 
 	private boolean hasYielded;
 
-	/** The end of the log with which a voter has taken over, if one has. */
-	private long takenOverNumber = Long.MAX_VALUE;
-
-	/** Whether a successor has claimed to have every acknowledged command. */
-	private boolean continued;
-
 	/** The log of the survivor from which a recovery has built this group, if any. */
 	private @Nullable Inheritance inheritance;
 
@@ -255,8 +249,6 @@ final class GroupChecker {
 					|| next.configuration().size() >= Math.min(size, old.size()), "S38-KEEPS-SIZE",
 					"the durable %s shrinks", old);
 		}
-		check(report.appliedNumber() <= this.takenOverNumber, "S30-PREDECESSOR-ENDS",
-				"op %d is committed after a takeover", report.appliedNumber());
 		this.appliedNumber = report.appliedNumber();
 		this.membership = next;
 		this.firstNanos = Math.min(this.firstNanos, this.fleet.nowNanos());
@@ -364,7 +356,6 @@ final class GroupChecker {
 		RecoveryOutcome.Recovered outcome = successor.outcome();
 		this.fleet.log().note(survivor + " founds " + outcome);
 		this.fleet.note(outcome.automatic() ? "CONTINUED" : "RECOVERED_BY_OPERATOR");
-		checkSuccessor(outcome, own);
 		this.ended = true;
 
 		this.fleet.continuity().onRecovered(outcome);
@@ -397,26 +388,6 @@ final class GroupChecker {
 			}
 		}
 		this.fleet.group(outcome.groupId()).safety.inherit(successor, kept);
-	}
-
-	/**
-	 * Check that a takeover is the only lossless continuation of this group, and that the
-	 * group can commit nothing more.
-	 */
-	private void checkSuccessor(RecoveryOutcome.Recovered outcome, HostedReplica own) {
-		boolean takeover = outcome.succession().takeover();
-		check(!outcome.complete() || !(this.takenOverNumber != Long.MAX_VALUE || (takeover && this.continued)),
-				"S30-ONE-SUCCESSOR", "%s is the second complete successor", outcome);
-
-		this.continued |= outcome.complete();
-		if (takeover) {
-			this.fleet.note("TAKEOVER");
-			this.takenOverNumber = outcome.lastOpNumber();
-			Configuration voters = Objects.requireNonNull(this.membership).configuration();
-			check(voters.epoch() <= own.inside().epoch() && own.inside().membership().configuration().size() == 2
-					&& own.replica().isMember(), "S30-PREDECESSOR-ENDS", "member %d takes over from %s", own.memberId(),
-					voters);
-		}
 	}
 
 	private static Applied asApplied(Entry entry) {

@@ -20,7 +20,6 @@ import dev.viewstamped.internal.protocol.model.Member;
 import dev.viewstamped.internal.protocol.replica.Replica;
 import dev.viewstamped.internal.protocol.replica.ReplicaChangeDetector;
 import dev.viewstamped.internal.protocol.replica.ReplicaInternals;
-import dev.viewstamped.internal.protocol.replica.options.AutopilotOptions;
 import dev.viewstamped.internal.protocol.replica.options.ReplicaOptions;
 import dev.viewstamped.internal.protocol.replica.port.BackgroundExecutor;
 import dev.viewstamped.internal.protocol.replica.port.Network;
@@ -103,14 +102,12 @@ final class HostedReplica implements Network, ClientNetwork {
 		if (features != null) {
 			features.service().restore(0, Snapshot.EMPTY);
 		}
-		BackgroundExecutor background = this.process.background(SECOND / 500);
+		BackgroundExecutor background = this.process.background(SECOND / 500).failing(fleet::fails);
 		if (options.policy().acceptsProof()) {
 			background = instance.prober().delayingInventories(background);
 		}
-		AutopilotOptions autopilot = options.autopilot();
-		SimulatedArbiter arbiter = (autopilot != null) ? (SimulatedArbiter) autopilot.arbiter() : null;
 		this.replica = new Replica(options, this, this.process.clock(), random.split(), stateMachine,
-				(arbiter != null) ? arbiter.around(background, instance) : background, storage);
+				background, storage);
 		this.inside = ReplicaInternals.of(this.replica);
 		this.changes = new ReplicaChangeDetector(this.replica);
 		this.client = new ClientSession(

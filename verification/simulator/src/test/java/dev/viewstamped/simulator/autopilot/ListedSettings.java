@@ -38,7 +38,7 @@ record ListedSettings(List<String> addresses, int position) {
 	/** Replace the settings of discovery with these. */
 	ReplicaOptions applyTo(ReplicaOptions options) {
 		PolicySettings policy = PolicySettings.resolve(PolicySettings.Peers.LISTED, options.policy().durable(),
-				options.policy().bootstrap(), null, null, false, false);
+				options.policy().bootstrap(), null, null, false);
 		List<Member> members = IntStream.range(0, this.addresses.size())
 			.mapToObj((id) -> new Member(id, this.addresses.get(id)))
 			.toList();

@@ -16,8 +16,6 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 import dev.viewstamped.SourceTree;
-import dev.viewstamped.simulator.autopilot.SimulatedArbiter.Mode;
-import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
@@ -26,12 +24,12 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Every pair of events on a platform, for one to five instances, and for two and three
- * with an arbiter that is slow, down or loses calls. Those in durable mode have names
- * that start with {@code DURABLE}. This takes minutes, so it runs only by name:
- * {@code -Psimulate -Dtest=PairEnumerationTests}. To run a part, add {@code -Dpairs=}
- * with a regular expression for the start of its names, such as {@code 3,EVICTION}. To
- * see the events of one run, give its whole name in {@code -Dpair}.
+ * Every pair of events on a platform, for one to five instances. Those in durable mode
+ * have names that start with {@code DURABLE}. This takes minutes, so it runs only by
+ * name: {@code -Psimulate -Dtest=PairEnumerationTests}. To run a part, add
+ * {@code -Dpairs=} with a regular expression for the start of its names, such as
+ * {@code 3,EVICTION}. To see the events of one run, give its whole name in
+ * {@code -Dpair}.
  */
 @Tag("thorough")
 @EnabledIfSystemProperty(named = "test", matches = ".*PairEnumeration.*")
@@ -66,7 +64,7 @@ class PairEnumerationTests {
 	/** Compare the documentation's table of a mode, if all of its pairs have run. */
 	private static void checkTable(List<PairRun.Result> results, List<PairRun> selected, boolean durable)
 			throws IOException {
-		Predicate<PairRun> inTable = (run) -> run.arbiter() == null && run.durable() == durable;
+		Predicate<PairRun> inTable = (run) -> run.durable() == durable;
 		if (selected.containsAll(pairs().filter(inTable).toList())) {
 			SurvivalTable table = new SurvivalTable(
 					results.stream().filter((result) -> inTable.test(result.run())).toList());
@@ -90,22 +88,18 @@ class PairEnumerationTests {
 	}
 
 	private static Stream<PairRun> pairs() {
-		return Stream
-			.of(IntStream.rangeClosed(1, MAX_INSTANCES).boxed().flatMap((instances) -> pairs(instances, null)),
-					pairs(2, Mode.SLOW), pairs(2, Mode.DOWN), pairs(2, Mode.LOSSY), pairs(3, Mode.LOSSY),
-					IntStream.rangeClosed(1, MAX_INSTANCES)
-						.boxed()
-						.flatMap((instances) -> pairs(instances, null))
-						.map((it) -> new PairRun(it.instances(), it.first(), it.second(), 0, null, true)))
-			.flatMap(Function.identity());
+		return Stream.of(false, true)
+			.flatMap((durable) -> IntStream.rangeClosed(1, MAX_INSTANCES)
+				.boxed()
+				.flatMap((instances) -> pairs(instances, durable)));
 	}
 
-	private static Stream<PairRun> pairs(int instances, @Nullable Mode arbiter) {
+	private static Stream<PairRun> pairs(int instances, boolean durable) {
 		return PlatformEvent.all(instances, false)
 			.stream()
 			.flatMap((first) -> PlatformEvent.all(instances, true)
 				.stream()
-				.map((second) -> new PairRun(instances, first, second, 0, arbiter, false)));
+				.map((second) -> new PairRun(instances, first, second, 0, durable)));
 	}
 
 	private static Map<String, Long> count(Stream<String> names) {

@@ -8,7 +8,6 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 import dev.viewstamped.simulator.SimulationFailure;
-import dev.viewstamped.simulator.autopilot.SimulatedArbiter.Mode;
 import org.jspecify.annotations.Nullable;
 
 import static dev.viewstamped.simulator.autopilot.FleetOptions.SECOND;
@@ -20,11 +19,9 @@ import static dev.viewstamped.simulator.check.InvariantViolation.check;
  *
  * @param instances the number of instances at the start
  * @param offsetSeconds the time between the events
- * @param arbiter the arbiter's behaviour from the first event on, if there is one
  * @param durable whether each pod has a volume
  */
-record PairRun(int instances, PlatformEvent first, PlatformEvent second, double offsetSeconds, @Nullable Mode arbiter,
-		boolean durable) {
+record PairRun(int instances, PlatformEvent first, PlatformEvent second, double offsetSeconds, boolean durable) {
 
 	/**
 	 * An offset on each side of every timer: the heartbeat (0.1 s), the notice of a stop
@@ -63,7 +60,7 @@ record PairRun(int instances, PlatformEvent first, PlatformEvent second, double 
 	}
 
 	PairRun withOffset(double seconds) {
-		return new PairRun(this.instances, this.first, this.second, seconds, this.arbiter, this.durable);
+		return new PairRun(this.instances, this.first, this.second, seconds, this.durable);
 	}
 
 	Result run(boolean printing) {
@@ -71,9 +68,6 @@ record PairRun(int instances, PlatformEvent first, PlatformEvent second, double 
 				printing);
 		fleet.template().useDefaults();
 		fleet.template().usesFeatures = true;
-		if (this.arbiter != null) {
-			fleet.useArbiter();
-		}
 		AtomicBoolean apart = new AtomicBoolean();
 		try {
 			fleet.run(this.durable ? 0 : this.instances, (settled) -> perform(fleet, apart));
@@ -95,10 +89,6 @@ record PairRun(int instances, PlatformEvent first, PlatformEvent second, double 
 		fleet.later(1.5);
 		fleet.template().readyAfterNanos = SECOND;
 		Deployment deployment = new Deployment(fleet);
-		if (this.arbiter != null) {
-			TakeoverRun.awaitProtection(fleet);
-			deployment.disturbArbiter(this.arbiter);
-		}
 		Instance victim = this.first.happen(fleet, deployment, null);
 		fleet.later(this.offsetSeconds);
 		apart.set(this.offsetSeconds > 0 && deployment.isDone());
@@ -119,7 +109,7 @@ record PairRun(int instances, PlatformEvent first, PlatformEvent second, double 
 
 	@Override
 	public String toString() {
-		return (this.durable ? "DURABLE," : "") + ((this.arbiter != null) ? this.arbiter + "," : "")
+		return (this.durable ? "DURABLE," : "")
 				+ "%s,%s,%s,%s".formatted(this.instances, this.first, this.second, this.offsetSeconds);
 	}
 

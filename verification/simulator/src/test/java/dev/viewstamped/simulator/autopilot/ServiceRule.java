@@ -5,10 +5,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
 
-import dev.viewstamped.internal.protocol.model.Operation;
-import dev.viewstamped.internal.protocol.replica.ReplicaInternals;
-import dev.viewstamped.internal.protocol.replica.report.ArbiterReport;
-import dev.viewstamped.internal.protocol.replica.report.ReplicaReport;
 import org.jspecify.annotations.Nullable;
 
 import static dev.viewstamped.simulator.check.InvariantViolation.check;
@@ -93,8 +89,7 @@ final class ServiceRule {
 			// Only the pods of running instances are left
 			return null;
 		}
-		return (awaitsSilentReplica() && this.fleet.instances().stream().noneMatch(this::mustTakeOver))
-				? Wait.SILENT_REPLICA : null;
+		return awaitsSilentReplica() ? Wait.SILENT_REPLICA : null;
 	}
 
 	private @Nullable Wait durableReason(Instance instance) {
@@ -126,29 +121,6 @@ final class ServiceRule {
 		boolean lacksOriginal = this.fleet.instances().stream().noneMatch(Instance::hasQuorum)
 				&& this.fleet.instances().stream().anyMatch(this.fleet.copies()::isDisplaced);
 		return (lacksOriginal || this.fleet.copies().isDisplaced(instance)) ? Wait.COPY : null;
-	}
-
-	/**
-	 * Return whether an instance is one of two voters that have checked their arbiter,
-	 * knows of no reconfiguration, and no other has claimed its epoch.
-	 */
-	private boolean mustTakeOver(Instance instance) {
-		SimulatedArbiter arbiter = this.fleet.template().arbiter;
-		if (arbiter == null || !instance.hasState()) {
-			return false;
-		}
-		ReplicaReport report = instance.report();
-		ReplicaInternals.OfReplica inside = instance.replica().inside();
-		ArbiterReport checks = Objects.requireNonNull(report.membership().recovery().arbiter());
-		GroupChecker group = Objects.requireNonNull(instance.group());
-		boolean reconfiguring = Objects.requireNonNull(group.membership()).epoch() > inside.epoch()
-				|| inside.membership().epoch() > inside.epoch()
-
-				|| (inside.opNumber() > report.appliedNumber()
-						&& inside.entry(inside.opNumber()).operation() == Operation.RECONFIGURE);
-		return report.status().hasLog() && report.configuration().size() == 2
-				&& report.configuration().contains(instance.memberId()) && checks.unconfirmed().isEmpty()
-				&& !reconfiguring && !(checks.lost() && arbiter.hasClaim(group, inside.epoch()));
 	}
 
 	private boolean waitsBySettings() {

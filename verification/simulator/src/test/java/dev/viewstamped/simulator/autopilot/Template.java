@@ -52,9 +52,6 @@ final class Template {
 
 	private final boolean durable;
 
-	/** The arbiter of the instances, if they have one. */
-	@Nullable SimulatedArbiter arbiter;
-
 	/** Whether the application uses locks and HTTP sessions. */
 	boolean usesFeatures;
 
@@ -101,7 +98,7 @@ final class Template {
 	 */
 	PolicySettings policy() {
 		PolicySettings policy = PolicySettings.resolve(this.peers, this.durable, this.bootstrap, this.onStateLoss,
-				this.minInstances, this.arbiter != null, false);
+				this.minInstances, false);
 		PolicyConflict.in(policy).ifPresent((conflict) -> {
 			throw new IllegalStateException(conflict.reason());
 		});

@@ -1,6 +1,7 @@
 package dev.viewstamped.simulator.process;
 
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 
@@ -29,6 +30,8 @@ public final class SimulatedBackground implements BackgroundExecutor {
 	private long doneCount;
 
 	private long extraNanos;
+
+	private Predicate<Object> failing = (result) -> false;
 
 	/**
 	 * Create an executor.
@@ -62,6 +65,9 @@ public final class SimulatedBackground implements BackgroundExecutor {
 			T result;
 			try {
 				result = work.get();
+				if (this.failing.test(result)) {
+					throw new IllegalStateException("A simulated failure");
+				}
 			}
 			catch (RuntimeException ex) {
 				failed.accept(ex);
@@ -75,6 +81,14 @@ public final class SimulatedBackground implements BackgroundExecutor {
 	@Override
 	public BackgroundExecutor forQueries() {
 		return new SimulatedBackground(this.events, this.random, this.meanNanos, this.loop, false);
+	}
+
+	/**
+	 * Let the tasks fail whose results match.
+	 */
+	public SimulatedBackground failing(Predicate<Object> result) {
+		this.failing = result;
+		return this;
 	}
 
 	/**

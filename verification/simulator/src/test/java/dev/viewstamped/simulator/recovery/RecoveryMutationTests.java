@@ -87,7 +87,7 @@ class RecoveryMutationTests {
 					NaiveRule.replace("this.recovery.startAttempt();", ""), "memberThatHasVotedForgetsEarlierResponses",
 					"STORY"),
 			new Mutation("helps a member to recover during its election",
-					NaiveRule.replace("protocols.forcedRecovery.allowsRecoveryOf(request.header().from())", "true"),
+					NaiveRule.replace("protocols.forcedRecovery.allowsMemberRecovery()", "true"),
 					"survivorHelpsNoMemberToRecoverDuringItsElection", "STORY"),
 			new Mutation("admits any process that asks to rejoin",
 					NaiveRule.replace("listed.processId().equals(request.replaced())", "true"),

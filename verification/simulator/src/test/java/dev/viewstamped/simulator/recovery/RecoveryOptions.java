@@ -88,7 +88,7 @@ record RecoveryOptions(long seed, int size, boolean durable, boolean automatic, 
 						(this.seed % 2 == 0) ? 0 : Long.MAX_VALUE, Long.MAX_VALUE))
 			.withKind((memberId == this.size - 1) ? this.lastKind : MemberKind.FULL)
 			.withPolicy(PolicySettings.resolve(Peers.LISTED, this.durable, bootstrap(),
-					this.automatic ? OnStateLoss.CONTINUE : null, null, false, false));
+					this.automatic ? OnStateLoss.CONTINUE : null, null, false));
 	}
 
 }

@@ -3,10 +3,8 @@ package dev.viewstamped.internal.protocol.message;
 import java.util.UUID;
 
 /**
- * What a replica has written at its latest confirmed check of the arbiter.
- *
- * @param token identifies the group's line in that arbiter
- * @param stamp a fresh value, which exceeds all that the line has held before
+ * Reserved in protocol 1, in which it described a check of the arbiter. That feature has
+ * been removed, so a replica sends none and ignores any that it receives.
  */
 public record ArbiterCheck(UUID token, long stamp) {
 }

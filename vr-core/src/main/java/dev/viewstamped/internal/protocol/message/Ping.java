@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
  * @param sentAtNanos the sender's monotonic clock, which the response echoes
  * @param holdings whether the sender is a witness, and which committed log entries it can
  * supply
- * @param arbiterCheck the sender's latest check of its arbiter, if any
+ * @param arbiterCheck reserved, and always sent as {@code null}
  */
 public record Ping(Header header, boolean normal, Lifecycle lifecycle, StateCheck stateCheck, String location,
 		int voters, Obstacle obstacle, boolean stalling, Build build, long stateQuotaBytes,

@@ -11,10 +11,14 @@ import dev.viewstamped.Viewstamp;
  * survivor, or 0 if the log is complete
  * @param sessionsEnded whether HTTP sessions and login tokens were removed, because they
  * may have been revoked in that time
- * @param takeover whether the survivor was one of two voters, and an arbiter let it
- * continue without the consent of the other
+ * @param takeover reserved in protocol 1 and format 1 for the removed arbiter. It is
+ * {@code false} in every new succession, and otherwise only passed on
  */
 public record Succession(Viewstamp position, boolean complete, long outOfContactNanos, boolean sessionsEnded,
 		boolean takeover) {
+
+	public Succession(Viewstamp position, boolean complete, long outOfContactNanos, boolean sessionsEnded) {
+		this(position, complete, outOfContactNanos, sessionsEnded, false);
+	}
 
 }

@@ -249,7 +249,7 @@ final class RoutingTable {
 	}
 
 	private static void onRecovery(SubProtocols protocols, Recovery request) {
-		if (protocols.forcedRecovery.allowsRecoveryOf(request.header().from())) {
+		if (protocols.forcedRecovery.allowsMemberRecovery()) {
 			protocols.recovery.on(request);
 		}
 	}

@@ -33,8 +33,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class Rounds {
 
-	private static final AutopilotOptions AUTOPILOT = new AutopilotOptions(3, 0, 20_000_000_000L, "", false, null,
-			null);
+	private static final AutopilotOptions AUTOPILOT = new AutopilotOptions(3, 0, 20_000_000_000L, "", false, null);
 
 	private final PolicySettings settings;
 
@@ -55,8 +54,7 @@ final class Rounds {
 	}
 
 	Rounds(boolean durable, Bootstrap bootstrap, @Nullable OnStateLoss onStateLoss, @Nullable Integer minInstances) {
-		this.settings = PolicySettings.resolve(Peers.DISCOVERED, durable, bootstrap, onStateLoss, minInstances, false,
-				false);
+		this.settings = PolicySettings.resolve(Peers.DISCOVERED, durable, bootstrap, onStateLoss, minInstances, false);
 		beside("a");
 	}
 

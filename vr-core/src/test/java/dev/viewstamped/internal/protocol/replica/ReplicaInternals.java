@@ -212,8 +212,6 @@ public interface ReplicaInternals {
 
 		private final Map<?, ?> doViewChanges;
 
-		private final @Nullable Object arbitration;
-
 		private final ForcedRecovery forcedRecovery;
 
 		private final Map<Long, Entry> recent = new HashMap<>();
@@ -230,8 +228,6 @@ public interface ReplicaInternals {
 			Map<UUID, ClientTableEntry> table = read(this.applier.clientTable(), "sessions", Map.class);
 			this.sessions = table;
 			this.forcedRecovery = protocols.forcedRecovery;
-			Object takeover = read(protocols.forcedRecovery, "takeover", Object.class);
-			this.arbitration = (takeover != null) ? read(takeover, "arbitration", Object.class) : null;
 		}
 
 		@Override
@@ -264,16 +260,6 @@ public interface ReplicaInternals {
 		 */
 		public int rememberedReplicas() {
 			return Math.max(this.state.peers().size(), this.state.crashVector().size());
-		}
-
-		/**
-		 * Return whether the replica has sent a claim for its epoch to the arbiter, and
-		 * does not know the outcome yet.
-		 */
-		public boolean hasOpenClaim() {
-			return this.arbitration != null && read(this.arbitration, "sent", Boolean.class)
-					&& read(this.arbitration, "claimedEpoch", Long.class) == epoch()
-					&& read(this.arbitration, "verdict", Object.class) == null;
 		}
 
 		public Membership membership() {

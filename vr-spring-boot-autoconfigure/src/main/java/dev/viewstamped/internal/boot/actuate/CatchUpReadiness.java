@@ -8,7 +8,6 @@ import dev.viewstamped.internal.protocol.replica.report.Condition;
 import dev.viewstamped.internal.protocol.replica.report.ReplicaReport;
 import dev.viewstamped.internal.protocol.replica.report.Status;
 import dev.viewstamped.internal.status.NodeReport;
-import dev.viewstamped.internal.status.VoterWarnings;
 import dev.viewstamped.internal.transport.ConnectionReport;
 
 import org.springframework.boot.availability.ApplicationAvailability;
@@ -54,15 +53,13 @@ public final class CatchUpReadiness extends ReadinessStateHealthIndicator {
 	}
 
 	/**
-	 * Return whether the replica has stopped, has been left behind in a takeover, or
-	 * cannot join because the group is full. Unlike an outage, this persists and affects
-	 * only this instance.
+	 * Return whether the replica has stopped, or cannot join because the group is full.
+	 * Unlike an outage, this persists and affects only this instance.
 	 */
 	private boolean isStoppedOrCannotJoin() {
 		ReplicaReport replica = this.group.node().report().replica();
 		return replica != null
-				&& (replica.status() == Status.STOPPED || replica.condition() instanceof Condition.GroupFull
-						|| (VoterWarnings.hasLostClaim(replica) && !replica.available()));
+				&& (replica.status() == Status.STOPPED || replica.condition() instanceof Condition.GroupFull);
 	}
 
 	private boolean isLoopStuck() {

@@ -17,7 +17,6 @@ import dev.viewstamped.internal.protocol.model.Configuration;
 import dev.viewstamped.internal.protocol.model.Obstacle;
 import dev.viewstamped.internal.protocol.model.Standby;
 import dev.viewstamped.internal.protocol.model.Versions;
-import dev.viewstamped.internal.protocol.replica.report.ArbiterReport;
 import dev.viewstamped.internal.protocol.replica.report.AutopilotReport;
 import dev.viewstamped.internal.protocol.replica.report.CheckpointReport;
 import dev.viewstamped.internal.protocol.replica.report.GroupFacts;
@@ -33,7 +32,6 @@ import dev.viewstamped.internal.protocol.state.StateQuota;
 import dev.viewstamped.internal.spi.actuate.JsonObject;
 import dev.viewstamped.internal.spi.platform.ControllerReport;
 import dev.viewstamped.internal.status.NodeReport;
-import dev.viewstamped.internal.status.VoterWarnings;
 import dev.viewstamped.internal.storage.StorageReport;
 import org.jspecify.annotations.Nullable;
 
@@ -132,7 +130,6 @@ public final class NodeDescription {
 			.with("configuration", member, (it) -> members(it.configuration()))
 			.with("standbys", member, (it) -> standbys(it.membership().standbys()))
 			.with("autopilot", (member != null) ? member.membership().autopilot() : null, NodeDescription::autopilot)
-			.with("arbiter", member, NodeDescription::arbiter)
 			.with("recovery", member, (it) -> RecoveryOperation.describe(it.membership().recovery()))
 			.with("quorum", member, NodeDescription::quorum)
 			.with("clock", member, ClockDescription::own)
@@ -202,14 +199,6 @@ public final class NodeDescription {
 			.with("replaceAfterMillis", TimeUnit.NANOSECONDS.toMillis(autopilot.options().replaceAfterNanos()))
 			.with("location", autopilot.options().location().isEmpty() ? null : autopilot.options().location())
 			.with("domainOfMajority", autopilot.domainOfMajority());
-	}
-
-	private static @Nullable JsonObject arbiter(ReplicaReport replica) {
-		ArbiterReport arbiter = replica.membership().recovery().arbiter();
-		return (arbiter == null) ? null
-				: new JsonObject().with("ready", arbiter.isReady())
-					.with("lost", arbiter.lost())
-					.with("warning", VoterWarnings.arbiter(replica));
 	}
 
 	private static JsonObject build(Build build) {

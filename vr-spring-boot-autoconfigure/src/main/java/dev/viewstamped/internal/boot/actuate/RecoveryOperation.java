@@ -115,7 +115,6 @@ final class RecoveryOperation {
 				: new JsonObject()
 					.with("predecessor", predecessors.isEmpty() ? null : Header.format(predecessors.get(0)))
 					.with("absent", predecessors.isEmpty() ? null : members(report.ancestry().absent()))
-					.with("takeover", report.isTakeover() ? true : null)
 					.with("latest", report.latest(), RecoveryOperation::describe);
 	}
 

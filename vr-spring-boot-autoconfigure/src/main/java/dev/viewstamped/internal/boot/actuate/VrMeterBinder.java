@@ -9,7 +9,6 @@ import dev.viewstamped.internal.protocol.model.GroupAncestry;
 import dev.viewstamped.internal.protocol.model.GroupChange;
 import dev.viewstamped.internal.protocol.model.MemberKind;
 import dev.viewstamped.internal.protocol.model.Obstacle;
-import dev.viewstamped.internal.protocol.replica.report.ArbiterReport;
 import dev.viewstamped.internal.protocol.replica.report.AutopilotReport;
 import dev.viewstamped.internal.protocol.replica.report.ReplicaReport;
 import dev.viewstamped.internal.protocol.replica.report.Status;
@@ -116,11 +115,6 @@ public class VrMeterBinder implements MeterBinder {
 				"Recoveries that may have lost commands, among the 15 that have led to this group", (replica) -> {
 					GroupAncestry ancestry = replica.membership().recovery().ancestry();
 					return inGroup(replica, ancestry.predecessors().size() - Integer.bitCount(ancestry.completeMask()));
-				});
-		gauge(meters, "vr.arbiter.ready", "Whether the arbiter would let this replica take over from any other voter",
-				(replica) -> {
-					ArbiterReport arbiter = replica.membership().recovery().arbiter();
-					return (arbiter == null) ? Double.NaN : inGroup(replica, arbiter.isReady() ? 1 : 0);
 				});
 		gauge(meters, "vr.quorum.needed", "Members required for a view change",
 				(replica) -> replica.quorum().viewChange());

@@ -61,8 +61,7 @@ public final class Warnings implements MeterContributor {
 
 	private void addReplica() {
 		this.warnings.put("members",
-				ofReplica((replica) -> VoterWarnings.members(replica, this.node.report().storage() != null)));
-		this.warnings.put("arbiter", ofReplica(VoterWarnings::arbiter));
+				ofReplica(VoterWarnings::members));
 		this.warnings.put("location", ofReplica(VoterWarnings::location));
 		this.warnings.put("quota",
 				() -> Stream.ofNullable(this.node.report().replica())

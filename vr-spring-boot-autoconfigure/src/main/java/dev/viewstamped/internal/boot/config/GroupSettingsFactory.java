@@ -19,7 +19,6 @@ import dev.viewstamped.internal.runtime.DiscoverySettings;
 import dev.viewstamped.internal.runtime.HeapBudget;
 import dev.viewstamped.internal.runtime.JoinSettings;
 import dev.viewstamped.internal.spi.StartupException;
-import dev.viewstamped.internal.spi.arbiter.Arbiter;
 import dev.viewstamped.internal.spi.boot.OnDeploymentCondition;
 import dev.viewstamped.internal.spi.boot.StatefulSetPod;
 import dev.viewstamped.internal.spi.platform.Platform;
@@ -94,8 +93,7 @@ public final class GroupSettingsFactory {
 					SecretCheck.REMEDY);
 		}
 		Platform platform = context.getBeanProvider(Platform.class).getIfAvailable();
-		ReplicaOptions options = this.settings.discoveringReplica(this.processId, platform != null,
-				context.getBeanProvider(Arbiter.class));
+		ReplicaOptions options = this.settings.discoveringReplica(this.processId, platform != null);
 		return settings(TransportSettings.NO_MEMBER, 0, addresses, replica(options, null), source.settings(platform));
 	}
 

@@ -15,7 +15,6 @@ import javax.net.ssl.SSLEngine;
 
 import dev.viewstamped.autoconfigure.VrConnectionDetails;
 import dev.viewstamped.autoconfigure.VrProperties;
-import dev.viewstamped.autoconfigure.VrProperties.ArbiterType;
 import dev.viewstamped.autoconfigure.VrProperties.Mode;
 import dev.viewstamped.autoconfigure.VrProperties.Witness.Keep;
 import dev.viewstamped.internal.boot.address.MemberEntry;
@@ -47,7 +46,6 @@ import dev.viewstamped.internal.runtime.JoinSettings;
 import dev.viewstamped.internal.runtime.OverflowSpace;
 import dev.viewstamped.internal.runtime.StorageSettings;
 import dev.viewstamped.internal.spi.StartupException;
-import dev.viewstamped.internal.spi.arbiter.Arbiter;
 import dev.viewstamped.internal.storage.DurableOptions;
 import dev.viewstamped.internal.storage.FileDirectory;
 import dev.viewstamped.internal.transport.MemberAddresses;
@@ -57,7 +55,6 @@ import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
-import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.convert.DurationStyle;
 import org.springframework.boot.info.BuildProperties;
@@ -217,28 +214,15 @@ class NodeSettings {
 	/**
 	 * Return the options for a replica that has yet to discover its group and its
 	 * address.
-	 * @param arbiters the lazy bean of an integration, which only such a replica creates
 	 */
-	ReplicaOptions discoveringReplica(UUID processId, boolean hasPlatform, ObjectProvider<Arbiter> arbiters) {
+	ReplicaOptions discoveringReplica(UUID processId, boolean hasPlatform) {
 		VrProperties.Discovery discovery = this.properties.discovery();
 		PolicySettings policy = policy(hasPlatform ? Peers.PLATFORM : Peers.DISCOVERED);
 		return replica(List.of(new Member(0, "")), 0, processId, false).withPolicy(policy)
 			.withBackup(backup())
 			.withAutopilot(new AutopilotOptions(discovery.voters(), discovery.replaceAfter().toNanos(),
 					this.properties.drain().timeout().toNanos(),
-					Objects.requireNonNullElse(discovery.location(), "").strip(), false, null,
-					policy.hasArbiter() ? arbiter(arbiters) : null));
-	}
-
-	private Arbiter arbiter(ObjectProvider<Arbiter> beans) {
-		Arbiter arbiter = beans.getIfAvailable();
-		if (arbiter == null) {
-			throw refusal("vr.discovery.arbiter", "the application lacks what this arbiter needs",
-					(this.properties.discovery().arbiter() == ArbiterType.JDBC)
-							? "Add 'spring-boot-starter-jdbc' and a DataSource."
-							: "Add 'io.fabric8:kubernetes-client', and run in a pod.");
-		}
-		return arbiter;
+					Objects.requireNonNullElse(discovery.location(), "").strip(), false, null));
 	}
 
 	/**
@@ -249,7 +233,7 @@ class NodeSettings {
 		PolicySettings policy = PolicySettings.resolve(peers, StorageChoice.of(vr.storage()).durable(),
 				PolicySettings.Bootstrap.valueOf(vr.bootstrap().name()),
 				(vr.onStateLoss() != null) ? PolicySettings.OnStateLoss.valueOf(vr.onStateLoss().name()) : null,
-				vr.discovery().minInstances(), vr.discovery().arbiter() != ArbiterType.NONE,
+				vr.discovery().minInstances(), 
 				vr.groups().number() > 0 || vr.embedded().groups() > 1);
 		PolicyConflict.in(policy).ifPresent((conflict) -> {
 			throw refusal(conflict.property(), conflict.reason(), conflict.action());

@@ -38,7 +38,7 @@ public final class TrainingRunPostProcessor implements EnvironmentPostProcessor 
 	private static Map<String, Object> overrides(Environment environment) {
 		String secret = UUID.randomUUID().toString();
 		Map<String, Object> overrides = new HashMap<>(Map.of("vr.transport.secret", secret, "vr.storage.mode", "memory",
-				"vr.backup.directory", "", "vr.restore.from", "", "vr.discovery.arbiter", "none"));
+				"vr.backup.directory", "", "vr.restore.from", ""));
 		Binder binder = Binder.get(environment);
 		for (String name : List.of("vr.client.secret", "vr.client.accepted-secret", "vr.transport.accepted-secret")) {
 			binder.bind(name, String.class).ifBound((unused) -> overrides.put(name, UUID.randomUUID().toString()));

@@ -102,7 +102,7 @@ class BootstrapMarkerTests {
 		marker.advance(group.view());
 		UUID successor = new UUID(0, 7);
 		group.recovery = new RecoveryReport(GroupAncestry.NONE.succeededBy(successor, group.groupId, List.of(),
-				new Succession(Viewstamp.ZERO, false, 0, false, false)), null, null);
+				new Succession(Viewstamp.ZERO, false, 0, false)), null);
 		group.groupId = successor;
 		assertThat(marker.advance(group.view())).isEqualTo(ReconcilerAction.NONE);
 		assertThat(store.marker).isEqualTo(new Marker(State.FORMED, Header.format(successor), "2"));

@@ -379,7 +379,7 @@ public final class FailureDetector {
 				settings.location(this.state.self()), settings.ownVoters(), this.ownObstacle,
 				isStalling(this.state.self()), this.state.options().upgrades().build(), quotaBytes,
 				settings.ownQuotaReason(), this.state.nowNanos(), this.state.witnesses().own(),
-				settings.ownArbiterCheck());
+				null);
 	}
 
 	private long nanosUntilPing() {

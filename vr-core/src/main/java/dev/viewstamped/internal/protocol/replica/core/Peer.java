@@ -1,6 +1,5 @@
 package dev.viewstamped.internal.protocol.replica.core;
 
-import dev.viewstamped.internal.protocol.message.ArbiterCheck;
 import dev.viewstamped.internal.protocol.model.Build;
 import dev.viewstamped.internal.protocol.model.Holdings;
 import dev.viewstamped.internal.protocol.model.Lifecycle;
@@ -88,9 +87,6 @@ public final class Peer {
 	 * The view in which the peer was normal at its last ping, or -1 if it was not normal.
 	 */
 	long normalView = -1;
-
-	/** The check of the arbiter in the peer's last ping. */
-	@Nullable ArbiterCheck arbiterCheck;
 
 	/** Why the peer did not acknowledge entries at its last ping. */
 	Obstacle obstacle = Obstacle.NONE;

@@ -95,8 +95,6 @@ public final class ReplicaState {
 
 	private @Nullable Header header;
 
-	private boolean silent;
-
 	public ReplicaState(ReplicaOptions options, Network network, Time time, RandomGenerator random, Storage storage) {
 		this.options = options;
 		this.memory = new MemoryWatch(options.timing().viewChangeTimeoutNanos());
@@ -476,20 +474,8 @@ public final class ReplicaState {
 		return current;
 	}
 
-	/**
-	 * Send nothing more to other replicas, because this one has left its group. A backup
-	 * could otherwise commit an entry on its receipt alone.
-	 */
-	public void fallSilent() {
-		this.silent = true;
-	}
-
-	public void endSilence() {
-		this.silent = false;
-	}
-
 	public void send(int memberId, PeerMessage message) {
-		if (this.status != Status.STOPPED && !this.silent) {
+		if (this.status != Status.STOPPED ) {
 			this.durability.send(memberId, message);
 		}
 	}

@@ -2,7 +2,6 @@ package dev.viewstamped.internal.protocol.replica.core;
 
 import java.util.Objects;
 
-import dev.viewstamped.internal.protocol.message.ArbiterCheck;
 import dev.viewstamped.internal.protocol.message.Ping;
 import dev.viewstamped.internal.protocol.model.Build;
 import dev.viewstamped.internal.protocol.model.Lifecycle;
@@ -11,17 +10,14 @@ import dev.viewstamped.internal.protocol.model.QuotaSource;
 import dev.viewstamped.internal.protocol.model.Standby;
 import dev.viewstamped.internal.protocol.model.Versions;
 import dev.viewstamped.internal.protocol.replica.options.AutopilotOptions;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The settings that replicas report to each other in their pings: their release, quota,
- * location, number of voters and arbiter. They differ during a rollout. Not in the paper.
+ * location and number of voters. They differ during a rollout. Not in the paper.
  */
 public final class ReportedSettings {
 
 	private final ReplicaState state;
-
-	private @Nullable ArbiterCheck ownArbiterCheck;
 
 	private boolean mixedReleases;
 
@@ -33,7 +29,6 @@ public final class ReportedSettings {
 		Peer peer = this.state.peer(ping.header().from());
 		peer.location = ping.location();
 		peer.voters = ping.voters();
-		peer.arbiterCheck = ping.arbiterCheck();
 		peer.stateQuotaBytes = ping.stateQuotaBytes();
 		peer.quotaReason = ping.quotaReason();
 		if (!peer.build.equals(ping.build())) {
@@ -89,25 +84,6 @@ public final class ReportedSettings {
 	int ownVoters() {
 		AutopilotOptions autopilot = this.state.options().autopilot();
 		return (autopilot != null) ? autopilot.voters() : 0;
-	}
-
-	/**
-	 * Record which arbiter this replica has checked, for its next pings.
-	 */
-	public void announceArbiterCheck(ArbiterCheck check) {
-		this.ownArbiterCheck = check;
-	}
-
-	@Nullable ArbiterCheck ownArbiterCheck() {
-		return this.ownArbiterCheck;
-	}
-
-	public void forgetArbiterCheck(int memberId) {
-		this.state.peer(memberId).arbiterCheck = null;
-	}
-
-	public @Nullable ArbiterCheck arbiterCheck(int memberId) {
-		return this.state.peer(memberId).arbiterCheck;
 	}
 
 	public Build build(int memberId) {

@@ -2,7 +2,6 @@ package dev.viewstamped.internal.protocol.replica.options;
 
 import dev.viewstamped.internal.protocol.model.Placement;
 import dev.viewstamped.internal.protocol.replica.port.InstanceInventory;
-import dev.viewstamped.internal.spi.arbiter.Arbiter;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,24 +18,18 @@ import org.jspecify.annotations.Nullable;
  * one
  * @param inventory proves which instances are gone, or {@code null} if the platform
  * cannot
- * @param arbiter lets one of two voters continue alone, or {@code null} if there is none
  */
 public record AutopilotOptions(int voters, long replaceAfterNanos, long drainTimeoutNanos, String location,
-		boolean provisional, @Nullable InstanceInventory inventory, @Nullable Arbiter arbiter) {
+		boolean provisional, @Nullable InstanceInventory inventory) {
 
 	public AutopilotOptions withInventory(InstanceInventory newInventory) {
 		return new AutopilotOptions(this.voters, this.replaceAfterNanos, this.drainTimeoutNanos, this.location,
-				this.provisional, newInventory, this.arbiter);
-	}
-
-	public AutopilotOptions withArbiter(Arbiter newArbiter) {
-		return new AutopilotOptions(this.voters, this.replaceAfterNanos, this.drainTimeoutNanos, this.location,
-				this.provisional, this.inventory, newArbiter);
+				this.provisional, newInventory);
 	}
 
 	public AutopilotOptions withProvisional(boolean isProvisional) {
 		return new AutopilotOptions(this.voters, this.replaceAfterNanos, this.drainTimeoutNanos, this.location,
-				isProvisional, this.inventory, this.arbiter);
+				isProvisional, this.inventory);
 	}
 
 }

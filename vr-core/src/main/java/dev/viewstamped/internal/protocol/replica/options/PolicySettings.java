@@ -16,14 +16,13 @@ import org.jspecify.annotations.Nullable;
  * @param onStateLoss the value of {@code vr.on-state-loss}
  * @param minInstances the value of {@code vr.discovery.min-instances}, which has no
  * default
- * @param hasArbiter whether {@code vr.discovery.arbiter} names an arbiter
  * @param severalGroups whether the state is known to be divided among several groups
  */
 public record PolicySettings(Peers peers, boolean durable, Bootstrap bootstrap, OnStateLoss onStateLoss,
-		@Nullable Integer minInstances, boolean hasArbiter, boolean severalGroups) {
+		@Nullable Integer minInstances, boolean severalGroups) {
 
 	/** The defaults of a group whose members are configured. */
-	public static final PolicySettings LISTED = resolve(Peers.LISTED, false, Bootstrap.AUTO, null, null, false, false);
+	public static final PolicySettings LISTED = resolve(Peers.LISTED, false, Bootstrap.AUTO, null, null, false);
 
 	/**
 	 * Create settings from the configured values, which may be a combination that
@@ -31,12 +30,11 @@ public record PolicySettings(Peers peers, boolean durable, Bootstrap bootstrap, 
 	 * @param onStateLoss the configured value, or {@code null} for the default
 	 */
 	public static PolicySettings resolve(Peers peers, boolean durable, Bootstrap bootstrap,
-			@Nullable OnStateLoss onStateLoss, @Nullable Integer minInstances, boolean hasArbiter,
-			boolean severalGroups) {
+			@Nullable OnStateLoss onStateLoss, @Nullable Integer minInstances, boolean severalGroups) {
 		OnStateLoss byDefault = (peers.areDiscovered() && !durable && bootstrap != Bootstrap.NEVER)
 				? OnStateLoss.CONTINUE : OnStateLoss.WAIT;
 		return new PolicySettings(peers, durable, bootstrap, Objects.requireNonNullElse(onStateLoss, byDefault),
-				minInstances, hasArbiter, severalGroups);
+				minInstances, severalGroups);
 	}
 
 	public boolean mayBootstrap() {

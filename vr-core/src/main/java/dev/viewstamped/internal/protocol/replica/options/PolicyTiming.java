@@ -55,9 +55,6 @@ public final class PolicyTiming {
 	/** How many view-change timeouts a survivor waits for votes. */
 	public static final int ELECTION_TIMEOUTS = 2;
 
-	/** How many view-change timeouts without a quorum precede a claim at the arbiter. */
-	public static final int CLAIM_AFTER_TIMEOUTS = 2;
-
 	/**
 	 * How many view-change timeouts without a quorum precede an automatic recovery. By
 	 * then, every read lease of the old group has expired.
@@ -69,9 +66,6 @@ public final class PolicyTiming {
 	 * it consents to an automatic forced recovery.
 	 */
 	public static final int CONSENT_AFTER_TIMEOUTS = 3;
-
-	/** The delay of a claim by a replica that is starting or stopping. */
-	public static final int UNFIT_CLAIM_AFTER_TIMEOUTS = 5;
 
 	private PolicyTiming() {
 	}

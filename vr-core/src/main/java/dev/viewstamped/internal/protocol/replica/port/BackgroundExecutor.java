@@ -43,14 +43,6 @@ public interface BackgroundExecutor {
 	}
 
 	/**
-	 * Return the executor for calls of the arbiter, which block for seconds if it is
-	 * down.
-	 */
-	default BackgroundExecutor forArbiter() {
-		return forCommands();
-	}
-
-	/**
 	 * Return an executor for one kind of query. Its tasks run concurrently and in any
 	 * order, and do not wait for those of other kinds.
 	 */

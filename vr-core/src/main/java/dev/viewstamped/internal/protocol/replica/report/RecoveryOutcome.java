@@ -112,9 +112,6 @@ public sealed interface RecoveryOutcome {
 		/** The listed replicas do not respond, and are not confirmed to be gone. */
 		SILENT,
 
-		/** The arbiter has let the other of two voters continue alone. */
-		TAKEN_OVER,
-
 		/** Instances exist that are not known as replicas, and have not consented. */
 		UNKNOWN_INSTANCE,
 

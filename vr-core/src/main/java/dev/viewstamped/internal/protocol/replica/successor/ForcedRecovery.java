@@ -22,11 +22,8 @@ import dev.viewstamped.internal.protocol.replica.core.FailureDetector;
 import dev.viewstamped.internal.protocol.replica.core.ReplicaState;
 import dev.viewstamped.internal.protocol.replica.epoch.Epochs;
 import dev.viewstamped.internal.protocol.replica.epoch.Readmission;
-import dev.viewstamped.internal.protocol.replica.options.AutopilotOptions;
 import dev.viewstamped.internal.protocol.replica.options.PolicyTiming;
 import dev.viewstamped.internal.protocol.replica.port.BackgroundExecutor;
-import dev.viewstamped.internal.protocol.replica.read.LeaseGrant;
-import dev.viewstamped.internal.protocol.replica.report.ArbiterReport;
 import dev.viewstamped.internal.protocol.replica.report.RecoveryOutcome;
 import dev.viewstamped.internal.protocol.replica.report.RecoveryOutcome.Reason;
 import dev.viewstamped.internal.protocol.replica.report.RecoveryOutcome.Refused;
@@ -53,8 +50,7 @@ import org.jspecify.annotations.Nullable;
  * A replica that consents to another's proposal abandons its own. Two survivors that
  * reach each other therefore never both continue.
  * <p>
- * This class decides when a {@link RecoveryAttempt} starts, and which of two prevails. A
- * {@link Takeover} needs no election, and builds its successor in the same way.
+ * This class decides when a {@link RecoveryAttempt} starts, and which of two prevails.
  */
 public final class ForcedRecovery {
 
@@ -70,10 +66,6 @@ public final class ForcedRecovery {
 
 	private final ContactWatch contact;
 
-	private final LeaseGrant grant;
-
-	private final @Nullable Takeover takeover;
-
 	/** The state of an earlier incarnation, if the new group is to be built from it. */
 	private @Nullable RetainedState retained;
 
@@ -81,24 +73,17 @@ public final class ForcedRecovery {
 
 	private long nextAutomaticNanos;
 
-	private long nextTakeoverNanos;
-
 	private @Nullable RecoveryOutcome latest;
 
 	public ForcedRecovery(ReplicaState state, FailureDetector failureDetector, Checkpoints checkpoints, Epochs epochs,
-			SuccessorVoter voter, LeaseGrant grant, BooleanSupplier lagging, StateLayout layout,
+			SuccessorVoter voter, BooleanSupplier lagging, StateLayout layout,
 			BackgroundExecutor background) {
 		this.state = state;
 		this.voter = voter;
 		this.builder = new SuccessorBuilder(state, layout);
 		this.background = background;
 		this.contact = new ContactWatch(state, failureDetector, lagging);
-		this.grant = grant;
-		this.nextTakeoverNanos = state.nowNanos();
-		AutopilotOptions autopilot = state.options().autopilot();
-		this.takeover = (autopilot == null || autopilot.arbiter() == null) ? null : new Takeover(state, failureDetector,
-				epochs, this.contact, new Arbitration(state, autopilot.arbiter(), background.forArbiter()));
-		this.survivor = new Survivor(state, failureDetector, checkpoints, epochs, voter, this.contact, this.takeover);
+		this.survivor = new Survivor(state, failureDetector, checkpoints, epochs, voter, this.contact);
 		postponeAutomatic();
 	}
 
@@ -107,22 +92,16 @@ public final class ForcedRecovery {
 	 * {@code null} until its state has been built.
 	 */
 	public @Nullable Successor successor() {
-		if (!(phase() instanceof Built it)) {
-			return null;
-		}
-		// After a takeover, the other voter may still read on a lease from this replica
-		boolean waits = it.successor().outcome().succession().takeover() && this.grant.isBinding();
-		return waits ? null : it.successor();
+		return (phase() instanceof Built it) ? it.successor() : null;
 	}
 
 	/**
-	 * Decide whether this replica may help a member to recover. It must not once a forced
+	 * Return whether this replica may help a member to recover. It must not once a forced
 	 * recovery has begun its election, because that member may have voted that it has no
 	 * state.
 	 */
-	public boolean allowsRecoveryOf(int memberId) {
-		return (this.attempt == null || phase() instanceof Preparing)
-				&& (this.takeover == null || this.takeover.allowsRecoveryOf(memberId));
+	public boolean allowsMemberRecovery() {
+		return this.attempt == null || phase() instanceof Preparing;
 	}
 
 	/**
@@ -151,12 +130,7 @@ public final class ForcedRecovery {
 	public RecoveryReport report() {
 		// Omit the last refusal once the replica has stopped, as it no longer retries
 		boolean obsolete = this.latest instanceof Refused && this.state.status() == Status.STOPPED;
-		RecoveryOutcome outcome = obsolete ? null : this.latest;
-		ArbiterReport arbiter = (this.takeover != null) ? this.takeover.arbitration().report() : null;
-		if (arbiter != null && arbiter.lost() && outcome instanceof Refused it && it.reason() == Reason.SILENT) {
-			outcome = new Refused(Reason.TAKEN_OVER, it.replicas());
-		}
-		return new RecoveryReport(this.state.participants().membership().ancestry(), outcome, arbiter);
+		return new RecoveryReport(this.state.participants().membership().ancestry(), obsolete ? null : this.latest);
 	}
 
 	/**
@@ -223,7 +197,7 @@ public final class ForcedRecovery {
 		start(automatic ? Cause.RETAINED_COPY : Cause.OPERATOR, requester.andThen(this::record))
 			.build(this.builder.plan(surviving, this.builder.successorId(surviving), last,
 					last.members().stream().map(Member::memberId).toList(),
-					new Succession(copy.position(), false, this.state.nowNanos() - copy.caughtUpNanos(), true, false)));
+					new Succession(copy.position(), false, this.state.nowNanos() - copy.caughtUpNanos(), true)));
 	}
 
 	/**
@@ -237,27 +211,11 @@ public final class ForcedRecovery {
 
 	public void tick() {
 		this.contact.tick();
-		if (this.takeover != null && !hasLeftGroup()) {
-			tickTakeover(this.takeover);
-		}
 		if (this.attempt != null) {
 			this.attempt.tick();
 		}
 		else if (this.state.options().policy().continues()) {
 			tickAutomatic();
-		}
-	}
-
-	private void tickTakeover(Takeover policy) {
-		policy.tick();
-		if (policy.isDue() && this.state.nowNanos() - this.nextTakeoverNanos >= 0 && !servesOperator()) {
-			// Fall silent and capture the log in one step, so that the old group cannot
-			// commit anything that the successor lacks
-			this.state.fallSilent();
-			SurvivingState surviving = this.survivor.capture();
-			start(Cause.TAKEOVER, this::record)
-				.build(this.builder.plan(surviving, this.builder.successorId(surviving), this.state.configuration(),
-						List.of(policy.other()), new Succession(this.state.logPosition(), true, 0, false, true)));
 		}
 	}
 
@@ -290,22 +248,17 @@ public final class ForcedRecovery {
 		}
 		this.attempt = new RecoveryAttempt(cause, (outcome) -> {
 			if (outcome instanceof Refused) {
-				retryLater(cause);
+				retryLater();
 			}
 			requester.accept(outcome);
 		}, this.state, this.survivor, this.voter, this.builder, this.background);
 		return this.attempt;
 	}
 
-	private void retryLater(Cause refused) {
+	private void retryLater() {
 		this.attempt = null;
 		this.nextAutomaticNanos = this.state.nowNanos()
 				+ this.state.withJitter(this.state.timing().viewChangeTimeoutNanos());
-		if (refused == Cause.TAKEOVER) {
-			// The successor could not be built, so stay in the group meanwhile
-			this.state.endSilence();
-			this.nextTakeoverNanos = this.nextAutomaticNanos;
-		}
 	}
 
 	private void record(RecoveryOutcome outcome) {

@@ -20,7 +20,6 @@ import dev.viewstamped.internal.protocol.replica.report.Status;
 import dev.viewstamped.internal.protocol.replica.report.Successor;
 import dev.viewstamped.internal.protocol.replica.successor.RecoveryPhase.Building;
 import dev.viewstamped.internal.protocol.replica.successor.RecoveryPhase.Built;
-import dev.viewstamped.internal.protocol.replica.successor.RecoveryPhase.Claiming;
 import dev.viewstamped.internal.protocol.replica.successor.RecoveryPhase.Confirming;
 import dev.viewstamped.internal.protocol.replica.successor.RecoveryPhase.Ended;
 import dev.viewstamped.internal.protocol.replica.successor.RecoveryPhase.Preparing;
@@ -113,16 +112,13 @@ final class RecoveryAttempt {
 		if (this.phase instanceof Voting it) {
 			tickVoting(it);
 		}
-		else if (this.phase instanceof Claiming it && !awaitsClaim(it)) {
-			confirm(it.election());
-		}
 	}
 
 	private void tickVoting(Voting voting) {
 		SuccessorElection election = voting.election();
 		long nowNanos = this.state.nowNanos();
 		if (election.isComplete() || nowNanos - voting.deadlineNanos() >= 0) {
-			ifVotesAllow(election, this::claim);
+			ifVotesAllow(election, this::confirm);
 		}
 		else if (nowNanos - voting.nextSendNanos() >= 0) {
 			this.phase = new Voting(election, voting.deadlineNanos(),
@@ -140,32 +136,6 @@ final class RecoveryAttempt {
 			this.state.network().listenTo(other);
 		}
 		this.state.send(other.memberId(), election.proposal());
-	}
-
-	private void claim(SuccessorElection election) {
-		Arbitration arbitration = this.survivor.arbitrationOf(election);
-		if (arbitration != null) {
-			this.phase = new Claiming(election, deadlineNanos());
-			arbitration.claim(election.latestConfiguration().epoch());
-		}
-		else {
-			confirm(election);
-		}
-	}
-
-	/**
-	 * Return whether to keep waiting for the arbiter. An operator's recovery does not
-	 * wait for long, and its log then counts as incomplete.
-	 */
-	private boolean awaitsClaim(Claiming claiming) {
-		Arbitration arbitration = this.survivor.arbitrationOf(claiming.election());
-		long epoch = claiming.election().latestConfiguration().epoch();
-		if (arbitration == null || this.state.epoch() > epoch) {
-			return false;
-		}
-		arbitration.claim(epoch);
-		return arbitration.verdict(epoch) == null && (isAutomatic() ? this.survivor.triesAutomatically()
-				: this.state.nowNanos() - claiming.deadlineNanos() < 0);
 	}
 
 	private void confirm(SuccessorElection election) {
@@ -271,10 +241,7 @@ final class RecoveryAttempt {
 		CONSENT,
 
 		/** The process has kept the most recent state, and no replica is left to vote. */
-		RETAINED_COPY,
-
-		/** The arbiter has chosen this one of two voters, so there is no election. */
-		TAKEOVER
+		RETAINED_COPY
 
 	}
 

@@ -38,10 +38,6 @@ public sealed interface RecoveryPhase {
 	record Voting(SuccessorElection election, long deadlineNanos, long nextSendNanos) implements Electing {
 	}
 
-	/** The survivor asks the arbiter whether a voter has taken over, if one could. */
-	record Claiming(SuccessorElection election, long deadlineNanos) implements Electing {
-	}
-
 	/** The survivor checks that no instance and no vote has changed. */
 	record Confirming(SuccessorElection election) implements Electing {
 	}

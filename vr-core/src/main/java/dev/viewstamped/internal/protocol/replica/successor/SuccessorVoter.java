@@ -36,8 +36,7 @@ import org.jspecify.annotations.Nullable;
  * <p>
  * A replica of the old group stops on that message, even if it has a quorum, and keeps
  * its state for the operator. It joins the new group instead only if it has nothing to
- * lose: it has no state, or it has consented and its log has not grown since. After a
- * takeover, it also joins a group that has all of its acknowledged commands.
+ * lose: it has no state, or it has consented and its log has not grown since.
  */
 public final class SuccessorVoter {
 
@@ -224,9 +223,7 @@ public final class SuccessorVoter {
 		GroupAncestry ancestry = message.membership().ancestry();
 		GroupLocation location = new GroupLocation(ancestry.groupIds().get(0), message.membership(),
 				message.header().view());
-		boolean inherited = ancestry.succession() != null && ancestry.succession().takeover()
-				&& ancestry.hasInherited(this.state.groupId(), position());
-		if (hasState() && !hasConsentedTo(location.groupId()) && !inherited) {
+		if (hasState() && !hasConsentedTo(location.groupId()) ) {
 			// Before stopping, pass the news of the new group on to the old group's other
 			// replicas, which the new group may be unable to reach
 			this.state.participants()

@@ -45,8 +45,6 @@ final class Survivor {
 
 	private final ContactWatch contact;
 
-	private final @Nullable Takeover takeover;
-
 	/** The IDs of the replicas that, according to discovery, no longer hold any state. */
 	private Set<Integer> vanished = Set.of();
 
@@ -56,14 +54,13 @@ final class Survivor {
 	private List<Member> voters = List.of();
 
 	Survivor(ReplicaState state, FailureDetector failureDetector, Checkpoints checkpoints, Epochs epochs,
-			SuccessorVoter voter, ContactWatch contact, @Nullable Takeover takeover) {
+			SuccessorVoter voter, ContactWatch contact) {
 		this.state = state;
 		this.failureDetector = failureDetector;
 		this.checkpoints = checkpoints;
 		this.epochs = epochs;
 		this.voter = voter;
 		this.contact = contact;
-		this.takeover = takeover;
 	}
 
 	void onDiscovered(Set<Integer> vanished, List<Member> ahead) {
@@ -89,13 +86,10 @@ final class Survivor {
 
 	/**
 	 * Return whether this replica should continue instead of the sender of a proposal:
-	 * either it can still take over, or both logs are equal and only this replica is
+	 * both logs are equal, and only this replica is
 	 * eligible to be the primary.
 	 */
 	boolean takesPrecedenceOver(ProposeSuccessor automatic) {
-		if (this.takeover != null && this.takeover.precedesRecoveryOf(automatic.header().from())) {
-			return true;
-		}
 		return triesAutomatically() && this.state.kind() == MemberKind.FULL
 				&& this.failureDetector.isEligible(this.state.self())
 				&& !this.failureDetector.isEligible(automatic.header().from())
@@ -170,31 +164,20 @@ final class Survivor {
 	}
 
 	/**
-	 * Return the arbitration if a voter of the old group may have taken over. That voter
-	 * may since have restarted and consented, so only a claim shows that it has not.
-	 */
-	@Nullable Arbitration arbitrationOf(SuccessorElection election) {
-		return (this.takeover != null && this.takeover.mayHaveHappenedIn(election.latestConfiguration()))
-				? this.takeover.arbitration() : null;
-	}
-
-	/**
 	 * Determine whether the survivor's log may lack commands, and for how long the group
 	 * may have run without the survivor. If that exceeds a view-change timeout, an
 	 * automatic recovery ends all HTTP sessions, because a lost command may be a logout.
 	 */
 	Succession succession(SuccessorElection election, SurvivingState surviving, long wallClockNanos) {
-		Arbitration arbitration = arbitrationOf(election);
-		boolean mayHaveSuccessor = !election.haveLogs(this.contact.supported()) || (arbitration != null
-				&& arbitration.verdict(election.latestConfiguration().epoch()) != Arbitration.Verdict.WON);
+		boolean mayHaveSuccessor = !election.haveLogs(this.contact.supported()) ;
 		Viewstamp position = this.voter.ownVote(election.proposal().successor()).position();
 		if (election.isLogComplete() && !mayHaveSuccessor) {
-			return new Succession(position, true, 0, false, false);
+			return new Succession(position, true, 0, false);
 		}
 		long nanos = this.contact.knowsAgeOfLog() ? this.contact.outOfContactNanos(mayHaveSuccessor)
 				: Math.max(0, wallClockNanos - surviving.timestampNanos());
 		return new Succession(position, false, nanos,
-				election.proposal().automatic() && nanos > this.state.timing().viewChangeTimeoutNanos(), false);
+				election.proposal().automatic() && nanos > this.state.timing().viewChangeTimeoutNanos());
 	}
 
 }

@@ -44,8 +44,8 @@ class MembershipPolicyTests {
 					MemberHealth.HEALTHY,
 					new MembershipPolicy.Traits(true, true, new Placement("", member(id).address()))))
 			.toList();
-		return new MembershipPolicy(new AutopilotOptions(3, 100, 200, "", false, null, null),
-				new ReplicaTiming(1, 10, false), false, 3, members, List.of())
+		return new MembershipPolicy(new AutopilotOptions(3, 100, 200, "", false, null), new ReplicaTiming(1, 10, false),
+				false, 3, members, List.of())
 			.decide(false);
 	}
 

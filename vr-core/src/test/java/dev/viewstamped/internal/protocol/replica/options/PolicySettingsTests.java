@@ -27,32 +27,28 @@ class PolicySettingsTests {
 			DISCOVERED | true    | AUTO          | WAIT
 			""")
 	void defaultEqualsItsValueWrittenOut(Peers peers, boolean durable, Bootstrap bootstrap, OnStateLoss byDefault) {
-		PolicySettings unset = PolicySettings.resolve(peers, durable, bootstrap, null, null, false, false);
-		assertThat(unset).isEqualTo(PolicySettings.resolve(peers, durable, bootstrap, byDefault, null, false, false));
+		PolicySettings unset = PolicySettings.resolve(peers, durable, bootstrap, null, null, false);
+		assertThat(unset).isEqualTo(PolicySettings.resolve(peers, durable, bootstrap, byDefault, null, false));
 		assertThat(PolicyConflict.in(unset)).isEmpty();
 		assertThat(unset.acceptsProof()).isFalse();
 	}
 
 	@ParameterizedTest
 	@CsvSource(delimiter = '|', textBlock = """
-			# peers    | durable | bootstrap | on-state-loss       | arbiter | groups | verdict
-			LISTED     | false   | AUTO      |                     | true    | false  | needs discovery
-			DISCOVERED | true    | AUTO      |                     | true    | false  | only in memory mode
-			DISCOVERED | false   | AUTO      | WAIT                | true    | false  | without an operator
-			DISCOVERED | false   | NEVER     |                     | true    | false  | without an operator
-			LISTED     | false   | AUTO      | CONTINUE            | false   | true   | several groups
-			DISCOVERED | false   | NEVER     | CONTINUE            | false   | false  | vr.bootstrap=never
-			PLATFORM   | false   | NEVER     | CONTINUE_WITH_PROOF | false   | false  | vr.bootstrap=never
-			DISCOVERED | true    | AUTO      | CONTINUE            | false   | false  | directory is lost
-			DISCOVERED | false   | AUTO      | CONTINUE_WITH_PROOF | false   | false  | Kubernetes API
-			LISTED     | false   | AUTO      | CONTINUE_WITH_PROOF | false   | false  | Kubernetes API
-			PLATFORM   | false   | AUTO      | CONTINUE_WITH_PROOF | true    | false  | permitted
-			NONE       | false   | AUTO      | CONTINUE_WITH_PROOF | true    | false  | permitted
-			LISTED     | true    | NEVER     | CONTINUE            | false   | false  | permitted
+			# peers    | durable | bootstrap | on-state-loss       | groups | verdict
+			LISTED     | false   | AUTO      | CONTINUE            | true   | several groups
+			DISCOVERED | false   | NEVER     | CONTINUE            | false  | vr.bootstrap=never
+			PLATFORM   | false   | NEVER     | CONTINUE_WITH_PROOF | false  | vr.bootstrap=never
+			DISCOVERED | true    | AUTO      | CONTINUE            | false  | directory is lost
+			DISCOVERED | false   | AUTO      | CONTINUE_WITH_PROOF | false  | Kubernetes API
+			LISTED     | false   | AUTO      | CONTINUE_WITH_PROOF | false  | Kubernetes API
+			PLATFORM   | false   | AUTO      | CONTINUE_WITH_PROOF | false  | permitted
+			NONE       | false   | AUTO      | CONTINUE_WITH_PROOF | false  | permitted
+			LISTED     | true    | NEVER     | CONTINUE            | false  | permitted
 			""")
 	void combination(Peers peers, boolean durable, Bootstrap bootstrap, @Nullable OnStateLoss onStateLoss,
-			boolean arbiter, boolean groups, String verdict) {
-		PolicySettings settings = PolicySettings.resolve(peers, durable, bootstrap, onStateLoss, null, arbiter, groups);
+			boolean groups, String verdict) {
+		PolicySettings settings = PolicySettings.resolve(peers, durable, bootstrap, onStateLoss, null, groups);
 		assertThat(PolicyConflict.in(settings).map(PolicyConflict::reason).orElse("permitted")).contains(verdict);
 	}
 

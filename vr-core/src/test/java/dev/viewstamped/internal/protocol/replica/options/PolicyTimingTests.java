@@ -5,8 +5,6 @@ import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.FieldSource;
 
-import static dev.viewstamped.internal.protocol.replica.options.PolicyTiming.AUTOMATIC_AFTER_TIMEOUTS;
-import static dev.viewstamped.internal.protocol.replica.options.PolicyTiming.CLAIM_AFTER_TIMEOUTS;
 import static dev.viewstamped.internal.protocol.replica.options.PolicyTiming.MIN_PROBE_TIMEOUT_NANOS;
 import static dev.viewstamped.internal.protocol.replica.options.PolicyTiming.PATIENCE_NANOS;
 import static dev.viewstamped.internal.protocol.replica.options.PolicyTiming.REFUSAL_NANOS;
@@ -17,7 +15,6 @@ import static dev.viewstamped.internal.protocol.replica.options.PolicyTiming.SMA
 import static dev.viewstamped.internal.protocol.replica.options.PolicyTiming.STABLE_NANOS;
 import static dev.viewstamped.internal.protocol.replica.options.PolicyTiming.STAGE_NANOS;
 import static dev.viewstamped.internal.protocol.replica.options.PolicyTiming.SUSPENDED_DRAIN_NANOS;
-import static dev.viewstamped.internal.protocol.replica.options.PolicyTiming.UNFIT_CLAIM_AFTER_TIMEOUTS;
 import static dev.viewstamped.internal.protocol.replica.options.PolicyTiming.WATCH_INTERVAL_NANOS;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -35,9 +32,7 @@ class PolicyTimingTests {
 		new Row("a repeated stage is not taken for a restart",      STAGE_NANOS + MIN_PROBE_TIMEOUT_NANOS,          REPORT_AGE_NANOS),
 		new Row("a full group forms before a small one",            PATIENCE_NANOS + STABLE_NANOS,                  SMALL_GROUP_NANOS),
 		new Row("a listed pod gets more time than an unlisted one", SMALL_GROUP_NANOS,                              REFUSAL_NANOS),
-		new Row("a rival can form again before a group resumes",    REFUSAL_NANOS + STABLE_NANOS,                   RESUME_NANOS),
-		new Row("a takeover, which loses nothing, is tried first",  CLAIM_AFTER_TIMEOUTS,                           AUTOMATIC_AFTER_TIMEOUTS),
-		new Row("a voter that is ready claims first",               CLAIM_AFTER_TIMEOUTS,                           UNFIT_CLAIM_AFTER_TIMEOUTS));
+		new Row("a rival can form again before a group resumes",    REFUSAL_NANOS + STABLE_NANOS,                   RESUME_NANOS));
 	// @formatter:on
 
 	@ParameterizedTest

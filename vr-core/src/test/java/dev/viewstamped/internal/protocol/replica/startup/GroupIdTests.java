@@ -38,8 +38,7 @@ class GroupIdTests {
 	private static final ReplicaOptions ALONE = Entries.options(0)
 		.withStart(new StartOptions(0, new UUID(0, 1), new Configuration(0, List.of(new Member(0, "a"))), true));
 
-	private static final ReplicaOptions TOO_FEW = ALONE
-		.withAutopilot(new AutopilotOptions(3, 1, 1, "", true, null, null));
+	private static final ReplicaOptions TOO_FEW = ALONE.withAutopilot(new AutopilotOptions(3, 1, 1, "", true, null));
 
 	@Test
 	void groupWithoutDiscoveryHasItsAgeAndIsNotProvisional() {

@@ -1,5 +1,0 @@
-$patch: delete
-apiVersion: autoscaling/v2
-kind: HorizontalPodAutoscaler
-metadata:
-  name: vr
