@@ -33,6 +33,7 @@
 		<module>vr-runtime</module>
 		<module>vr-spring</module>
 		<module>vr-spring-boot-autoconfigure</module>
+		<module>vr-groups</module>
 		<module>vr-spring-boot-test</module>
 		<module>integrations</module>
 		<module>vr-spring-boot-starter-core</module>
@@ -108,6 +109,11 @@
 			<dependency>
 				<groupId>dev.viewstamped</groupId>
 				<artifactId>vr-spring-boot-autoconfigure</artifactId>
+				<version>${project.version}</version>
+			</dependency>
+			<dependency>
+				<groupId>dev.viewstamped</groupId>
+				<artifactId>vr-groups</artifactId>
 				<version>${project.version}</version>
 			</dependency>
 			<dependency>

@@ -42,6 +42,11 @@
 			</dependency>
 			<dependency>
 				<groupId>dev.viewstamped</groupId>
+				<artifactId>vr-groups</artifactId>
+				<version>${project.version}</version>
+			</dependency>
+			<dependency>
+				<groupId>dev.viewstamped</groupId>
 				<artifactId>vr-spring-boot-cache</artifactId>
 				<version>${project.version}</version>
 			</dependency>

@@ -20,7 +20,7 @@
 	<dependencies>
 		<dependency>
 			<groupId>dev.viewstamped</groupId>
-			<artifactId>vr-spring-boot-autoconfigure</artifactId>
+			<artifactId>vr-groups</artifactId>
 		</dependency>
 		<dependency>
 			<groupId>org.springframework.boot</groupId>

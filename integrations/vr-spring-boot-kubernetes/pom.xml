@@ -30,6 +30,11 @@
 		</dependency>
 		<dependency>
 			<groupId>dev.viewstamped</groupId>
+			<artifactId>vr-groups</artifactId>
+			<scope>test</scope>
+		</dependency>
+		<dependency>
+			<groupId>dev.viewstamped</groupId>
 			<artifactId>vr-spring-boot-autoconfigure</artifactId>
 			<version>${project.version}</version>
 			<type>test-jar</type>

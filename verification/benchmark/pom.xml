@@ -46,6 +46,11 @@
 			</dependency>
 			<dependency>
 				<groupId>dev.viewstamped</groupId>
+				<artifactId>vr-groups</artifactId>
+				<version>${vr.version}</version>
+			</dependency>
+			<dependency>
+				<groupId>dev.viewstamped</groupId>
 				<artifactId>vr-spring-boot-cache</artifactId>
 				<version>${vr.version}</version>
 			</dependency>

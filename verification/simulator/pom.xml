@@ -21,7 +21,7 @@
 	<dependencies>
 		<dependency>
 			<groupId>dev.viewstamped</groupId>
-			<artifactId>vr-spring</artifactId>
+			<artifactId>vr-groups</artifactId>
 			<scope>test</scope>
 		</dependency>
 		<dependency>

@@ -50,4 +50,22 @@
 		</dependency>
 	</dependencies>
 
+	<profiles>
+		<profile>
+			<!-- The starters bring this module, but an earlier commit that is compared may lack it. -->
+			<id>groups</id>
+			<activation>
+				<file>
+					<exists>${basedir}/../../../vr-groups/pom.xml</exists>
+				</file>
+			</activation>
+			<dependencies>
+				<dependency>
+					<groupId>dev.viewstamped</groupId>
+					<artifactId>vr-groups</artifactId>
+				</dependency>
+			</dependencies>
+		</profile>
+	</profiles>
+
 </project>

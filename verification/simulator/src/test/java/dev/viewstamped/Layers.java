@@ -35,14 +35,17 @@ public final class Layers {
 			below("internal.", "json.form", "json.check", "json.mapper", "json.direct", "json", "map.key spi.json"),
 			below("internal.", "map", "handler.failure", "handler", "handler.context", "handler.execution"),
 			below("", "reactive"),
-			below("internal.shard.", "model", "routing", "member", "transaction", "move directory"),
-			below("internal.", "shard", "template", "group web template.validation", "proxy"),
+			below("internal.", "template", "group web template.validation", "proxy"),
 			below("internal.feature.", "event timer idempotency maintenance activity certificate backup", "lock",
 					"leader layout"),
 			// vr-spring-boot-autoconfigure
 			below("internal.", "embedded.demo spi.actuate boot.address", "spi.boot"),
 			below("internal.boot.", "config diagnostics", "actuate", "web", "console", "context", "feature"),
 			below("", "autoconfigure", "internal.embedded"),
+			// vr-groups
+			below("internal.shard.", "model", "routing", "member", "transaction", "move directory"),
+			below("internal.", "shard", "partitioning", "partitioning.backup partitioning.actuate"),
+			below("", "groups.autoconfigure"),
 			// vr-spring-boot-test
 			below("", "embedded"))
 		.flatMap(List::stream)

@@ -16,7 +16,7 @@ public final class SourceTree {
 
 	/** The modules of the engine, from the bottom up. */
 	public static final List<String> ENGINE = List.of("vr-core", "vr-runtime", "vr-spring",
-			"vr-spring-boot-autoconfigure");
+			"vr-spring-boot-autoconfigure", "vr-groups");
 
 	/** The modules in the folder {@code integrations}. */
 	public static final List<String> INTEGRATIONS = integrations();

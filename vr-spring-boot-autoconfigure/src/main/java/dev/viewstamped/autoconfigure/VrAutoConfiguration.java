@@ -29,7 +29,6 @@ import dev.viewstamped.internal.boot.feature.EventConfiguration;
 import dev.viewstamped.internal.boot.feature.IdempotencyConfiguration;
 import dev.viewstamped.internal.boot.feature.LockConfiguration;
 import dev.viewstamped.internal.boot.feature.MapConfiguration;
-import dev.viewstamped.internal.boot.feature.PartitionConfiguration;
 import dev.viewstamped.internal.boot.feature.ReadinessConfiguration;
 import dev.viewstamped.internal.boot.feature.TimerConfiguration;
 import dev.viewstamped.internal.boot.web.WebFluxCheck;
@@ -38,6 +37,7 @@ import dev.viewstamped.internal.group.GroupSettings;
 import dev.viewstamped.internal.group.HeapExtension;
 import dev.viewstamped.internal.group.ReplicaGroup;
 import dev.viewstamped.internal.group.ReplicaGroupBuilder;
+import dev.viewstamped.internal.group.SeveralGroups;
 import dev.viewstamped.internal.group.TimeShift;
 import dev.viewstamped.internal.protocol.replica.options.OperatorCommands;
 import dev.viewstamped.internal.proxy.HandlerAdvisor;
@@ -91,7 +91,7 @@ import org.springframework.web.socket.WebSocketHandler;
 @Import({ ErrorHandlingConfiguration.class, ContextPropagationConfiguration.class, ReactorConfiguration.class,
 		HandlerProxyRegistrar.class, BackupConfiguration.class, CertificateConfiguration.class,
 		EventConfiguration.class, IdempotencyConfiguration.class, LockConfiguration.class, MapConfiguration.class,
-		PartitionConfiguration.class, ReadinessConfiguration.class, RequestThreadConfiguration.class,
+		 ReadinessConfiguration.class, RequestThreadConfiguration.class,
 		TimerConfiguration.class })
 public final class VrAutoConfiguration {
 
@@ -108,10 +108,6 @@ public final class VrAutoConfiguration {
 	}
 
 	/**
-	 * Fail startup if the cache is enabled without its module. Spring Boot would then
-	 * provide a cache whose evictions reach no other instance.
-	 */
-	/**
 	 * Spring would ignore the removed property, and a team with two instances would
 	 * believe that it is protected.
 	 */
@@ -124,6 +120,10 @@ public final class VrAutoConfiguration {
 		}
 	}
 
+	/**
+	 * Fail startup if the cache is enabled without its module. Spring Boot would then
+	 * provide a cache whose evictions reach no other instance.
+	 */
 	private static void refuseCacheWithoutItsModule(ApplicationContext context) {
 		if (context.getEnvironment().getProperty("vr.cache.enabled", Boolean.class, false) && !ClassUtils
 			.isPresent("dev.viewstamped.cache.autoconfigure.VrCacheAutoConfiguration", context.getClassLoader())) {
@@ -208,6 +208,7 @@ public final class VrAutoConfiguration {
 		departure.ifAvailable(builder::departure);
 		this.context.getBeanProvider(OperatorCommands.class).ifAvailable(builder::operatorCommands);
 		this.context.getBeanProvider(CallValidator.Factory.class).ifAvailable(builder::validator);
+		this.context.getBeanProvider(SeveralGroups.Factory.class).ifAvailable(builder::severalGroups);
 		this.context.getBeanProvider(TimeShift.class).ifAvailable(builder::timeShift);
 		// Embedded replicas share the heap, so each would count the others as application
 		if (settings.replica() != null && settings.heap().isWholeHeap()) {

@@ -46,7 +46,7 @@ public final class VrEndpointAutoConfiguration {
 		ReplicaGroup group = groups.getIfAvailable();
 		return new VrEndpoint(node, (details != null) ? details::getMembers : List::of,
 				controllers.getIfAvailable(() -> List::of), features.orderedStream().toList(), properties.showValues(),
-				() -> (group != null && group.partitioning().isActive()) ? group.settings().links().number() : null,
+				() -> (group != null && group.groups().isActive()) ? group.settings().links().number() : null,
 				consoleUrls.getIfAvailable());
 	}
 

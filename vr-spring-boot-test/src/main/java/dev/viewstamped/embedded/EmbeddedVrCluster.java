@@ -11,7 +11,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import dev.viewstamped.GroupStatus;
 import dev.viewstamped.internal.embedded.EmbeddedGroup;
 import dev.viewstamped.internal.embedded.EmbeddedMember;
-import dev.viewstamped.internal.shard.model.Directory;
+import dev.viewstamped.internal.group.LinkSettings;
 
 import org.springframework.boot.Banner;
 import org.springframework.boot.SpringApplication;
@@ -143,8 +143,8 @@ public final class EmbeddedVrCluster implements AutoCloseable {
 	 * @see #awaitBalanced()
 	 */
 	public EmbeddedVrGroup addGroup() {
-		Assert.state(groups() < Directory.MAX_GROUPS,
-				() -> "A cluster cannot have more than " + Directory.MAX_GROUPS + " groups");
+		Assert.state(groups() < LinkSettings.MAX_GROUPS,
+				() -> "A cluster cannot have more than " + LinkSettings.MAX_GROUPS + " groups");
 		EmbeddedVrGroup group = createGroup();
 		group.launch();
 		group.contexts().awaitLaunched();
@@ -380,8 +380,8 @@ public final class EmbeddedVrCluster implements AutoCloseable {
 		 * @return this builder
 		 */
 		public Builder groups(int groups) {
-			Assert.isTrue(groups > 0 && groups <= Directory.MAX_GROUPS,
-					() -> "'groups' must be between 1 and " + Directory.MAX_GROUPS + ", was " + groups);
+			Assert.isTrue(groups > 0 && groups <= LinkSettings.MAX_GROUPS,
+					() -> "'groups' must be between 1 and " + LinkSettings.MAX_GROUPS + ", was " + groups);
 			this.groups = groups;
 			return this;
 		}

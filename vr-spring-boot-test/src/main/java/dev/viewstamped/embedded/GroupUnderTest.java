@@ -16,6 +16,7 @@ import dev.viewstamped.internal.boot.context.GroupReadyPublisher;
 import dev.viewstamped.internal.feature.event.EventExtension;
 import dev.viewstamped.internal.group.ReplicaGroup;
 import dev.viewstamped.internal.map.key.Partition;
+import dev.viewstamped.internal.partitioning.Partitioning;
 import dev.viewstamped.internal.shard.model.Directory;
 import dev.viewstamped.internal.shard.model.ShardDescription;
 import dev.viewstamped.internal.shard.routing.Topology;
@@ -119,8 +120,8 @@ final class GroupUnderTest {
 					return "group " + number + " to register";
 				}
 			}
-			else if (member.monitor().status().available() && !isBalanced(member.partitioning().topology(), latest)) {
-				member.partitioning().topology().refresh();
+			else if (member.monitor().status().available() && !isBalanced(Partitioning.of(member).topology(), latest)) {
+				Partitioning.of(member).topology().refresh();
 				return "the slots to reach their groups";
 			}
 		}
@@ -128,7 +129,7 @@ final class GroupUnderTest {
 	}
 
 	private static ShardDescription describe(ReplicaGroup member) {
-		return await(member.partitioning().topology().describe(null));
+		return await(Partitioning.of(member).topology().describe(null));
 	}
 
 	private static boolean isBalanced(Topology topology, Directory latest) {

@@ -37,10 +37,10 @@ class ReleaseVerification {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "vr-spring-boot-parent", "vr-integrations", "vr-spring-boot-bom", "vr-core", "vr-runtime",
-			"vr-spring", "vr-spring-boot-cache", "vr-spring-boot-gateway", 
-			"vr-spring-boot-kubernetes", "vr-spring-boot-lock-adapters", "vr-spring-boot-messaging",
-			"vr-spring-boot-session", "vr-spring-boot-autoconfigure", "vr-spring-boot-starter",
-			"vr-spring-boot-starter-core", "vr-spring-boot-test" })
+			"vr-spring", "vr-groups", "vr-spring-boot-cache", "vr-spring-boot-gateway", "vr-spring-boot-kubernetes",
+			"vr-spring-boot-lock-adapters", "vr-spring-boot-messaging", "vr-spring-boot-session",
+			"vr-spring-boot-autoconfigure", "vr-spring-boot-starter", "vr-spring-boot-starter-core",
+			"vr-spring-boot-test" })
 	void pomHasRequiredMetadata(String artifact) throws Exception {
 		Document pom = DocumentBuilderFactory.newInstance().newDocumentBuilder().parse(file(artifact, ".pom").toFile());
 		XPath path = XPathFactory.newInstance().newXPath();
@@ -53,8 +53,8 @@ class ReleaseVerification {
 	}
 
 	@ParameterizedTest
-	@ValueSource(strings = { "vr-core", "vr-runtime", "vr-spring", "vr-spring-boot-cache", "vr-spring-boot-gateway",
-			 "vr-spring-boot-kubernetes", "vr-spring-boot-lock-adapters",
+	@ValueSource(strings = { "vr-core", "vr-runtime", "vr-spring", "vr-groups", "vr-spring-boot-cache",
+			"vr-spring-boot-gateway", "vr-spring-boot-kubernetes", "vr-spring-boot-lock-adapters",
 			"vr-spring-boot-messaging", "vr-spring-boot-session", "vr-spring-boot-autoconfigure",
 			"vr-spring-boot-starter", "vr-spring-boot-starter-core", "vr-spring-boot-test" })
 	void jarHasSourcesJavadocAndBillOfMaterials(String artifact) throws IOException {
@@ -65,11 +65,11 @@ class ReleaseVerification {
 
 	@ParameterizedTest
 	@CsvSource({ "vr-core, core", "vr-runtime, runtime", "vr-spring-boot-cache, cache",
-			"vr-spring-boot-gateway, gateway",  "vr-spring-boot-kubernetes, kubernetes",
+			"vr-spring-boot-gateway, gateway", "vr-spring-boot-kubernetes, kubernetes",
 			"vr-spring-boot-lock-adapters, locks", "vr-spring-boot-messaging, messaging",
-			"vr-spring-boot-session, session", "vr-spring, spring", "vr-spring-boot-autoconfigure, autoconfigure",
-			"vr-spring-boot-starter, starter", "vr-spring-boot-starter-core, starter.core",
-			"vr-spring-boot-test, test" })
+			"vr-spring-boot-session, session", "vr-spring, spring", "vr-groups, groups",
+			"vr-spring-boot-autoconfigure, autoconfigure", "vr-spring-boot-starter, starter",
+			"vr-spring-boot-starter-core, starter.core", "vr-spring-boot-test, test" })
 	void jarHasLicenceVersionAndModuleName(String artifact, String module) throws IOException {
 		Path file = file(artifact, ".jar");
 		try (JarFile jar = new JarFile(file.toFile())) {

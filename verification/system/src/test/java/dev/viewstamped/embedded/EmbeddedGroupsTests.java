@@ -25,8 +25,8 @@ import dev.viewstamped.embedded.LedgerApplication.Receipts;
 import dev.viewstamped.embedded.LedgerApplication.Transfer;
 import dev.viewstamped.internal.feature.lock.ListLocks;
 import dev.viewstamped.internal.feature.lock.ListLocks.ListedLock;
-import dev.viewstamped.internal.group.Partitioning;
 import dev.viewstamped.internal.group.ReplicaGroup;
+import dev.viewstamped.internal.partitioning.Partitioning;
 import dev.viewstamped.session.ReplicatedSession;
 import dev.viewstamped.session.ReplicatedSessionRepository;
 import org.awaitility.Awaitility;
@@ -128,7 +128,7 @@ class EmbeddedGroupsTests {
 					"vr.timing.request-timeout=60s", "vr.members=" + cluster.baseUrl(0).replace("http", "ws") + "/vr")
 			.run((client) -> {
 				VrOperations vr = client.getBean(VrOperations.class);
-				Partitioning partitioning = client.getBean(ReplicaGroup.class).partitioning();
+				Partitioning partitioning = Partitioning.of(client.getBean(ReplicaGroup.class));
 				assertThat(vr.query(new FindFee(), ReadOptions.causalAfter(token))).isZero();
 				assertThat(partitioning.isActive()).isFalse();
 				assertThat(vr.query(new FindBalance(account))).isZero();

@@ -5,7 +5,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.BlockingQueue;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.LinkedBlockingQueue;
 
@@ -197,42 +196,21 @@ class ReplicaGroupTests {
 	}
 
 	@Test
-	void onlyAnApplicationWithPartitionedMapsFollowsTheGroups() {
-		try (ReplicaGroup plain = builder().build(); ReplicaGroup partitioned = builder().build()) {
-			partitioned.maps().partitionedMap("accounts", String.class, Long.class);
-			plain.register(List.of());
-			partitioned.register(List.of());
-			assertThat(plain.partitioning().isActive()).isFalse();
-			assertThat(partitioned.partitioning().isActive()).isTrue();
+	void partitionedMapNeedsItsModule() {
+		try (ReplicaGroup group = builder().build()) {
+			group.maps().partitionedMap("accounts", String.class, Long.class);
+			assertThatExceptionOfType(StartupException.class).isThrownBy(() -> group.register(List.of()))
+				.withMessageContaining("declares a partitioned map, but the module for several groups is missing");
 		}
 	}
 
 	@Test
-	void furtherGroupNeedsAPartitionedMap() {
+	void furtherGroupNeedsItsModule() {
 		this.environment.withProperty("vr.groups.number", "1").withProperty("vr.groups.first", "localhost:1");
 		try (ReplicaGroup group = builder().build()) {
 			assertThatExceptionOfType(StartupException.class).isThrownBy(() -> group.register(List.of()))
 				.withMessageContaining(
-						"'vr.groups.number' has the value '1': the application declares no partitioned map");
-		}
-	}
-
-	@Test
-	void furtherGroupIsAvailableAndHasLocksOfItsOwnWithoutGroupZero() throws InterruptedException {
-		this.environment.withProperty("vr.groups.number", "1").withProperty("vr.groups.first", "localhost:1");
-		try (ReplicaGroup group = withFeatures(builder()).build()) {
-			group.maps().partitionedMap("accounts", String.class, Long.class);
-			group.register(List.of(CandidateBean.of("shop", new Shop(group.maps()))));
-			group.start();
-			awaitPrimary(group);
-			assertThat(group.monitor().status().available()).isTrue();
-			assertThat(group.partitioning().links().first().hasPrimary()).isFalse();
-			group.extension(LockExtension.class).orElseThrow().groupLocks().lock("outbox").close();
-			CompletableFuture<?> global = group.operations().submit(new Reserve("book"));
-			group.kill();
-			assertThat(global).failsWithin(TIMEOUT)
-				.withThrowableThat()
-				.withCauseInstanceOf(ReplicaUnavailableException.class);
+						"'vr.groups.number' has the value '1': the module for several groups is missing");
 		}
 	}
 

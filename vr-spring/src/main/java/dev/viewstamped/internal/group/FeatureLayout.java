@@ -5,10 +5,10 @@ import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
 
+import dev.viewstamped.internal.handler.execution.Transactions;
 import dev.viewstamped.internal.protocol.state.Snapshot;
 import dev.viewstamped.internal.protocol.state.StateArea;
 import dev.viewstamped.internal.protocol.state.StateLayout;
-import dev.viewstamped.internal.shard.model.Directory;
 import dev.viewstamped.internal.support.LibraryNames;
 import org.jspecify.annotations.Nullable;
 
@@ -74,7 +74,7 @@ public final class FeatureLayout implements StateLayout {
 
 	@Override
 	public boolean isSelfContained(Snapshot maps) {
-		return Directory.in(maps::map) == null;
+		return maps.map(Transactions.DIRECTORY).size() == 0;
 	}
 
 	private Maps declarationOf(String map) {

@@ -6,8 +6,6 @@ import java.util.function.Function;
 import dev.viewstamped.VrOperations;
 import dev.viewstamped.internal.handler.execution.LocalSnapshots;
 import dev.viewstamped.internal.protocol.client.VrClient;
-import dev.viewstamped.internal.shard.model.ShardEntry;
-import dev.viewstamped.internal.shard.routing.Topology;
 import dev.viewstamped.internal.template.CallRouter;
 import dev.viewstamped.internal.template.VrTemplate;
 import org.jspecify.annotations.Nullable;
@@ -21,18 +19,17 @@ public final class GroupCalls {
 
 	private final VrTemplate localTemplate;
 
-	private final Function<ShardEntry, VrTemplate> otherTemplates;
+	private final Function<VrClient, VrTemplate> otherTemplates;
 
-	private final Partitioning partitioning;
+	private final SeveralGroups groups;
 
-	GroupCalls(ClientLinks links, Partitioning partitioning, @Nullable LocalSnapshots snapshots,
+	GroupCalls(VrClient local, SeveralGroups groups, @Nullable LocalSnapshots snapshots,
 			BiFunction<CallRouter, @Nullable LocalSnapshots, VrTemplate> templates) {
-		VrClient local = links.local().calls();
-		this.partitioning = partitioning;
-		this.template = templates.apply(new CallRouter(local, links.first().calls(), partitioning), snapshots);
-		this.localTemplate = (links.first() != links.local()) ? templates.apply(new CallRouter(local), snapshots)
+		this.groups = groups;
+		this.template = templates.apply(new CallRouter(local, groups.first(), groups.router()), snapshots);
+		this.localTemplate = (groups.first() != local) ? templates.apply(new CallRouter(local), snapshots)
 				: this.template;
-		this.otherTemplates = (other) -> templates.apply(new CallRouter(partitioning.links().to(other).calls()), null);
+		this.otherTemplates = (other) -> templates.apply(new CallRouter(other), null);
 	}
 
 	/**
@@ -55,19 +52,12 @@ public final class GroupCalls {
 	 * Return operations that send the library's calls to another group.
 	 * @return new operations, which work as long as that group is in the directory
 	 */
-	public VrOperations to(ShardEntry other) {
-		return this.otherTemplates.apply(other);
+	public VrOperations to(SeveralGroups.Group other) {
+		return this.otherTemplates.apply(other.client().get());
 	}
 
-	public Topology topology() {
-		return this.partitioning.topology();
-	}
-
-	/**
-	 * Start tracking the application's other groups. A client does so only on demand.
-	 */
-	public void followGroups() {
-		this.partitioning.follow();
+	public SeveralGroups groups() {
+		return this.groups;
 	}
 
 }

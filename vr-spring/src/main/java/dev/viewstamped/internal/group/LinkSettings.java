@@ -13,6 +13,9 @@ import org.jspecify.annotations.Nullable;
  */
 public record LinkSettings(String name, int number, @Nullable MemberAddresses first) {
 
+	/** The maximum number of groups, because each process has a link to each of them. */
+	public static final int MAX_GROUPS = 16;
+
 	/**
 	 * Return the name that a group uses on its connections, on disk and in its backups.
 	 * @param name the name of group 0

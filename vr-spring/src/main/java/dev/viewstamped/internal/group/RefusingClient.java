@@ -14,7 +14,7 @@ import dev.viewstamped.internal.protocol.message.Reply;
 /**
  * A client that fails every call at once, with the supplied exception.
  */
-record RefusingClient(Supplier<VrException> failure) implements VrClient {
+public record RefusingClient(Supplier<VrException> failure) implements VrClient {
 
 	/**
 	 * The client on a witness, which rejects all calls. The rejection is not retryable,

@@ -10,7 +10,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BooleanSupplier;
 import java.util.function.UnaryOperator;
 
 import dev.viewstamped.GroupMonitor;
@@ -23,6 +22,7 @@ import dev.viewstamped.internal.handler.execution.LocalSnapshots;
 import dev.viewstamped.internal.handler.execution.ServiceStateMachine;
 import dev.viewstamped.internal.handler.execution.StalledHandlers;
 import dev.viewstamped.internal.map.ReplicatedMaps;
+import dev.viewstamped.internal.protocol.client.VrClient;
 import dev.viewstamped.internal.protocol.message.OperatorCommand;
 import dev.viewstamped.internal.protocol.replica.options.ReplicaOptions;
 import dev.viewstamped.internal.protocol.replica.port.Time;
@@ -36,7 +36,6 @@ import dev.viewstamped.internal.runtime.OverflowSpace;
 import dev.viewstamped.internal.runtime.ReplicaRuntime;
 import dev.viewstamped.internal.runtime.RuntimeSettings;
 import dev.viewstamped.internal.runtime.SystemTime;
-import dev.viewstamped.internal.shard.routing.ShardLink;
 import dev.viewstamped.internal.spi.CandidateBean;
 import dev.viewstamped.internal.spi.GroupContext;
 import dev.viewstamped.internal.spi.GroupExtension;
@@ -107,7 +106,7 @@ public final class ReplicaGroup implements GroupContext, AutoCloseable {
 
 	private final GroupCalls calls;
 
-	private final Partitioning partitioning;
+	private final SeveralGroups groups;
 
 	private final List<GroupExtension> extensions = new ArrayList<>();
 
@@ -118,8 +117,7 @@ public final class ReplicaGroup implements GroupContext, AutoCloseable {
 	private volatile boolean killed;
 
 	ReplicaGroup(GroupSettings settings, PayloadMapper mapper, UnaryOperator<ReplicaOptions> bootstrapPolicy,
-			CallValidator.Factory validators, CommandObserver observer, Departure departure, TimeShift timeShift,
-			Runnable onFatalError) {
+			CallValidator.Factory validators, CommandObserver observer, Departure departure, TimeShift timeShift, SeveralGroups.Factory groups, Runnable onFatalError) {
 		this.settings = settings;
 		this.departure = departure;
 		this.timeShift = timeShift;
@@ -140,9 +138,9 @@ public final class ReplicaGroup implements GroupContext, AutoCloseable {
 			this.runtime.fail(failure);
 			onFatalError.run();
 		});
-		ClientLinks links = new ClientLinks(settings, localLink(), this.allowance, this.time, this.threads);
-		this.partitioning = new Partitioning(settings, this.service, this.runtime, links, this.threads);
-		this.calls = new GroupCalls(links, this.partitioning, (replica != null) ? this.service.snapshots() : null,
+		VrClient client = settings.isWitness() ? RefusingClient.WITNESS : this.runtime.client();
+		this.groups = groups.create(new SeveralGroups.LocalGroup(settings, this.service, this.runtime, client, this.allowance, this.time, this.threads));
+		this.calls = new GroupCalls(client, this.groups, (replica != null) ? this.service.snapshots() : null,
 				this::createTemplate);
 	}
 
@@ -174,14 +172,6 @@ public final class ReplicaGroup implements GroupContext, AutoCloseable {
 
 	public CallAllowance callAllowance() {
 		return this.allowance;
-	}
-
-	private ShardLink localLink() {
-		GroupMonitor monitor = this.runtime.monitor();
-		BooleanSupplier available = () -> monitor.status().available();
-		return this.settings.isWitness()
-				? new ClientLinks.Local(RefusingClient.WITNESS, RefusingClient.WITNESS, available)
-				: new ClientLinks.Local(this.runtime.client(), this.runtime.secondClient(), available);
 	}
 
 	private VrTemplate createTemplate(CallRouter router, @Nullable LocalSnapshots snapshots) {
@@ -225,7 +215,7 @@ public final class ReplicaGroup implements GroupContext, AutoCloseable {
 		}
 		this.extensions.forEach((extension) -> extension.register(beans));
 		this.validator.checkHandlers();
-		this.partitioning.register();
+		this.groups.register();
 		this.registered = true;
 	}
 
@@ -248,7 +238,7 @@ public final class ReplicaGroup implements GroupContext, AutoCloseable {
 			if (this.runtime instanceof ClientRuntime client && this.settings.discovery() != null) {
 				client.discover(this.settings.discovery());
 			}
-			this.partitioning.start();
+			this.groups.start();
 		}
 		extensionsOf(stage).forEach(GroupExtension::start);
 	}
@@ -272,7 +262,7 @@ public final class ReplicaGroup implements GroupContext, AutoCloseable {
 		}
 		if (stage == Stage.SERVICE) {
 			this.runtime.stop(STOP_TIMEOUT);
-			this.partitioning.stop(STOP_TIMEOUT);
+			this.groups.stop(STOP_TIMEOUT);
 		}
 	}
 
@@ -289,7 +279,7 @@ public final class ReplicaGroup implements GroupContext, AutoCloseable {
 		else {
 			this.runtime.stop(STOP_TIMEOUT);
 		}
-		this.partitioning.stop(STOP_TIMEOUT);
+		this.groups.stop(STOP_TIMEOUT);
 		reversed(this.extensions).forEach(GroupExtension::kill);
 		stop();
 	}
@@ -302,7 +292,7 @@ public final class ReplicaGroup implements GroupContext, AutoCloseable {
 	public void close() {
 		stop();
 		this.runtime.stop(STOP_TIMEOUT);
-		this.partitioning.stop(STOP_TIMEOUT);
+		this.groups.stop(STOP_TIMEOUT);
 		this.threads.close();
 		LogQueue.SHARED.flush(STOP_TIMEOUT);
 	}
@@ -438,8 +428,8 @@ public final class ReplicaGroup implements GroupContext, AutoCloseable {
 		return this.calls;
 	}
 
-	public Partitioning partitioning() {
-		return this.partitioning;
+	public SeveralGroups groups() {
+		return this.groups;
 	}
 
 	@Override

@@ -51,6 +51,8 @@ public final class ReplicaGroupBuilder {
 
 	private OperatorCommands commands = OperatorCommands.GENERIC;
 
+	private SeveralGroups.Factory groups = OneGroup::new;
+
 	private boolean listening;
 
 	private List<Consumer<JsonMapper.Builder>> jsonCustomizers = List.of();
@@ -132,6 +134,14 @@ public final class ReplicaGroupBuilder {
 		return this;
 	}
 
+	/**
+	 * Set what connects the group to others. By default, it must be the only one.
+	 */
+	public ReplicaGroupBuilder severalGroups(SeveralGroups.Factory factory) {
+		this.groups = factory;
+		return this;
+	}
+
 	public ReplicaGroupBuilder timeShift(TimeShift timeShift) {
 		this.timeShift = timeShift;
 		return this;
@@ -171,7 +181,7 @@ public final class ReplicaGroupBuilder {
 		mapper.warmUp();
 		ReplicaGroup group = new ReplicaGroup(this.settings, mapper,
 				(options) -> guarded(options.withAdvice(options.advice().withCommands(this.commands))), this.validator,
-				this.observer, this.departure, this.timeShift, this.onFatalError);
+				this.observer, this.departure, this.timeShift, this.groups, this.onFatalError);
 		try {
 			this.extensions.forEach(group::add);
 			if (group.hasReplica()) {

@@ -14,12 +14,9 @@ import dev.viewstamped.internal.map.Footprint;
 import dev.viewstamped.internal.protocol.client.VrClient;
 import dev.viewstamped.internal.protocol.message.QueryReply;
 import dev.viewstamped.internal.protocol.message.Reply;
-import dev.viewstamped.internal.shard.routing.Router;
 import dev.viewstamped.internal.spi.CallRetry;
 import dev.viewstamped.internal.support.LibraryNames;
 import org.jspecify.annotations.Nullable;
-
-import org.springframework.util.Assert;
 
 /**
  * Decides which group receives a call. A call of the application goes to the owners of
@@ -32,13 +29,13 @@ public final class CallRouter {
 
 	private final GroupClient first;
 
-	private final @Nullable OtherGroups others;
+	private final PartitionRouter partitions;
 
 	/**
 	 * Create a router that sends every call to the same group.
 	 */
 	public CallRouter(VrClient group) {
-		this(group, group, null);
+		this(group, group, PartitionRouter.to(group));
 	}
 
 	/**
@@ -46,16 +43,16 @@ public final class CallRouter {
 	 * @param local the client of the group of this process
 	 * @param first the client of group 0, which may be the same
 	 */
-	public CallRouter(VrClient local, VrClient first, @Nullable OtherGroups others) {
-		this.local = new GroupClient(local);
-		this.first = (first != local) ? new GroupClient(first) : this.local;
-		this.others = others;
+	public CallRouter(VrClient local, VrClient first, PartitionRouter partitions) {
+		this.local = new GroupClient(local, partitions);
+		this.first = (first != local) ? new GroupClient(first, partitions) : this.local;
+		this.partitions = partitions;
 	}
 
 	CompletableFuture<Reply> submit(Call call, Footprint footprint, byte[] payload, Duration timeout,
 			boolean blocking) {
 		Function<BooleanSupplier, CompletableFuture<Reply>> command = (awaited) -> dependsOnPartitions(call)
-				? byPartition().submit(footprint, payload, timeout, blocking, awaited)
+				? this.partitions.submit(footprint, payload, timeout, blocking, awaited)
 				: groupOf(call).submit(payload, timeout, blocking, awaited);
 		return blocking ? CallRetry.send(timeout, command) : command.apply(() -> false);
 	}
@@ -63,16 +60,16 @@ public final class CallRouter {
 	CompletableFuture<QueryReply> query(Call call, Footprint footprint, byte[] payload, Consistency consistency,
 			@Nullable ReadToken after, Duration timeout, boolean blocking) {
 		return dependsOnPartitions(call)
-				? byPartition().query(footprint, payload, consistency, after, timeout, blocking)
+				? this.partitions.query(footprint, payload, consistency, after, timeout, blocking)
 				: groupOf(call).query(call.name(), payload, consistency, after, timeout, blocking);
 	}
 
 	CompletableFuture<List<byte[]>> queryAll(byte[] payload, Duration timeout) {
-		return byPartition().queryAll(payload, timeout);
+		return this.partitions.queryAll(payload, timeout);
 	}
 
 	CompletableFuture<PartialResult> queryPage(byte[] payload, BitSet unread, Duration timeout) {
-		return byPartition().queryPage(payload, unread, timeout);
+		return this.partitions.queryPage(payload, unread, timeout);
 	}
 
 	GroupClient local() {
@@ -88,38 +85,12 @@ public final class CallRouter {
 	}
 
 	private boolean dependsOnPartitions(Call call) {
-		return this.others != null && (call.type().partitions().hasKeys()
-				|| (this.others.exist() && !call.name().startsWith(LibraryNames.PREFIX)));
+		return call.type().partitions().hasKeys()
+				|| (this.partitions.hasSeveralGroups() && !call.name().startsWith(LibraryNames.PREFIX));
 	}
 
 	private GroupClient groupOf(Call call) {
 		return call.type().partitions().usesGlobalState() ? this.first : this.local;
-	}
-
-	private Router byPartition() {
-		Assert.state(this.others != null, "These operations reach only one group");
-		this.others.follow();
-		return this.others.router();
-	}
-
-	/**
-	 * Access to the other groups that the application may have. A process knows of them
-	 * only after {@link #follow()} has been called.
-	 */
-	public interface OtherGroups {
-
-		/**
-		 * Return whether this process tracks the groups, and has found more than one.
-		 */
-		boolean exist();
-
-		/**
-		 * Start polling which groups exist and which slots they own.
-		 */
-		void follow();
-
-		Router router();
-
 	}
 
 }

@@ -11,7 +11,6 @@ import dev.viewstamped.internal.protocol.client.VrClient;
 import dev.viewstamped.internal.protocol.message.Header;
 import dev.viewstamped.internal.protocol.message.QueryReply;
 import dev.viewstamped.internal.protocol.message.Reply;
-import dev.viewstamped.internal.shard.routing.Topology;
 import dev.viewstamped.internal.support.LibraryNames;
 import org.jspecify.annotations.Nullable;
 
@@ -26,9 +25,12 @@ final class GroupClient {
 
 	private final VrClient client;
 
+	private final PartitionRouter partitions;
+
 	private volatile @Nullable UUID knownGroup;
 
-	GroupClient(VrClient client) {
+	GroupClient(VrClient client, PartitionRouter partitions) {
+		this.partitions = partitions;
 		this.client = client;
 	}
 
@@ -66,7 +68,7 @@ final class GroupClient {
 		return send(query, afterOpNumber, timeout).thenCompose((response) -> {
 			if (!isComparable(response, token)) {
 				boolean own = name.startsWith(LibraryNames.PREFIX) && !name.equals(LocalReads.NAME);
-				return (own ? CompletableFuture.completedFuture(false) : Topology.isOneOfSeveral(this.client))
+				return (own ? CompletableFuture.completedFuture(false) : this.partitions.isOneOfSeveral(this.client))
 					.thenCompose((several) -> several ? this.client.query(query, Consistency.LINEARIZABLE, 0, timeout)
 							: CompletableFuture.failedFuture(otherGroup(response, token)));
 			}

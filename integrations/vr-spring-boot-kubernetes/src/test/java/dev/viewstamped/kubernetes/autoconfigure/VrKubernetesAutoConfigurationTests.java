@@ -8,6 +8,7 @@ import dev.viewstamped.ReplicatedCommand;
 import dev.viewstamped.ReplicatedState;
 import dev.viewstamped.autoconfigure.VrAutoConfiguration;
 import dev.viewstamped.autoconfigure.VrEndpointAutoConfiguration;
+import dev.viewstamped.groups.autoconfigure.VrGroupsAutoConfiguration;
 import dev.viewstamped.internal.boot.actuate.VrEndpoint;
 import dev.viewstamped.internal.feature.kubernetes.BootstrapMarker;
 import dev.viewstamped.internal.feature.kubernetes.MockKubernetesApi;
@@ -114,6 +115,7 @@ class VrKubernetesAutoConfigurationTests {
 	void furtherGroupDoesNotReadTheMarkerOfGroupZero() {
 		this.api.createMarker(Map.of("state", "FORMED", "groupId", "abc"));
 		this.runner.withPropertyValues(KUBERNETES, "vr.groups.number=1", "vr.groups.first=localhost:1")
+			.withConfiguration(AutoConfigurations.of(VrGroupsAutoConfiguration.class))
 			.withBean(Accounts.class)
 			.run((context) -> assertThat(context.getBean(BootstrapMarker.class).mayBootstrap()).isTrue());
 	}

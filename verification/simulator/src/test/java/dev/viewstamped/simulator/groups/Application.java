@@ -114,11 +114,12 @@ final class Application {
 		this.links = new SimulatedLinks(deployment, process, member);
 		this.topology = new Topology(this.links, nanoTime);
 		this.router = new Router(this.topology, this.links, (delay, task) -> process.after(delay.toNanos(), task),
-				nanoTime, this.random);
+				nanoTime, this.random, () -> {
+				});
 		this.template = new VrTemplate(
-				new CallRouter(this.links.local().calls(), this.links.local().calls(), new FollowedGroups(this.router)),
-				MAPPER, registry, this.service::isHandling, this.timeout, GroupsOptions.MAX_COMMAND_BYTES,
-				CallValidator.NONE, (command, outcome, nanos) -> {
+				new CallRouter(this.links.local().calls(), this.links.local().calls(), this.router), MAPPER, registry,
+				this.service::isHandling, this.timeout, GroupsOptions.MAX_COMMAND_BYTES, CallValidator.NONE,
+				(command, outcome, nanos) -> {
 				}, this.service.propagation(), null);
 
 		this.memberWork = (member != null) ? new MemberWork(member, timers, options.commandTimeout()) : null;
@@ -220,24 +221,6 @@ final class Application {
 
 	void onLocalReply(ClientMessage reply) {
 		this.links.local().onReply(0, reply);
-	}
-
-	/**
-	 * The groups, which a simulated process follows from its start.
-	 *
-	 * @param router the router of the process
-	 */
-	private record FollowedGroups(Router router) implements CallRouter.OtherGroups {
-
-		@Override
-		public boolean exist() {
-			return this.router.hasSeveralGroups();
-		}
-
-		@Override
-		public void follow() {
-		}
-
 	}
 
 	/**

@@ -18,7 +18,6 @@ import dev.viewstamped.internal.map.Ownership;
 import dev.viewstamped.internal.map.key.Partition;
 import dev.viewstamped.internal.protocol.state.Cursor;
 import dev.viewstamped.internal.protocol.state.Snapshot;
-import dev.viewstamped.internal.shard.ShardTrees;
 import dev.viewstamped.simulator.check.InvariantViolation;
 import org.jspecify.annotations.Nullable;
 

@@ -13,7 +13,6 @@ import java.util.stream.Stream;
 import dev.viewstamped.CommandResult;
 import dev.viewstamped.Thoroughness;
 import dev.viewstamped.VrOperations;
-import dev.viewstamped.internal.shard.ShardTrees;
 import dev.viewstamped.simulator.check.InvariantViolation;
 import dev.viewstamped.simulator.groups.Blobs.Pay;
 import dev.viewstamped.simulator.groups.Blobs.PutBlob;

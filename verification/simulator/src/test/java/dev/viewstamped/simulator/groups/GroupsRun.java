@@ -5,7 +5,6 @@ import java.util.Map;
 import java.util.SplittableRandom;
 
 import dev.viewstamped.internal.protocol.replica.report.Status;
-import dev.viewstamped.internal.shard.ShardTrees;
 import dev.viewstamped.internal.shard.model.Directory;
 import dev.viewstamped.simulator.SimulationFailure;
 import org.jspecify.annotations.Nullable;

@@ -15,7 +15,6 @@ import dev.viewstamped.internal.protocol.message.Reply;
 import dev.viewstamped.internal.protocol.message.Request;
 import dev.viewstamped.internal.protocol.replica.report.Condition;
 import dev.viewstamped.internal.protocol.state.BackupFile;
-import dev.viewstamped.internal.shard.ShardTrees;
 import dev.viewstamped.simulator.check.InvariantViolation;
 import dev.viewstamped.simulator.groups.Calls.Timer;
 import dev.viewstamped.simulator.groups.GroupsStory.Hold;

@@ -27,7 +27,6 @@ import dev.viewstamped.internal.map.MapStatus;
 import dev.viewstamped.internal.map.MapStatus.MigrationStatus;
 import dev.viewstamped.internal.map.key.Partition;
 import dev.viewstamped.internal.protocol.replica.port.CapturedState;
-import dev.viewstamped.internal.shard.ShardTrees;
 import dev.viewstamped.internal.shard.model.Directory;
 import dev.viewstamped.simulator.SimulationFailure;
 import dev.viewstamped.simulator.check.InvariantViolation;

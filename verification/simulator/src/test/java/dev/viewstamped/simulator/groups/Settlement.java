@@ -12,7 +12,6 @@ import java.util.stream.Stream;
 import dev.viewstamped.internal.map.Ownership;
 import dev.viewstamped.internal.map.Reservations;
 import dev.viewstamped.internal.map.key.Partition;
-import dev.viewstamped.internal.shard.ShardTrees;
 import dev.viewstamped.internal.shard.model.Directory;
 import dev.viewstamped.simulator.groups.Calls.Timer;
 import dev.viewstamped.simulator.groups.Ledger.Access;

@@ -21,7 +21,6 @@ import dev.viewstamped.internal.map.key.KeyRange;
 import dev.viewstamped.internal.map.key.Partition;
 import dev.viewstamped.internal.protocol.state.Cursor;
 import dev.viewstamped.internal.protocol.state.Snapshot;
-import dev.viewstamped.internal.shard.ShardTrees;
 import dev.viewstamped.internal.shard.model.Directory;
 import dev.viewstamped.simulator.groups.Ledger.Tokens;
 import org.jspecify.annotations.Nullable;

@@ -250,7 +250,8 @@ public final class NaiveRule {
 
 		private static Map<String, String> read() {
 			return SourceTree
-				.mainSources(List.of("vr-core", "vr-runtime", "vr-spring", "integrations/vr-spring-boot-session"))
+				.mainSources(List.of("vr-core", "vr-runtime", "vr-spring", "vr-groups",
+						"integrations/vr-spring-boot-session"))
 				.stream()
 				.collect(Collectors.toMap(MainSources::className, MainSources::text));
 		}

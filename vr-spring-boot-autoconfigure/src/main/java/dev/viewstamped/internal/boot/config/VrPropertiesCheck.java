@@ -15,10 +15,10 @@ import dev.viewstamped.autoconfigure.VrProperties.Timing;
 import dev.viewstamped.autoconfigure.VrProperties.Transport;
 import dev.viewstamped.autoconfigure.VrProperties.Upgrade;
 import dev.viewstamped.internal.boot.address.MemberEntry;
+import dev.viewstamped.internal.group.LinkSettings;
 import dev.viewstamped.internal.protocol.model.Membership;
 import dev.viewstamped.internal.protocol.model.Placement;
 import dev.viewstamped.internal.protocol.replica.options.UpgradeOptions;
-import dev.viewstamped.internal.shard.model.Directory;
 import dev.viewstamped.internal.spi.StartupException;
 import org.jspecify.annotations.Nullable;
 
@@ -154,7 +154,7 @@ public final class VrPropertiesCheck {
 
 	private void checkGroups(VrProperties.Groups groups) {
 		checkEmbeddedGroups(this.properties.embedded().groups());
-		checkRange("vr.groups.number", groups.number(), 0, Directory.MAX_GROUPS - 1,
+		checkRange("vr.groups.number", groups.number(), 0, LinkSettings.MAX_GROUPS - 1,
 				"Number the groups consecutively. The first group is 0, and needs no setting.");
 		String first = String.join(",", groups.first());
 		if (this.properties.mode() == Mode.CLIENT && (groups.number() > 0 || !first.isEmpty())) {
@@ -182,7 +182,7 @@ public final class VrPropertiesCheck {
 	 * properties are bound.
 	 */
 	public static void checkEmbeddedGroups(int groups) {
-		checkRange("vr.embedded.groups", groups, 1, Directory.MAX_GROUPS, NUMBER_ACTION);
+		checkRange("vr.embedded.groups", groups, 1, LinkSettings.MAX_GROUPS, NUMBER_ACTION);
 	}
 
 	private static void checkStateQuota(VrProperties.Limits limits) {

@@ -32,10 +32,9 @@ public final class BackupConfiguration {
 				return null;
 			}
 			VrProperties.Backup backup = properties.backup();
-			Backups backups = new Backups(group.settings(), group.replica(), group.partitioning(),
-					group.service().changes(), group.time());
+			Backups backups = new Backups(group.settings(), group.replica(), group.service().changes(), group.time());
 			return new BackupExtension(new BackupSettings(backup.directory(), backup.interval(), backup.retain()),
-					group.settings(), backups, group.partitioning(), group.monitor(), group.time(), group.threads());
+					group.settings(), backups, group.monitor(), group.time(), group.threads());
 		};
 	}
 

@@ -9,7 +9,6 @@ import java.util.function.Supplier;
 import dev.viewstamped.GroupMonitor;
 import dev.viewstamped.GroupStatus;
 import dev.viewstamped.internal.group.GroupSettings;
-import dev.viewstamped.internal.group.Partitioning;
 import dev.viewstamped.internal.protocol.replica.port.Time;
 import dev.viewstamped.internal.protocol.state.BackupHeader;
 import dev.viewstamped.internal.spi.GroupExtension;
@@ -38,8 +37,6 @@ public final class BackupExtension implements GroupExtension {
 
 	private final Backups backups;
 
-	private final PartExport export;
-
 	private final @Nullable BackupSchedule schedule;
 
 	private final @Nullable LastBackup lastBackup;
@@ -48,14 +45,12 @@ public final class BackupExtension implements GroupExtension {
 
 	private final Worker watchdog;
 
-	public BackupExtension(BackupSettings settings, GroupSettings group, Backups backups, Partitioning partitioning,
+	public BackupExtension(BackupSettings settings, GroupSettings group, Backups backups, 
 			GroupMonitor monitor, Time time, GroupThreads threads) {
 		this.monitor = monitor;
 		this.worker = new Worker(threads, "backup");
 		this.watchdog = new Worker(threads, "backup-watch");
 		this.backups = backups;
-		this.export = new PartExport(backups, time, threads);
-		partitioning.answerFeatureQueriesWith((query, applied) -> PartQueries.answer(this.export, query, applied));
 		String directory = settings.directory();
 		boolean first = group.links().number() == 0;
 		Supplier<Instant> clock = () -> Instant.ofEpochSecond(0, time.wallClockNanos());
@@ -123,7 +118,6 @@ public final class BackupExtension implements GroupExtension {
 		}
 		this.watchdog.stop(STOP_TIMEOUT);
 		this.backups.close();
-		this.export.close();
 		// Wait for the backup thread, so that it can delete its partial file
 		this.worker.stop(STOP_TIMEOUT);
 	}

@@ -11,9 +11,9 @@ import org.jspecify.annotations.Nullable;
  * {@link #STALL_TIMEOUT} can be displaced by a new one, because a thread that is blocked
  * in a write cannot be aborted. The displaced backup fails if it ever continues.
  */
-final class BackupSlot {
+public final class BackupSlot {
 
-	static final Duration STALL_TIMEOUT = Duration.ofSeconds(30);
+	public static final Duration STALL_TIMEOUT = Duration.ofSeconds(30);
 
 	private final LongSupplier nanoTime;
 

@@ -6,10 +6,8 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.UUID;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -22,7 +20,6 @@ import dev.viewstamped.ReadToken;
 import dev.viewstamped.ReplicaUnavailableException;
 import dev.viewstamped.VrException;
 import dev.viewstamped.internal.group.GroupSettings;
-import dev.viewstamped.internal.group.Partitioning;
 import dev.viewstamped.internal.handler.PayloadMapper;
 import dev.viewstamped.internal.handler.execution.ChangeFeed;
 import dev.viewstamped.internal.handler.execution.LocalSnapshots;
@@ -35,15 +32,13 @@ import dev.viewstamped.internal.protocol.replica.report.Status;
 import dev.viewstamped.internal.protocol.state.BackupFile;
 import dev.viewstamped.internal.protocol.state.BackupHeader;
 import dev.viewstamped.internal.runtime.ReplicaRuntime;
-import dev.viewstamped.internal.shard.model.Directory;
-import dev.viewstamped.internal.shard.model.ShardEntry;
 import dev.viewstamped.internal.status.NodeReport;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Takes backups of the local replica, one at a time. The event loop only captures the
  * state. All other work happens on the caller's thread. If the application has several
- * groups, a backup is a {@link Cut} of all of them.
+ * groups, {@link AllGroups} takes one backup of all of them.
  */
 public final class Backups {
 
@@ -55,24 +50,26 @@ public final class Backups {
 
 	private final ReplicaRuntime runtime;
 
-	private final Partitioning partitioning;
-
 	private final ChangeFeed changes;
 
 	private final Time time;
 
 	private final BackupSlot slot;
 
+	private volatile AllGroups allGroups = AllGroups.UNSUPPORTED;
+
 	private volatile @Nullable CompletedBackup last;
 
-	public Backups(GroupSettings settings, ReplicaRuntime runtime, Partitioning partitioning, ChangeFeed changes,
-			Time time) {
+	public Backups(GroupSettings settings, ReplicaRuntime runtime, ChangeFeed changes, Time time) {
 		this.settings = settings;
 		this.runtime = runtime;
-		this.partitioning = partitioning;
 		this.changes = changes;
 		this.time = time;
 		this.slot = new BackupSlot(time::monotonicNanos);
+	}
+
+	public void setAllGroups(AllGroups allGroups) {
+		this.allGroups = allGroups;
 	}
 
 	ReplicaRuntime runtime() {
@@ -108,46 +105,27 @@ public final class Backups {
 			onProgress.run();
 			long startNanos = this.time.monotonicNanos();
 			CapturedState state = capture(stale, onProgress);
-			Directory directory = Directory.in(state.snapshot().get()::map);
 			BackupHeader header;
-			if (directory == null && this.settings.links().number() == 0) {
+			if (this.settings.links().number() == 0 && this.settings.layout().isSelfContained(state.snapshot().get())) {
 				header = write(state, onProgress, target);
 			}
 			else {
-				List<ShardEntry> groups = groupsOfCut(stale, directory, state.groupId());
+				checkNotStale(stale);
+				Prepared ofAllGroups = this.allGroups.prepare(state, onProgress);
 				// Drop the snapshot, which would retain memory for the whole backup
 				state = null;
-				header = new Cut(this.partitioning.admin(), groups, this.settings.requestTimeout(), this.time,
-						onProgress)
-					.take(target);
+				header = ofAllGroups.take(target);
 			}
 			this.last = new CompletedBackup(header, Duration.ofNanos(this.time.monotonicNanos() - startNanos));
 			return header;
 		}
 	}
 
-	private List<ShardEntry> groupsOfCut(boolean stale, @Nullable Directory own, UUID groupId) {
+	private static void checkNotStale(boolean stale) {
 		if (stale) {
 			throw new BackupRefusedException("A stale backup is not possible once an application has had several "
 					+ "groups, because it may hold half of a transaction and could not be restored. "
 					+ "Take a backup without consistency=stale, which needs a quorum in every group");
-		}
-		if (this.settings.isWitness()) {
-			throw new BackupRefusedException("This member is a witness, which has no links to the other groups. "
-					+ "Take and schedule the backups on full members");
-		}
-		if (own == null || !own.complete() || !own.lists(this.settings.links().number(), groupId)) {
-			throw new BackupBusyException("Not all groups have registered with group 0 yet");
-		}
-		try {
-			// Ask group 0 for the list of groups, because the local copy may lag
-			Directory latest = Cut.await(this.partitioning.topology().describe(own.entry(0))).directory();
-			return ((latest != null && latest.complete() && latest.firstId().equals(own.firstId())) ? latest : own)
-				.groups();
-		}
-		catch (VrException ex) {
-			throw new ReplicaUnavailableException(
-					"A backup needs all groups, but group 0 does not answer: " + ex.getMessage());
 		}
 	}
 
@@ -155,7 +133,7 @@ public final class Backups {
 	 * Encode a captured state of this group as a backup, and pass it to the target.
 	 * @param onProgress is called regularly, and throws if the backup must end
 	 */
-	BackupHeader write(CapturedState state, Runnable onProgress, Target target) throws IOException {
+	public BackupHeader write(CapturedState state, Runnable onProgress, Target target) throws IOException {
 		BackupThrottle throttle = new BackupThrottle(this.changes::appliedNumber, LockSupport::parkNanos);
 		IntConsumer progress = (length) -> {
 			onProgress.run();
@@ -171,7 +149,7 @@ public final class Backups {
 		return backup.header();
 	}
 
-	CapturedState capture(boolean stale, Runnable onProgress) {
+	public CapturedState capture(boolean stale, Runnable onProgress) {
 		ReplicaReport replica = replicaWithState();
 		ReadToken required = stale ? new ReadToken(replica.groupId(), 0, replica.commitNumber()) : readIndex();
 		long deadlineNanos = this.time.monotonicNanos() + this.settings.requestTimeout().toNanos();
@@ -247,14 +225,10 @@ public final class Backups {
 		catch (ExecutionException ex) {
 			throw new ReplicaUnavailableException("This replica cannot confirm that its state is current: "
 					+ Objects.requireNonNull(ex.getCause()).getMessage()
-					+ (hasSeveralGroups() ? ""
+					+ (this.allGroups.areKnown() ? ""
 							: ". If the group has lost its majority, take the backup with consistency=stale, "
 									+ "which may lack acknowledged commands"));
 		}
-	}
-
-	private boolean hasSeveralGroups() {
-		return this.partitioning.topology().directory() != null;
 	}
 
 	private ReplicaUnavailableException notCaughtUp() {
@@ -276,6 +250,50 @@ public final class Backups {
 	 */
 	void close() {
 		this.slot.close();
+		this.allGroups.close();
+	}
+
+	/**
+	 * Takes the backups of an application that has had several groups.
+	 */
+	public interface AllGroups {
+
+		/** Refuses, because one group's state may hold half of a transaction. */
+		AllGroups UNSUPPORTED = (state, onProgress) -> {
+			throw new BackupRefusedException("The state belongs to an application with several groups. "
+					+ "A backup of those needs the module 'dev.viewstamped:vr-groups'");
+		};
+
+		/**
+		 * Determine which groups a backup must include.
+		 * @param state the current state of the local group, which must not be retained
+		 * @param onProgress is called regularly, and throws if the backup must end
+		 */
+		Prepared prepare(CapturedState state, Runnable onProgress);
+
+		/**
+		 * Return whether this process knows of more than one group.
+		 */
+		default boolean areKnown() {
+			return false;
+		}
+
+		/**
+		 * Stop supplying this group's state to the backups of other processes.
+		 */
+		default void close() {
+		}
+
+	}
+
+	/**
+	 * A backup of all groups that has not started.
+	 */
+	@FunctionalInterface
+	public interface Prepared {
+
+		BackupHeader take(Target target) throws IOException;
+
 	}
 
 	/**

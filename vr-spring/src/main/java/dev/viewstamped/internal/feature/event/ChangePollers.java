@@ -2,13 +2,13 @@ package dev.viewstamped.internal.feature.event;
 
 import java.util.HashMap;
 import java.util.Map;
-import java.util.Objects;
+import java.util.Optional;
 import java.util.UUID;
 
 import dev.viewstamped.VrOperations;
 import dev.viewstamped.internal.group.GroupCalls;
+import dev.viewstamped.internal.group.SeveralGroups.Group;
 import dev.viewstamped.internal.map.ReplicatedMaps;
-import dev.viewstamped.internal.shard.model.ShardEntry;
 import dev.viewstamped.internal.spi.thread.Worker;
 import dev.viewstamped.internal.thread.GroupThreads;
 import org.jspecify.annotations.Nullable;
@@ -46,13 +46,13 @@ final class ChangePollers {
 		if (this.client) {
 			start(0, () -> changesOf(0, this.calls.routed()).pollWhile(() -> true));
 		}
-		this.calls.topology().addListener((groups) -> followNewGroups());
+		this.calls.groups().addListener(this::followNewGroups);
 		followNewGroups();
 	}
 
 	private synchronized void followNewGroups() {
-		for (ShardEntry entry : this.calls.topology().groups()) {
-			int number = entry.number();
+		for (Group group : this.calls.groups().groups()) {
+			int number = group.number();
 			if (number != this.recent.rings().own().group() && !this.workers.containsKey(number)) {
 				start(number, () -> follow(number));
 			}
@@ -64,10 +64,10 @@ final class ChangePollers {
 	 * thread does both, because their ring buffer must have a single writer.
 	 */
 	private void follow(int number) throws InterruptedException {
-		for (ShardEntry entry = nextGroup(number); entry != null; entry = nextGroup(number)) {
-			UUID id = entry.id();
-			changesOf(number, this.calls.to(entry))
-				.pollWhile(() -> Objects.requireNonNull(this.calls.topology().directory()).lists(number, id));
+		for (Group group = nextGroup(number); group != null; group = nextGroup(number)) {
+			UUID id = group.id();
+			changesOf(number, this.calls.to(group))
+				.pollWhile(() -> find(number).filter((listed) -> listed.id().equals(id)).isPresent());
 		}
 	}
 
@@ -75,12 +75,16 @@ final class ChangePollers {
 	 * Return the group that now has the given number. If there is none, unregister the
 	 * polling thread for that number, which is about to end.
 	 */
-	private synchronized @Nullable ShardEntry nextGroup(int number) {
-		ShardEntry entry = Objects.requireNonNull(this.calls.topology().directory()).entry(number);
-		if (entry == null) {
+	private synchronized @Nullable Group nextGroup(int number) {
+		Group group = find(number).orElse(null);
+		if (group == null) {
 			this.workers.remove(number);
 		}
-		return entry;
+		return group;
+	}
+
+	private Optional<Group> find(int number) {
+		return this.calls.groups().groups().stream().filter((group) -> group.number() == number).findFirst();
 	}
 
 	/**
@@ -89,7 +93,7 @@ final class ChangePollers {
 	 */
 	private RemoteChanges changesOf(int number, VrOperations operations) {
 		return new RemoteChanges(this.recent.rings().of(number), this.recent.observed(), this.maps, operations,
-				this.calls::followGroups, System::nanoTime);
+				this.calls.groups()::follow, System::nanoTime);
 	}
 
 	private void start(int number, Worker.Task polling) {

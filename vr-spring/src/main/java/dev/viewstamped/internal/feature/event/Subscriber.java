@@ -11,7 +11,7 @@ import java.util.function.LongSupplier;
 
 import dev.viewstamped.EventsMissed;
 import dev.viewstamped.internal.feature.event.ChangeRecord.Published;
-import dev.viewstamped.internal.shard.model.Directory;
+import dev.viewstamped.internal.group.LinkSettings;
 import dev.viewstamped.internal.spi.log.NonBlockingLog;
 import org.apache.commons.logging.Log;
 import org.jspecify.annotations.Nullable;
@@ -45,7 +45,7 @@ final class Subscriber implements Runnable {
 	private final ChangeRings rings;
 
 	/** The progress in each ring, by the number of its group. */
-	private final Progress[] progress = new Progress[Directory.MAX_GROUPS];
+	private final Progress[] progress = new Progress[LinkSettings.MAX_GROUPS];
 
 	private final EventPublisher publisher;
 

@@ -9,19 +9,19 @@ import org.jspecify.annotations.Nullable;
  * @param signal what the call must wait for before it asks again, if anything
  * @param deferral the reply for a call that cannot run. A waiting query also has one,
  * which is sent if the wait times out
- * @param transaction the locks of a command that runs with partitions of other groups
+ * @param transaction the locks that the command holds in other groups
  */
-public record Admission(@Nullable ChangeSignal signal, @Nullable Deferral deferral, @Nullable Transaction transaction) {
+public record Admission(@Nullable ChangeSignal signal, @Nullable Deferral deferral, Transaction transaction) {
 
 	/** The call can run, and uses only the local state. */
-	public static final Admission LOCAL = new Admission(null, null, null);
+	public static final Admission LOCAL = new Admission(null, null, Transaction.LOCAL);
 
 	public static Admission after(ChangeSignal signal) {
-		return new Admission(signal, null, null);
+		return new Admission(signal, null, Transaction.LOCAL);
 	}
 
 	public static Admission of(Deferral deferral) {
-		return new Admission(null, deferral, null);
+		return new Admission(null, deferral, Transaction.LOCAL);
 	}
 
 	public static Admission of(Transaction transaction) {

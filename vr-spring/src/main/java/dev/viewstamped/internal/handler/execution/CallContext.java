@@ -37,7 +37,7 @@ public final class CallContext implements InternalCommandContext, JobContext {
 
 	private final StateQuota quota;
 
-	private final @Nullable Transaction transaction;
+	private final Transaction transaction;
 
 	private final HandlerEnvironment environment;
 
@@ -67,8 +67,8 @@ public final class CallContext implements InternalCommandContext, JobContext {
 	 * @param work the unit of work that collects the command's changes
 	 * @param quota the quota, with the size of the state before the command
 	 */
-	CallContext(CommandOrigin origin, Invocation invocation, UnitOfWork work, StateQuota quota,
-			@Nullable Transaction transaction, HandlerEnvironment environment) {
+	CallContext(CommandOrigin origin, Invocation invocation, UnitOfWork work, StateQuota quota, Transaction transaction,
+			HandlerEnvironment environment) {
 		this.origin = origin;
 		this.invocation = invocation;
 		this.work = work;
@@ -225,8 +225,7 @@ public final class CallContext implements InternalCommandContext, JobContext {
 	 * state.
 	 */
 	public StateQuota quotaOf(@Nullable Partition partition) {
-		StateQuota remote = (partition != null && this.transaction != null)
-				? this.transaction.quotaOf(partition, this.quota.layout()) : null;
+		StateQuota remote = (partition != null) ? this.transaction.quotaOf(partition, this.quota.layout()) : null;
 		return (remote != null) ? remote : this.quota;
 	}
 

@@ -3,8 +3,10 @@ package dev.viewstamped.internal.handler.execution;
 import java.nio.charset.StandardCharsets;
 
 import dev.viewstamped.internal.map.PartitionedMaps;
+import dev.viewstamped.internal.map.UnitOfWork;
 import dev.viewstamped.internal.protocol.state.ChangeObserver;
 import dev.viewstamped.internal.protocol.state.StateSize;
+import dev.viewstamped.internal.protocol.state.WriteSetWriter;
 import dev.viewstamped.internal.support.OversizedChangesException;
 import org.jspecify.annotations.Nullable;
 
@@ -40,11 +42,17 @@ public final class ChangesSize implements ChangeObserver {
 		this.bytes += of(map, key, after);
 	}
 
-	long bytes() {
-		return this.bytes;
+	/**
+	 * Add the changes of a unit of work to a log entry, and return their size.
+	 */
+	public static long add(UnitOfWork work, WriteSetWriter record) {
+		ChangesSize size = new ChangesSize();
+		record.reportTo(size);
+		work.addTo(record);
+		return size.bytes;
 	}
 
-	static void check(long bytes) {
+	public static void check(long bytes) {
 		if (bytes > MAX_BYTES) {
 			throw new OversizedChangesException(
 					("the entries that it changed have %s bytes, but the limit for a command "

@@ -15,7 +15,6 @@ import dev.viewstamped.internal.handler.context.CallScope;
 import dev.viewstamped.internal.handler.execution.CommandOrigin.FailureCause;
 import dev.viewstamped.internal.handler.execution.CommandOrigin.Outcome;
 import dev.viewstamped.internal.handler.failure.FailureTranslator;
-import dev.viewstamped.internal.map.Scope;
 import dev.viewstamped.internal.map.UnitOfWork;
 import dev.viewstamped.internal.protocol.model.Entry;
 import dev.viewstamped.internal.protocol.state.Invocation;
@@ -52,7 +51,7 @@ final class CommandExecution {
 	/** The state that the command sees, unless it runs on the loop. */
 	private final SpeculativeState.@Nullable View snapshot;
 
-	private final @Nullable Transaction transaction;
+	private final Transaction transaction;
 
 	private final HandlerEnvironment environment;
 
@@ -81,7 +80,7 @@ final class CommandExecution {
 	 * @param head the state including all uncommitted log entries
 	 * @param quota the quota, with the size of that state
 	 */
-	CommandExecution(CommandOrigin origin, DecodedCall call, Invocation invocation, @Nullable Transaction transaction,
+	CommandExecution(CommandOrigin origin, DecodedCall call, Invocation invocation, Transaction transaction,
 			SpeculativeState head, StateQuota quota, HandlerEnvironment environment) {
 		this.origin = origin;
 		this.handler = origin.handler();
@@ -90,7 +89,7 @@ final class CommandExecution {
 		this.environment = environment;
 		this.failures = environment.failures();
 		this.inline = environment.mayRunInline(this.handler) && invocation.mayBlockLoop()
-				&& !origin.mayHaveCrashedPrimary() && (transaction == null || !transaction.mayFetch());
+				&& !origin.mayHaveCrashedPrimary() && !transaction.mayFetch();
 		this.snapshot = this.inline ? null : head.snapshot();
 		this.work = new UnitOfWork((this.snapshot != null) ? this.snapshot : head::entries, invocation.timestampNanos(),
 				invocation.versions());
@@ -136,7 +135,7 @@ final class CommandExecution {
 	}
 
 	boolean isTransaction() {
-		return this.transaction != null;
+		return this.transaction != Transaction.LOCAL;
 	}
 
 	/**
@@ -155,7 +154,7 @@ final class CommandExecution {
 			if (scope != CallScope.NONE) {
 				this.traceId = this.environment.propagation().traceId();
 			}
-			this.work.restrictTo(declaredScope());
+			this.work.restrictTo(this.transaction.scopeOf(this.call.footprint(), this.work));
 			byte[] reply = this.environment.handlers().run(this.work, this::invoke);
 			if (isDeferred()) {
 				return defer();
@@ -166,7 +165,7 @@ final class CommandExecution {
 						FailureCause.EXCEPTION);
 			}
 			WriteSetWriter record = new WriteSetWriter(this.handler.name(), reply);
-			collectChanges(record);
+			this.transaction.collect(this.call.footprint(), this.work, record);
 			QuotaRefusal refused = this.context.checkQuota(record);
 			if (refused != null) {
 				refused = this.context.checkSettledQuota(record);
@@ -174,7 +173,7 @@ final class CommandExecution {
 					return deferForQuota();
 				}
 			}
-			if (this.transaction != null && refused == null) {
+			if (refused == null) {
 				this.transaction.decide(record, this.context.quota());
 				if (isDeferred()) {
 					return defer();
@@ -203,12 +202,6 @@ final class CommandExecution {
 		finally {
 			finish(scope, nanoTime.getAsLong() - this.startNanos);
 		}
-	}
-
-	private Scope declaredScope() {
-		Transaction locks = this.transaction;
-		return (locks != null) ? Scope.of(this.call.footprint(), (partition) -> locks.workOf(partition, this.work))
-				: Scope.of(this.call.footprint());
 	}
 
 	/**
@@ -243,21 +236,6 @@ final class CommandExecution {
 		return reply;
 	}
 
-	private void collectChanges(WriteSetWriter record) {
-		boolean limited = this.call.footprint().maySpanGroups();
-		if (!limited && this.transaction == null) {
-			this.work.addTo(record);
-			return;
-		}
-		ChangesSize local = new ChangesSize();
-		record.reportTo(local);
-		this.work.addTo(record);
-		long bytes = (this.transaction != null) ? this.transaction.collect(local.bytes()) : local.bytes();
-		if (limited) {
-			ChangesSize.check(bytes);
-		}
-	}
-
 	/**
 	 * Discard a command whose changes exceed the quota only because of transactions in
 	 * progress. A command with partition keys is retried automatically, and any other is
@@ -272,7 +250,7 @@ final class CommandExecution {
 	}
 
 	private boolean isDeferred() {
-		return this.transaction != null && this.transaction.deferral() != null;
+		return this.transaction.deferral() != null;
 	}
 
 	/**
@@ -280,7 +258,7 @@ final class CommandExecution {
 	 * the handler has caught the exception from a failed read of another group's data.
 	 */
 	private byte[] defer() {
-		return defer(Objects.requireNonNull(Objects.requireNonNull(this.transaction).deferral()));
+		return defer(Objects.requireNonNull(this.transaction.deferral()));
 	}
 
 	private byte[] defer(Deferral deferral) {
@@ -364,9 +342,7 @@ final class CommandExecution {
 	 * @return the outcome that the entry records
 	 */
 	Outcome appended(long opNumber, byte[] entry, SpeculativeState head) {
-		if (this.transaction != null) {
-			this.transaction.appended(opNumber);
-		}
+		this.transaction.appended(opNumber);
 		// An aborted command was logged as timed out, so ignore any outcome that its
 		// handler has set since
 		Outcome logged = this.aborted ? Outcome.COMPLETED : this.outcome;

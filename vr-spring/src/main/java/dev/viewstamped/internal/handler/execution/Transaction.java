@@ -1,10 +1,13 @@
 package dev.viewstamped.internal.handler.execution;
 
+import dev.viewstamped.internal.map.Footprint;
+import dev.viewstamped.internal.map.Scope;
 import dev.viewstamped.internal.map.UnitOfWork;
 import dev.viewstamped.internal.map.key.Partition;
 import dev.viewstamped.internal.protocol.state.StateLayout;
 import dev.viewstamped.internal.protocol.state.StateQuota;
 import dev.viewstamped.internal.protocol.state.WriteSetWriter;
+import dev.viewstamped.internal.support.OversizedChangesException;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -12,6 +15,9 @@ import org.jspecify.annotations.Nullable;
  * has returned, the log alone decides whether the command commits.
  */
 public interface Transaction {
+
+	/** The transaction of a command that holds no lock in another group. */
+	Transaction LOCAL = new LocalTransaction();
 
 	/**
 	 * Return whether the handler may block to read map entries from another group, and so
@@ -21,12 +27,11 @@ public interface Transaction {
 	boolean mayFetch();
 
 	/**
-	 * Return the unit of work for a partition of another group.
-	 * @param partition a partition that the command has declared
+	 * Return what the handler may access, and through which units of work.
+	 * @param footprint what the command has declared
 	 * @param local the command's own unit of work
-	 * @return the unit of work, or {@code null} if the partition is local
 	 */
-	@Nullable UnitOfWork workOf(Partition partition, UnitOfWork local);
+	Scope scopeOf(Footprint footprint, UnitOfWork local);
 
 	/**
 	 * Return the quota of the group that owns a declared partition.
@@ -42,11 +47,12 @@ public interface Transaction {
 	@Nullable Deferral deferral();
 
 	/**
-	 * Collect the changes in other groups, once the handler has returned.
-	 * @param localBytes the {@link ChangesSize} of the local changes
-	 * @return the size of all changes
+	 * Collect the changes in all groups, once the handler has returned.
+	 * @param record the command's log entry, which receives the local changes
+	 * @throws OversizedChangesException if the command may span groups, and its changes
+	 * exceed the limit of {@link ChangesSize}
 	 */
-	long collect(long localBytes);
+	void collect(Footprint footprint, UnitOfWork local, WriteSetWriter record);
 
 	/**
 	 * Add the commit decision for each other group that has changes to the command's log

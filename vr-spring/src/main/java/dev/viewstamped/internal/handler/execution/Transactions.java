@@ -27,6 +27,9 @@ public interface Transactions {
 	/** The name prefix of the commands and queries that groups send each other. */
 	String PREFIX = "vr.group.";
 
+	/** The tree that lists the groups, once the application has had more than one. */
+	String DIRECTORY = PREFIX + "directory";
+
 	/** The command name of log entries that add or remove the data of a moving slot. */
 	String MOVED_ENTRIES = PREFIX + "move";
 

@@ -13,6 +13,7 @@ import java.util.stream.Stream;
 
 import dev.viewstamped.Viewstamp;
 import dev.viewstamped.internal.feature.layout.StandardLayout;
+import dev.viewstamped.internal.handler.execution.Transactions;
 import dev.viewstamped.internal.node.TestDisk;
 import dev.viewstamped.internal.protocol.model.Configuration;
 import dev.viewstamped.internal.protocol.model.CrashVector;
@@ -31,7 +32,6 @@ import dev.viewstamped.internal.protocol.state.Checkpoint;
 import dev.viewstamped.internal.protocol.state.Snapshot;
 import dev.viewstamped.internal.protocol.state.WriteSetWriter;
 import dev.viewstamped.internal.runtime.HeapBudget;
-import dev.viewstamped.internal.shard.model.Directory;
 import dev.viewstamped.internal.storage.StorageIdentity;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -138,7 +138,7 @@ class RestoreSourceTests {
 
 	@Test
 	void oneOfSeveralGroupsIsRefused() {
-		Snapshot state = Snapshot.EMPTY.withOnlyEntry(Directory.TREE, new byte[0],
+		Snapshot state = Snapshot.EMPTY.withOnlyEntry(Transactions.DIRECTORY, new byte[0],
 				Entries.bytes("{\"version\":1,\"groups\":[]}"));
 		store(SampleBackups.of(state, 7, 1, Versions.FIRST).checkpoint());
 		assertRefused("several groups");
