@@ -222,7 +222,7 @@ public final class EmbeddedVrGroup {
 	 */
 	public void restart(int memberId) {
 		Assert.state(this.contexts.get(memberId) == null, () -> name(memberId) + " is still running. Stop it first");
-		this.group.setPort(memberId, 0);
+		this.group.ports().setWebPort(memberId, 0);
 		this.contexts.start(memberId, () -> this.runner.apply(memberId));
 	}
 

@@ -163,16 +163,6 @@ final class TestStateMachine implements StateMachine, CallClassifier {
 	}
 
 	@Override
-	public byte[] query(byte[] query) {
-		return this.service.query(query);
-	}
-
-	@Override
-	public HandlerResult answer(byte[] query) {
-		return this.service.answer(query);
-	}
-
-	@Override
 	public HandlerResult answer(byte[] query, long sinceOpNumber) {
 		return this.service.answer(query, sinceOpNumber);
 	}

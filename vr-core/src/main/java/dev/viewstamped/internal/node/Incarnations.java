@@ -19,6 +19,7 @@ import dev.viewstamped.internal.protocol.model.GroupLocation;
 import dev.viewstamped.internal.protocol.model.Lifecycle;
 import dev.viewstamped.internal.protocol.model.Member;
 import dev.viewstamped.internal.protocol.model.StateCheck;
+import dev.viewstamped.internal.protocol.replica.ForcedRecoveryControl.Retained;
 import dev.viewstamped.internal.protocol.replica.Replica;
 import dev.viewstamped.internal.protocol.replica.options.ReplicaOptions;
 import dev.viewstamped.internal.protocol.replica.options.StartOptions;
@@ -150,14 +151,14 @@ final class Incarnations {
 			this.lifecycle = Lifecycle.STOPPING;
 		}
 		return start(this.options.start().inGroup(successor.location(), this.memberId, newProcessId()),
-				(founder) -> founder.start(successor));
+				(founder) -> founder.forcedRecovery().startSuccessor(successor));
 	}
 
-	Replica startFromCopy(Replica.Retained copy, boolean automatic, Consumer<RecoveryOutcome> requester) {
+	Replica startFromCopy(Retained copy, boolean automatic, Consumer<RecoveryOutcome> requester) {
 		UUID processId = newProcessId();
 		assumeIdentity(0, processId);
 		return start(new StartOptions(0, processId, new Configuration(0, List.of(new Member(0, this.host.address()))),
-				false), (founder) -> founder.start(copy, automatic, requester));
+				false), (founder) -> founder.forcedRecovery().startFrom(copy, automatic, requester));
 	}
 
 	/**

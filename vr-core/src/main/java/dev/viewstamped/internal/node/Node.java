@@ -35,6 +35,8 @@ import dev.viewstamped.internal.protocol.model.GroupLocation;
 import dev.viewstamped.internal.protocol.model.Lifecycle;
 import dev.viewstamped.internal.protocol.model.Member;
 import dev.viewstamped.internal.protocol.model.StateCheck;
+import dev.viewstamped.internal.protocol.replica.ForcedRecoveryControl;
+import dev.viewstamped.internal.protocol.replica.ForcedRecoveryControl.Retained;
 import dev.viewstamped.internal.protocol.replica.Replica;
 import dev.viewstamped.internal.protocol.replica.options.PolicyTiming;
 import dev.viewstamped.internal.protocol.replica.options.ReplicaOptions;
@@ -180,7 +182,7 @@ public final class Node {
 		}
 		if (this.state instanceof WithReplica it) {
 			Findings findings = (shutdown == null) ? this.source.findings() : Findings.NONE;
-			it.replica().onDiscovered(findings.vanished(), findings.ahead());
+			it.replica().forcedRecovery().onDiscovered(findings.vanished(), findings.ahead());
 			this.source.onRound(round, it.replica());
 		}
 		return decision;
@@ -261,7 +263,7 @@ public final class Node {
 	 * Force a recovery, which starts a new group from the running replica's state. If no
 	 * replica is running, use the state that an earlier incarnation left in memory,
 	 * provided that discovery has found it to be the most recent one.
-	 * @see Replica#forceRecovery
+	 * @see ForcedRecoveryControl#request
 	 */
 	public void forceRecovery(Set<Integer> gone, Consumer<RecoveryOutcome> requester) {
 		Findings findings = this.source.findings();
@@ -269,7 +271,7 @@ public final class Node {
 			requester.accept(new RecoveryOutcome.Refused(RecoveryOutcome.Reason.MORE_RECENT_LOG, findings.ahead()));
 		}
 		else if (this.state instanceof WithReplica it) {
-			it.replica().forceRecovery(gone, requester);
+			it.replica().forcedRecovery().request(gone, requester);
 		}
 		else if (!waitsWithBestCopy()) {
 			requester.accept(new RecoveryOutcome.Refused(RecoveryOutcome.Reason.NOT_RUNNING));
@@ -288,7 +290,7 @@ public final class Node {
 
 	private void continueFromCopy(boolean automatic, Consumer<RecoveryOutcome> requester) {
 		leave(Transition.REDIRECTED);
-		Replica.Retained copy = this.source.discovery().continueFromCopy(this.time.monotonicNanos());
+		Retained copy = this.source.discovery().continueFromCopy(this.time.monotonicNanos());
 		enter(new Running(this.incarnations.startFromCopy(copy, automatic, requester)));
 	}
 

@@ -19,6 +19,7 @@ import dev.viewstamped.internal.protocol.discovery.ProbeResult;
 import dev.viewstamped.internal.protocol.discovery.ProcessHistory;
 import dev.viewstamped.internal.protocol.discovery.Round;
 import dev.viewstamped.internal.protocol.discovery.StoredReplica;
+import dev.viewstamped.internal.protocol.replica.ForcedRecoveryControl.Retained;
 import dev.viewstamped.internal.protocol.replica.Replica;
 import dev.viewstamped.internal.protocol.replica.options.AutopilotOptions;
 import dev.viewstamped.internal.protocol.replica.options.PolicySettings;
@@ -53,7 +54,7 @@ public final class NodeDiscovery {
 	 * The state of an earlier incarnation, kept in memory in case no other replica has
 	 * state. It is dropped once a later incarnation reaches normal status.
 	 */
-	private volatile Replica.@Nullable Retained retained;
+	private volatile @Nullable Retained retained;
 
 	/** What the directory held at the start, until the node gives that replica up. */
 	private volatile @Nullable StoredReplica stored;
@@ -111,7 +112,7 @@ public final class NodeDiscovery {
 					? new ProbeResult.Unknown("has not resolved its name yet", ProbeResult.Unknown.Cause.STARTING)
 					: new ProbeResult.InGroup(ownAddress, own.memberId(), own.group());
 		}
-		Replica.Retained copy = this.retained;
+		Retained copy = this.retained;
 		return new ProbeResult.NoGroup(ownAddress, this.processId, report != null,
 				report != null && report.condition() instanceof Condition.Fetching, history.refuses(), known.plan(),
 				this.autopilot.location(), (copy != null) ? copy.position() : null);
@@ -167,7 +168,7 @@ public final class NodeDiscovery {
 		if (state instanceof NodeState.WithReplica it) {
 			ReplicaReport report = it.replica().report();
 			return new LocalState(false, report, report.memberId(), GroupSummary.of(report),
-					it.replica().recoveryVoters(), this.shutdown);
+					it.replica().forcedRecovery().voters(), this.shutdown);
 		}
 		StoredReplica own = this.stored;
 		if (own != null) {
@@ -184,7 +185,7 @@ public final class NodeDiscovery {
 		this.memory = memory().afterIncarnation(ending.report(), transition == Transition.REPAIRED, nowNanos);
 		this.stored = null;
 
-		Replica.Retained copy = (transition.retainsState() && this.settings.continues()) ? ending.retain() : null;
+		Retained copy = (transition.retainsState() && this.settings.continues()) ? ending.forcedRecovery().retain() : null;
 		if (copy != null) {
 			this.retained = copy;
 		}
@@ -197,7 +198,7 @@ public final class NodeDiscovery {
 	/**
 	 * Begin the attempt to start a group from the retained state, and return that state.
 	 */
-	Replica.Retained continueFromCopy(long nowNanos) {
+	Retained continueFromCopy(long nowNanos) {
 		this.memory = memory().afterAction(new Action.Continue(), nowNanos);
 		return Objects.requireNonNull(this.retained);
 	}

@@ -49,7 +49,10 @@ final class DiskBudget {
 		return this.roomBytes >= 0;
 	}
 
-	/** Drop it before the room is used up, because the latest file is verified first. */
+	/**
+	 * Return whether to delete the previous checkpoint file. That begins while some room
+	 * is left, because the latest file must be verified first, which takes time.
+	 */
 	boolean shouldDropFallback() {
 		return this.roomBytes < latestBytes() / 4 && this.files.hasFallback();
 	}

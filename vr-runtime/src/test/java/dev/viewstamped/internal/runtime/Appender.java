@@ -5,6 +5,7 @@ import java.util.concurrent.CompletableFuture;
 
 import dev.viewstamped.Viewstamp;
 import dev.viewstamped.internal.protocol.replica.EchoService;
+import dev.viewstamped.internal.protocol.state.HandlerResult;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -54,8 +55,8 @@ class Appender implements EchoService {
 	}
 
 	@Override
-	public byte[] query(byte[] query) {
-		return bytes(this.text.toString());
+	public HandlerResult answer(byte[] query, long sinceOpNumber) {
+		return HandlerResult.of(bytes(this.text.toString()));
 	}
 
 }

@@ -33,6 +33,7 @@ import dev.viewstamped.internal.protocol.replica.options.ReplicaTiming;
 import dev.viewstamped.internal.protocol.replica.report.Condition;
 import dev.viewstamped.internal.protocol.replica.report.ReplicaReport;
 import dev.viewstamped.internal.protocol.replica.report.Status;
+import dev.viewstamped.internal.protocol.state.HandlerResult;
 import dev.viewstamped.internal.protocol.state.Snapshot;
 import dev.viewstamped.internal.protocol.state.StateMachine;
 import dev.viewstamped.internal.storage.DurableOptions;
@@ -328,12 +329,12 @@ class DurableRuntimeTests {
 		@Override
 		public byte[] apply(Viewstamp viewstamp, long timestampNanos, byte[] command) {
 			this.text.append(new String(command, StandardCharsets.UTF_8).strip());
-			return query(command);
+			return this.text.toString().getBytes(StandardCharsets.UTF_8);
 		}
 
 		@Override
-		public byte[] query(byte[] query) {
-			return this.text.toString().getBytes(StandardCharsets.UTF_8);
+		public HandlerResult answer(byte[] query, long sinceOpNumber) {
+			return HandlerResult.of(this.text.toString().getBytes(StandardCharsets.UTF_8));
 		}
 
 		@Override

@@ -1,11 +1,7 @@
 package dev.viewstamped.internal.embedded;
 
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicIntegerArray;
 import java.util.concurrent.locks.ReentrantLock;
 
 import dev.viewstamped.autoconfigure.VrConnectionDetails;
@@ -16,8 +12,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.core.env.Environment;
 
 /**
- * Connection details of a group whose replicas run in one JVM, shared by their
- * application contexts. A member's port becomes known once its web server has started.
+ * A group whose replicas run in one JVM, as their application contexts share it.
  */
 public final class EmbeddedGroup implements VrConnectionDetails, ManagementPorts {
 
@@ -30,16 +25,9 @@ public final class EmbeddedGroup implements VrConnectionDetails, ManagementPorts
 
 	private final String host;
 
-	private final AtomicIntegerArray ports;
+	private final MemberPorts ports;
 
-	/** The replicas' own ports, if they do not share those of their web servers. */
-	private final Map<Integer, Integer> ownPorts = new ConcurrentHashMap<>();
-
-	private volatile boolean usesOwnPorts;
-
-	private final Map<Integer, Integer> managementPorts = new ConcurrentHashMap<>();
-
-	private final Map<Integer, String> directories = new ConcurrentHashMap<>();
+	private final MemberDirectories directories;
 
 	private final ReentrantLock preparationLock;
 
@@ -57,7 +45,8 @@ public final class EmbeddedGroup implements VrConnectionDetails, ManagementPorts
 		this.first = first;
 		this.plannedGroups = plannedGroups;
 		this.host = host;
-		this.ports = new AtomicIntegerArray(ports);
+		this.ports = new MemberPorts(ports);
+		this.directories = new MemberDirectories(number);
 		this.preparationLock = (first != null) ? first.preparationLock : new ReentrantLock();
 	}
 
@@ -86,7 +75,7 @@ public final class EmbeddedGroup implements VrConnectionDetails, ManagementPorts
 	public List<String> getMembers() {
 		List<String> members = new ArrayList<>(size());
 		for (int memberId = 0; memberId < size(); memberId++) {
-			members.add(this.host + ":" + (this.usesOwnPorts ? ownPort(memberId) : port(memberId)));
+			members.add(this.host + ":" + this.ports.replicaPort(memberId));
 		}
 		return members;
 	}
@@ -100,7 +89,7 @@ public final class EmbeddedGroup implements VrConnectionDetails, ManagementPorts
 	}
 
 	public int size() {
-		return this.ports.length();
+		return this.ports.size();
 	}
 
 	/**
@@ -112,58 +101,21 @@ public final class EmbeddedGroup implements VrConnectionDetails, ManagementPorts
 				&& (environment.containsProperty("server.ssl.bundle")
 						|| environment.containsProperty("server.ssl.key-store")
 						|| environment.containsProperty("server.ssl.certificate"));
-		return (secure ? "https" : "http") + "://" + this.host + ":" + port(memberId)
+		return (secure ? "https" : "http") + "://" + this.host + ":" + this.ports.webPort(memberId)
 				+ environment.getProperty("server.servlet.context-path", "");
 	}
 
-	int port(int memberId) {
-		return this.ports.get(memberId);
-	}
-
-	public void setPort(int memberId, int port) {
-		this.ports.set(memberId, port);
-		if (port == 0) {
-			this.ownPorts.remove(memberId);
-		}
-	}
-
-	/**
-	 * Make the members' addresses use dedicated ports instead of the web server ports.
-	 * @return the port of a member, which is 0 until it has started for the first time
-	 */
-	int useOwnPorts(int memberId) {
-		this.usesOwnPorts = true;
-		return ownPort(memberId);
-	}
-
-	private int ownPort(int memberId) {
-		return this.ownPorts.getOrDefault(memberId, 0);
-	}
-
-	void setOwnPort(int memberId, int port) {
-		this.ownPorts.put(memberId, port);
+	public MemberPorts ports() {
+		return this.ports;
 	}
 
 	@Override
 	public int managementPort(int memberId) {
-		return this.managementPorts.getOrDefault(memberId, 0);
+		return this.ports.managementPort(memberId);
 	}
 
-	void setManagementPort(int memberId, int port) {
-		this.managementPorts.put(memberId, port);
-	}
-
-	/**
-	 * Return a member's storage directory. The first result is remembered, so that a
-	 * restarted member finds its data even if the configured path resolves differently.
-	 */
-	String directory(int memberId, String configured) {
-		return this.directories.computeIfAbsent(memberId, (id) -> subdirectory(id, configured));
-	}
-
-	String subdirectory(int memberId, String parent) {
-		String prefix = (this.number > 0) ? "group-" + this.number + "-member-" : "member-";
-		return Path.of(parent, prefix + memberId).toString();
+	MemberDirectories directories() {
+		return this.directories;
 	}
 
 }

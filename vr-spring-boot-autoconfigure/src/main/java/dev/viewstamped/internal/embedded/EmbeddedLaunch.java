@@ -127,7 +127,7 @@ final class EmbeddedLaunch {
 
 	private Map<String, Object> properties(EmbeddedGroup group, int memberId, int position) {
 		Map<String, Object> properties = new HashMap<>();
-		properties.put("server.port", group.port(memberId));
+		properties.put("server.port", group.ports().webPort(memberId));
 		Integer managementPort = Binder.get(this.environment).bind(MANAGEMENT_PORT, Integer.class).orElse(0);
 		if (group.managementPort(memberId) > 0) {
 			properties.put(MANAGEMENT_PORT, group.managementPort(memberId));

@@ -197,11 +197,11 @@ public final class EmbeddedMember implements ApplicationContextInitializer<Confi
 				&& !Binder.get(context.getEnvironment()).bind(TransportPort.PROPERTY, Integer.class).isBound()) {
 			return;
 		}
-		this.properties.put(TransportPort.PROPERTY, this.group.useOwnPorts(this.memberId));
+		this.properties.put(TransportPort.PROPERTY, this.group.ports().useOwnPorts(this.memberId));
 		this.properties.put(ADDRESS, this.group.getMembers().get(this.memberId));
 		context.addApplicationListener(ApplicationListener.forPayload((Object event) -> {
 			if (event instanceof OwnPort.Opened opened && opened.context() == context) {
-				this.group.setOwnPort(this.memberId, opened.port());
+				this.group.ports().setOwnPort(this.memberId, opened.port());
 			}
 		}));
 	}
@@ -232,8 +232,8 @@ public final class EmbeddedMember implements ApplicationContextInitializer<Confi
 	private void assignDirectories(ConfigurableEnvironment environment) {
 		Binder binder = Binder.get(environment);
 		String directory = binder.bind(DIRECTORY, String.class).orElse("");
-		this.properties.put(DIRECTORY, this.group.directory(this.memberId,
-				StringUtils.hasText(directory) ? directory : StorageChoice.DEFAULT_DIRECTORY));
+		this.properties.put(DIRECTORY, this.group.directories()
+			.storage(this.memberId, StringUtils.hasText(directory) ? directory : StorageChoice.DEFAULT_DIRECTORY));
 		assignServerDirectories(binder);
 		addProperties(environment);
 	}
@@ -249,7 +249,7 @@ public final class EmbeddedMember implements ApplicationContextInitializer<Confi
 	}
 
 	private void assignSubdirectory(String property, String parent) {
-		this.properties.put(property, this.group.subdirectory(this.memberId, parent));
+		this.properties.put(property, this.group.directories().subdirectory(this.memberId, parent));
 	}
 
 	private void inherit(MutablePropertySources sources) {
@@ -299,10 +299,10 @@ public final class EmbeddedMember implements ApplicationContextInitializer<Confi
 		@Override
 		public void onApplicationEvent(WebServerInitializedEvent event) {
 			if (event.getApplicationContext().getServerNamespace() == null) {
-				this.group.setPort(this.memberId, event.getWebServer().getPort());
+				this.group.ports().setWebPort(this.memberId, event.getWebServer().getPort());
 			}
 			else if ("management".equals(event.getApplicationContext().getServerNamespace())) {
-				this.group.setManagementPort(this.memberId, event.getWebServer().getPort());
+				this.group.ports().setManagementPort(this.memberId, event.getWebServer().getPort());
 			}
 		}
 

@@ -9,6 +9,10 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.function.Supplier;
 
+import javax.management.ListenerNotFoundException;
+import javax.management.NotificationEmitter;
+import javax.management.NotificationListener;
+
 import dev.viewstamped.internal.protocol.replica.report.ReplicaReport;
 import dev.viewstamped.internal.protocol.replica.report.ReplicaStatistics;
 import dev.viewstamped.internal.protocol.replica.report.Status;
@@ -19,9 +23,6 @@ import dev.viewstamped.internal.runtime.HeapWatch.Collector;
 import dev.viewstamped.internal.spi.GroupExtension;
 import dev.viewstamped.internal.spi.log.NonBlockingLog;
 import dev.viewstamped.internal.status.JvmMemory;
-import javax.management.ListenerNotFoundException;
-import javax.management.NotificationEmitter;
-import javax.management.NotificationListener;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -141,9 +142,9 @@ public final class HeapExtension implements GroupExtension {
 		this.collectors = List.of();
 	}
 
-	/** Return the warning for the health details, if there is one. */
-	public @Nullable String warning() {
-		return this.watch.warning();
+	@Override
+	public Map<String, Supplier<@Nullable String>> warnings() {
+		return Map.of("heap", this.watch::warning);
 	}
 
 }

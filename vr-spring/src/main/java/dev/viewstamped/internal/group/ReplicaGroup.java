@@ -117,7 +117,8 @@ public final class ReplicaGroup implements GroupContext, AutoCloseable {
 	private volatile boolean killed;
 
 	ReplicaGroup(GroupSettings settings, PayloadMapper mapper, UnaryOperator<ReplicaOptions> bootstrapPolicy,
-			CallValidator.Factory validators, CommandObserver observer, Departure departure, TimeShift timeShift, SeveralGroups.Factory groups, Runnable onFatalError) {
+			CallValidator.Factory validators, CommandObserver observer, Departure departure, TimeShift timeShift,
+			SeveralGroups.Factory groups, Runnable onFatalError) {
 		this.settings = settings;
 		this.departure = departure;
 		this.timeShift = timeShift;
@@ -139,7 +140,8 @@ public final class ReplicaGroup implements GroupContext, AutoCloseable {
 			onFatalError.run();
 		});
 		VrClient client = settings.isWitness() ? RefusingClient.WITNESS : this.runtime.client();
-		this.groups = groups.create(new SeveralGroups.LocalGroup(settings, this.service, this.runtime, client, this.allowance, this.time, this.threads));
+		this.groups = groups.create(new SeveralGroups.LocalGroup(settings, this.service, this.runtime, client,
+				this.allowance, this.time, this.threads));
 		this.calls = new GroupCalls(client, this.groups, (replica != null) ? this.service.snapshots() : null,
 				this::createTemplate);
 	}
@@ -366,6 +368,10 @@ public final class ReplicaGroup implements GroupContext, AutoCloseable {
 	@Override
 	public <E extends GroupExtension> Optional<E> extension(Class<E> type) {
 		return this.extensions.stream().filter(type::isInstance).map(type::cast).findFirst();
+	}
+
+	public List<GroupExtension> extensions() {
+		return List.copyOf(this.extensions);
 	}
 
 	@Override

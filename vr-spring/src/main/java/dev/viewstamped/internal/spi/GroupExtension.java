@@ -1,6 +1,8 @@
 package dev.viewstamped.internal.spi;
 
 import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
 
 import org.jspecify.annotations.Nullable;
 
@@ -52,6 +54,17 @@ public interface GroupExtension {
 	 * {@link #stop()} follows.
 	 */
 	default void kill() {
+	}
+
+	/**
+	 * Return the problems that this extension can report, by their kind. A kind such as
+	 * {@code backup} becomes the health detail {@code backupWarning}, and a tag of the
+	 * meter {@code vr.warning}. Called once.
+	 * @return suppliers of a text that ends with its remedy, or of {@code null} while all
+	 * is well. They are called on any thread, and must not block
+	 */
+	default Map<String, Supplier<@Nullable String>> warnings() {
+		return Map.of();
 	}
 
 	/**

@@ -67,14 +67,26 @@ final class GroupClient {
 			Duration timeout) {
 		return send(query, afterOpNumber, timeout).thenCompose((response) -> {
 			if (!isComparable(response, token)) {
-				boolean own = name.startsWith(LibraryNames.PREFIX) && !name.equals(LocalReads.NAME);
-				return (own ? CompletableFuture.completedFuture(false) : this.partitions.isOneOfSeveral(this.client))
-					.thenCompose((several) -> several ? this.client.query(query, Consistency.LINEARIZABLE, 0, timeout)
-							: CompletableFuture.failedFuture(otherGroup(response, token)));
+				return readWithoutToken(name, query, timeout, otherGroup(response, token));
 			}
-			return (Math.max(afterOpNumber, response.opNumber()) >= token.opNumber())
-					? CompletableFuture.completedFuture(response) : read(name, query, token, token.opNumber(), timeout);
+			boolean recentEnough = Math.max(afterOpNumber, response.opNumber()) >= token.opNumber();
+			return recentEnough ? CompletableFuture.completedFuture(response)
+					: read(name, query, token, token.opNumber(), timeout);
 		});
+	}
+
+	/**
+	 * Handle a query whose token is from another group. That is an error, unless it is a
+	 * query of an application that has several groups.
+	 */
+	private CompletableFuture<QueryReply> readWithoutToken(String name, byte[] query, Duration timeout,
+			IllegalArgumentException error) {
+		if (name.startsWith(LibraryNames.PREFIX) && !name.equals(LocalReads.NAME)) {
+			return CompletableFuture.failedFuture(error);
+		}
+		return this.partitions.isOneOfSeveral(this.client)
+			.thenCompose((several) -> several ? this.client.query(query, Consistency.LINEARIZABLE, 0, timeout)
+					: CompletableFuture.failedFuture(error));
 	}
 
 	private CompletableFuture<QueryReply> send(byte[] query, long afterOpNumber, Duration timeout) {

@@ -58,7 +58,7 @@ class LongPollTests {
 	}
 
 	private HandlerResult answer(AwaitStock query) {
-		return this.replica.service().answer(this.replica.payload(query));
+		return this.replica.service().answer(this.replica.payload(query), Long.MAX_VALUE);
 	}
 
 	private void deliver(String article) {

@@ -341,7 +341,7 @@ class LocalReadsTests {
 				return answer(LocalReadsTests.this.primary, query.clone(), LocalReadsTests.this.opNumber + 1);
 			}
 			if (this.losesFirstReply) {
-				LocalReadsTests.this.local.service().answer(query);
+				LocalReadsTests.this.local.service().answer(query, Long.MAX_VALUE);
 			}
 			if (this.losesFirstReply || afterOpNumber > LocalReadsTests.this.opNumber) {
 				this.losesFirstReply = false;
@@ -351,7 +351,7 @@ class LocalReadsTests {
 		}
 
 		private QueryReply answer(ServiceReplica replica, byte[] query, long applied) {
-			HandlerResult answer = replica.service().answer(query);
+			HandlerResult answer = replica.service().answer(query, Long.MAX_VALUE);
 			return FakeVrClient.queryReply(FakeVrClient.GROUP, applied,
 					(answer.result() != null) ? answer.result() : answer.work().get());
 		}

@@ -135,7 +135,7 @@ final class Features implements HostedService, VrClient {
 	 */
 	boolean hasSession(String id) {
 		FindSession query = new FindSession(id);
-		return this.service.decode(query, service().query(this.service.payload(query))) != null;
+		return this.service.decode(query, this.service.read(this.service.payload(query))) != null;
 	}
 
 	@Override

@@ -30,7 +30,7 @@ class HandshakeMutationTests {
 			new Mutation("takes any member for the expected one", "initiator.expectedMemberId() == actual", "true",
 					"memberThatHasGuessedAnotherIdIsNotSuperseded", "S41-EXPECTED-MEMBER", "NOT-STOPPED"),
 			new Mutation("keeps the ID that it has guessed", "guessesWrong && this.other.hasGroup()", "false",
-					"reorderedListIsRolledOut", "L13-"),
+					"reorderedListIsRolledOut", "L13-LIVENESS-SIZE"),
 			new Mutation("accepts a member at any address", "this.known.ids().contains(id) && !same", "false", COPY,
 					"STORY"),
 			new Mutation("lets a copy without discovery move", "this.other.movable() &&", "", COPY, "STORY",

@@ -17,6 +17,7 @@ import dev.viewstamped.internal.protocol.message.Header;
 import dev.viewstamped.internal.protocol.message.PeerMessage;
 import dev.viewstamped.internal.protocol.message.Ping;
 import dev.viewstamped.internal.protocol.model.Member;
+import dev.viewstamped.internal.protocol.replica.ForcedRecoveryControl.Retained;
 import dev.viewstamped.internal.protocol.replica.Replica;
 import dev.viewstamped.internal.protocol.replica.ReplicaChangeDetector;
 import dev.viewstamped.internal.protocol.replica.ReplicaInternals;
@@ -214,7 +215,7 @@ final class HostedReplica implements Network, ClientNetwork {
 				"%s votes before its directory knows its ID", this.instance);
 		if (this.admitted && disk.isUsed() && !this.stored) {
 			this.stored = true;
-			Replica.Retained state = this.replica.retain();
+			Retained state = this.replica.forcedRecovery().retain();
 			check(report.status() == Status.STOPPED
 					|| (state != null && state.log().lastMembership().nextMemberId() > this.memberId), "S38-STATE-KEPT",
 					"%s replaces its directory with a log that lacks its admission", this.instance);

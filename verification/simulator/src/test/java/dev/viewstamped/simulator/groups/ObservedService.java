@@ -78,11 +78,6 @@ record ObservedService(ServiceStateMachine service, SimulatedMember member,
 	}
 
 	@Override
-	public byte[] query(byte[] query) {
-		return this.service.query(query);
-	}
-
-	@Override
 	public HandlerResult answer(byte[] query, long sinceOpNumber) {
 		return this.service.answer(query, sinceOpNumber);
 	}

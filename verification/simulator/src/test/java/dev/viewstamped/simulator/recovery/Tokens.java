@@ -53,8 +53,8 @@ final class Tokens implements StateMachine {
 	}
 
 	@Override
-	public byte[] query(byte[] query) {
-		return query;
+	public HandlerResult answer(byte[] query, long sinceOpNumber) {
+		return HandlerResult.of(query);
 	}
 
 	@Override

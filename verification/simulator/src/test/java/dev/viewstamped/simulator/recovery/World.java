@@ -232,7 +232,7 @@ final class World {
 	CompletableFuture<RecoveryOutcome> request(int at, Integer... gone) {
 		CompletableFuture<RecoveryOutcome> outcome = new CompletableFuture<>();
 		this.log.note("an operator asks member " + at + " to continue without " + List.of(gone));
-		machine(at).input((replica) -> replica.forceRecovery(Set.of(gone), outcome::complete));
+		machine(at).input((replica) -> replica.forcedRecovery().request(Set.of(gone), outcome::complete));
 		return outcome;
 	}
 

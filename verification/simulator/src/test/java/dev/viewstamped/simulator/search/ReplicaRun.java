@@ -269,8 +269,8 @@ final class ReplicaRun {
 		}
 
 		@Override
-		public byte[] query(byte[] query) {
-			return new byte[0];
+		public HandlerResult answer(byte[] query, long sinceOpNumber) {
+			return HandlerResult.of(new byte[0]);
 		}
 
 	}

@@ -238,7 +238,7 @@ final class MapProcess implements HostedService {
 	private Contents contents() {
 		PayloadMapper mapper = this.replica.mapper();
 		return (Contents) Objects
-			.requireNonNull(mapper.decodeResult(service().query(this.replica.payload(new ListItems())),
+			.requireNonNull(mapper.decodeResult(this.replica.read(this.replica.payload(new ListItems())),
 					mapper.typeOf(HandlerKind.QUERY, ListItems.class)));
 	}
 

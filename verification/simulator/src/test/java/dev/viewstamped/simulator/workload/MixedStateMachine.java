@@ -159,13 +159,8 @@ public final class MixedStateMachine implements StateMachine, CallClassifier {
 	}
 
 	@Override
-	public byte[] query(byte[] query) {
-		return of(query).query(query);
-	}
-
-	@Override
-	public HandlerResult answer(byte[] query) {
-		return of(query).answer(query);
+	public HandlerResult answer(byte[] query, long sinceOpNumber) {
+		return of(query).answer(query, sinceOpNumber);
 	}
 
 	@Override

@@ -438,12 +438,7 @@ public final class RecordingStateMachine implements StateMachine, CallClassifier
 	}
 
 	@Override
-	public byte[] query(byte[] query) {
-		return query(query, this.maps.forReads());
-	}
-
-	@Override
-	public HandlerResult answer(byte[] query) {
+	public HandlerResult answer(byte[] query, long sinceOpNumber) {
 		ReadSnapshot state = this.maps.forReads();
 		if (!this.detachesQueries || this.detachable++ % 2 == 0) {
 			return HandlerResult.of(query(query, state));
@@ -480,7 +475,7 @@ public final class RecordingStateMachine implements StateMachine, CallClassifier
 	}
 
 	public String query(String query) {
-		return text(query(bytes(query)));
+		return text(query(bytes(query), this.maps.forReads()));
 	}
 
 	/**

@@ -2,6 +2,7 @@ package dev.viewstamped.internal.protocol.replica;
 
 import dev.viewstamped.Viewstamp;
 import dev.viewstamped.internal.protocol.state.CallClassifier;
+import dev.viewstamped.internal.protocol.state.HandlerResult;
 import dev.viewstamped.internal.protocol.state.Snapshot;
 import dev.viewstamped.internal.protocol.state.StateMachine;
 
@@ -22,7 +23,7 @@ final class NoState implements StateMachine {
 	}
 
 	@Override
-	public byte[] query(byte[] query) {
+	public HandlerResult answer(byte[] query, long sinceOpNumber) {
 		throw noState();
 	}
 

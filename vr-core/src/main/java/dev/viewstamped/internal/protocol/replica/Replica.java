@@ -1,16 +1,11 @@
 package dev.viewstamped.internal.protocol.replica;
 
-import java.util.List;
-import java.util.Set;
 import java.util.UUID;
-import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 
-import dev.viewstamped.Viewstamp;
 import dev.viewstamped.internal.protocol.message.ClientMessage;
 import dev.viewstamped.internal.protocol.message.PeerMessage;
 import dev.viewstamped.internal.protocol.model.CheckpointId;
-import dev.viewstamped.internal.protocol.model.CrashVector;
 import dev.viewstamped.internal.protocol.model.GroupLocation;
 import dev.viewstamped.internal.protocol.model.Lifecycle;
 import dev.viewstamped.internal.protocol.model.Member;
@@ -26,11 +21,9 @@ import dev.viewstamped.internal.protocol.replica.port.StoredState;
 import dev.viewstamped.internal.protocol.replica.port.Time;
 import dev.viewstamped.internal.protocol.replica.report.Condition;
 import dev.viewstamped.internal.protocol.replica.report.Ending;
-import dev.viewstamped.internal.protocol.replica.report.RecoveryOutcome;
 import dev.viewstamped.internal.protocol.replica.report.ReplicaReport;
 import dev.viewstamped.internal.protocol.replica.report.Status;
 import dev.viewstamped.internal.protocol.replica.report.Successor;
-import dev.viewstamped.internal.protocol.replica.successor.RetainedState;
 import dev.viewstamped.internal.protocol.state.StateMachine;
 import org.jspecify.annotations.Nullable;
 
@@ -94,38 +87,7 @@ public final class Replica {
 		started();
 	}
 
-	/**
-	 * Start the replica as the only member of the group that its previous incarnation
-	 * built in a forced recovery. The storage must be that incarnation's, still open. One
-	 * atomic write replaces its contents, so a crash leaves the old group or the new one.
-	 * @param successor the group that the previous incarnation
-	 * {@linkplain Ending.Recovered built}
-	 */
-	public void start(Successor successor) {
-		this.state.readClock();
-		this.state.clocks().learn(successor.followedNanos(), this.state.nowNanos());
-		this.protocols.forcedRecovery.started(successor);
-		this.protocols.transitions.join(successor.location().groupId(), 0, CrashVector.of());
-		this.protocols.checkpoints.install(successor.checkpoint());
-		if (this.state.status() != Status.STOPPED) {
-			this.protocols.transitions.becomeNormal(0,
-					() -> this.state.durability().install(successor.checkpoint(), List.of()));
-		}
-		started();
-	}
-
-	/**
-	 * Start a replica whose only task is a forced recovery: it builds a new group from
-	 * the state that an earlier incarnation retained.
-	 * @param automatic whether the recovery starts without an operator's request
-	 * @param requester receives the outcome
-	 */
-	public void start(Retained retained, boolean automatic, Consumer<RecoveryOutcome> requester) {
-		this.state.readClock();
-		this.protocols.forcedRecovery.continueFrom(retained.state, automatic, requester);
-	}
-
-	private void started() {
+	void started() {
 		this.state.participants().updatePeersIfChanged();
 		this.state.participants().updatePeers();
 		tick();
@@ -185,24 +147,6 @@ public final class Replica {
 	public void onPeerClosed(int memberId) {
 		this.state.readClock();
 		this.protocols.failureDetector.recordClose(memberId);
-	}
-
-	/**
-	 * Return the replicas whose consent an automatic forced recovery asks for, or an
-	 * empty list if this replica is not attempting such a recovery.
-	 */
-	public List<Member> recoveryVoters() {
-		return this.protocols.forcedRecovery.voters();
-	}
-
-	/**
-	 * Handle discovery's findings, which hold until the next call.
-	 * @param gone the replicas that have no state any more, and cannot consent to a
-	 * forced recovery
-	 * @param ahead the replicas with a more recent log that this replica does not know
-	 */
-	public void onDiscovered(Set<Integer> gone, List<Member> ahead) {
-		this.protocols.forcedRecovery.onDiscovered(gone, ahead);
 	}
 
 	/**
@@ -476,7 +420,7 @@ public final class Replica {
 		return this.state.epoch();
 	}
 
-	private boolean isRunning() {
+	boolean isRunning() {
 		return status() != Status.STOPPED;
 	}
 
@@ -485,22 +429,10 @@ public final class Replica {
 	}
 
 	/**
-	 * Start a forced recovery: continue as a new group with this replica's state and log,
-	 * because the majority is lost. The recovery is durable only once the new group has
-	 * committed its first entry.
-	 * @param gone the members that an operator has confirmed to be gone, so that they
-	 * need not respond
-	 * @param requester receives the outcome on the event loop, within about two
-	 * view-change timeouts plus the time to build the state
+	 * Return the operations that continue a group after it has lost its majority.
 	 */
-	public void forceRecovery(Set<Integer> gone, Consumer<RecoveryOutcome> requester) {
-		if (!isRunning()) {
-			requester.accept(new RecoveryOutcome.Refused(RecoveryOutcome.Reason.NOT_RUNNING));
-		}
-		else {
-			this.state.readClock();
-			this.protocols.forcedRecovery.request(gone, requester);
-		}
+	public ForcedRecoveryControl forcedRecovery() {
+		return new ForcedRecoveryControl(this, this.state, this.protocols);
 	}
 
 	/**
@@ -567,16 +499,7 @@ public final class Replica {
 		onLongPause();
 	}
 
-	/**
-	 * Capture the state and the log of this incarnation, which is about to end.
-	 * @return the state, or {@code null} if the replica has none that can be trusted
-	 */
-	public @Nullable Retained retain() {
-		RetainedState copy = hasIntactState() ? this.protocols.forcedRecovery.retain() : null;
-		return (copy != null) ? new Retained(copy) : null;
-	}
-
-	private boolean hasIntactState() {
+	boolean hasIntactState() {
 		return this.state.kind().keepsState() && this.state.status() != Status.RECOVERING
 				&& (this.state.status() != Status.STOPPED || this.state.stopCondition() instanceof Condition.Succeeded
 						|| this.state.stopCondition() instanceof Condition.Yielded);
@@ -605,30 +528,6 @@ public final class Replica {
 	public boolean differsFrom(ReplicaReport report) {
 		return status() != report.status() || this.state.view() != report.view()
 				|| this.state.epoch() != report.configuration().epoch();
-	}
-
-	/**
-	 * The state of an ended incarnation, from which a later one can force a recovery.
-	 */
-	public static final class Retained {
-
-		private final RetainedState state;
-
-		private Retained(RetainedState state) {
-			this.state = state;
-		}
-
-		/**
-		 * Return the position of the retained log, for comparison with other logs.
-		 */
-		public Viewstamp position() {
-			return this.state.position();
-		}
-
-		public WholeLog log() {
-			return new WholeLog(this.state.state());
-		}
-
 	}
 
 }

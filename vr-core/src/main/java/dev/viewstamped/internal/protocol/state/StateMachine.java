@@ -5,10 +5,10 @@ import dev.viewstamped.internal.protocol.model.Versions;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The replicated service as the protocol sees it, with the two up-calls of VR Revisited.
- * {@link #execute} runs on the primary before the replicas agree, and turns a request
- * into the payload of its log entry (§4.4). {@link #apply} runs on every replica after
- * they have agreed (§4.1 step 5).
+ * The replicated service as the protocol sees it. Its central methods are the two
+ * up-calls of VR Revisited. {@link #execute} runs on the primary before the replicas
+ * agree, and turns a request into the payload of its log entry (§4.4). {@link #apply}
+ * runs on every replica after they have agreed (§4.1 step 5).
  * <p>
  * A service may do its work in either method. In the paper's basic protocol, the entry
  * carries the request, and each replica executes the request when it applies the entry.
@@ -16,7 +16,9 @@ import org.jspecify.annotations.Nullable;
  * primary stores the outcome in the entry instead, so only applying the outcome must be
  * deterministic.
  * <p>
- * All methods are called on the replica's event loop.
+ * The other methods let the protocol {@linkplain #answer run queries}, take and
+ * {@linkplain #restore restore} snapshots, and keep the service informed. All methods are
+ * called on the replica's event loop.
  */
 public interface StateMachine {
 
@@ -128,33 +130,19 @@ public interface StateMachine {
 	}
 
 	/**
-	 * Run a query against the applied state. A handler's exception is returned as a
-	 * result, whereas an exception from this method stops the replica.
-	 * @param query the query, which must not be modified
-	 */
-	byte[] query(byte[] query);
-
-	/**
 	 * Run a query against the applied state, or defer it to another thread if it may be
-	 * slow and needs only a snapshot of that state. An exception from the deferred work
-	 * does not affect the replica.
+	 * slow and needs only a snapshot of that state. A handler's exception is returned as
+	 * a result. An exception from this method stops the replica, whereas one from the
+	 * deferred work does not.
+	 * <p>
+	 * A query may have to wait, for example until a transaction releases a partition
+	 * lock. After the wait, it is passed to this method again.
 	 * @param query the query, which must not be modified
-	 * @return the immediate or deferred result
-	 */
-	default HandlerResult answer(byte[] query) {
-		return HandlerResult.of(query(query));
-	}
-
-	/**
-	 * Variant of {@link #answer(byte[])} for a service in which a query may have to wait,
-	 * for example until a transaction releases a partition lock. After the wait, the
-	 * query is passed to this method again.
 	 * @param sinceOpNumber the applied op-number when the query was first tried, or 0 for
 	 * a stale read. The query waits only for locks taken up to that op-number
+	 * @return the immediate or deferred result
 	 */
-	default HandlerResult answer(byte[] query, long sinceOpNumber) {
-		return answer(query);
-	}
+	HandlerResult answer(byte[] query, long sinceOpNumber);
 
 	/**
 	 * Called when the replica starts. A joining replica starts once it has a member ID.

@@ -32,6 +32,7 @@ import dev.viewstamped.internal.protocol.replica.port.Network;
 import dev.viewstamped.internal.protocol.replica.port.Storage;
 import dev.viewstamped.internal.protocol.replica.port.Time;
 import dev.viewstamped.internal.protocol.state.Checkpoint;
+import dev.viewstamped.internal.protocol.state.HandlerResult;
 import dev.viewstamped.internal.protocol.state.OldPages;
 import dev.viewstamped.internal.protocol.state.PageOverflow;
 import dev.viewstamped.internal.protocol.state.Snapshot;
@@ -214,8 +215,8 @@ public final class CheckpointedReplica implements Network, Time, BackgroundExecu
 	}
 
 	@Override
-	public byte[] query(byte[] query) {
-		return query;
+	public HandlerResult answer(byte[] query, long sinceOpNumber) {
+		return HandlerResult.of(query);
 	}
 
 	@Override

@@ -1,6 +1,7 @@
 package dev.viewstamped.internal.protocol.replica;
 
 import dev.viewstamped.Viewstamp;
+import dev.viewstamped.internal.protocol.state.HandlerResult;
 import dev.viewstamped.internal.protocol.state.Snapshot;
 import dev.viewstamped.internal.protocol.state.StateMachine;
 
@@ -15,8 +16,8 @@ public interface EchoService extends StateMachine {
 	}
 
 	@Override
-	default byte[] query(byte[] query) {
-		return query;
+	default HandlerResult answer(byte[] query, long sinceOpNumber) {
+		return HandlerResult.of(query);
 	}
 
 	@Override

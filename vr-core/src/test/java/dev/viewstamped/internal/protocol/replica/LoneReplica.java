@@ -37,6 +37,7 @@ import dev.viewstamped.internal.protocol.replica.transfer.TransferSources;
 import dev.viewstamped.internal.protocol.replica.view.LeadershipTransfer;
 import dev.viewstamped.internal.protocol.replica.view.ViewChange;
 import dev.viewstamped.internal.protocol.state.CallClassifier;
+import dev.viewstamped.internal.protocol.state.HandlerResult;
 import dev.viewstamped.internal.protocol.state.Snapshot;
 import dev.viewstamped.internal.protocol.state.StateMachine;
 
@@ -213,8 +214,8 @@ public final class LoneReplica implements Network, Time, StateMachine {
 	}
 
 	@Override
-	public byte[] query(byte[] query) {
-		return query;
+	public HandlerResult answer(byte[] query, long sinceOpNumber) {
+		return HandlerResult.of(query);
 	}
 
 }

@@ -7,6 +7,7 @@ import java.util.TreeMap;
 import dev.viewstamped.Viewstamp;
 import dev.viewstamped.internal.protocol.state.CallClassifier;
 import dev.viewstamped.internal.protocol.state.Cursor;
+import dev.viewstamped.internal.protocol.state.HandlerResult;
 import dev.viewstamped.internal.protocol.state.Snapshot;
 import dev.viewstamped.internal.protocol.state.StateLayout;
 import dev.viewstamped.internal.protocol.state.StateMachine;
@@ -94,8 +95,8 @@ public class TextService implements StateMachine, CallClassifier {
 	}
 
 	@Override
-	public byte[] query(byte[] query) {
-		return query;
+	public HandlerResult answer(byte[] query, long sinceOpNumber) {
+		return HandlerResult.of(query);
 	}
 
 	@Override

@@ -17,8 +17,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests for {@link SpeculativeState}, beside sorted maps, in random histories. Values
- * have few lengths, so that leaves overwrite them in place.
+ * Tests for {@link SpeculativeState}, compared with sorted maps in random histories.
+ * Values have few lengths, so that leaves overwrite them in place.
  */
 class SpeculativeStateTests {
 

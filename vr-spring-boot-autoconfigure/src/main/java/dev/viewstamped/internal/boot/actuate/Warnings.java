@@ -10,15 +10,11 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-import dev.viewstamped.internal.feature.backup.BackupExtension;
-import dev.viewstamped.internal.feature.certificate.CertificateWatch;
-import dev.viewstamped.internal.group.HeapExtension;
 import dev.viewstamped.internal.group.ReplicaGroup;
 import dev.viewstamped.internal.protocol.replica.report.ReplicaReport;
 import dev.viewstamped.internal.protocol.state.StateQuota;
 import dev.viewstamped.internal.protocol.state.StateQuota.Usage;
 import dev.viewstamped.internal.runtime.VrNode;
-import dev.viewstamped.internal.spi.GroupExtension;
 import dev.viewstamped.internal.spi.actuate.MeterContributor;
 import dev.viewstamped.internal.spi.actuate.Meters;
 import dev.viewstamped.internal.status.TimeWarnings;
@@ -50,9 +46,9 @@ public final class Warnings implements MeterContributor {
 		this.node = node;
 		addReplica();
 		if (group != null) {
-			this.warnings.put("heap", ofExtension(group, HeapExtension.class, HeapExtension::warning));
-			this.warnings.put("backup", ofExtension(group, BackupExtension.class, BackupExtension::warning));
-			this.warnings.put("certificate", ofExtension(group, CertificateWatch.class, CertificateWatch::warning));
+			group.extensions()
+				.forEach((extension) -> extension.warnings()
+					.forEach((kind, source) -> this.warnings.put(kind, () -> Stream.ofNullable(source.get()))));
 		}
 		if (group != null && group.hasFullReplica()) {
 			addState(group);
@@ -60,8 +56,7 @@ public final class Warnings implements MeterContributor {
 	}
 
 	private void addReplica() {
-		this.warnings.put("members",
-				ofReplica(VoterWarnings::members));
+		this.warnings.put("members", ofReplica(VoterWarnings::members));
 		this.warnings.put("location", ofReplica(VoterWarnings::location));
 		this.warnings.put("quota",
 				() -> Stream.ofNullable(this.node.report().replica())
@@ -100,11 +95,6 @@ public final class Warnings implements MeterContributor {
 	private Supplier<Stream<String>> ofReplica(Function<ReplicaReport, @Nullable String> source) {
 		return () -> Stream.ofNullable(this.node.report().replica())
 			.flatMap((replica) -> Stream.ofNullable(source.apply(replica)));
-	}
-
-	private static <E extends GroupExtension> Supplier<Stream<String>> ofExtension(ReplicaGroup group, Class<E> type,
-			Function<E, @Nullable String> source) {
-		return () -> group.extension(type).map(source).stream();
 	}
 
 	/** Work that waits for an unavailable group is no problem of its own. */

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Map;
 import java.util.function.Supplier;
 
 import dev.viewstamped.GroupMonitor;
@@ -45,8 +46,8 @@ public final class BackupExtension implements GroupExtension {
 
 	private final Worker watchdog;
 
-	public BackupExtension(BackupSettings settings, GroupSettings group, Backups backups, 
-			GroupMonitor monitor, Time time, GroupThreads threads) {
+	public BackupExtension(BackupSettings settings, GroupSettings group, Backups backups, GroupMonitor monitor,
+			Time time, GroupThreads threads) {
 		this.monitor = monitor;
 		this.worker = new Worker(threads, "backup");
 		this.watchdog = new Worker(threads, "backup-watch");
@@ -81,6 +82,11 @@ public final class BackupExtension implements GroupExtension {
 		BackupHeader stored = (this.schedule != null) ? this.schedule.files().stream().findFirst().orElse(null) : null;
 		return (stored != null && (own == null || stored.takenAt().isAfter(own.header().takenAt())))
 				? new CompletedBackup(stored, null) : own;
+	}
+
+	@Override
+	public Map<String, Supplier<@Nullable String>> warnings() {
+		return Map.of("backup", this::warning);
 	}
 
 	/**

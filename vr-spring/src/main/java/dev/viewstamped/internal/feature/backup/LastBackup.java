@@ -19,6 +19,7 @@ import java.util.function.Supplier;
 
 import dev.viewstamped.internal.diagnostics.ConditionText;
 import dev.viewstamped.internal.group.GroupSettings;
+import dev.viewstamped.internal.protocol.replica.ForcedRecoveryControl.Retained;
 import dev.viewstamped.internal.protocol.replica.Replica;
 import dev.viewstamped.internal.protocol.replica.WholeLog;
 import dev.viewstamped.internal.protocol.replica.report.ReplicaReport;
@@ -82,7 +83,7 @@ final class LastBackup {
 				|| (!local.drainTimeout().isZero() && othersGoOn(replica.report()))) {
 			return;
 		}
-		Replica.Retained state = replica.retain();
+		Retained state = replica.forcedRecovery().retain();
 		if (state != null) {
 			int memberId = replica.report().memberId();
 			runInTime(new FutureTask<>(() -> write(state.log(), memberId)));

@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -84,6 +85,11 @@ public final class CertificateWatch implements GroupExtension {
 
 	private Duration remaining(X509Certificate certificate) {
 		return Duration.between(this.clock.get(), certificate.getNotAfter().toInstant());
+	}
+
+	@Override
+	public Map<String, Supplier<@Nullable String>> warnings() {
+		return Map.of("certificate", this::warning);
 	}
 
 	/**

@@ -1,11 +1,9 @@
 package dev.viewstamped.internal.handler.execution;
 
 import java.util.List;
-import java.util.Objects;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
-import java.util.function.Supplier;
 
 import dev.viewstamped.CommandRejectedException.Reason;
 import dev.viewstamped.Viewstamp;
@@ -449,18 +447,6 @@ public final class ServiceStateMachine implements StateMachine {
 			}
 		}
 		return writeSet.reply();
-	}
-
-	@Override
-	public byte[] query(byte[] query) {
-		HandlerResult answer = answer(query, 0);
-		Supplier<byte[]> work = answer.work();
-		return (work != null) ? work.get() : Objects.requireNonNull(answer.result());
-	}
-
-	@Override
-	public HandlerResult answer(byte[] query) {
-		return answer(query, Long.MAX_VALUE);
 	}
 
 	@Override

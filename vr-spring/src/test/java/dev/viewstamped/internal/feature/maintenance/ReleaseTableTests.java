@@ -712,7 +712,7 @@ class ReleaseTableTests {
 	}
 
 	private @Nullable Integer ask(byte[] query) {
-		return this.service.replica().decode(new CountReminders(), this.service.replica().service().query(query));
+		return this.service.replica().decode(new CountReminders(), this.service.replica().read(query));
 	}
 
 	/** Check what makes the primary reject a command and a query as unknown. */

@@ -70,7 +70,7 @@ class ConcurrentQueryTests {
 	void fastQueriesStayOnThePoolWhenInlineHandlersAreDisabled() {
 		ServiceReplica pooled = ServiceReplica.withPooledHandlers(Store::new);
 		for (int i = 0; i < 100; i++) {
-			runOnOtherThread(pooled.service().answer(pooled.payload(new Own())));
+			runOnOtherThread(pooled.service().answer(pooled.payload(new Own()), Long.MAX_VALUE));
 		}
 	}
 
@@ -92,7 +92,7 @@ class ConcurrentQueryTests {
 	}
 
 	private HandlerResult answer(Query<?> query) {
-		return this.replica.service().answer(this.replica.payload(query));
+		return this.replica.service().answer(this.replica.payload(query), Long.MAX_VALUE);
 	}
 
 	private static byte[] runOnOtherThread(HandlerResult answer) {

@@ -74,7 +74,7 @@ public final class ServiceConnection implements VrClient, AutoCloseable {
 		this.sent.add(query);
 		return CompletableFuture.supplyAsync(() -> {
 			this.replica.reach(this.opNumber);
-			byte[] result = ServiceReplica.result(this.replica.service().answer(query));
+			byte[] result = ServiceReplica.result(this.replica.service().answer(query, Long.MAX_VALUE));
 			return new QueryReply(GROUP, GROUP, 1, 0, 0, this.opNumber, result);
 		}, this.loop);
 	}

@@ -279,6 +279,13 @@ public final class ServiceReplica {
 	}
 
 	/**
+	 * Run a stale query to its end on this thread.
+	 */
+	public byte[] read(byte[] query) {
+		return result(this.service.answer(query, 0));
+	}
+
+	/**
 	 * Return the bytes of a handler result, computing them on this thread if necessary.
 	 */
 	public static byte[] result(HandlerResult answer) {
@@ -326,7 +333,7 @@ public final class ServiceReplica {
 
 	public <R> @Nullable R query(Query<R> query) {
 		reach(this.last.opNumber());
-		return decode(query, this.service.query(payload(query)));
+		return decode(query, read(payload(query)));
 	}
 
 	public Checkpoint checkpoint() {

@@ -120,7 +120,7 @@ class ServiceStateMachineTests {
 
 	@Test
 	void unknownQueryReturnsFailureResult() {
-		byte[] result = this.replica.service().query(new byte[] { 0, 0, 2, 'n', 'o', '{', '}' });
+		byte[] result = this.replica.read(new byte[] { 0, 0, 2, 'n', 'o', '{', '}' });
 		assertThatExceptionOfType(CommandFailedException.class).isThrownBy(() -> this.replica.decode(new All(), result))
 			.withMessage("No @ReplicatedQuery method of the replica handles the query 'no'");
 	}

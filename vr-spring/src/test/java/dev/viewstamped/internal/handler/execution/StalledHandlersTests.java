@@ -309,7 +309,7 @@ class StalledHandlersTests {
 	@Test
 	void singleGroupDoesNotDecodeAQueryWithPartitionKeysOnTheLoop() {
 		byte[] query = this.replica.payload(new FindKeyed("a"));
-		assertDecodedOffTheLoop(() -> this.service.answer(query));
+		assertDecodedOffTheLoop(() -> this.service.answer(query, Long.MAX_VALUE));
 	}
 
 	private void assertDecodedOffTheLoop(Supplier<HandlerResult> onLoop) {

@@ -16,27 +16,25 @@ final class SessionProblem {
 	/**
 	 * Return the problem for a failure of the session, or of another part of a login,
 	 * such as a one-time token.
+	 * @param writeFailed whether the session was being saved
+	 * @param applicationReached whether the application may have processed the request
 	 */
-	static Problem of(VrException failure, boolean sessionWriteFailed, boolean applicationReached) {
+	static Problem of(VrException failure, boolean writeFailed, boolean applicationReached) {
 		Problem general = Problem.of(failure);
-		return (!sessionWriteFailed && general.status() == HttpStatus.CONTENT_TOO_LARGE) ? general
-				: of(failure, sessionWriteFailed && applicationReached);
-	}
-
-	/**
-	 * Return the problem detail for a failure to load or save an HTTP session.
-	 * @param writeAfterServlet whether saving failed after the application may have
-	 * processed the request, so that the response must not suggest a retry
-	 */
-	static Problem of(VrException failure, boolean writeAfterServlet) {
-		HttpStatus status = Problem.of(failure).status();
+		HttpStatus status = general.status();
+		if (!writeFailed && status == HttpStatus.CONTENT_TOO_LARGE) {
+			return general;
+		}
+		// The response must then not suggest a retry
+		boolean mayHaveTakenEffect = writeFailed && applicationReached;
 
 		if (status == HttpStatus.INSUFFICIENT_STORAGE) {
-			return new Problem(status, "session-storage-full", writeAfterServlet
+			return new Problem(status, "session-storage-full", mayHaveTakenEffect
 					? "The request may have taken effect, but its session was not saved, because the session storage is full."
 					: "The session was not saved because the session storage is full.");
 		}
-		if (writeAfterServlet || status == HttpStatus.INTERNAL_SERVER_ERROR || status == HttpStatus.CONTENT_TOO_LARGE) {
+		if (mayHaveTakenEffect || status == HttpStatus.INTERNAL_SERVER_ERROR
+				|| status == HttpStatus.CONTENT_TOO_LARGE) {
 			return new Problem(HttpStatus.INTERNAL_SERVER_ERROR, "session-not-saved",
 					"The request may have taken effect, but the session may not have been saved.");
 		}

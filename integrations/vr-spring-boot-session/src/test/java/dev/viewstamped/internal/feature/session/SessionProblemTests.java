@@ -25,13 +25,13 @@ class SessionProblemTests {
 
 	@Test
 	void statusBeforeTheControllerTellsWhetherToRetry() {
-		assertThat(FAILURES).map((failure) -> SessionProblem.of(failure, false).status().value())
+		assertThat(FAILURES).map((failure) -> SessionProblem.of(failure, true, false).status().value())
 			.containsExactly(503, 503, 429, 507, 500, 500);
 	}
 
 	@Test
 	void saveAfterTheControllerNeverInvitesARetry() {
-		assertThat(FAILURES).map((failure) -> SessionProblem.of(failure, true).toResponse(failure))
+		assertThat(FAILURES).map((failure) -> SessionProblem.of(failure, true, true).toResponse(failure))
 			.allMatch((response) -> Set.of(500, 507).contains(response.getStatusCode().value())
 					&& response.getHeaders().isEmpty());
 	}

@@ -163,7 +163,7 @@ class ParkedQueriesTests implements Network, Time, EchoService, ChangeSignal {
 	}
 
 	@Override
-	public HandlerResult answer(byte[] query) {
+	public HandlerResult answer(byte[] query, long sinceOpNumber) {
 		if (this.isBroken) {
 			throw new IllegalStateException("broken");
 		}

@@ -35,6 +35,52 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ReplicaState {
 
+	// The variables of figure 2. The op-number is the end of the log, and LogApplier has
+	// the client table
+
+	private Configuration configuration;
+
+	/** The replica number of the paper. Here it is an ID, which no epoch changes. */
+	private final int replicaNumber;
+
+	private long viewNumber;
+
+	private Status status = Status.RECOVERING;
+
+	private final Log log = new Log();
+
+	private long commitNumber;
+
+	// What view changes (§4.2), recovery (§4.3) and reconfiguration (§7) add to them
+
+	private long lastNormalView;
+
+	private UUID groupId = Header.NO_GROUP;
+
+	private long incarnation;
+
+	private CrashVector crashVector;
+
+	private final Participants participants;
+
+	private Quorums quorums;
+
+	// What this replica knows about the others
+
+	private final Map<Integer, Peer> peers = new HashMap<>();
+
+	private final Addresses addresses = new Addresses();
+
+	private final ReportedSettings reported = new ReportedSettings(this);
+
+	private final Witnesses witnesses = new Witnesses(this);
+
+	private final BootstrapConsent bootstrapConsent;
+
+	private final ClusterClock clocks;
+
+	// The settings and the ports
+
 	private final ReplicaOptions options;
 
 	private final Network network;
@@ -45,9 +91,7 @@ public final class ReplicaState {
 
 	private final Durability durability;
 
-	private final BootstrapConsent bootstrapConsent;
-
-	private final ClusterClock clocks;
+	// What this replica knows about its own process
 
 	private final StallWatch stalls = new StallWatch();
 
@@ -55,39 +99,7 @@ public final class ReplicaState {
 
 	private final HeartbeatSchedule heartbeats = new HeartbeatSchedule(this);
 
-	private final Witnesses witnesses = new Witnesses(this);
-
-	private final ReportedSettings reported = new ReportedSettings(this);
-
-	private final Addresses addresses = new Addresses();
-
-	private final int self;
-
-	private final Participants participants;
-
-	private final Log log = new Log();
-
-	private final Map<Integer, Peer> peers = new HashMap<>();
-
 	private long nowNanos;
-
-	private Configuration configuration;
-
-	private Quorums quorums;
-
-	private UUID groupId = Header.NO_GROUP;
-
-	private long view;
-
-	private long lastNormalView;
-
-	private Status status = Status.RECOVERING;
-
-	private long commitNumber;
-
-	private long incarnation;
-
-	private CrashVector crashVector;
 
 	private long viewChanges;
 
@@ -102,7 +114,7 @@ public final class ReplicaState {
 		this.time = time;
 		this.random = random;
 		this.nowNanos = time.monotonicNanos();
-		this.self = options.start().memberId();
+		this.replicaNumber = options.start().memberId();
 
 		this.configuration = options.start().configuration();
 		GroupLocation located = options.start().located();
@@ -210,7 +222,7 @@ public final class ReplicaState {
 	}
 
 	public int self() {
-		return this.self;
+		return this.replicaNumber;
 	}
 
 	public ReportedSettings reported() {
@@ -295,7 +307,7 @@ public final class ReplicaState {
 	}
 
 	public boolean isMember() {
-		return isMember(this.self);
+		return isMember(this.replicaNumber);
 	}
 
 	public boolean isMember(int memberId) {
@@ -303,7 +315,7 @@ public final class ReplicaState {
 	}
 
 	public long view() {
-		return this.view;
+		return this.viewNumber;
 	}
 
 	public long lastNormalView() {
@@ -323,7 +335,7 @@ public final class ReplicaState {
 	 * view number selects it, unless it is the only member after a forced recovery.
 	 */
 	public boolean isPrimary() {
-		return this.status == Status.NORMAL && primary() == this.self && mayBePrimary();
+		return this.status == Status.NORMAL && primary() == this.replicaNumber && mayBePrimary();
 	}
 
 	public boolean mayBePrimary() {
@@ -331,7 +343,7 @@ public final class ReplicaState {
 	}
 
 	public boolean isBackup() {
-		return this.status == Status.NORMAL && primary() != this.self;
+		return this.status == Status.NORMAL && primary() != this.replicaNumber;
 	}
 
 	/**
@@ -339,7 +351,7 @@ public final class ReplicaState {
 	 * view.
 	 */
 	public long viewStart() {
-		return log().lastOpNumberBefore(epoch(), this.view);
+		return log().lastOpNumberBefore(epoch(), this.viewNumber);
 	}
 
 	/**
@@ -350,7 +362,7 @@ public final class ReplicaState {
 	}
 
 	public int primary() {
-		return this.configuration.primary(this.view);
+		return this.configuration.primary(this.viewNumber);
 	}
 
 	public long commitNumber() {
@@ -390,7 +402,7 @@ public final class ReplicaState {
 	}
 
 	void setView(long newView, long newLastNormalView) {
-		this.view = newView;
+		this.viewNumber = newView;
 		this.lastNormalView = newLastNormalView;
 		changed();
 	}
@@ -454,7 +466,7 @@ public final class ReplicaState {
 	private IllegalStateException stopForViolationOf(String invariant) {
 		IllegalStateException violation = new IllegalStateException(
 				"Protocol invariant violated: " + invariant + " (status " + this.status.label() + ", epoch " + epoch()
-						+ ", view " + this.view + ", last normal view " + this.lastNormalView + ", op-number "
+						+ ", view " + this.viewNumber + ", last normal view " + this.lastNormalView + ", op-number "
 						+ this.log.opNumber() + ", commit-number " + this.commitNumber + ")");
 		stop(new Condition.Failed(Condition.Failed.Activity.EVENT_LOOP, 0, violation));
 		return violation;
@@ -468,7 +480,7 @@ public final class ReplicaState {
 	public Header header() {
 		Header current = this.header;
 		if (current == null) {
-			current = new Header(this.groupId, epoch(), this.view, this.self, this.incarnation);
+			current = new Header(this.groupId, epoch(), this.viewNumber, this.replicaNumber, this.incarnation);
 			this.header = current;
 		}
 		return current;

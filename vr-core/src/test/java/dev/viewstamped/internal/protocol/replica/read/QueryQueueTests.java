@@ -271,7 +271,7 @@ class QueryQueueTests implements CallClassifier, Network, Time, EchoService, Bac
 	}
 
 	@Override
-	public HandlerResult answer(byte[] query) {
+	public HandlerResult answer(byte[] query, long sinceOpNumber) {
 		return HandlerResult.deferred(() -> query);
 	}
 
