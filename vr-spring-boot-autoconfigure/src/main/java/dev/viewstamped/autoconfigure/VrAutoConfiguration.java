@@ -39,7 +39,7 @@ import dev.viewstamped.internal.group.ReplicaGroup;
 import dev.viewstamped.internal.group.ReplicaGroupBuilder;
 import dev.viewstamped.internal.group.SeveralGroups;
 import dev.viewstamped.internal.group.TimeShift;
-import dev.viewstamped.internal.protocol.replica.options.OperatorCommands;
+import dev.viewstamped.internal.protocol.replica.options.ShellCommands;
 import dev.viewstamped.internal.proxy.HandlerAdvisor;
 import dev.viewstamped.internal.proxy.ProxyTypePostProcessor;
 import dev.viewstamped.internal.runtime.HeapBudget;
@@ -91,8 +91,7 @@ import org.springframework.web.socket.WebSocketHandler;
 @Import({ ErrorHandlingConfiguration.class, ContextPropagationConfiguration.class, ReactorConfiguration.class,
 		HandlerProxyRegistrar.class, BackupConfiguration.class, CertificateConfiguration.class,
 		EventConfiguration.class, IdempotencyConfiguration.class, LockConfiguration.class, MapConfiguration.class,
-		 ReadinessConfiguration.class, RequestThreadConfiguration.class,
-		TimerConfiguration.class })
+		ReadinessConfiguration.class, RequestThreadConfiguration.class, TimerConfiguration.class })
 public final class VrAutoConfiguration {
 
 	private final VrProperties properties;
@@ -113,7 +112,8 @@ public final class VrAutoConfiguration {
 	 */
 	private static void refuseArbiter(ApplicationContext context) {
 		String arbiter = context.getEnvironment().getProperty("vr.discovery.arbiter");
-		if (arbiter != null) {
+		// A release that had the property accepted "none", its default
+		if (arbiter != null && !arbiter.equalsIgnoreCase("none")) {
 			throw StartupException.ofProperty("vr.discovery.arbiter", arbiter,
 					"the arbiter has been removed, so a group of two stops when either instance is lost",
 					"Remove the property, and run at least three instances. With 'vr.members', the third can be a witness.");
@@ -206,7 +206,7 @@ public final class VrAutoConfiguration {
 			.onFatalError(liveness::report)
 			.onStuckLoop(liveness::reportStuckLoop);
 		departure.ifAvailable(builder::departure);
-		this.context.getBeanProvider(OperatorCommands.class).ifAvailable(builder::operatorCommands);
+		this.context.getBeanProvider(ShellCommands.class).ifAvailable(builder::shellCommands);
 		this.context.getBeanProvider(CallValidator.Factory.class).ifAvailable(builder::validator);
 		this.context.getBeanProvider(SeveralGroups.Factory.class).ifAvailable(builder::severalGroups);
 		this.context.getBeanProvider(TimeShift.class).ifAvailable(builder::timeShift);

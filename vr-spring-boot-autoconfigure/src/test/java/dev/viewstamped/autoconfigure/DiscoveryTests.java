@@ -14,7 +14,7 @@ import dev.viewstamped.ReplicaUnavailableException;
 import dev.viewstamped.autoconfigure.ThreeApplicationsTests.Application;
 import dev.viewstamped.autoconfigure.ThreeApplicationsTests.Read;
 import dev.viewstamped.internal.protocol.model.Member;
-import dev.viewstamped.internal.protocol.replica.report.RecoveryOutcome;
+import dev.viewstamped.internal.protocol.replica.report.ForcedRecoveryOutcome;
 import dev.viewstamped.internal.status.TimelineEvent;
 import dev.viewstamped.internal.transport.KeyStores;
 import org.awaitility.Awaitility;
@@ -227,7 +227,7 @@ class DiscoveryTests extends DiscoveringApplications {
 		awaitCondition(4, "{\"gone\":[0,1,2]}");
 		int survivor = (replica(3).opNumber() > replica(4).opNumber()) ? 3 : 4;
 		assertThat(group(survivor).node().forceRecovery(Set.of(0, 1, 2)).join())
-			.isInstanceOf(RecoveryOutcome.Recovered.class);
+			.isInstanceOf(ForcedRecoveryOutcome.Recovered.class);
 		append(3, "d");
 		assertThat(append(4, "e")).isEqualTo("abcde");
 	}

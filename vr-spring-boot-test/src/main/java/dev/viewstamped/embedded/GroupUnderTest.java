@@ -17,7 +17,7 @@ import dev.viewstamped.internal.feature.event.EventExtension;
 import dev.viewstamped.internal.group.ReplicaGroup;
 import dev.viewstamped.internal.map.key.Partition;
 import dev.viewstamped.internal.partitioning.Partitioning;
-import dev.viewstamped.internal.shard.model.Directory;
+import dev.viewstamped.internal.shard.model.GroupDirectory;
 import dev.viewstamped.internal.shard.model.ShardDescription;
 import dev.viewstamped.internal.shard.routing.Topology;
 import org.jspecify.annotations.Nullable;
@@ -112,7 +112,7 @@ final class GroupUnderTest {
 	}
 
 	private @Nullable String obstacleToBalance() {
-		Directory latest = describe(primary(0)).directory();
+		GroupDirectory latest = describe(primary(0)).directory();
 		for (ReplicaGroup member : members()) {
 			int number = numberOf(member);
 			if (latest == null || latest.entry(number) == null) {
@@ -132,7 +132,7 @@ final class GroupUnderTest {
 		return await(Partitioning.of(member).topology().describe(null));
 	}
 
-	private static boolean isBalanced(Topology topology, Directory latest) {
+	private static boolean isBalanced(Topology topology, GroupDirectory latest) {
 		return latest.equals(topology.directory()) && IntStream.range(0, Partition.SLOTS)
 			.allMatch((slot) -> topology.ownerOf(slot) == latest.homeOf(slot));
 	}

@@ -5,11 +5,11 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
 
+import dev.viewstamped.internal.node.IncarnationEnd;
 import dev.viewstamped.internal.node.NodeState;
-import dev.viewstamped.internal.node.Transition;
 import dev.viewstamped.internal.protocol.discovery.Decision;
 import dev.viewstamped.internal.protocol.handshake.Handshake;
-import dev.viewstamped.internal.protocol.replica.successor.RecoveryPhase;
+import dev.viewstamped.internal.protocol.replica.successor.ForcedRecoveryPhase;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
@@ -42,12 +42,13 @@ class PolicyCoverageTests {
 	void storiesReachEveryTransitionRuleAndPhase() {
 		List<Object> unreached = new ArrayList<>(NodeState.EDGES);
 		Stream
-			.<Object[]>of(Transition.values(), Decision.Rule.values(), Handshake.Rule.values(), Handshake.Hint.values())
+			.<Object[]>of(IncarnationEnd.values(), Decision.Rule.values(), Handshake.Rule.values(),
+					Handshake.Hint.values())
 			.map(Arrays::asList)
 			.forEach(unreached::addAll);
 		// A replica drops an attempt in the step in which it ends
-		Stream.of(RecoveryPhase.class.getDeclaredClasses())
-			.filter((phase) -> phase.isRecord() && phase != RecoveryPhase.Ended.class)
+		Stream.of(ForcedRecoveryPhase.class.getDeclaredClasses())
+			.filter((phase) -> phase.isRecord() && phase != ForcedRecoveryPhase.Ended.class)
 			.forEach(unreached::add);
 		unreached.removeAll(PolicyCoverage.reachedBy(() -> STORIES.forEach(PolicyCoverageTests::tell)));
 		assertThat(unreached).isEmpty();

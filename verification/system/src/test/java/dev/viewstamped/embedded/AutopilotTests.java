@@ -11,8 +11,8 @@ import dev.viewstamped.VrOperations;
 import dev.viewstamped.embedded.DiscoveredInstances.Increment;
 import dev.viewstamped.embedded.DiscoveredInstances.Pages;
 import dev.viewstamped.internal.protocol.message.OperatorCommand;
+import dev.viewstamped.internal.protocol.replica.report.ForcedRecoveryOutcome;
 import dev.viewstamped.internal.protocol.replica.report.PeerReport;
-import dev.viewstamped.internal.protocol.replica.report.RecoveryOutcome;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -114,7 +114,7 @@ class AutopilotTests {
 			await(() -> instances.group(2)
 				.node()
 				.forceRecovery(Set.of(0, 1))
-				.join() instanceof RecoveryOutcome.Recovered);
+				.join() instanceof ForcedRecoveryOutcome.Recovered);
 			instances.start(3, 4);
 			await(() -> instances.votes(3) && instances.votes(4));
 			assertThat(instances.increment(4)).isEqualTo(2);

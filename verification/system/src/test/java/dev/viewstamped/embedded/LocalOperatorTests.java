@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 import dev.viewstamped.GroupCondition;
 import dev.viewstamped.GroupMonitor;
 import dev.viewstamped.internal.boot.console.Http;
-import dev.viewstamped.internal.protocol.replica.options.OperatorCommands;
+import dev.viewstamped.internal.protocol.replica.options.ShellCommands;
 import dev.viewstamped.internal.protocol.state.BackupFile;
 import dev.viewstamped.internal.transport.KeyStores;
 import org.awaitility.Awaitility;
@@ -126,7 +126,7 @@ class LocalOperatorTests {
 			assertThat(this.http.status("GET", url + "backup", secret)).isEqualTo(405);
 			assertThat(this.http.status("POST", url + "leadership-transfer", secret)).isEqualTo(404);
 			assertThat(this.http.status("POST", url + "backup?consistency=old", secret)).isEqualTo(400);
-			assertThat(run(context.getBean(OperatorCommands.class).of("backup", "-f -d '[1]'"), "")).contains("400");
+			assertThat(run(context.getBean(ShellCommands.class).of("backup", "-f -d '[1]'"), "")).contains("400");
 			Files.delete(file);
 			assertThat(run(command, "")).contains("403");
 			assertSavesBackup(command, "");
@@ -146,7 +146,7 @@ class LocalOperatorTests {
 	}
 
 	private static String backupCommand(ConfigurableApplicationContext context) {
-		return context.getBean(OperatorCommands.class).of("backup", "-f -X POST -o survivor.vrbackup");
+		return context.getBean(ShellCommands.class).of("backup", "-f -X POST -o survivor.vrbackup");
 	}
 
 	private void assertSavesBackup(String text, String secret) throws Exception {

@@ -8,7 +8,7 @@ import java.util.stream.Collectors;
 import dev.viewstamped.internal.protocol.message.Header;
 import dev.viewstamped.internal.protocol.model.Configuration;
 import dev.viewstamped.internal.protocol.model.Member;
-import dev.viewstamped.internal.protocol.replica.options.OperatorCommands;
+import dev.viewstamped.internal.protocol.replica.options.ShellCommands;
 import dev.viewstamped.internal.protocol.replica.report.Condition;
 import dev.viewstamped.internal.protocol.replica.report.TransferReport;
 
@@ -28,9 +28,9 @@ public final class ConditionText {
 
 	private final boolean durable;
 
-	private final OperatorCommands commands;
+	private final ShellCommands commands;
 
-	public ConditionText(boolean durable, OperatorCommands commands) {
+	public ConditionText(boolean durable, ShellCommands commands) {
 		this.durable = durable;
 		this.commands = commands;
 	}

@@ -10,7 +10,7 @@ import dev.viewstamped.internal.protocol.message.Header;
 import dev.viewstamped.internal.protocol.model.Configuration;
 import dev.viewstamped.internal.protocol.model.GroupAge;
 import dev.viewstamped.internal.protocol.model.Member;
-import dev.viewstamped.internal.protocol.replica.options.OperatorCommands;
+import dev.viewstamped.internal.protocol.replica.options.ShellCommands;
 import dev.viewstamped.internal.protocol.replica.report.Condition;
 import dev.viewstamped.internal.protocol.replica.report.GroupFacts;
 
@@ -65,13 +65,13 @@ public final class ConflictText {
 		return voters.members().stream().map(Member::address).collect(Collectors.joining(","));
 	}
 
-	static String fenced(String reason, OperatorCommands commands) {
+	static String fenced(String reason, ShellCommands commands) {
 		return "%s. Its directory is fenced, and its data has not been changed. %s. %s. %s".formatted(reason, UNFENCE,
 				ConditionText.SAVE_DIRECTORY, repair(commands));
 	}
 
 	/** Describe a directory that does not resume because of another group or copy. */
-	static String waiting(Condition.Discovering condition, OperatorCommands commands) {
+	static String waiting(Condition.Discovering condition, ShellCommands commands) {
 		String subjects = String.join(", ", condition.subjects());
 		GroupFacts.Pair conflict = condition.conflict();
 		String comparison = (conflict != null) ? compare(conflict)
@@ -93,7 +93,7 @@ public final class ConflictText {
 		};
 	}
 
-	static String repair(OperatorCommands commands) {
+	static String repair(ShellCommands commands) {
 		return "To join the running group instead, run %s, or POST /actuator/vr/repair, which sets this directory's data aside"
 			.formatted(commands.of("repair", "-X POST"));
 	}

@@ -110,7 +110,7 @@ public abstract sealed class IdentitySource {
 	 * Release the storage of an incarnation that has ended.
 	 * @param ended its replica, or {@code null} if that was never started
 	 */
-	abstract void releaseStorage(@Nullable Replica ended, Transition transition);
+	abstract void releaseStorage(@Nullable Replica ended, IncarnationEnd transition);
 
 	/** Return the addresses at which a repair looks for a group with a quorum. */
 	abstract List<String> repairTargets(ReplicaReport report);
@@ -146,7 +146,7 @@ public abstract sealed class IdentitySource {
 	}
 
 	/** Called before an incarnation ends, while it is still intact. */
-	void onLeaving(Replica replica, Transition transition, long nowNanos) {
+	void onLeaving(Replica replica, IncarnationEnd transition, long nowNanos) {
 	}
 
 	/** Called when the replica has stopped, and keeps its state for an operator. */
@@ -264,8 +264,8 @@ public abstract sealed class IdentitySource {
 		}
 
 		@Override
-		void releaseStorage(@Nullable Replica ended, Transition transition) {
-			if (transition == Transition.REPAIRED || transition == Transition.REMOVED) {
+		void releaseStorage(@Nullable Replica ended, IncarnationEnd transition) {
+			if (transition == IncarnationEnd.REPAIRED || transition == IncarnationEnd.REMOVED) {
 				// Whether the state is replaced or set aside depends on the next group
 				this.storage.close();
 			}
@@ -329,7 +329,7 @@ public abstract sealed class IdentitySource {
 		}
 
 		@Override
-		void releaseStorage(@Nullable Replica ended, Transition transition) {
+		void releaseStorage(@Nullable Replica ended, IncarnationEnd transition) {
 		}
 
 		@Override
@@ -366,7 +366,7 @@ public abstract sealed class IdentitySource {
 		}
 
 		@Override
-		void onLeaving(Replica replica, Transition transition, long nowNanos) {
+		void onLeaving(Replica replica, IncarnationEnd transition, long nowNanos) {
 			this.discovery.outlive(replica, transition, nowNanos);
 		}
 
@@ -422,7 +422,7 @@ public abstract sealed class IdentitySource {
 
 		/** The directory keeps its state until the next incarnation has stored one. */
 		@Override
-		void releaseStorage(@Nullable Replica ended, Transition transition) {
+		void releaseStorage(@Nullable Replica ended, IncarnationEnd transition) {
 			this.discovery.setStored(null);
 			GroupSummary last = (ended != null) ? GroupSummary.of(ended.report()) : null;
 			if (last != null) {
@@ -461,7 +461,7 @@ public abstract sealed class IdentitySource {
 		}
 
 		@Override
-		void onLeaving(Replica replica, Transition transition, long nowNanos) {
+		void onLeaving(Replica replica, IncarnationEnd transition, long nowNanos) {
 			super.onLeaving(replica, transition, nowNanos);
 			if (GroupSummary.of(replica.report()) != null) {
 				this.discovery.recordUsedDirectory(replica.report().groupId());

@@ -24,7 +24,7 @@ import dev.viewstamped.internal.protocol.replica.Replica;
 import dev.viewstamped.internal.protocol.replica.options.ReplicaOptions;
 import dev.viewstamped.internal.protocol.replica.options.StartOptions;
 import dev.viewstamped.internal.protocol.replica.port.Time;
-import dev.viewstamped.internal.protocol.replica.report.RecoveryOutcome;
+import dev.viewstamped.internal.protocol.replica.report.ForcedRecoveryOutcome;
 import dev.viewstamped.internal.protocol.replica.report.Successor;
 import org.jspecify.annotations.Nullable;
 
@@ -154,7 +154,7 @@ final class Incarnations {
 				(founder) -> founder.forcedRecovery().startSuccessor(successor));
 	}
 
-	Replica startFromCopy(Retained copy, boolean automatic, Consumer<RecoveryOutcome> requester) {
+	Replica startFromCopy(Retained copy, boolean automatic, Consumer<ForcedRecoveryOutcome> requester) {
 		UUID processId = newProcessId();
 		assumeIdentity(0, processId);
 		return start(new StartOptions(0, processId, new Configuration(0, List.of(new Member(0, this.host.address()))),
@@ -189,7 +189,7 @@ final class Incarnations {
 	/**
 	 * Give up the replica, which has been closed.
 	 */
-	void end(Transition transition, BiConsumer<@Nullable Replica, Transition> releaseStorage) {
+	void end(IncarnationEnd transition, BiConsumer<@Nullable Replica, IncarnationEnd> releaseStorage) {
 		Replica ended = this.current;
 		this.current = null;
 		updateGroup();

@@ -43,7 +43,7 @@ import dev.viewstamped.internal.protocol.replica.options.ReplicaOptions;
 import dev.viewstamped.internal.protocol.replica.port.Time;
 import dev.viewstamped.internal.protocol.replica.report.Condition;
 import dev.viewstamped.internal.protocol.replica.report.Ending;
-import dev.viewstamped.internal.protocol.replica.report.RecoveryOutcome;
+import dev.viewstamped.internal.protocol.replica.report.ForcedRecoveryOutcome;
 import dev.viewstamped.internal.protocol.replica.report.ReplicaReport;
 import dev.viewstamped.internal.protocol.replica.report.Status;
 import org.jspecify.annotations.Nullable;
@@ -150,7 +150,7 @@ public final class Node {
 	public void onRenumbered(String peerAddress) {
 		if (!this.source.mayJoin() && this.state instanceof Running it && it.replica().status() == Status.RECOVERING
 				&& this.incarnations.options().start().located() == null) {
-			leave(Transition.RENUMBERED);
+			leave(IncarnationEnd.RENUMBERED);
 			enter(joining(List.of(peerAddress)));
 		}
 	}
@@ -202,11 +202,11 @@ public final class Node {
 			waitFor(it.condition());
 		}
 		else if (action instanceof Action.Join it) {
-			leave(Transition.REDIRECTED);
+			leave(IncarnationEnd.REDIRECTED);
 			enter(joining(it.seeds()));
 		}
 		else if (action instanceof Action.Form it) {
-			leave(Transition.REDIRECTED);
+			leave(IncarnationEnd.REDIRECTED);
 			enter(new Running(this.incarnations.startFounder(it)));
 		}
 		else if (action instanceof Action.Continue) {
@@ -238,7 +238,7 @@ public final class Node {
 			it.replica().suspend(condition);
 		}
 		else {
-			leave(Transition.REDIRECTED);
+			leave(IncarnationEnd.REDIRECTED);
 			enterOrUpdate(new Discovering(condition));
 		}
 	}
@@ -265,22 +265,24 @@ public final class Node {
 	 * provided that discovery has found it to be the most recent one.
 	 * @see ForcedRecoveryControl#request
 	 */
-	public void forceRecovery(Set<Integer> gone, Consumer<RecoveryOutcome> requester) {
+	public void forceRecovery(Set<Integer> gone, Consumer<ForcedRecoveryOutcome> requester) {
 		Findings findings = this.source.findings();
 		if (!findings.ahead().isEmpty()) {
-			requester.accept(new RecoveryOutcome.Refused(RecoveryOutcome.Reason.MORE_RECENT_LOG, findings.ahead()));
+			requester.accept(
+					new ForcedRecoveryOutcome.Refused(ForcedRecoveryOutcome.Reason.MORE_RECENT_LOG, findings.ahead()));
 		}
 		else if (this.state instanceof WithReplica it) {
 			it.replica().forcedRecovery().request(gone, requester);
 		}
 		else if (!waitsWithBestCopy()) {
-			requester.accept(new RecoveryOutcome.Refused(RecoveryOutcome.Reason.NOT_RUNNING));
+			requester.accept(new ForcedRecoveryOutcome.Refused(ForcedRecoveryOutcome.Reason.NOT_RUNNING));
 		}
 		else if (findings.awaited().stream().allMatch((replica) -> gone.contains(replica.memberId()))) {
 			continueFromCopy(false, requester);
 		}
 		else {
-			requester.accept(new RecoveryOutcome.Refused(RecoveryOutcome.Reason.SILENT, findings.awaited()));
+			requester
+				.accept(new ForcedRecoveryOutcome.Refused(ForcedRecoveryOutcome.Reason.SILENT, findings.awaited()));
 		}
 	}
 
@@ -288,8 +290,8 @@ public final class Node {
 		return this.state instanceof Discovering it && it.condition().reason() == Condition.Discovering.Reason.RETAINED;
 	}
 
-	private void continueFromCopy(boolean automatic, Consumer<RecoveryOutcome> requester) {
-		leave(Transition.REDIRECTED);
+	private void continueFromCopy(boolean automatic, Consumer<ForcedRecoveryOutcome> requester) {
+		leave(IncarnationEnd.REDIRECTED);
 		Retained copy = this.source.discovery().continueFromCopy(this.time.monotonicNanos());
 		enter(new Running(this.incarnations.startFromCopy(copy, automatic, requester)));
 	}
@@ -347,7 +349,7 @@ public final class Node {
 			return CompletableFuture.completedFuture(RepairResult.NOT_NEEDED);
 		}
 		if (!this.storage.isDurable()) {
-			leave(Transition.REPAIRED);
+			leave(IncarnationEnd.REPAIRED);
 			enter(this.source.afterRepair(this.incarnations));
 			return CompletableFuture.completedFuture(RepairResult.DISCARDED);
 		}
@@ -367,7 +369,7 @@ public final class Node {
 		if (refusal != null) {
 			return refusal;
 		}
-		leave(Transition.REPAIRED);
+		leave(IncarnationEnd.REPAIRED);
 		String path = this.storage.setAside(now());
 		enterOrUpdate(this.source.afterRepair(this.incarnations));
 		return RepairResult.setAside(path);
@@ -406,14 +408,14 @@ public final class Node {
 		}
 		Ending ending = current.ending();
 		if (ending instanceof Ending.Recovered it) {
-			leave(Transition.RECOVERED);
+			leave(IncarnationEnd.RECOVERED);
 			enter(new Running(this.incarnations.startSuccessor(it.successor())));
 		}
 		else if (ending != null && !this.source.addressConfersId()) {
 			rejoin();
 		}
 		else if (ending instanceof Ending.Readmitted it) {
-			restartIn(it.location(), this.incarnations.memberId(), Transition.READMITTED);
+			restartIn(it.location(), this.incarnations.memberId(), IncarnationEnd.READMITTED);
 		}
 		else if (ending instanceof Ending.Relocated it) {
 			relocate(current, it.location());
@@ -436,7 +438,7 @@ public final class Node {
 			.findFirst()
 			.or(() -> Optional.ofNullable(members.member(this.incarnations.memberId())));
 		if (listed.isPresent()) {
-			restartIn(location, listed.get().memberId(), Transition.RELOCATED);
+			restartIn(location, listed.get().memberId(), IncarnationEnd.RELOCATED);
 		}
 		else if (this.source.mayJoin()) {
 			rejoin();
@@ -446,7 +448,7 @@ public final class Node {
 		}
 	}
 
-	private void restartIn(GroupLocation location, int memberId, Transition transition) {
+	private void restartIn(GroupLocation location, int memberId, IncarnationEnd transition) {
 		leave(transition);
 		startIn(location, memberId, this.incarnations.newProcessId());
 	}
@@ -456,7 +458,7 @@ public final class Node {
 	}
 
 	private void rejoin() {
-		leave(Transition.REMOVED);
+		leave(IncarnationEnd.REMOVED);
 		enter(this.source.locate(this.incarnations, this.incarnations.newProcessId()));
 	}
 
@@ -479,7 +481,7 @@ public final class Node {
 	/**
 	 * End the attempt to join or the incarnation. The caller then enters the next state.
 	 */
-	private void leave(Transition transition) {
+	private void leave(IncarnationEnd transition) {
 		if (this.state instanceof Joining) {
 			this.host.disconnect();
 		}

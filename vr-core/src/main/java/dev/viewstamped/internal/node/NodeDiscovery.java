@@ -10,9 +10,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import dev.viewstamped.internal.protocol.discovery.Action;
 import dev.viewstamped.internal.protocol.discovery.Decision;
 import dev.viewstamped.internal.protocol.discovery.Discoverer;
+import dev.viewstamped.internal.protocol.discovery.DiscoveryMemory;
 import dev.viewstamped.internal.protocol.discovery.GroupSummary;
 import dev.viewstamped.internal.protocol.discovery.LocalState;
-import dev.viewstamped.internal.protocol.discovery.Memory;
 import dev.viewstamped.internal.protocol.discovery.Observations;
 import dev.viewstamped.internal.protocol.discovery.Probe;
 import dev.viewstamped.internal.protocol.discovery.ProbeResult;
@@ -48,7 +48,7 @@ public final class NodeDiscovery {
 	/** The replicas with state that have probed this process since its last round. */
 	private final Set<String> callers = ConcurrentHashMap.newKeySet();
 
-	private volatile Memory memory = Memory.of(ProcessHistory.EMPTY);
+	private volatile DiscoveryMemory memory = DiscoveryMemory.of(ProcessHistory.EMPTY);
 
 	/**
 	 * The state of an earlier incarnation, kept in memory in case no other replica has
@@ -70,7 +70,7 @@ public final class NodeDiscovery {
 		this.processId = processId;
 	}
 
-	public Memory memory() {
+	public DiscoveryMemory memory() {
 		return this.memory;
 	}
 
@@ -97,7 +97,7 @@ public final class NodeDiscovery {
 	 * so two groups find each other even if DNS lists only one of them.
 	 */
 	public ProbeResult answer(Probe probe, String ownAddress, @Nullable ReplicaReport report) {
-		Memory known = this.memory;
+		DiscoveryMemory known = this.memory;
 		ProcessHistory history = known.history();
 		if (Probe.differ(history.installation(), probe.installation())) {
 			return new ProbeResult.OtherInstallation(history.installation());
@@ -144,7 +144,7 @@ public final class NodeDiscovery {
 		addresses.forEach(this.callers::remove);
 		addresses.addAll(answer);
 		LocalState local = local(state);
-		Memory remembered = memory().afterLookup(name, answer, local);
+		DiscoveryMemory remembered = memory().afterLookup(name, answer, local);
 		this.memory = remembered;
 		Set<String> probed = Discoverer.targets(remembered, addresses, local, this.settings);
 		this.targets = List.copyOf(probed);
@@ -158,7 +158,7 @@ public final class NodeDiscovery {
 	Decision finishRound(Round round, NodeState state, long nowNanos, long wallClockNanos) {
 		Observations seen = new Observations(this.settings, this.autopilot, round, local(state), nowNanos,
 				wallClockNanos);
-		Memory remembered = Discoverer.remember(this.memory, seen);
+		DiscoveryMemory remembered = Discoverer.remember(this.memory, seen);
 		Decision decision = Discoverer.decide(remembered, seen);
 		this.memory = remembered.afterAction(decision.action(), nowNanos);
 		return decision;
@@ -181,16 +181,17 @@ public final class NodeDiscovery {
 	/**
 	 * Keep what is worth keeping of an incarnation that ends.
 	 */
-	void outlive(Replica ending, Transition transition, long nowNanos) {
-		this.memory = memory().afterIncarnation(ending.report(), transition == Transition.REPAIRED, nowNanos);
+	void outlive(Replica ending, IncarnationEnd transition, long nowNanos) {
+		this.memory = memory().afterIncarnation(ending.report(), transition == IncarnationEnd.REPAIRED, nowNanos);
 		this.stored = null;
 
-		Retained copy = (transition.retainsState() && this.settings.continues()) ? ending.forcedRecovery().retain() : null;
+		Retained copy = (transition.retainsState() && this.settings.continues()) ? ending.forcedRecovery().retain()
+				: null;
 		if (copy != null) {
 			this.retained = copy;
 		}
 		LocalState.Shutdown begun = this.shutdown;
-		if (begun != null && transition == Transition.RECOVERED) {
+		if (begun != null && transition == IncarnationEnd.RECOVERED) {
 			this.shutdown = new LocalState.Shutdown(begun.sinceNanos(), true);
 		}
 	}

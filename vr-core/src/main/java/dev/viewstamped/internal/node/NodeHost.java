@@ -67,7 +67,7 @@ public interface NodeHost {
 	/**
 	 * Called before the node ends an incarnation, which is still intact.
 	 */
-	void onLeaving(Transition transition);
+	void onLeaving(IncarnationEnd transition);
 
 	/**
 	 * Called when the node has entered a state, or has started another incarnation.

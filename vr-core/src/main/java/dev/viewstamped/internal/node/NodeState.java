@@ -16,7 +16,9 @@ import org.jspecify.annotations.Nullable;
  */
 public sealed interface NodeState {
 
-	/** Every transition that can happen. Names in capitals are a {@link Transition}. */
+	/**
+	 * Every transition that can happen. Names in capitals are an {@link IncarnationEnd}.
+	 */
 	// @formatter:off
 	List<Edge> EDGES = List.of(
 		new Edge(Created.class,        Running.class,        "is a configured member, or has one on disk"),

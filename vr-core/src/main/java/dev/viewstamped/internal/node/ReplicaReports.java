@@ -14,9 +14,9 @@ import dev.viewstamped.internal.protocol.replica.options.ReplicaOptions;
 import dev.viewstamped.internal.protocol.replica.report.Condition;
 import dev.viewstamped.internal.protocol.replica.report.Condition.Failed.Activity;
 import dev.viewstamped.internal.protocol.replica.report.Condition.Recovering.Phase;
+import dev.viewstamped.internal.protocol.replica.report.ForcedRecoveryReport;
 import dev.viewstamped.internal.protocol.replica.report.MembershipReport;
 import dev.viewstamped.internal.protocol.replica.report.QuorumReport;
-import dev.viewstamped.internal.protocol.replica.report.RecoveryReport;
 import dev.viewstamped.internal.protocol.replica.report.ReplicaReport;
 import dev.viewstamped.internal.protocol.replica.report.ReplicaStatistics;
 import dev.viewstamped.internal.protocol.replica.report.Role;
@@ -89,7 +89,7 @@ public final class ReplicaReports {
 				new GroupChange(configuration.epoch(), GroupChange.Phase.NONE, List.of(), null), null, List.of(),
 				Versions.FIRST, UpgradeReport.NONE, false, null, new WitnessReport(kind, Collections.emptySortedMap(),
 						0, 0, false, kind.keepsState() ? 0 : options.checkpoints().maxLogBytes()),
-				RecoveryReport.NONE);
+				ForcedRecoveryReport.NONE);
 	}
 
 	public static Condition failure(Throwable failure) {

@@ -223,7 +223,7 @@ class NodeTests {
 		}
 
 		@Override
-		public void onLeaving(Transition transition) {
+		public void onLeaving(IncarnationEnd transition) {
 			this.calls.add(transition.name());
 		}
 

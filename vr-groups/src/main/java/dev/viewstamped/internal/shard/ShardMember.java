@@ -32,7 +32,7 @@ import dev.viewstamped.internal.shard.member.Messenger;
 import dev.viewstamped.internal.shard.member.ShardCommand;
 import dev.viewstamped.internal.shard.member.ShardContext;
 import dev.viewstamped.internal.shard.member.ShardStatistics;
-import dev.viewstamped.internal.shard.model.Directory;
+import dev.viewstamped.internal.shard.model.GroupDirectory;
 import dev.viewstamped.internal.shard.model.LockedEntries;
 import dev.viewstamped.internal.shard.model.ShardCodec;
 import dev.viewstamped.internal.shard.model.ShardCodec.Addressed;
@@ -115,7 +115,7 @@ public final class ShardMember implements Transactions {
 
 	private byte @Nullable [] cachedBytes;
 
-	private @Nullable Directory cachedDirectory;
+	private @Nullable GroupDirectory cachedDirectory;
 
 	/**
 	 * Create the components, and register them with a service that has not started.
@@ -139,7 +139,7 @@ public final class ShardMember implements Transactions {
 		this.directory = new DirectoryCommands(this.context);
 		this.registrar = new Registrar(this.context, this.directory);
 		service.changes().watch(Ownership.SLOTS, (key) -> this.changed = true);
-		service.changes().watch(Directory.TREE, (key) -> this.changed = true);
+		service.changes().watch(GroupDirectory.TREE, (key) -> this.changed = true);
 		service.plugins().setTransactions(this);
 	}
 
@@ -196,9 +196,9 @@ public final class ShardMember implements Transactions {
 	}
 
 	private ShardState stateOf(Function<String, Tree> trees) {
-		byte[] bytes = trees.apply(Directory.TREE).get(KeyRange.MIN_KEY);
+		byte[] bytes = trees.apply(GroupDirectory.TREE).get(KeyRange.MIN_KEY);
 		if (!Arrays.equals(bytes, this.cachedBytes)) {
-			this.cachedDirectory = Directory.in(trees);
+			this.cachedDirectory = GroupDirectory.in(trees);
 			this.cachedBytes = bytes;
 		}
 		return new ShardState(trees, this.context.local().number(), this.context.local().id(), this.cachedDirectory);

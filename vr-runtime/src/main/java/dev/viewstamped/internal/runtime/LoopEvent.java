@@ -25,7 +25,7 @@ import dev.viewstamped.internal.protocol.model.Member;
 import dev.viewstamped.internal.protocol.replica.Replica;
 import dev.viewstamped.internal.protocol.replica.port.CapturedState;
 import dev.viewstamped.internal.protocol.replica.report.Condition;
-import dev.viewstamped.internal.protocol.replica.report.RecoveryOutcome;
+import dev.viewstamped.internal.protocol.replica.report.ForcedRecoveryOutcome;
 
 /**
  * An input to the event loop of a replica or client, such as a received message, an
@@ -253,7 +253,7 @@ sealed interface LoopEvent {
 	 * @param gone the members that are confirmed to be gone
 	 * @param result receives the outcome
 	 */
-	record ForceRecovery(Set<Integer> gone, CompletableFuture<RecoveryOutcome> result) implements ForNode {
+	record ForceRecovery(Set<Integer> gone, CompletableFuture<ForcedRecoveryOutcome> result) implements ForNode {
 
 		@Override
 		public void handle(Node node) {
@@ -262,7 +262,7 @@ sealed interface LoopEvent {
 
 		@Override
 		public void reject(String reason) {
-			this.result.complete(new RecoveryOutcome.Refused(RecoveryOutcome.Reason.NOT_RUNNING));
+			this.result.complete(new ForcedRecoveryOutcome.Refused(ForcedRecoveryOutcome.Reason.NOT_RUNNING));
 		}
 
 	}

@@ -7,7 +7,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 import dev.viewstamped.internal.protocol.model.Member;
-import dev.viewstamped.internal.protocol.replica.options.OperatorCommands;
+import dev.viewstamped.internal.protocol.replica.options.ShellCommands;
 import dev.viewstamped.internal.protocol.replica.port.Time;
 import dev.viewstamped.internal.protocol.replica.report.Condition;
 import dev.viewstamped.internal.protocol.replica.report.ReplicaReport;
@@ -52,7 +52,7 @@ final class NodePublisher {
 
 	private final long viewChangeTimeoutNanos;
 
-	private final OperatorCommands commands;
+	private final ShellCommands commands;
 
 	private final NodeWatch watch;
 
@@ -72,7 +72,7 @@ final class NodePublisher {
 	 * @param initial the replica's report before it has started
 	 */
 	NodePublisher(String group, ReplicaTransport transport, ReplicaDisk disk, Time time, long viewChangeTimeoutNanos,
-			OperatorCommands commands, ReplicaReport initial, Consumer<NodeReport> publisher) {
+			ShellCommands commands, ReplicaReport initial, Consumer<NodeReport> publisher) {
 		this.group = group;
 		this.transport = transport;
 		this.disk = disk;

@@ -8,11 +8,11 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
+import dev.viewstamped.internal.node.IncarnationEnd;
 import dev.viewstamped.internal.node.Node;
 import dev.viewstamped.internal.node.NodeHost;
 import dev.viewstamped.internal.node.NodeState;
 import dev.viewstamped.internal.node.ReplicaReports;
-import dev.viewstamped.internal.node.Transition;
 import dev.viewstamped.internal.protocol.client.ClientNetwork;
 import dev.viewstamped.internal.protocol.client.ClientOptions;
 import dev.viewstamped.internal.protocol.handshake.Identity;
@@ -352,9 +352,9 @@ final class ReplicaLoop implements EventLoop.Handler, NodeHost {
 	}
 
 	@Override
-	public void onLeaving(Transition transition) {
+	public void onLeaving(IncarnationEnd transition) {
 		ReplicaReport last = this.publisher.last();
-		if (transition == Transition.REPAIRED) {
+		if (transition == IncarnationEnd.REPAIRED) {
 			logger.warn(this.publisher.name() + " is being repaired: it gives up its state up to op "
 					+ last.appliedNumber() + " and recovers from the other members");
 			return;

@@ -35,7 +35,7 @@ import dev.viewstamped.internal.protocol.replica.port.CapturedState;
 import dev.viewstamped.internal.protocol.replica.port.Time;
 import dev.viewstamped.internal.protocol.replica.report.Condition;
 import dev.viewstamped.internal.protocol.replica.report.Condition.Recovering.Phase;
-import dev.viewstamped.internal.protocol.replica.report.RecoveryOutcome;
+import dev.viewstamped.internal.protocol.replica.report.ForcedRecoveryOutcome;
 import dev.viewstamped.internal.protocol.replica.report.ReplicaReport;
 import dev.viewstamped.internal.protocol.replica.report.Status;
 import dev.viewstamped.internal.protocol.state.StateMachine;
@@ -260,11 +260,11 @@ public final class ReplicaRuntime implements NodeRuntime, AutoCloseable {
 	}
 
 	@Override
-	public CompletableFuture<RecoveryOutcome> forceRecovery(Set<Integer> gone) {
+	public CompletableFuture<ForcedRecoveryOutcome> forceRecovery(Set<Integer> gone) {
 		if (!this.loop.isRunning()) {
 			return NodeRuntime.super.forceRecovery(gone);
 		}
-		CompletableFuture<RecoveryOutcome> result = new CompletableFuture<>();
+		CompletableFuture<ForcedRecoveryOutcome> result = new CompletableFuture<>();
 		this.mailbox.put(new LoopEvent.ForceRecovery(gone, result));
 		return result;
 	}

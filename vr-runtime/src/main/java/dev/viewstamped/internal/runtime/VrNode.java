@@ -10,7 +10,7 @@ import dev.viewstamped.internal.node.RepairResult;
 import dev.viewstamped.internal.protocol.message.OperatorCommand;
 import dev.viewstamped.internal.protocol.message.OperatorReply;
 import dev.viewstamped.internal.protocol.message.OperatorRequest;
-import dev.viewstamped.internal.protocol.replica.report.RecoveryOutcome;
+import dev.viewstamped.internal.protocol.replica.report.ForcedRecoveryOutcome;
 import dev.viewstamped.internal.status.NodeReport;
 import dev.viewstamped.internal.status.TimelineEvent;
 
@@ -67,8 +67,9 @@ public interface VrNode {
 	 * which is the case once the replica's report has the same outcome in
 	 * {@link dev.viewstamped.internal.protocol.replica.report.ReplicaReport#recovered()}
 	 */
-	default CompletableFuture<RecoveryOutcome> forceRecovery(Set<Integer> gone) {
-		return CompletableFuture.completedFuture(new RecoveryOutcome.Refused(RecoveryOutcome.Reason.NOT_RUNNING));
+	default CompletableFuture<ForcedRecoveryOutcome> forceRecovery(Set<Integer> gone) {
+		return CompletableFuture
+			.completedFuture(new ForcedRecoveryOutcome.Refused(ForcedRecoveryOutcome.Reason.NOT_RUNNING));
 	}
 
 	/**

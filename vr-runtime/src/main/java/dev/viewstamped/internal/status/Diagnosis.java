@@ -9,7 +9,7 @@ import dev.viewstamped.GroupCondition;
 import dev.viewstamped.GroupCondition.Code;
 import dev.viewstamped.internal.diagnostics.ConditionText;
 import dev.viewstamped.internal.protocol.model.Member;
-import dev.viewstamped.internal.protocol.replica.options.OperatorCommands;
+import dev.viewstamped.internal.protocol.replica.options.ShellCommands;
 import dev.viewstamped.internal.protocol.replica.report.Condition;
 import dev.viewstamped.internal.protocol.replica.report.PeerReport;
 import dev.viewstamped.internal.protocol.replica.report.ReplicaReport;
@@ -25,19 +25,19 @@ import org.jspecify.annotations.Nullable;
  * @param unreachable the connections to the members that are needed but unreachable
  * @param commands the shell commands that the description suggests to operators
  */
-public record Diagnosis(Condition condition, List<ConnectionReport> unreachable, OperatorCommands commands) {
+public record Diagnosis(Condition condition, List<ConnectionReport> unreachable, ShellCommands commands) {
 
 	private static final String MAY_BE_ALIVE = "Their connections are still open, so they may only be busy or paused. Check their request threads, CPU and garbage collections. Stop a process that hangs for good";
 
 	public Diagnosis(Condition condition, List<ConnectionReport> unreachable) {
-		this(condition, unreachable, OperatorCommands.GENERIC);
+		this(condition, unreachable, ShellCommands.GENERIC);
 	}
 
 	public Diagnosis(Condition condition) {
 		this(condition, List.of());
 	}
 
-	public Diagnosis withCommands(OperatorCommands newCommands) {
+	public Diagnosis withCommands(ShellCommands newCommands) {
 		return new Diagnosis(this.condition, this.unreachable, newCommands);
 	}
 

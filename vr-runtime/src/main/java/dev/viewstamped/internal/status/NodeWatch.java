@@ -8,12 +8,12 @@ import java.util.UUID;
 
 import dev.viewstamped.internal.diagnostics.ConditionText;
 import dev.viewstamped.internal.diagnostics.DecisionText;
-import dev.viewstamped.internal.diagnostics.RecoveryText;
+import dev.viewstamped.internal.diagnostics.ForcedRecoveryText;
 import dev.viewstamped.internal.protocol.message.Header;
 import dev.viewstamped.internal.protocol.model.GroupAge;
 import dev.viewstamped.internal.protocol.model.Member;
 import dev.viewstamped.internal.protocol.replica.report.Condition;
-import dev.viewstamped.internal.protocol.replica.report.RecoveryOutcome;
+import dev.viewstamped.internal.protocol.replica.report.ForcedRecoveryOutcome;
 import dev.viewstamped.internal.protocol.replica.report.ReplicaReport;
 import dev.viewstamped.internal.protocol.replica.report.RestoreReport;
 import dev.viewstamped.internal.protocol.replica.report.Status;
@@ -49,7 +49,7 @@ public final class NodeWatch {
 
 	private UUID group = Header.NO_GROUP;
 
-	private @Nullable RecoveryOutcome recovery;
+	private @Nullable ForcedRecoveryOutcome recovery;
 
 	private @Nullable String votersWarning;
 
@@ -122,8 +122,7 @@ public final class NodeWatch {
 		WitnessReport witness = replica.membership().witness();
 		String kept = witness.kind().keepsState() ? "its state"
 				: "at most " + witness.maxLogBytes() / MEGABYTE + " MB of the log";
-		String inMemory = (member || size > 1) ? survival(size, spare)
-				: "The group stops with its only member";
+		String inMemory = (member || size > 1) ? survival(size, spare) : "The group stops with its only member";
 		String where = (storage != null) ? " on disk in " + storage.location() + ". " + durability(spare)
 				: " in memory only. " + inMemory;
 		this.log.info(node + " in group '" + report.group() + "'"
@@ -150,7 +149,7 @@ public final class NodeWatch {
 		}
 		this.group = replica.groupId();
 		RestoreReport restored = replica.membership().restoredFrom();
-		if (replica.membership().recovery().latest() instanceof RecoveryOutcome.Recovered) {
+		if (replica.membership().recovery().latest() instanceof ForcedRecoveryOutcome.Recovered) {
 			return;
 		}
 		if (restored != null) {
@@ -205,14 +204,15 @@ public final class NodeWatch {
 	}
 
 	private void logRecovery(NodeReport report, ReplicaReport replica) {
-		RecoveryOutcome latest = replica.membership().recovery().latest();
-		RecoveryOutcome settled = (latest instanceof RecoveryOutcome.Refused) ? latest : replica.recovered();
+		ForcedRecoveryOutcome latest = replica.membership().recovery().latest();
+		ForcedRecoveryOutcome settled = (latest instanceof ForcedRecoveryOutcome.Refused) ? latest
+				: replica.recovered();
 		if (settled != null && !settled.equals(this.recovery)) {
-			this.log
-				.warn(name(report) + ": "
-						+ ((settled instanceof RecoveryOutcome.Refused)
-								? "The group does not continue by itself yet. " : "")
-						+ RecoveryText.of(settled));
+			this.log.warn(
+					name(report) + ": "
+							+ ((settled instanceof ForcedRecoveryOutcome.Refused)
+									? "The group does not continue by itself yet. " : "")
+							+ ForcedRecoveryText.of(settled));
 		}
 		this.recovery = settled;
 	}
@@ -229,7 +229,7 @@ public final class NodeWatch {
 							: "",
 						Header.format(backup.groupId()),
 						(report.storage() != null) ? "have lost their directories" : "have stopped",
-						RecoveryText.tokens(restored.tokensAheadNanos())));
+						ForcedRecoveryText.tokens(restored.tokensAheadNanos())));
 		if (restored.founding().timestampNanos() < backup.timestampNanos()) {
 			this.log.warn(
 					"%s: Set the time back from %s to %s. Timers and expiry times in the backup keep their dates. Remove 'vr.restore.reset-time' now"

@@ -15,7 +15,7 @@ import dev.viewstamped.GroupCondition;
 import dev.viewstamped.GroupEvent;
 import dev.viewstamped.GroupMonitor;
 import dev.viewstamped.GroupStatus;
-import dev.viewstamped.internal.protocol.replica.report.RecoveryOutcome;
+import dev.viewstamped.internal.protocol.replica.report.ForcedRecoveryOutcome;
 import dev.viewstamped.internal.spi.log.NonBlockingLog;
 import org.apache.commons.logging.Log;
 import org.jspecify.annotations.Nullable;
@@ -61,15 +61,15 @@ public final class StatusPublisher implements GroupMonitor {
 	}
 
 	public synchronized void publish(NodeReport next) {
-		RecoveryOutcome.Recovered before = recovered(this.report);
-		RecoveryOutcome.Recovered now = recovered(next);
+		ForcedRecoveryOutcome.Recovered before = recovered(this.report);
+		ForcedRecoveryOutcome.Recovered now = recovered(next);
 		this.report = next;
 		if (!this.stopped) {
 			change(next.status(), (before == null) ? now : null);
 		}
 	}
 
-	private static RecoveryOutcome.@Nullable Recovered recovered(NodeReport report) {
+	private static ForcedRecoveryOutcome.@Nullable Recovered recovered(NodeReport report) {
 		return (report.replica() != null) ? report.replica().recovered() : null;
 	}
 
@@ -99,7 +99,7 @@ public final class StatusPublisher implements GroupMonitor {
 		}
 	}
 
-	private void change(GroupStatus current, RecoveryOutcome.@Nullable Recovered recovered) {
+	private void change(GroupStatus current, ForcedRecoveryOutcome.@Nullable Recovered recovered) {
 		Change change = new Change(this.status, current, recovered);
 		this.status = current;
 		if (!events(change).isEmpty()) {
@@ -140,7 +140,7 @@ public final class StatusPublisher implements GroupMonitor {
 		if (previous.available() != current.available()) {
 			events.add(new GroupEvent.AvailabilityChanged(previous, current));
 		}
-		RecoveryOutcome.Recovered recovered = change.recovered();
+		ForcedRecoveryOutcome.Recovered recovered = change.recovered();
 		if (recovered != null) {
 			events.add(new GroupEvent.Recovered(previous, current, recovered.predecessor(), recovered.lastOpNumber(),
 					!recovered.complete(), Duration.ofNanos(recovered.succession().outOfContactNanos()),
@@ -153,7 +153,8 @@ public final class StatusPublisher implements GroupMonitor {
 		return (condition != null) ? List.of(condition.code(), condition.unreachable()) : List.of();
 	}
 
-	private record Change(GroupStatus previous, GroupStatus current, RecoveryOutcome.@Nullable Recovered recovered) {
+	private record Change(GroupStatus previous, GroupStatus current,
+			ForcedRecoveryOutcome.@Nullable Recovered recovered) {
 
 		Change then(Change next) {
 			return new Change(this.previous, next.current, (next.recovered != null) ? next.recovered : this.recovered);

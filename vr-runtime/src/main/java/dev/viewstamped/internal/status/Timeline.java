@@ -11,12 +11,12 @@ import java.util.stream.Collectors;
 
 import dev.viewstamped.GroupCondition;
 import dev.viewstamped.internal.diagnostics.DecisionText;
-import dev.viewstamped.internal.diagnostics.RecoveryText;
+import dev.viewstamped.internal.diagnostics.ForcedRecoveryText;
 import dev.viewstamped.internal.protocol.model.Configuration;
 import dev.viewstamped.internal.protocol.model.Versions;
 import dev.viewstamped.internal.protocol.replica.port.Time;
+import dev.viewstamped.internal.protocol.replica.report.ForcedRecoveryOutcome;
 import dev.viewstamped.internal.protocol.replica.report.PeerReport;
-import dev.viewstamped.internal.protocol.replica.report.RecoveryOutcome;
 import dev.viewstamped.internal.protocol.replica.report.ReplicaReport;
 import dev.viewstamped.internal.protocol.replica.report.Status;
 import dev.viewstamped.internal.protocol.replica.report.ViewChangeReport;
@@ -47,7 +47,7 @@ public final class Timeline {
 
 	private List<ViewChangeReport> knownViewChanges = List.of();
 
-	private RecoveryOutcome.@Nullable Recovered knownRecovery;
+	private ForcedRecoveryOutcome.@Nullable Recovered knownRecovery;
 
 	private @Nullable ReplicaReport last;
 
@@ -80,10 +80,10 @@ public final class Timeline {
 			acceptAbsence(replica, report.condition());
 			return;
 		}
-		RecoveryOutcome.Recovered recovered = replica.recovered();
+		ForcedRecoveryOutcome.Recovered recovered = replica.recovered();
 		if (recovered != null && !recovered.equals(this.knownRecovery)) {
 			this.knownRecovery = recovered;
-			add(Type.RECOVERY, replica, RecoveryText.of(recovered) + ".");
+			add(Type.RECOVERY, replica, ForcedRecoveryText.of(recovered) + ".");
 		}
 		acceptPeers(report, replica);
 		acceptQuorum(replica);
@@ -116,11 +116,10 @@ public final class Timeline {
 			}
 			else if (this.up.remove(memberId)) {
 				this.down.add(memberId);
-				add(Type.MEMBER_DOWN, replica, report.reaches(peer)
-						? "Member " + memberId + " restarted without its state."
-						: "Lost contact with member " + memberId + "."
-								+ ((replica.membership().autopilot() != null )
-										? KEEPS_VOTE : ""));
+				add(Type.MEMBER_DOWN, replica,
+						report.reaches(peer) ? "Member " + memberId + " restarted without its state."
+								: "Lost contact with member " + memberId + "."
+										+ ((replica.membership().autopilot() != null) ? KEEPS_VOTE : ""));
 			}
 		}
 	}

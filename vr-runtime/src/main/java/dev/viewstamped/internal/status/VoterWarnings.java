@@ -2,7 +2,7 @@ package dev.viewstamped.internal.status;
 
 import java.util.List;
 
-import dev.viewstamped.internal.diagnostics.RecoveryText;
+import dev.viewstamped.internal.diagnostics.ForcedRecoveryText;
 import dev.viewstamped.internal.protocol.message.Header;
 import dev.viewstamped.internal.protocol.model.GroupAncestry;
 import dev.viewstamped.internal.protocol.model.Member;
@@ -12,8 +12,8 @@ import dev.viewstamped.internal.protocol.replica.report.ReplicaReport;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Builds warnings about too few voters, badly spread voters and a past loss
- * of the majority. Each method returns {@code null} if its warning does not apply.
+ * Builds warnings about too few voters, badly spread voters and a past loss of the
+ * majority. Each method returns {@code null} if its warning does not apply.
  */
 public final class VoterWarnings {
 
@@ -33,8 +33,7 @@ public final class VoterWarnings {
 
 	static @Nullable String size(ReplicaReport replica) {
 		AutopilotReport autopilot = replica.membership().autopilot();
-		if (autopilot == null || replica.configuration().size() >= autopilot.options().voters()
-				) {
+		if (autopilot == null || replica.configuration().size() >= autopilot.options().voters()) {
 			return null;
 		}
 		if (replica.configuration().size() > 2) {
@@ -43,9 +42,8 @@ public final class VoterWarnings {
 		}
 		return (replica.configuration().size() == 2)
 				? "The group has two voters and tolerates no crash. A crash stops it, but a recovery at the other voter loses nothing. Run at least three instances"
-						 + ONLY_READY
-				: "The group has one voter and tolerates no crash. Run at least three instances"
-						+ ONLY_READY;
+						+ ONLY_READY
+				: "The group has one voter and tolerates no crash. Run at least three instances" + ONLY_READY;
 	}
 
 	public static @Nullable String location(ReplicaReport replica) {
@@ -59,12 +57,12 @@ public final class VoterWarnings {
 	public static @Nullable String recovery(ReplicaReport replica) {
 		GroupAncestry ancestry = replica.membership().recovery().ancestry();
 		Succession succession = ancestry.succession();
-		return (succession == null ) ? null
+		return (succession == null) ? null
 				: "The group has replaced group " + Header.format(ancestry.predecessors().get(0))
 						+ " in a recovery after a lost majority. "
 						+ (succession.complete() ? "No acknowledged command was lost"
 								: "If there were commands that no survivor held, they are lost. "
-										+ RecoveryText.contact(succession));
+										+ ForcedRecoveryText.contact(succession));
 	}
 
 }

@@ -17,11 +17,11 @@ import dev.viewstamped.internal.protocol.model.Member;
 import dev.viewstamped.internal.protocol.model.MemberKind;
 import dev.viewstamped.internal.protocol.model.Obstacle;
 import dev.viewstamped.internal.protocol.model.Versions;
+import dev.viewstamped.internal.protocol.replica.report.ForcedRecoveryReport;
 import dev.viewstamped.internal.protocol.replica.report.MemberHealth;
 import dev.viewstamped.internal.protocol.replica.report.MembershipReport;
 import dev.viewstamped.internal.protocol.replica.report.PeerReport;
 import dev.viewstamped.internal.protocol.replica.report.QuorumReport;
-import dev.viewstamped.internal.protocol.replica.report.RecoveryReport;
 import dev.viewstamped.internal.protocol.replica.report.ReplicaReport;
 import dev.viewstamped.internal.protocol.replica.report.ReplicaStatistics;
 import dev.viewstamped.internal.protocol.replica.report.Role;
@@ -210,7 +210,7 @@ class DrainRuleTests {
 		MembershipReport membership = new MembershipReport(false, replica.membership().change(), null, List.of(),
 				Versions.FIRST, UpgradeReport.NONE, false, null, new WitnessReport(MemberKind.FULL,
 						new TreeMap<>(Map.of(2, MemberKind.LOG_WITNESS)), 0, 0, underReplicated, 0),
-				RecoveryReport.NONE);
+				ForcedRecoveryReport.NONE);
 		return new NodeReport("test",
 				new ReplicaReport(replica.groupId(), 0, replica.role(), replica.status(), 0, -1, 0, 0, 0,
 						replica.configuration(), replica.quorum(), null, replica.peers(), replica.statistics(),

@@ -21,7 +21,7 @@ import dev.viewstamped.internal.protocol.model.Digest;
 import dev.viewstamped.internal.protocol.model.GroupAge;
 import dev.viewstamped.internal.protocol.model.Member;
 import dev.viewstamped.internal.protocol.model.Versions;
-import dev.viewstamped.internal.protocol.replica.options.OperatorCommands;
+import dev.viewstamped.internal.protocol.replica.options.ShellCommands;
 import dev.viewstamped.internal.protocol.replica.report.Condition;
 import dev.viewstamped.internal.protocol.replica.report.Condition.Recovering.Phase;
 import dev.viewstamped.internal.protocol.replica.report.GroupFacts;
@@ -60,7 +60,7 @@ public class DiagnosisTests {
 				new Condition.LogMismatch(1, 2),
 				new Condition.Discovering(false, Condition.Discovering.Reason.OTHER_GROUP, List.of("a")),
 				new Condition.Fenced("A copy"));
-		assertThat(conditions).map(new ConditionText(true, OperatorCommands.GENERIC)::of)
+		assertThat(conditions).map(new ConditionText(true, ShellCommands.GENERIC)::of)
 			.allMatch((text) -> text.contains(ConditionText.SAVE_DIRECTORY));
 	}
 
@@ -96,7 +96,7 @@ public class DiagnosisTests {
 
 	@Test
 	void singleInstanceWithoutUsableDataIsOfferedOneStep() {
-		ConditionText text = new ConditionText(true, OperatorCommands.GENERIC);
+		ConditionText text = new ConditionText(true, ShellCommands.GENERIC);
 		assertThat(text.of(new Condition.BootstrapRefused(List.of(0), 1, null)))
 			.contains("Mount its volume", "also forbids a restore")
 			.doesNotContain("vr.join", "vr.bootstrap=auto", "recovery");
@@ -147,13 +147,13 @@ public class DiagnosisTests {
 				new Condition.Discovering(true, Condition.Discovering.Reason.REFUSED, List.of("a")),
 				new Condition.Discovering(true, Condition.Discovering.Reason.TOO_FEW, List.of("a")),
 				new Condition.Recovering(Phase.PROBING)))
-			.map(new ConditionText(true, OperatorCommands.GENERIC)::of)
+			.map(new ConditionText(true, ShellCommands.GENERIC)::of)
 			.allSatisfy((text) -> assertThat(text).contains("mounted").doesNotContain("vr.on-state-loss"));
 	}
 
 	@Test
 	void offerOfARecoverySaysThatItCanLoseWrites() {
-		assertThat(new ConditionText(true, OperatorCommands.GENERIC).ifMajorityIsGone(List.of(1, 2)))
+		assertThat(new ConditionText(true, ShellCommands.GENERIC).ifMajorityIsGone(List.of(1, 2)))
 			.contains("can lose the latest");
 	}
 
@@ -329,7 +329,7 @@ public class DiagnosisTests {
 					List.of("a:1"), reason));
 		}
 		assertThat(conditions).<Class<?>>map(Object::getClass).contains(Condition.class.getPermittedSubclasses());
-		assertThat(conditions).map(new ConditionText(false, OperatorCommands.GENERIC)::of).doesNotHaveDuplicates();
+		assertThat(conditions).map(new ConditionText(false, ShellCommands.GENERIC)::of).doesNotHaveDuplicates();
 		assertThat(conditions)
 			.flatMap((it) -> List.of(ConditionGuide.of(it, true, null), ConditionGuide.of(it, false, null)))
 			.allSatisfy((guide) -> assertThat(Path.of("..", guide.split("See ")[1])).isRegularFile());

@@ -1,5 +1,5 @@
 /**
- * Features built on handlers and maps, such as locks, timers, events and HTTP sessions.
+ * Features built on handlers and maps, such as locks, timers and events.
  */
 @NullMarked
 package dev.viewstamped.internal.feature;

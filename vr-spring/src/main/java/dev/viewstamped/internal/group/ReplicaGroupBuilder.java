@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.function.Consumer;
 
 import dev.viewstamped.internal.handler.PayloadMapper;
-import dev.viewstamped.internal.protocol.replica.options.OperatorCommands;
 import dev.viewstamped.internal.protocol.replica.options.ReplicaOptions;
+import dev.viewstamped.internal.protocol.replica.options.ShellCommands;
 import dev.viewstamped.internal.protocol.replica.options.StartOptions;
 import dev.viewstamped.internal.spi.platform.BootstrapGuard;
 import dev.viewstamped.internal.spi.platform.Departure;
@@ -49,7 +49,7 @@ public final class ReplicaGroupBuilder {
 
 	private TimeShift timeShift = TimeShift.NONE;
 
-	private OperatorCommands commands = OperatorCommands.GENERIC;
+	private ShellCommands commands = ShellCommands.GENERIC;
 
 	private SeveralGroups.Factory groups = OneGroup::new;
 
@@ -167,7 +167,7 @@ public final class ReplicaGroupBuilder {
 	/**
 	 * Set the shell commands that the replica's condition messages suggest to operators.
 	 */
-	public ReplicaGroupBuilder operatorCommands(OperatorCommands commands) {
+	public ReplicaGroupBuilder shellCommands(ShellCommands commands) {
 		this.commands = commands;
 		return this;
 	}

@@ -5,7 +5,7 @@ import java.util.Objects;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 
-import dev.viewstamped.internal.diagnostics.RecoveryText;
+import dev.viewstamped.internal.diagnostics.ForcedRecoveryText;
 import dev.viewstamped.internal.protocol.message.Commit;
 import dev.viewstamped.internal.protocol.message.Ping;
 import dev.viewstamped.internal.protocol.message.Pong;
@@ -52,7 +52,7 @@ class AutopilotContinuityTests extends DefaultSettingsStories {
 			fleet.heal();
 			others.forEach(this::crashAndRestart);
 			fleet.settle();
-			String text = RecoveryText.of(Objects.requireNonNull(survivor.report().recovered()));
+			String text = ForcedRecoveryText.of(Objects.requireNonNull(survivor.report().recovered()));
 			expect(text.contains("out of contact for 20.") && text.contains("sessions"), "it says so: " + text);
 			expect(!fleet.continuity().isAnyoneLoggedIn(survivor, first), "nobody is logged in");
 		});

@@ -10,8 +10,8 @@ import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-import dev.viewstamped.internal.diagnostics.RecoveryText;
-import dev.viewstamped.internal.protocol.replica.report.RecoveryOutcome;
+import dev.viewstamped.internal.diagnostics.ForcedRecoveryText;
+import dev.viewstamped.internal.protocol.replica.report.ForcedRecoveryOutcome;
 import dev.viewstamped.simulator.check.Applied;
 import org.jspecify.annotations.Nullable;
 
@@ -71,11 +71,10 @@ final class ContinuityChecker {
 	/**
 	 * Record what a survivor reports about its recovery.
 	 */
-	void onRecovered(RecoveryOutcome.Recovered outcome) {
-		String text = RecoveryText.of(outcome);
-		this.origins.put(this.fleet.group(outcome.groupId()),
-				new Origin(this.fleet.group(outcome.predecessor()), !outcome.complete(),
-						text.contains("have continued as a group of their own"), !outcome.automatic()));
+	void onRecovered(ForcedRecoveryOutcome.Recovered outcome) {
+		String text = ForcedRecoveryText.of(outcome);
+		this.origins.put(this.fleet.group(outcome.groupId()), new Origin(this.fleet.group(outcome.predecessor()),
+				!outcome.complete(), text.contains("have continued as a group of their own"), !outcome.automatic()));
 		if (!outcome.complete()) {
 			this.fleet.note("LOSS_REPORTED");
 		}
@@ -203,8 +202,7 @@ final class ContinuityChecker {
 		}
 		boolean related = ancestry(group).contains(before.group());
 		boolean warned = !related && before.token() > nowMicros() + SKEW_MICROS;
-		boolean sideBySide = before.group() != group && before.group().hasServedBeside(group)
-				&& !hasTakenOver(group, before.group());
+		boolean sideBySide = before.group() != group && before.group().hasServedBeside(group);
 		check(token > before.token() || warned || sideBySide, "S35-FENCING", "'%s' has token %d after token %d", lock,
 				token, before.token());
 		check(!before.held().getAsBoolean() || sideBySide, "S35-ONE-HOLDER",

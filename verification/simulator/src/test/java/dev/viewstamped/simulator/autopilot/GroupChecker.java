@@ -27,7 +27,7 @@ import dev.viewstamped.internal.protocol.model.Standby;
 import dev.viewstamped.internal.protocol.replica.ReplicaInternals;
 import dev.viewstamped.internal.protocol.replica.report.AutopilotReport;
 import dev.viewstamped.internal.protocol.replica.report.Condition;
-import dev.viewstamped.internal.protocol.replica.report.RecoveryOutcome;
+import dev.viewstamped.internal.protocol.replica.report.ForcedRecoveryOutcome;
 import dev.viewstamped.internal.protocol.replica.report.ReplicaReport;
 import dev.viewstamped.internal.protocol.replica.report.Role;
 import dev.viewstamped.internal.protocol.replica.report.Status;
@@ -353,7 +353,7 @@ final class GroupChecker {
 	 * that no survivor holds may be lost.
 	 */
 	void continueAs(Successor successor, Instance survivor, HostedReplica own) {
-		RecoveryOutcome.Recovered outcome = successor.outcome();
+		ForcedRecoveryOutcome.Recovered outcome = successor.outcome();
 		this.fleet.log().note(survivor + " founds " + outcome);
 		this.fleet.note(outcome.automatic() ? "CONTINUED" : "RECOVERED_BY_OPERATOR");
 		this.ended = true;

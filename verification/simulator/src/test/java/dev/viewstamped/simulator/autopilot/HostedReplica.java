@@ -29,7 +29,7 @@ import dev.viewstamped.internal.protocol.replica.report.Condition;
 import dev.viewstamped.internal.protocol.replica.report.Ending;
 import dev.viewstamped.internal.protocol.replica.report.ReplicaReport;
 import dev.viewstamped.internal.protocol.replica.report.Status;
-import dev.viewstamped.internal.protocol.replica.successor.RecoveryPhase;
+import dev.viewstamped.internal.protocol.replica.successor.ForcedRecoveryPhase;
 import dev.viewstamped.internal.protocol.state.Snapshot;
 import dev.viewstamped.internal.protocol.state.StateMachine;
 import dev.viewstamped.simulator.PolicyCoverage;
@@ -107,8 +107,8 @@ final class HostedReplica implements Network, ClientNetwork {
 		if (options.policy().acceptsProof()) {
 			background = instance.prober().delayingInventories(background);
 		}
-		this.replica = new Replica(options, this, this.process.clock(), random.split(), stateMachine,
-				background, storage);
+		this.replica = new Replica(options, this, this.process.clock(), random.split(), stateMachine, background,
+				storage);
 		this.inside = ReplicaInternals.of(this.replica);
 		this.changes = new ReplicaChangeDetector(this.replica);
 		this.client = new ClientSession(
@@ -171,7 +171,7 @@ final class HostedReplica implements Network, ClientNetwork {
 
 	void observe() {
 		this.fleet.log().step();
-		RecoveryPhase phase = this.inside.forcedRecovery().phase();
+		ForcedRecoveryPhase phase = this.inside.forcedRecovery().phase();
 		if (phase != null) {
 			PolicyCoverage.reach(phase.getClass());
 		}

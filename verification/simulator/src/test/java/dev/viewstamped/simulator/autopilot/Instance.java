@@ -10,24 +10,24 @@ import java.util.stream.Stream;
 
 import dev.viewstamped.internal.diagnostics.ConditionText;
 import dev.viewstamped.internal.feature.kubernetes.SimulatedPods;
+import dev.viewstamped.internal.node.IncarnationEnd;
 import dev.viewstamped.internal.node.Node;
 import dev.viewstamped.internal.node.NodeDiscovery;
 import dev.viewstamped.internal.node.NodeState;
 import dev.viewstamped.internal.node.RepairResult;
-import dev.viewstamped.internal.node.Transition;
 import dev.viewstamped.internal.protocol.client.ClientNetwork;
 import dev.viewstamped.internal.protocol.handshake.Identity;
 import dev.viewstamped.internal.protocol.message.ClientMessage;
 import dev.viewstamped.internal.protocol.message.Header;
 import dev.viewstamped.internal.protocol.model.Member;
 import dev.viewstamped.internal.protocol.replica.Replica;
-import dev.viewstamped.internal.protocol.replica.options.OperatorCommands;
 import dev.viewstamped.internal.protocol.replica.options.PolicySettings;
 import dev.viewstamped.internal.protocol.replica.options.PolicySettings.Peers;
 import dev.viewstamped.internal.protocol.replica.options.ReplicaOptions;
+import dev.viewstamped.internal.protocol.replica.options.ShellCommands;
 import dev.viewstamped.internal.protocol.replica.port.Storage;
 import dev.viewstamped.internal.protocol.replica.report.Condition;
-import dev.viewstamped.internal.protocol.replica.report.RecoveryOutcome;
+import dev.viewstamped.internal.protocol.replica.report.ForcedRecoveryOutcome;
 import dev.viewstamped.internal.protocol.replica.report.ReplicaReport;
 import dev.viewstamped.internal.protocol.replica.report.Role;
 import dev.viewstamped.internal.protocol.replica.report.Status;
@@ -51,7 +51,7 @@ final class Instance implements SimulatedNode.Environment {
 
 	private final Fleet fleet;
 
-	private @Nullable RecoveryOutcome recoveryAnswer;
+	private @Nullable ForcedRecoveryOutcome recoveryAnswer;
 
 	private final int host;
 
@@ -185,15 +185,15 @@ final class Instance implements SimulatedNode.Environment {
 	}
 
 	@Override
-	public void onLeaving(Transition transition) {
+	public void onLeaving(IncarnationEnd transition) {
 		this.fleet.note("TRANSITION_" + transition);
-		if (hasState() && transition != Transition.REPAIRED) {
+		if (hasState() && transition != IncarnationEnd.REPAIRED) {
 			this.hearsay.onLeaving(replica());
 			this.lastWithState = this.replica;
 		}
 		// An operator may repair a directory that waits beside another group. That sets
 		// its state aside, which S39-WRITE-KEPT and S39-REPAIR-NEEDS-GROUP check
-		boolean setsAside = transition == Transition.REPAIRED && state() instanceof NodeState.Suspended;
+		boolean setsAside = transition == IncarnationEnd.REPAIRED && state() instanceof NodeState.Suspended;
 		replica().leave(setsAside);
 		this.replica = null;
 	}
@@ -342,8 +342,7 @@ final class Instance implements SimulatedNode.Environment {
 	/** Return the message that an operator reads, or an empty string if all is well. */
 	String message() {
 		Condition condition = condition();
-		return (condition != null) ? new ConditionText(this.policy.durable(), OperatorCommands.GENERIC).of(condition)
-				: "";
+		return (condition != null) ? new ConditionText(this.policy.durable(), ShellCommands.GENERIC).of(condition) : "";
 	}
 
 	/**
@@ -351,9 +350,9 @@ final class Instance implements SimulatedNode.Environment {
 	 * operator.
 	 */
 	List<Integer> askedAbout() {
-		return (this.recoveryAnswer instanceof RecoveryOutcome.Refused it
-				&& it.reason() == RecoveryOutcome.Reason.SILENT) ? it.replicas().stream().map(Member::memberId).toList()
-						: List.of();
+		return (this.recoveryAnswer instanceof ForcedRecoveryOutcome.Refused it
+				&& it.reason() == ForcedRecoveryOutcome.Reason.SILENT)
+						? it.replicas().stream().map(Member::memberId).toList() : List.of();
 	}
 
 	/**

@@ -15,7 +15,7 @@ import java.util.concurrent.CompletableFuture;
 import dev.viewstamped.internal.map.key.Partition;
 import dev.viewstamped.internal.protocol.replica.port.CapturedState;
 import dev.viewstamped.internal.protocol.state.BackupFile;
-import dev.viewstamped.internal.shard.model.Directory;
+import dev.viewstamped.internal.shard.model.GroupDirectory;
 import dev.viewstamped.internal.shard.model.ShardEntry;
 import dev.viewstamped.internal.shard.routing.ShardAdmin;
 import dev.viewstamped.simulator.check.InvariantViolation;
@@ -131,7 +131,7 @@ final class Cut {
 
 	private void judge(boolean confirmed) {
 		this.ended = true;
-		Directory directory = this.states.containsKey(0) ? stored().get(0).directory() : null;
+		GroupDirectory directory = this.states.containsKey(0) ? stored().get(0).directory() : null;
 		this.valid = confirmed && directory != null && directory.groups().size() == this.states.size()
 				&& this.states.entrySet()
 					.stream()

@@ -100,7 +100,7 @@ class GroupsMutationTests {
 					NaiveRule.replace("Math.min(2 * ageNanos, MAX_HOLD_BACK_NANOS)", "STARVING_NANOS"),
 					"slowCallWithManyPartitionsGetsItsTurnBetweenMoves", 0, "L10-LIVENESS-SERVED"),
 			new Mutation("decides changes of any size",
-					NaiveRule.replace("ChangesSize.check(bytes);", "")
+					NaiveRule.replace("ChangesSize.check(localBytes + remoteBytes());", "")
 						.and("if (remoteBytes() > ChangesSize.MAX_BYTES)", "if (false)"),
 					"changesThatDoNotFitIntoACommitAreNotDecided", 0, "L10-LIVENESS-SETTLED"),
 			new Mutation("lets a request follow its slot", NaiveRule.replace(
@@ -234,10 +234,10 @@ class GroupsMutationTests {
 					NaiveRule.replace("now - this.firstTurnNanos > MAX_SHARED_NANOS", "false"),
 					"lockIsSharedOnlyForAShortTime", 0, "L10-LIVENESS-SERVED"),
 			new Mutation("gives each command all the room of a lock",
-					NaiveRule.replace("this.room = this.room.minus(Room.takenBy(growth));", ""),
+					NaiveRule.replace("this.room = this.room.minus(QuotaReservation.takenBy(growth));", ""),
 					"commandsThatShareALockShareItsRoom", 0, "S20-QUOTA"),
 			new Mutation("adds the room that a command frees to that of its lock",
-					NaiveRule.replace("minus(Room.takenBy(growth))", "minus(growth)"),
+					NaiveRule.replace("minus(QuotaReservation.takenBy(growth))", "minus(growth)"),
 					"roomThatACommandFreesIsNotReservedForTheNext", 0, "S20-QUOTA"));
 
 	@ParameterizedTest

@@ -7,7 +7,7 @@ import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 
-import dev.viewstamped.internal.shard.model.Directory;
+import dev.viewstamped.internal.shard.model.GroupDirectory;
 import dev.viewstamped.internal.shard.model.ShardEntry;
 import org.jspecify.annotations.Nullable;
 
@@ -118,7 +118,7 @@ final class GroupsOperator {
 	}
 
 	private @Nullable ShardEntry entryOf(int number) {
-		Directory directory = this.deployment.committed().group(0).directory();
+		GroupDirectory directory = this.deployment.committed().group(0).directory();
 		return (directory != null) ? directory.entry(number) : null;
 	}
 

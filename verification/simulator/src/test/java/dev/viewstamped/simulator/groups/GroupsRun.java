@@ -5,7 +5,7 @@ import java.util.Map;
 import java.util.SplittableRandom;
 
 import dev.viewstamped.internal.protocol.replica.report.Status;
-import dev.viewstamped.internal.shard.model.Directory;
+import dev.viewstamped.internal.shard.model.GroupDirectory;
 import dev.viewstamped.simulator.SimulationFailure;
 import org.jspecify.annotations.Nullable;
 
@@ -133,7 +133,7 @@ public final class GroupsRun {
 	 * group that has done so, and that has not retired.
 	 */
 	private @Nullable SimulatedGroup chooseVictim() {
-		Directory directory = this.deployment.committed().group(0).directory();
+		GroupDirectory directory = this.deployment.committed().group(0).directory();
 		if (directory == null || !this.operator.isIdle() || this.deployment.committed().group(1).directory() == null) {
 			return null;
 		}
@@ -182,7 +182,7 @@ public final class GroupsRun {
 	private void restore(Cut cut) {
 		cut.restore();
 		this.deployment.runUntil(Settlement.NAME, Settlement.LIMIT, () -> {
-			Directory directory = this.deployment.committed().group(0).directory();
+			GroupDirectory directory = this.deployment.committed().group(0).directory();
 			boolean resumed = this.deployment.committed().group(0).size(ShardTrees.PAUSE) == 0;
 			return resumed ? null : "group 0 has not resumed, and has the directory " + directory;
 		});

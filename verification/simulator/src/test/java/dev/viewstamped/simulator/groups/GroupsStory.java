@@ -22,7 +22,7 @@ import dev.viewstamped.internal.protocol.message.PeerMessage;
 import dev.viewstamped.internal.protocol.message.Prepare;
 import dev.viewstamped.internal.protocol.message.Request;
 import dev.viewstamped.internal.protocol.state.BackupFile;
-import dev.viewstamped.internal.shard.model.Directory;
+import dev.viewstamped.internal.shard.model.GroupDirectory;
 import dev.viewstamped.internal.shard.model.ShardEntry;
 import dev.viewstamped.simulator.check.InvariantViolation;
 import dev.viewstamped.simulator.groups.Calls.Timer;
@@ -151,7 +151,7 @@ final class GroupsStory {
 	 * Find keys in any slots that move to group 2.
 	 */
 	static List<String> keysThatMove(int count) {
-		Directory three = directory(3);
+		GroupDirectory three = directory(3);
 		return IntStream.iterate(0, (number) -> number + 1)
 			.mapToObj((number) -> "m" + number)
 			.filter((key) -> three.homeOf(Partition.of(key).slot()) == 2)
@@ -163,7 +163,7 @@ final class GroupsStory {
 	 * Find keys in any slots that belong to one of two groups.
 	 */
 	static List<String> keysOf(int group, int count) {
-		Directory two = directory(2);
+		GroupDirectory two = directory(2);
 		return IntStream.iterate(0, (number) -> number + 1)
 			.mapToObj((number) -> "b" + number)
 			.filter((key) -> two.homeOf(Partition.of(key).slot()) == group)
@@ -171,8 +171,8 @@ final class GroupsStory {
 			.toList();
 	}
 
-	private static Directory directory(int groups) {
-		return new Directory(1,
+	private static GroupDirectory directory(int groups) {
+		return new GroupDirectory(1,
 				IntStream.range(0, groups)
 					.mapToObj((number) -> new ShardEntry(number, null, List.of(), 0, false))
 					.toList(),

@@ -27,7 +27,7 @@ import dev.viewstamped.internal.map.MapStatus;
 import dev.viewstamped.internal.map.MapStatus.MigrationStatus;
 import dev.viewstamped.internal.map.key.Partition;
 import dev.viewstamped.internal.protocol.replica.port.CapturedState;
-import dev.viewstamped.internal.shard.model.Directory;
+import dev.viewstamped.internal.shard.model.GroupDirectory;
 import dev.viewstamped.simulator.SimulationFailure;
 import dev.viewstamped.simulator.check.InvariantViolation;
 import dev.viewstamped.simulator.groups.DepotModel.Area;
@@ -341,7 +341,7 @@ public final class ModelRun {
 		}
 		alignClocks(0);
 		passTime();
-		Directory directory = committed().group(0).directory();
+		GroupDirectory directory = committed().group(0).directory();
 		if (!group(1).isStarted()) {
 			deploy(group(1), releaseOf(group(0)));
 		}

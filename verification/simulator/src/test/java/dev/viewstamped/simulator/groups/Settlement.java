@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 import dev.viewstamped.internal.map.Ownership;
 import dev.viewstamped.internal.map.Reservations;
 import dev.viewstamped.internal.map.key.Partition;
-import dev.viewstamped.internal.shard.model.Directory;
+import dev.viewstamped.internal.shard.model.GroupDirectory;
 import dev.viewstamped.simulator.groups.Calls.Timer;
 import dev.viewstamped.simulator.groups.Ledger.Access;
 import dev.viewstamped.simulator.groups.Ledger.Ending;
@@ -42,7 +42,7 @@ record Settlement(Deployment deployment) {
 	private @Nullable String shortfall() {
 		CommittedState committed = this.deployment.committed();
 		List<SimulatedGroup> groups = this.deployment.groups().stream().filter(SimulatedGroup::isStarted).toList();
-		Directory directory = committed.group(0).directory();
+		GroupDirectory directory = committed.group(0).directory();
 		if (((directory != null) ? directory.groups().size() : 1) != groups.size()) {
 			return "%d groups run, but the directory is %s".formatted(groups.size(), directory);
 		}
@@ -73,7 +73,7 @@ record Settlement(Deployment deployment) {
 		return null;
 	}
 
-	private static @Nullable String misplacedSlot(StoredGroup group, @Nullable Directory directory) {
+	private static @Nullable String misplacedSlot(StoredGroup group, @Nullable GroupDirectory directory) {
 		if (!Objects.equals(group.directory(), directory)) {
 			return "has the directory " + group.directory();
 		}

@@ -1,6 +1,6 @@
 package dev.viewstamped.simulator.groups;
 
-import dev.viewstamped.internal.shard.model.Directory;
+import dev.viewstamped.internal.shard.model.GroupDirectory;
 import dev.viewstamped.internal.shard.model.ShardState;
 
 /**
@@ -15,7 +15,7 @@ public final class ShardTrees {
 
 	public static final String PAUSE = ShardState.PAUSE;
 
-	public static final String DIRECTORY = Directory.TREE;
+	public static final String DIRECTORY = GroupDirectory.TREE;
 
 	private ShardTrees() {
 	}

@@ -21,7 +21,7 @@ import dev.viewstamped.internal.map.key.KeyRange;
 import dev.viewstamped.internal.map.key.Partition;
 import dev.viewstamped.internal.protocol.state.Cursor;
 import dev.viewstamped.internal.protocol.state.Snapshot;
-import dev.viewstamped.internal.shard.model.Directory;
+import dev.viewstamped.internal.shard.model.GroupDirectory;
 import dev.viewstamped.simulator.groups.Ledger.Tokens;
 import org.jspecify.annotations.Nullable;
 
@@ -37,8 +37,8 @@ record StoredGroup(int number, Snapshot snapshot) {
 		new Ledger(MAPS);
 	}
 
-	@Nullable Directory directory() {
-		return Directory.in(this.snapshot::map);
+	@Nullable GroupDirectory directory() {
+		return GroupDirectory.in(this.snapshot::map);
 	}
 
 	Ownership ownership() {

@@ -90,10 +90,9 @@ class MutationTests {
 							"Math.max(mine.lastOpNumber(), theirs.lastOpNumber())"),
 					"NOT-STOPPED", "ONE-LOG-IN-VIEW", "AGREEMENT", "HELD-BY-QUORUM", "NO-GAP-ON-DISK",
 					"VIEW-HAS-COMMITTED"),
-			Mutation.of("forms a group without consent",
-					NaiveRule.replace(
-							"this.sentNanos = this.state.nowNanos(); this.state.participants().broadcast(newProposal);",
-							"this.state.participants().broadcast(newProposal); this.proposal = null; form(group);"),
+			Mutation.of("forms a group without consent", NaiveRule.replace(
+					"this.sentNanos = this.state.nowNanos(); this.state.knownMembership().broadcast(newProposal);",
+					"this.state.knownMembership().broadcast(newProposal); this.proposal = null; form(group);"),
 					"LIVENESS", "ONE-GROUP", "NOT-STOPPED")
 				.from(22),
 			Mutation.of("applies entries before they are committed",

@@ -8,9 +8,9 @@ import java.util.TreeSet;
 import java.util.UUID;
 import java.util.random.RandomGenerator;
 
+import dev.viewstamped.internal.node.IncarnationEnd;
 import dev.viewstamped.internal.node.Node;
 import dev.viewstamped.internal.node.NodeState;
-import dev.viewstamped.internal.node.Transition;
 import dev.viewstamped.internal.protocol.client.ClientNetwork;
 import dev.viewstamped.internal.protocol.message.ClientMessage;
 import dev.viewstamped.internal.protocol.model.Configuration;
@@ -164,7 +164,7 @@ public final class ClusterProcess
 	}
 
 	@Override
-	public void onLeaving(Transition transition) {
+	public void onLeaving(IncarnationEnd transition) {
 		this.cluster.progress().count(Progress.Kind.RELOCATED, 1);
 		this.unannounced = true;
 		member().onEnded();

@@ -11,13 +11,13 @@ import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 
 import dev.viewstamped.internal.node.IdentitySource;
+import dev.viewstamped.internal.node.IncarnationEnd;
 import dev.viewstamped.internal.node.Node;
 import dev.viewstamped.internal.node.NodeDiscovery;
 import dev.viewstamped.internal.node.NodeDisk;
 import dev.viewstamped.internal.node.NodeHost;
 import dev.viewstamped.internal.node.NodeState;
 import dev.viewstamped.internal.node.NodeStorage;
-import dev.viewstamped.internal.node.Transition;
 import dev.viewstamped.internal.protocol.client.ClientNetwork;
 import dev.viewstamped.internal.protocol.handshake.Identity;
 import dev.viewstamped.internal.protocol.model.Member;
@@ -262,7 +262,7 @@ public final class SimulatedNode implements NodeHost, NodeDisk, SimulatedLoop.Ho
 	}
 
 	@Override
-	public void onLeaving(Transition transition) {
+	public void onLeaving(IncarnationEnd transition) {
 		PolicyCoverage.reach(transition);
 		this.log.note(name() + " ends its incarnation because " + transition.reason());
 		this.environment.onLeaving(transition);
@@ -386,7 +386,7 @@ public final class SimulatedNode implements NodeHost, NodeDisk, SimulatedLoop.Ho
 		 */
 		void observe();
 
-		void onLeaving(Transition transition);
+		void onLeaving(IncarnationEnd transition);
 
 		/** Return the address that the process's settings give it. */
 		default String advertisedAddress() {

@@ -8,7 +8,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
-import dev.viewstamped.internal.diagnostics.RecoveryText;
+import dev.viewstamped.internal.diagnostics.ForcedRecoveryText;
 import dev.viewstamped.internal.protocol.message.Commit;
 import dev.viewstamped.internal.protocol.message.GetView;
 import dev.viewstamped.internal.protocol.message.Ping;
@@ -20,10 +20,10 @@ import dev.viewstamped.internal.protocol.message.StartEpoch;
 import dev.viewstamped.internal.protocol.message.SuccessorVote;
 import dev.viewstamped.internal.protocol.model.Member;
 import dev.viewstamped.internal.protocol.model.MemberKind;
-import dev.viewstamped.internal.protocol.replica.report.RecoveryOutcome;
-import dev.viewstamped.internal.protocol.replica.report.RecoveryOutcome.Reason;
-import dev.viewstamped.internal.protocol.replica.report.RecoveryOutcome.Recovered;
-import dev.viewstamped.internal.protocol.replica.report.RecoveryOutcome.Refused;
+import dev.viewstamped.internal.protocol.replica.report.ForcedRecoveryOutcome;
+import dev.viewstamped.internal.protocol.replica.report.ForcedRecoveryOutcome.Reason;
+import dev.viewstamped.internal.protocol.replica.report.ForcedRecoveryOutcome.Recovered;
+import dev.viewstamped.internal.protocol.replica.report.ForcedRecoveryOutcome.Refused;
 import dev.viewstamped.internal.protocol.replica.report.Status;
 import org.junit.jupiter.api.Test;
 
@@ -49,14 +49,14 @@ class ForcedRecoveryStoryTests {
 		new World(options, false).run(story);
 	}
 
-	private static void assertRefused(RecoveryOutcome outcome, Reason reason, Integer... members) {
+	private static void assertRefused(ForcedRecoveryOutcome outcome, Reason reason, Integer... members) {
 		assertThat(outcome).as("STORY").isInstanceOfSatisfying(Refused.class, (refused) -> {
 			assertThat(refused.reason()).as("STORY").isEqualTo(reason);
 			assertThat(refused.replicas()).as("STORY").map(Member::memberId).containsExactly(members);
 		});
 	}
 
-	private static Recovered assertRecovered(RecoveryOutcome outcome) {
+	private static Recovered assertRecovered(ForcedRecoveryOutcome outcome) {
 		assertThat(outcome).as("STORY").isInstanceOf(Recovered.class);
 		return (Recovered) outcome;
 	}
@@ -92,9 +92,9 @@ class ForcedRecoveryStoryTests {
 		tell(RecoveryOptions.of(3).withDisks(), (world) -> {
 			world.lose(A, B);
 			assertRefused(world.recover(C), Reason.SILENT, A, B);
-			RecoveryOutcome second = world.recover(C, A);
+			ForcedRecoveryOutcome second = world.recover(C, A);
 			assertRefused(second, Reason.SILENT, B);
-			assertThat(RecoveryText.of(second)).contains("{\"gone\":[0,1]}");
+			assertThat(ForcedRecoveryText.of(second)).contains("{\"gone\":[0,1]}");
 			assertRecovered(world.recover(C, A, B));
 			world.commit(C);
 			world.machine(C).crash();
@@ -241,7 +241,7 @@ class ForcedRecoveryStoryTests {
 		tell(RecoveryOptions.of(3).withSlowBackground(), (world) -> {
 			world.checker().operatorIsMisinformed();
 			world.isolate(B);
-			CompletableFuture<RecoveryOutcome> outcome = world.request(B, A, C);
+			CompletableFuture<ForcedRecoveryOutcome> outcome = world.request(B, A, C);
 			world.later(2.1);
 			world.heal();
 			world.write(A);
@@ -296,7 +296,7 @@ class ForcedRecoveryStoryTests {
 			world.later(1);
 			world.lose(A, B);
 			world.machine(C).hangDisk();
-			CompletableFuture<RecoveryOutcome> outcome = world.request(C, A, B);
+			CompletableFuture<ForcedRecoveryOutcome> outcome = world.request(C, A, B);
 			while (!outcome.isDone()) {
 				world.later(0.0001);
 			}

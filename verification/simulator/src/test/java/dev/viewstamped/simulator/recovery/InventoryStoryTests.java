@@ -10,7 +10,7 @@ import dev.viewstamped.internal.protocol.message.Prepare;
 import dev.viewstamped.internal.protocol.model.Lifecycle;
 import dev.viewstamped.internal.protocol.model.MemberKind;
 import dev.viewstamped.internal.protocol.replica.report.Condition;
-import dev.viewstamped.internal.protocol.replica.report.RecoveryOutcome.Reason;
+import dev.viewstamped.internal.protocol.replica.report.ForcedRecoveryOutcome.Reason;
 import dev.viewstamped.internal.protocol.replica.report.Status;
 import org.junit.jupiter.api.Test;
 

@@ -8,9 +8,9 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
+import dev.viewstamped.internal.node.IncarnationEnd;
 import dev.viewstamped.internal.node.Node;
 import dev.viewstamped.internal.node.NodeState;
-import dev.viewstamped.internal.node.Transition;
 import dev.viewstamped.internal.protocol.client.ClientNetwork;
 import dev.viewstamped.internal.protocol.client.ClientOptions;
 import dev.viewstamped.internal.protocol.client.ClientSession;
@@ -172,7 +172,7 @@ final class Machine implements SimulatedNode.Environment {
 	}
 
 	@Override
-	public void onLeaving(Transition transition) {
+	public void onLeaving(IncarnationEnd transition) {
 		if (replica().ending() instanceof Ending.Recovered recovered) {
 			this.world.checker().founds(this, recovered.successor());
 			this.checked.onFounding(recovered.successor());

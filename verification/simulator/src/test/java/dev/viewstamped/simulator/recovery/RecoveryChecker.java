@@ -13,7 +13,7 @@ import java.util.stream.Collectors;
 
 import dev.viewstamped.internal.protocol.replica.ReplicaInternals;
 import dev.viewstamped.internal.protocol.replica.report.Condition;
-import dev.viewstamped.internal.protocol.replica.report.RecoveryOutcome.Recovered;
+import dev.viewstamped.internal.protocol.replica.report.ForcedRecoveryOutcome.Recovered;
 import dev.viewstamped.internal.protocol.replica.report.Status;
 import dev.viewstamped.internal.protocol.replica.report.Successor;
 

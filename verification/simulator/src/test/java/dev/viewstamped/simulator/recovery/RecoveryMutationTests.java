@@ -49,7 +49,7 @@ class RecoveryMutationTests {
 							"this.last.opNumber()"),
 					"keepsEntriesThatAreNotKnownToBeCommitted", "S30-OP-NUMBERS-RISE"),
 			new Mutation("needs no confirmation",
-					NaiveRule.replace("this.gone.get(voter.memberId())", "Excuse.CONFIRMED_BY_OPERATOR"),
+					NaiveRule.replace("this.gone.get(voter.memberId())", "VoteExemption.CONFIRMED_BY_OPERATOR"),
 					"servesAloneAndTakesMembersBackOneByOne", "STORY"),
 			new Mutation("never takes members back", NaiveRule.replace("this.readmission.proceed();", ""),
 					"servesAloneAndTakesMembersBackOneByOne", "L12-LIVENESS"),
@@ -66,9 +66,9 @@ class RecoveryMutationTests {
 					NaiveRule.replace("onConsent(proposal.header().from()); if (this.attempt != null)",
 							"onConsent(proposal.header().from()); if (false)"),
 					"survivorsWithEqualLogsDoNotBothContinue", "S30-ONE-SUCCESSOR"),
-			new Mutation("serves on beside its successor", NaiveRule.replace(
-					"if (hasState() && !hasConsentedTo(location.groupId()) && !inherited) {",
-					"if (hasState() && !hasConsentedTo(location.groupId()) && !inherited) { if (true) { return; }"),
+			new Mutation("serves on beside its successor",
+					NaiveRule.replace("if (hasState() && !hasConsentedTo(location.groupId())) {",
+							"if (hasState() && !hasConsentedTo(location.groupId())) { if (true) { return; }"),
 					"predecessorStopsOnContactDespiteItsQuorum", "STORY"),
 			new Mutation("does not pass the announcement on", NaiveRule.replace(
 					".broadcastToFollowers(new StartEpoch(this.state.header(), message.membership(), message.history()));",
@@ -141,7 +141,7 @@ class RecoveryMutationTests {
 			new Mutation("takes only one inventory", NaiveRule.replace("election.hasSameInventory(instances)", "true"),
 					"consentOfAnEarlierProcessDoesNotCount", "STORY"),
 			new Mutation("remembers only its latest consent",
-					NaiveRule.replace("!this.state.participants().isKnown(survivor)", "true"),
+					NaiveRule.replace("!this.state.knownMembership().isKnown(survivor)", "true"),
 					"oneOfManyEqualSurvivorsContinuesAndTheOthersFollow", "L12-LIVENESS"));
 
 	@ParameterizedTest

@@ -13,10 +13,10 @@ import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 
 import dev.viewstamped.internal.protocol.replica.ReplicaInternals;
-import dev.viewstamped.internal.protocol.replica.report.RecoveryOutcome;
-import dev.viewstamped.internal.protocol.replica.report.RecoveryOutcome.Reason;
-import dev.viewstamped.internal.protocol.replica.report.RecoveryOutcome.Recovered;
-import dev.viewstamped.internal.protocol.replica.report.RecoveryOutcome.Refused;
+import dev.viewstamped.internal.protocol.replica.report.ForcedRecoveryOutcome;
+import dev.viewstamped.internal.protocol.replica.report.ForcedRecoveryOutcome.Reason;
+import dev.viewstamped.internal.protocol.replica.report.ForcedRecoveryOutcome.Recovered;
+import dev.viewstamped.internal.protocol.replica.report.ForcedRecoveryOutcome.Refused;
 import dev.viewstamped.internal.protocol.replica.report.Status;
 import dev.viewstamped.simulator.SimulationFailure;
 import dev.viewstamped.simulator.network.PacketOptions;
@@ -139,10 +139,10 @@ public final class RecoveryRun {
 		machine.start();
 	}
 
-	private CompletableFuture<RecoveryOutcome> request(Machine machine) {
+	private CompletableFuture<ForcedRecoveryOutcome> request(Machine machine) {
 		// An operator who has an answer confirms nothing further
 		boolean confirms = this.world.checker().recoveries().isEmpty() && !this.gone.contains(machine.memberId());
-		CompletableFuture<RecoveryOutcome> outcome = this.world.request(machine.memberId(),
+		CompletableFuture<ForcedRecoveryOutcome> outcome = this.world.request(machine.memberId(),
 				confirms ? this.gone.toArray(Integer[]::new) : new Integer[0]);
 		boolean damaged = ReplicaInternals.of(machine.replica()).status() == Status.RECOVERING;
 		boolean witness = machine.report().membership().witness().kind().isWitness();

@@ -5,7 +5,7 @@ import java.util.function.BiConsumer;
 import dev.viewstamped.internal.node.Node;
 import dev.viewstamped.internal.node.NodeState;
 import dev.viewstamped.internal.protocol.replica.report.Condition;
-import dev.viewstamped.internal.protocol.replica.report.RecoveryOutcome;
+import dev.viewstamped.internal.protocol.replica.report.ForcedRecoveryOutcome;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
@@ -25,7 +25,7 @@ class RemovedMemberStoryTests {
 		tell((world, removed) -> {
 			world.lose(0, 3);
 			world.heal();
-			assertThat(world.recover(1, 0, 2)).isInstanceOf(RecoveryOutcome.Recovered.class);
+			assertThat(world.recover(1, 0, 2)).isInstanceOf(ForcedRecoveryOutcome.Recovered.class);
 			world.converge(1, 2);
 		});
 	}

@@ -26,7 +26,7 @@ import dev.viewstamped.internal.protocol.model.Member;
 import dev.viewstamped.internal.protocol.model.Membership;
 import dev.viewstamped.internal.protocol.replica.ReplicaInternals;
 import dev.viewstamped.internal.protocol.replica.options.AutopilotOptions;
-import dev.viewstamped.internal.protocol.replica.report.RecoveryOutcome;
+import dev.viewstamped.internal.protocol.replica.report.ForcedRecoveryOutcome;
 import dev.viewstamped.internal.protocol.replica.report.ReplicaReport;
 import dev.viewstamped.simulator.EventLog;
 import dev.viewstamped.simulator.EventQueue;
@@ -229,18 +229,18 @@ final class World {
 	/**
 	 * Ask for a recovery, without waiting for its outcome.
 	 */
-	CompletableFuture<RecoveryOutcome> request(int at, Integer... gone) {
-		CompletableFuture<RecoveryOutcome> outcome = new CompletableFuture<>();
+	CompletableFuture<ForcedRecoveryOutcome> request(int at, Integer... gone) {
+		CompletableFuture<ForcedRecoveryOutcome> outcome = new CompletableFuture<>();
 		this.log.note("an operator asks member " + at + " to continue without " + List.of(gone));
 		machine(at).input((replica) -> replica.forcedRecovery().request(Set.of(gone), outcome::complete));
 		return outcome;
 	}
 
-	RecoveryOutcome recover(int at, Integer... gone) {
+	ForcedRecoveryOutcome recover(int at, Integer... gone) {
 		return await(request(at, gone));
 	}
 
-	RecoveryOutcome await(CompletableFuture<RecoveryOutcome> outcome) {
+	ForcedRecoveryOutcome await(CompletableFuture<ForcedRecoveryOutcome> outcome) {
 		until("the operator has an answer", outcome::isDone);
 		later(0.1);
 		return outcome.join();

@@ -54,8 +54,8 @@ class BootstrapConsentTests {
 	@Tag("mutation")
 	void bootstrapWithoutConsentIsCaught() {
 		NaiveRule
-			.replace("this.state.participants().broadcast(newProposal);",
-					"this.state.participants().broadcast(newProposal); this.proposal = null; form(group);")
+			.replace("this.state.knownMembership().broadcast(newProposal);",
+					"this.state.knownMembership().broadcast(newProposal); this.proposal = null; form(group);")
 			.isCaughtBy(BootstrapConsentTests.class, "delayedResponsesDoNotBootstrapSecondGroup", "ONE-GROUP");
 	}
 

@@ -36,7 +36,7 @@ class CheckEpochTests {
 	@Test
 	@Tag("mutation")
 	void completingBeforeCheckEpochIsCaught() {
-		NaiveRule.replace("this.state.participants().isChecked() ? Phase", "true ? Phase")
+		NaiveRule.replace("this.state.knownMembership().isChecked() ? Phase", "true ? Phase")
 			.isCaughtBy(getClass(), "reconfigurationCompletesWhenCheckEpochIsApplied", "S12-COMPLETE");
 	}
 

@@ -59,12 +59,12 @@ class LaterViewTransferTests {
 	@Test
 	@Tag("mutation")
 	void truncatingLogBeforeResponseIsCaught() {
-		NaiveRule.replace("int primary = this.state.participants().primaryToAsk(view);", """
+		NaiveRule.replace("int primary = this.state.knownMembership().primaryToAsk(view);", """
 				if (this.state.isBackup()) {
 					this.state.log().replaceAfter(this.state.commitNumber(), List.of());
 					this.transitions.becomeNormal(view, () -> { });
 				}
-				int primary = this.state.participants().primaryToAsk(view);""")
+				int primary = this.state.knownMembership().primaryToAsk(view);""")
 			.isCaughtBy(LaterViewTransferTests.class, "stateTransferPreservesCommittedEntries",
 					"NO-COMMITTED-OP-REMOVED");
 	}

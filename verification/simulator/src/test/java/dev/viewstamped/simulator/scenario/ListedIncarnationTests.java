@@ -147,7 +147,7 @@ class ListedIncarnationTests {
 	@Test
 	@Tag("mutation")
 	void usingMembershipFromGroupLocationIsCaught() {
-		NaiveRule.replace("this.state.participants().applied(applied);", "")
+		NaiveRule.replace("this.state.knownMembership().applied(applied);", "")
 			.isCaughtBy(getClass(), "listedIncarnationUsesMembershipFromItsDisk", "S12-COMPLETE");
 	}
 

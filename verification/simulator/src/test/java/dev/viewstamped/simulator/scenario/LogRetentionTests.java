@@ -82,7 +82,7 @@ class LogRetentionTests {
 	@Test
 	@Tag("mutation")
 	void forgettingTheStandbysIsCaught() {
-		NaiveRule.replace("participants().followsLog(other.memberId())", "isMember(other.memberId())")
+		NaiveRule.replace("knownMembership().followsLog(other.memberId())", "isMember(other.memberId())")
 			.isCaughtBy(getClass(), "isolatedStandbyCatchesUpFromTheLog", "fetched pages");
 	}
 

@@ -44,7 +44,7 @@ class OldGroupTests {
 	@Tag("mutation")
 	void retiringBeforeCheckEpochIsCaught() {
 		NaiveRule
-			.replace("else if (this.state.participants().isChecked()) { this.transitions.retire(); }",
+			.replace("else if (this.state.knownMembership().isChecked()) { this.transitions.retire(); }",
 					"else { this.transitions.retire(); }")
 			.isCaughtBy(getClass(), "replacedMembersStayUntilTheNewGroupHasCommitted", "S12-RETIRED-EARLY");
 	}
@@ -164,7 +164,7 @@ class OldGroupTests {
 	@Tag("mutation")
 	void treatingLaterConfigurationAsInitialIsCaught() {
 		NaiveRule
-			.replace(": this.state.participants().appliedMembership().configuration();",
+			.replace(": this.state.knownMembership().appliedMembership().configuration();",
 					": this.state.configuration();")
 			.isCaughtBy(getClass(), "memberThatAppliedNothingAlsoWaitsForNewGroup", "STORY");
 	}

@@ -35,7 +35,7 @@ class PreVoteTests {
 	@Tag("mutation")
 	void enteringTheNextViewAloneIsCaught() {
 		NaiveRule
-			.replace("this.state.participants().broadcast(new StartViewChange(this.state.header(), false));"
+			.replace("this.state.knownMembership().broadcast(new StartViewChange(this.state.header(), false));"
 					+ " considerVotes();", "enterView(this.state.view() + 1);")
 			.isCaughtBy(getClass(), "backupThatCannotReceiveCausesNoViewChange", "no view was started");
 	}

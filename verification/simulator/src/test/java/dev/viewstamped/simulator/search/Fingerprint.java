@@ -69,10 +69,10 @@ final class Fingerprint {
 	 * The classes for reconfiguration, forced recovery, upgrades, pings, checkpoints and
 	 * local callers.
 	 */
-	private static final Set<String> NOT_IN_THESE_WORLDS = Set.of("Participants", "Epochs", "EpochAnnouncements",
+	private static final Set<String> NOT_IN_THESE_WORLDS = Set.of("KnownMembership", "Epochs", "EpochAnnouncements",
 			"StandbyLifecycle", "LeadershipTransfer", "OperatorRequests", "Reconfiguration", "JoinRequests",
 			"PrimaryLink", "ForcedRecovery", "SuccessorVoter", "Readmission", "ReconfigurationProgress", "Restore",
-			"Upgrade", "UpgradeSuccession", "CheckpointPolicy", "IneligiblePrimary", "SlowPrimary", "StallWatch",
+			"Upgrade", "OutdatedPrimary", "CheckpointPolicy", "IneligiblePrimary", "SlowPrimary", "StallWatch",
 			"RepeatedFetches", "MemoryWatch", "OldPages", "WriteGate", "CommandCost");
 
 	/** The classes that a replica no longer uses once it has state. */

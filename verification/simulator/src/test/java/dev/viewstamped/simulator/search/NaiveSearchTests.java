@@ -17,7 +17,7 @@ class NaiveSearchTests {
 	@Test
 	@Tag("mutation")
 	void findsTruncatingStateTransfer() {
-		String ours = "int primary = this.state.participants().primaryToAsk(view);";
+		String ours = "int primary = this.state.knownMembership().primaryToAsk(view);";
 		NaiveRule
 			.replace(ours,
 					ours + " if (this.state.isNormal() && primary != this.state.self()) {"

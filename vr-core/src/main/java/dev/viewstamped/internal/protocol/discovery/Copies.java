@@ -16,7 +16,7 @@ import dev.viewstamped.internal.protocol.replica.report.ReplicaReport;
  *
  * @param local the own replica's view of its group
  */
-record Copies(Memory memory, Observations seen, GroupSummary local, int memberId) {
+record Copies(DiscoveryMemory memory, Observations seen, GroupSummary local, int memberId) {
 
 	/**
 	 * Orders two replicas with one ID, so that the lesser is fenced. Both must come to

@@ -28,7 +28,7 @@ public final class Discoverer {
 	 * probes.
 	 * @param addresses those that the lookup has returned, and those of recent callers
 	 */
-	public static Set<String> targets(Memory memory, Collection<String> addresses, LocalState local,
+	public static Set<String> targets(DiscoveryMemory memory, Collection<String> addresses, LocalState local,
 			PolicySettings settings) {
 		Set<String> targets = new TreeSet<>(addresses);
 		targets.addAll(memory.contacts().named());
@@ -53,14 +53,15 @@ public final class Discoverer {
 	/**
 	 * Return the memory after a round. A stopping process learns nothing more.
 	 */
-	public static Memory remember(Memory before, Observations seen) {
+	public static DiscoveryMemory remember(DiscoveryMemory before, Observations seen) {
 		if (seen.local().shutdown() != null) {
 			return before;
 		}
 		boolean hasState = seen.local().group() != null;
 		ProcessHistory history = before.history().after(seen);
 		KnownReplicas known = before.known().after(seen, history.resolved());
-		Memory memory = new Memory(history, before.contacts().after(seen), known, before.findings().after(seen, known),
+		DiscoveryMemory memory = new DiscoveryMemory(history, before.contacts().after(seen), known,
+				before.findings().after(seen, known),
 				(hasState || !seen.round().groups().isEmpty()) ? before.formation().afterFindingGroup()
 						: before.formation(),
 				before.standoff().after(seen, history), before.deferred(),
@@ -73,7 +74,7 @@ public final class Discoverer {
 	 * Decide what to do after a round.
 	 * @param memory the memory that includes this round
 	 */
-	public static Decision decide(Memory memory, Observations seen) {
+	public static Decision decide(DiscoveryMemory memory, Observations seen) {
 		LocalState local = seen.local();
 		if (local.shutdown() != null) {
 			// A stopping instance neither forms nor joins a group
@@ -90,7 +91,7 @@ public final class Discoverer {
 	 * The group's own replicas do not, whether or not they were probed. Also {@code true}
 	 * if the DNS lookup failed or began before the shutdown.
 	 */
-	private static boolean mayHaveStartingInstance(Memory memory, Round round, LocalState.Shutdown shutdown) {
+	private static boolean mayHaveStartingInstance(DiscoveryMemory memory, Round round, LocalState.Shutdown shutdown) {
 		return round.startedNanos() - shutdown.sinceNanos() < 0 || round.lookupProblem() != null
 				|| round.replicas().anyMatch((it) -> it.group().resuming() && it.group().id().equals(memory.groupId()))
 				|| round.answer()

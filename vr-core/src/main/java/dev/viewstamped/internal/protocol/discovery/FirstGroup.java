@@ -36,7 +36,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class FirstGroup {
 
-	private final Memory memory;
+	private final DiscoveryMemory memory;
 
 	private final Observations seen;
 
@@ -50,7 +50,7 @@ final class FirstGroup {
 	/** The participant that has retained the most recent log, if any has. */
 	private final ProbeResult.@Nullable NoGroup heir;
 
-	FirstGroup(Memory memory, Observations seen) {
+	FirstGroup(DiscoveryMemory memory, Observations seen) {
 		this.memory = memory;
 		this.seen = seen;
 		this.settings = seen.settings();
@@ -70,7 +70,7 @@ final class FirstGroup {
 	/**
 	 * Advance the formation after a round that has found no group to join.
 	 */
-	static Memory remember(Memory before, Observations seen) {
+	static DiscoveryMemory remember(DiscoveryMemory before, Observations seen) {
 		Formation formation = before.formation().afterAnswer(seen.round().answer(), seen.nowNanos());
 		FirstGroup group = new FirstGroup(before.with(formation), seen);
 		if (group.missingAnswers() != null) {

@@ -10,7 +10,7 @@ import dev.viewstamped.internal.protocol.replica.report.Condition;
 
 /**
  * Everything that the rules of discovery see at the end of a round, besides the
- * {@link Memory} of earlier rounds.
+ * {@link DiscoveryMemory} of earlier rounds.
  */
 public record Observations(PolicySettings settings, AutopilotOptions autopilot, Round round, LocalState local,
 		long nowNanos, long wallClockNanos) {

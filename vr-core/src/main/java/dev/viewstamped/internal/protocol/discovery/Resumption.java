@@ -18,7 +18,7 @@ import dev.viewstamped.internal.protocol.replica.report.Condition.Discovering.Re
  *
  * @param own its group, as the best informed replica sees it
  */
-record Resumption(Memory memory, Observations seen, GroupSummary own, int memberId) {
+record Resumption(DiscoveryMemory memory, Observations seen, GroupSummary own, int memberId) {
 
 	/**
 	 * Wait for a lookup that lists this instance. A group of several may use its stored

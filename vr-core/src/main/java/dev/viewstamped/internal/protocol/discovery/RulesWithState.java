@@ -16,7 +16,7 @@ import dev.viewstamped.internal.protocol.replica.report.Condition.Yielded;
  * @param local the replica's own view of its group
  * @param memberId the replica's ID
  */
-record RulesWithState(Memory memory, Observations seen, GroupSummary local, int memberId) {
+record RulesWithState(DiscoveryMemory memory, Observations seen, GroupSummary local, int memberId) {
 
 	Decision decide() {
 		if (this.local.resuming()) {

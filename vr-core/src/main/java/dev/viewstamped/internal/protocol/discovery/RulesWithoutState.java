@@ -17,14 +17,14 @@ import org.jspecify.annotations.Nullable;
  */
 final class RulesWithoutState {
 
-	private final Memory memory;
+	private final DiscoveryMemory memory;
 
 	private final Observations seen;
 
 	/** The running group that takes precedence, if the process may join one. */
 	private final @Nullable GroupSummary found;
 
-	RulesWithoutState(Memory memory, Observations seen) {
+	RulesWithoutState(DiscoveryMemory memory, Observations seen) {
 		this.memory = memory;
 		this.seen = seen;
 		GroupSummary.Precedence precedence = seen.settings().durable() ? GroupSummary::yieldsDirectoriesTo

@@ -14,8 +14,8 @@ import dev.viewstamped.internal.protocol.message.HelloResponse;
 import dev.viewstamped.internal.protocol.model.Configuration;
 import dev.viewstamped.internal.protocol.model.Member;
 import dev.viewstamped.internal.protocol.model.Membership;
+import dev.viewstamped.internal.protocol.replica.core.KnownMembership;
 import dev.viewstamped.internal.protocol.replica.core.LogApplier;
-import dev.viewstamped.internal.protocol.replica.core.Participants;
 import dev.viewstamped.internal.protocol.replica.core.Quorums;
 import dev.viewstamped.internal.protocol.replica.core.ReplicaState;
 import dev.viewstamped.internal.protocol.replica.report.Condition;
@@ -99,7 +99,7 @@ final class Conditions {
 	 * for quorums, and a rolling restart must not stop another member until then.
 	 */
 	private boolean isUnlistedInNextEpoch() {
-		if (!this.state.participants().endsEpoch()) {
+		if (!this.state.knownMembership().endsEpoch()) {
 			return false;
 		}
 		Membership next = this.protocols.applier.lastMembership();
@@ -130,8 +130,8 @@ final class Conditions {
 	 * has no connection to those whose admission is only in its log.
 	 */
 	private List<Integer> withSilentStandbys(List<Integer> members) {
-		Participants participants = this.state.participants();
-		Set<Integer> standbys = new TreeSet<>(participants.promotableStandbys());
+		KnownMembership knownMembership = this.state.knownMembership();
+		Set<Integer> standbys = new TreeSet<>(knownMembership.promotableStandbys());
 		Membership logged = this.protocols.applier.appliedMembership();
 		for (long op = this.protocols.applier.appliedNumber() + 1; op <= this.state.log().opNumber()
 				&& !members.isEmpty(); op++) {
@@ -139,7 +139,7 @@ final class Conditions {
 			logged.standbys().stream().filter((it) -> !it.leaving()).forEach((it) -> standbys.add(it.memberId()));
 		}
 		logged.ancestry().absent().forEach((member) -> standbys.add(member.memberId()));
-		standbys.removeIf((id) -> (id == this.state.self() || participants.isKnown(id)) && !isLongSilent(id));
+		standbys.removeIf((id) -> (id == this.state.self() || knownMembership.isKnown(id)) && !isLongSilent(id));
 		return Stream.concat(members.stream(), standbys.stream()).distinct().toList();
 	}
 

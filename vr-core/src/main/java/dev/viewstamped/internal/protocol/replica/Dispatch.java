@@ -27,7 +27,7 @@ import dev.viewstamped.internal.protocol.model.CrashVector;
 import dev.viewstamped.internal.protocol.replica.RoutingTable.Route;
 import dev.viewstamped.internal.protocol.replica.RoutingTable.Sender;
 import dev.viewstamped.internal.protocol.replica.RoutingTable.Shows;
-import dev.viewstamped.internal.protocol.replica.core.Participants;
+import dev.viewstamped.internal.protocol.replica.core.KnownMembership;
 import dev.viewstamped.internal.protocol.replica.core.ReplicaState;
 import dev.viewstamped.internal.protocol.replica.core.ReplyRoutes;
 import dev.viewstamped.internal.protocol.replica.report.Status;
@@ -133,7 +133,7 @@ final class Dispatch {
 		Header header = message.header();
 		if (!header.groupId().equals(this.state.groupId())) {
 			ignore(message, "it is from another group");
-			if (this.state.participants().membership().ancestry().predecessors().contains(header.groupId())) {
+			if (this.state.knownMembership().membership().ancestry().predecessors().contains(header.groupId())) {
 				this.protocols.epochs.announceTo(header.from());
 			}
 			else if (this.state.isMember(header.from())) {
@@ -168,21 +168,21 @@ final class Dispatch {
 
 	private Sender sender(Header header) {
 		int from = header.from();
-		Participants participants = this.state.participants();
+		KnownMembership knownMembership = this.state.knownMembership();
 		if (header.epoch() < this.state.epoch()) {
-			return participants.isReplaced(from) ? Sender.REPLACED_IN_EARLIER_EPOCH : Sender.EARLIER_EPOCH;
+			return knownMembership.isReplaced(from) ? Sender.REPLACED_IN_EARLIER_EPOCH : Sender.EARLIER_EPOCH;
 		}
 		if (header.epoch() > this.state.epoch()) {
-			boolean next = header.epoch() == this.protocols.epochs.nextEpoch() && participants.isKnown(from);
+			boolean next = header.epoch() == this.protocols.epochs.nextEpoch() && knownMembership.isKnown(from);
 			return next ? Sender.NEXT_EPOCH : Sender.LATER_EPOCH;
 		}
 		if (this.state.isMember(from)) {
 			return Sender.MEMBER;
 		}
-		if (!participants.isKnown(from)) {
+		if (!knownMembership.isKnown(from)) {
 			return Sender.UNKNOWN;
 		}
-		return participants.isReplaced(from) ? Sender.REPLACED : Sender.STANDBY;
+		return knownMembership.isReplaced(from) ? Sender.REPLACED : Sender.STANDBY;
 	}
 
 	/**

@@ -9,7 +9,7 @@ import dev.viewstamped.internal.protocol.model.CrashVector;
 import dev.viewstamped.internal.protocol.model.Member;
 import dev.viewstamped.internal.protocol.replica.core.ReplicaState;
 import dev.viewstamped.internal.protocol.replica.report.Ending;
-import dev.viewstamped.internal.protocol.replica.report.RecoveryOutcome;
+import dev.viewstamped.internal.protocol.replica.report.ForcedRecoveryOutcome;
 import dev.viewstamped.internal.protocol.replica.report.Status;
 import dev.viewstamped.internal.protocol.replica.report.Successor;
 import dev.viewstamped.internal.protocol.replica.successor.RetainedState;
@@ -42,9 +42,9 @@ public final class ForcedRecoveryControl {
 	 * @param requester receives the outcome on the event loop, within about two
 	 * view-change timeouts plus the time to build the state
 	 */
-	public void request(Set<Integer> gone, Consumer<RecoveryOutcome> requester) {
+	public void request(Set<Integer> gone, Consumer<ForcedRecoveryOutcome> requester) {
 		if (!this.replica.isRunning()) {
-			requester.accept(new RecoveryOutcome.Refused(RecoveryOutcome.Reason.NOT_RUNNING));
+			requester.accept(new ForcedRecoveryOutcome.Refused(ForcedRecoveryOutcome.Reason.NOT_RUNNING));
 		}
 		else {
 			this.state.readClock();
@@ -85,7 +85,7 @@ public final class ForcedRecoveryControl {
 	 * @param automatic whether the recovery starts without an operator's request
 	 * @param requester receives the outcome
 	 */
-	public void startFrom(Retained retained, boolean automatic, Consumer<RecoveryOutcome> requester) {
+	public void startFrom(Retained retained, boolean automatic, Consumer<ForcedRecoveryOutcome> requester) {
 		this.state.readClock();
 		this.protocols.forcedRecovery.continueFrom(retained.state, automatic, requester);
 	}

@@ -33,7 +33,7 @@ final class ReconfigurationProgress {
 
 	GroupChange current() {
 		Phase phase = phase();
-		Membership membership = this.state.participants().membership();
+		Membership membership = this.state.knownMembership().membership();
 		List<MemberProgress> members = new ArrayList<>();
 		for (Member member : membership.configuration().members()) {
 			members.add(progress(member.memberId(), member.address(), memberState(member.memberId(), phase)));
@@ -56,10 +56,10 @@ final class ReconfigurationProgress {
 		if (this.state.isPrimary() && this.protocols.reconfiguration.warmUp() != null) {
 			return Phase.WARMING;
 		}
-		if (this.state.participants().endsEpoch()) {
+		if (this.state.knownMembership().endsEpoch()) {
 			return Phase.COMMITTING;
 		}
-		Membership membership = this.state.participants().membership();
+		Membership membership = this.state.knownMembership().membership();
 		if (membership.epoch() == 0) {
 			return Phase.NONE;
 		}
@@ -67,7 +67,7 @@ final class ReconfigurationProgress {
 			// The replica stopped before it finished entering the latest epoch
 			return Phase.TRANSITIONING;
 		}
-		return this.state.participants().isChecked() ? Phase.COMPLETE : Phase.TRANSITIONING;
+		return this.state.knownMembership().isChecked() ? Phase.COMPLETE : Phase.TRANSITIONING;
 	}
 
 	private MemberProgress progress(int memberId, String address, String stateName) {
@@ -110,7 +110,7 @@ final class ReconfigurationProgress {
 			.filter((member) -> member.state().equals("transitioning"))
 			.map(MemberProgress::address)
 			.toList();
-		return "a quorum of the members of epoch " + this.state.participants().membership().epoch()
+		return "a quorum of the members of epoch " + this.state.knownMembership().membership().epoch()
 				+ " to reach normal status"
 				+ (silent.isEmpty() ? "" : "; no contact in that epoch with " + TargetMembers.list(silent));
 	}

@@ -10,7 +10,7 @@ import dev.viewstamped.internal.protocol.model.GroupLocation;
 import dev.viewstamped.internal.protocol.model.Lifecycle;
 import dev.viewstamped.internal.protocol.model.Member;
 import dev.viewstamped.internal.protocol.model.StateCheck;
-import dev.viewstamped.internal.protocol.replica.core.Participants;
+import dev.viewstamped.internal.protocol.replica.core.KnownMembership;
 import dev.viewstamped.internal.protocol.replica.core.ReplicaState;
 import dev.viewstamped.internal.protocol.replica.options.ReplicaOptions;
 import dev.viewstamped.internal.protocol.replica.port.BackgroundExecutor;
@@ -88,8 +88,8 @@ public final class Replica {
 	}
 
 	void started() {
-		this.state.participants().updatePeersIfChanged();
-		this.state.participants().updatePeers();
+		this.state.knownMembership().updatePeersIfChanged();
+		this.state.knownMembership().updatePeers();
 		tick();
 		// Reset the failure detector, since no messages could be received while the
 		// storage was being read
@@ -102,7 +102,7 @@ public final class Replica {
 	public void onMessage(PeerMessage message) {
 		if (isRunning()) {
 			this.state.advanceClockToInput();
-			this.state.participants().updatePeersIfChanged();
+			this.state.knownMembership().updatePeersIfChanged();
 			this.dispatch.on(message);
 		}
 	}
@@ -155,11 +155,11 @@ public final class Replica {
 	 */
 	public void onAddress(Member replica) {
 		int id = replica.memberId();
-		Participants participants = this.state.participants();
+		KnownMembership knownMembership = this.state.knownMembership();
 		this.state.readClock();
 		if (this.state.identifiesByDirectory()
-				&& !(participants.isKnown(id) && this.protocols.failureDetector.isInContact(id))) {
-			participants.foundAt(replica);
+				&& !(knownMembership.isKnown(id) && this.protocols.failureDetector.isInContact(id))) {
+			knownMembership.foundAt(replica);
 		}
 	}
 
@@ -223,7 +223,7 @@ public final class Replica {
 		// appends the upgrade to the log
 		this.protocols.upgrade.tick();
 		this.protocols.operators.proceed();
-		this.protocols.succession.tick(this.protocols.reconfiguration.warmUp() == null);
+		this.protocols.outdatedPrimary.tick(this.protocols.reconfiguration.warmUp() == null);
 		this.protocols.ineligiblePrimary.proceed();
 		this.protocols.slowPrimary.tick();
 		this.protocols.standbyLifecycle.tick();
@@ -303,7 +303,7 @@ public final class Replica {
 		// The primary announces commits only slightly beyond what it has applied. It has
 		// just applied more entries, so it may now announce a higher commit-number
 		this.protocols.normalCase.announceCommit();
-		this.state.participants().updatePeersIfChanged();
+		this.state.knownMembership().updatePeersIfChanged();
 		// Reads come after applying, because they wait for entries to be applied
 		this.protocols.reads.flush();
 

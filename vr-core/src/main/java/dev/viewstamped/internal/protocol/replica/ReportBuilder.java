@@ -76,7 +76,7 @@ final class ReportBuilder {
 	}
 
 	private MembershipReport membership() {
-		Membership membership = this.state.addresses().current(this.state.participants().membership());
+		Membership membership = this.state.addresses().current(this.state.knownMembership().membership());
 		return new MembershipReport(this.protocols.bootstrap.hasFormed(),
 				this.protocols.reconfigurationProgress.current(), membership.oldConfiguration(), membership.standbys(),
 				membership.versions(), this.protocols.upgrade.report(), this.state.options().backup() != null,

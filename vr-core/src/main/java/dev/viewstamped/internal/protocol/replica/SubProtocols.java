@@ -47,8 +47,8 @@ import dev.viewstamped.internal.protocol.replica.transfer.StateTransfer;
 import dev.viewstamped.internal.protocol.replica.transfer.TransferSources;
 import dev.viewstamped.internal.protocol.replica.view.IneligiblePrimary;
 import dev.viewstamped.internal.protocol.replica.view.LeadershipTransfer;
+import dev.viewstamped.internal.protocol.replica.view.OutdatedPrimary;
 import dev.viewstamped.internal.protocol.replica.view.SlowPrimary;
-import dev.viewstamped.internal.protocol.replica.view.UpgradeSuccession;
 import dev.viewstamped.internal.protocol.replica.view.ViewChange;
 import dev.viewstamped.internal.protocol.state.StateMachine;
 
@@ -93,7 +93,7 @@ final class SubProtocols implements Transitions.Listener {
 
 	final ViewChange viewChange;
 
-	final UpgradeSuccession succession;
+	final OutdatedPrimary outdatedPrimary;
 
 	final IneligiblePrimary ineligiblePrimary;
 
@@ -163,7 +163,7 @@ final class SubProtocols implements Transitions.Listener {
 		this.epochs = new Epochs(state, this.transitions, this.failureDetector, this.stateTransfer, this.normalCase);
 		LeadershipTransfer leadershipTransfer = new LeadershipTransfer(state, this.failureDetector, this.releases,
 				this.normalCase, this.sequencer, this.viewChange);
-		this.succession = new UpgradeSuccession(state, this.releases, leadershipTransfer);
+		this.outdatedPrimary = new OutdatedPrimary(state, this.releases, leadershipTransfer);
 		this.ineligiblePrimary = new IneligiblePrimary(state, this.failureDetector, leadershipTransfer);
 		this.slowPrimary = new SlowPrimary(state, this.failureDetector, leadershipTransfer);
 		this.requests = new ClientRequests(state, this.routes, this.applier, this.normalCase, this.sequencer,
@@ -230,9 +230,9 @@ final class SubProtocols implements Transitions.Listener {
 				this.autopilot.applied(entry);
 			}
 			if (entry.operation() == Operation.ADMIT || entry.operation() == Operation.DISMISS) {
-				this.standbyLifecycle.applied(this.state.participants().membership());
+				this.standbyLifecycle.applied(this.state.knownMembership().membership());
 			}
-			this.state.participants().updatePeersIfChanged();
+			this.state.knownMembership().updatePeersIfChanged();
 			this.epochs.applied(entry.operation());
 			this.state.forgetDeparted();
 		}
@@ -255,7 +255,7 @@ final class SubProtocols implements Transitions.Listener {
 		// Reset what the sub-protocols remember of earlier views. Reset normalCase last,
 		// because it may commit entries
 		this.stateTransfer.forget();
-		this.state.participants().updatePeersIfChanged();
+		this.state.knownMembership().updatePeersIfChanged();
 		this.bootstrap.becameNormal();
 		this.applier.becameNormal();
 		this.sequencer.enteredView();
@@ -286,7 +286,7 @@ final class SubProtocols implements Transitions.Listener {
 			this.recovery.takeIncarnationAfter(known);
 		}
 		else if (this.state.isStandby()) {
-			this.state.participants().markDropped();
+			this.state.knownMembership().markDropped();
 		}
 		else {
 			this.state.stop(new Condition.Superseded(this.state.self()));

@@ -39,7 +39,7 @@ final class Rounds {
 
 	private final Map<String, Supplier<ProbeResult>> answers = new TreeMap<>();
 
-	private Memory memory = Memory.of(ProcessHistory.EMPTY);
+	private DiscoveryMemory memory = DiscoveryMemory.of(ProcessHistory.EMPTY);
 
 	private LocalState local = new LocalState(true, null, -1, null, List.of(), null);
 

@@ -111,8 +111,8 @@ public final class ReplicaChangeDetector {
 		seen[10] = (transfer != null) ? transfer.opNumber() : -1;
 		seen[11] = (transfer != null) ? transfer.pages() : -1;
 		seen[12] = this.state.viewChanges();
-		seen[13] = this.state.participants().endsEpoch() ? 1 : 0;
-		seen[14] = this.state.participants().isChecked() ? 1 : 0;
+		seen[13] = this.state.knownMembership().endsEpoch() ? 1 : 0;
+		seen[14] = this.state.knownMembership().isChecked() ? 1 : 0;
 		seen[15] = this.stateTransfer.checkpoint().receivedPages();
 		seen[16] = this.state.log().firstOpNumber();
 	}
@@ -123,7 +123,7 @@ public final class ReplicaChangeDetector {
 		seen[2] = this.state.configuration();
 		seen[3] = this.state.quorums();
 		seen[4] = this.state.crashVector();
-		seen[5] = this.state.participants().membership();
+		seen[5] = this.state.knownMembership().membership();
 		seen[6] = this.state.log().base();
 		seen[7] = this.state.log().lastViewstamp();
 		seen[8] = this.reconfiguration.warmUp();

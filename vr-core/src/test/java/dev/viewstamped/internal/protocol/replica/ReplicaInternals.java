@@ -248,7 +248,7 @@ public interface ReplicaInternals {
 		 */
 		public boolean isAtEndOfEpoch() {
 			return status() == Status.TRANSITIONING || status() == Status.RETIRED
-					|| this.state.participants().endsEpoch();
+					|| this.state.knownMembership().endsEpoch();
 		}
 
 		public long commitNumber() {
@@ -263,7 +263,7 @@ public interface ReplicaInternals {
 		}
 
 		public Membership membership() {
-			return this.state.participants().membership();
+			return this.state.knownMembership().membership();
 		}
 
 		@Override

@@ -19,11 +19,12 @@ import java.util.stream.Stream;
 
 import dev.viewstamped.ReplicaUnavailableException;
 import dev.viewstamped.internal.boot.actuate.NodeDescription;
+import dev.viewstamped.internal.group.LinkSettings;
 import dev.viewstamped.internal.group.ReplicaGroup;
 import dev.viewstamped.internal.map.key.Partition;
 import dev.viewstamped.internal.partitioning.Partitioning;
 import dev.viewstamped.internal.protocol.message.Header;
-import dev.viewstamped.internal.shard.model.Directory;
+import dev.viewstamped.internal.shard.model.GroupDirectory;
 import dev.viewstamped.internal.shard.model.ShardDescription;
 import dev.viewstamped.internal.shard.model.ShardDescription.LockSummary;
 import dev.viewstamped.internal.shard.model.ShardEntry;
@@ -54,7 +55,7 @@ final class ShardOverview {
 
 	private final Instant now;
 
-	private final @Nullable Directory directory;
+	private final @Nullable GroupDirectory directory;
 
 	private final List<Answer> answers;
 
@@ -84,12 +85,12 @@ final class ShardOverview {
 	 * Return the list of the application's groups. A client may not have fetched it yet.
 	 * In that case, use the list in the given response, and keep it updated from now on.
 	 */
-	private @Nullable Directory directory(@Nullable ShardDescription own) {
-		Directory known = this.partitioning.topology().directory();
+	private @Nullable GroupDirectory directory(@Nullable ShardDescription own) {
+		GroupDirectory known = this.partitioning.topology().directory();
 		if (known != null || own == null) {
 			return known;
 		}
-		Directory stored = own.directory();
+		GroupDirectory stored = own.directory();
 		if (stored == null || !stored.complete() || !stored.lists(own.number(), own.id())) {
 			return null;
 		}
@@ -145,7 +146,7 @@ final class ShardOverview {
 		StringBuilder digits = new StringBuilder();
 		IntStream.of(this.owners)
 			.forEach((owner) -> digits
-				.append((owner != UNKNOWN_OWNER) ? Character.forDigit(owner, Directory.MAX_GROUPS) : '?'));
+				.append((owner != UNKNOWN_OWNER) ? Character.forDigit(owner, LinkSettings.MAX_GROUPS) : '?'));
 		return new JsonObject().with("groups", this.answers.stream().map(this::describe).toList())
 			.with("slotsToMove", this.directory, (it) -> countSlots((slot) -> this.owners[slot] != it.homeOf(slot)))
 			.with("moves",

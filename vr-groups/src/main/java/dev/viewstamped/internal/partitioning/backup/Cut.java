@@ -24,7 +24,7 @@ import dev.viewstamped.internal.feature.backup.Backups;
 import dev.viewstamped.internal.protocol.replica.port.Time;
 import dev.viewstamped.internal.protocol.state.BackupFile;
 import dev.viewstamped.internal.protocol.state.BackupHeader;
-import dev.viewstamped.internal.shard.model.Directory;
+import dev.viewstamped.internal.shard.model.GroupDirectory;
 import dev.viewstamped.internal.shard.model.ShardEntry;
 import dev.viewstamped.internal.shard.routing.ShardAdmin;
 import dev.viewstamped.internal.spi.log.NonBlockingLog;
@@ -133,7 +133,7 @@ final class Cut {
 				pause(group);
 			}
 			for (ShardEntry group : this.groups) {
-				Directory directory = retry(group, startNanos, () -> this.queries.capture(group));
+				GroupDirectory directory = retry(group, startNanos, () -> this.queries.capture(group));
 				if (group.number() == 0 && !idsOf(directory.groups()).equals(idsOf(this.groups))) {
 					throw new BackupBusyException("A group has just joined or left");
 				}

@@ -11,7 +11,7 @@ import dev.viewstamped.internal.group.GroupSettings;
 import dev.viewstamped.internal.partitioning.Partitioning;
 import dev.viewstamped.internal.protocol.replica.port.CapturedState;
 import dev.viewstamped.internal.protocol.replica.port.Time;
-import dev.viewstamped.internal.shard.model.Directory;
+import dev.viewstamped.internal.shard.model.GroupDirectory;
 import dev.viewstamped.internal.shard.model.ShardEntry;
 import dev.viewstamped.internal.thread.GroupThreads;
 
@@ -48,7 +48,7 @@ public final class Cuts implements Backups.AllGroups {
 			throw new BackupRefusedException("This member is a witness, which has no links to the other groups. "
 					+ "Take and schedule the backups on full members");
 		}
-		Directory own = Directory.in(state.snapshot().get()::map);
+		GroupDirectory own = GroupDirectory.in(state.snapshot().get()::map);
 		if (own == null || !own.complete() || !own.lists(this.settings.links().number(), state.groupId())) {
 			throw new BackupBusyException("Not all groups have registered with group 0 yet");
 		}
@@ -59,9 +59,9 @@ public final class Cuts implements Backups.AllGroups {
 	/**
 	 * Ask group 0 for the list of groups, because the local copy may lag.
 	 */
-	private List<ShardEntry> latestGroups(Directory own) {
+	private List<ShardEntry> latestGroups(GroupDirectory own) {
 		try {
-			Directory latest = Cut.await(this.partitioning.topology().describe(own.entry(0))).directory();
+			GroupDirectory latest = Cut.await(this.partitioning.topology().describe(own.entry(0))).directory();
 			return ((latest != null && latest.complete() && latest.firstId().equals(own.firstId())) ? latest : own)
 				.groups();
 		}

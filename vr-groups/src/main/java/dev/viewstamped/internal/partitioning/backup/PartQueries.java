@@ -6,7 +6,7 @@ import java.util.concurrent.CompletableFuture;
 import dev.viewstamped.CommandRejectedException;
 import dev.viewstamped.VrException;
 import dev.viewstamped.internal.handler.execution.Deferral;
-import dev.viewstamped.internal.shard.model.Directory;
+import dev.viewstamped.internal.shard.model.GroupDirectory;
 import dev.viewstamped.internal.shard.model.ShardEntry;
 import dev.viewstamped.internal.shard.model.ShardJson;
 import dev.viewstamped.internal.shard.model.ShardMessage.Pause;
@@ -31,8 +31,8 @@ record PartQueries(ShardAdmin admin, UUID cut) {
 	 * may be retried as long as the pause lasts.
 	 * @return the group's directory, once its state has been captured
 	 */
-	CompletableFuture<Directory> capture(ShardEntry group) {
-		return ask(group, Action.CAPTURE, 0, 0).thenApply((reply) -> ShardJson.read(reply, Directory.class));
+	CompletableFuture<GroupDirectory> capture(ShardEntry group) {
+		return ask(group, Action.CAPTURE, 0, 0).thenApply((reply) -> ShardJson.read(reply, GroupDirectory.class));
 	}
 
 	CompletableFuture<byte[]> read(ShardEntry group, long opNumber, long offset) {

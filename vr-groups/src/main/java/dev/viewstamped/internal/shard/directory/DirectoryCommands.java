@@ -12,7 +12,7 @@ import dev.viewstamped.internal.protocol.message.Header;
 import dev.viewstamped.internal.protocol.state.HandlerResult;
 import dev.viewstamped.internal.shard.member.ShardCommand;
 import dev.viewstamped.internal.shard.member.ShardContext;
-import dev.viewstamped.internal.shard.model.Directory;
+import dev.viewstamped.internal.shard.model.GroupDirectory;
 import dev.viewstamped.internal.shard.model.ShardEntry;
 import dev.viewstamped.internal.shard.model.ShardJson;
 import dev.viewstamped.internal.shard.model.ShardMessage;
@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.util.Assert;
 
 /**
- * Executes the commands that change the {@link Directory}, a group's copy of it, or
+ * Executes the commands that change the {@link GroupDirectory}, a group's copy of it, or
  * whether the group is paused or retired.
  */
 public final class DirectoryCommands {
@@ -70,8 +70,8 @@ public final class DirectoryCommands {
 		}
 		ShardEntry own = new ShardEntry(0, this.context.groupId(), this.context.local().addresses(),
 				command.invocation().versions().level(), false);
-		Directory directory = Objects.requireNonNullElseGet(command.head().directory(),
-				() -> new Directory(0, List.of(own), null, List.of()));
+		GroupDirectory directory = Objects.requireNonNullElseGet(command.head().directory(),
+				() -> new GroupDirectory(0, List.of(own), null, List.of()));
 		if (!directory.lists(0, own.id())) {
 			UUID cut = command.head().cut();
 			if (cut == null) {
@@ -110,7 +110,7 @@ public final class DirectoryCommands {
 		return this.context.obstacleToForeignChanges(command.head());
 	}
 
-	private static @Nullable Deferral obstacleToUpdate(Register register, ShardEntry known, Directory directory) {
+	private static @Nullable Deferral obstacleToUpdate(Register register, ShardEntry known, GroupDirectory directory) {
 		if (known.id() != null && !known.id().equals(register.group().id())) {
 			return replaced(
 					("the number %s belongs to the group %s at %s. If that is another group, give this one another vr.storage.directory and the "
@@ -127,7 +127,7 @@ public final class DirectoryCommands {
 		return null;
 	}
 
-	private static @Nullable Deferral obstacleToJoining(Register register, Directory directory, ShardState head) {
+	private static @Nullable Deferral obstacleToJoining(Register register, GroupDirectory directory, ShardState head) {
 		ShardEntry group = register.group();
 		int next = directory.groups().size();
 		if (register.cut() != null) {
@@ -156,11 +156,11 @@ public final class DirectoryCommands {
 		return new Deferral(Deferral.Kind.REPLACED, reason, null);
 	}
 
-	private HandlerResult store(Directory directory, ShardCommand command) {
+	private HandlerResult store(GroupDirectory directory, ShardCommand command) {
 		ShardState head = command.head();
 		int number = this.context.local().number();
 		UUID id = this.context.local().id();
-		Directory stored = head.directory();
+		GroupDirectory stored = head.directory();
 		boolean newer = stored == null || !stored.lists(number, id)
 				|| (stored.firstId().equals(directory.firstId()) && stored.version() < directory.version());
 		if (number == 0 || !newer || !directory.lists(number, id) || !directory.complete()) {
@@ -172,7 +172,7 @@ public final class DirectoryCommands {
 	}
 
 	private HandlerResult drain(int number, ShardCommand command) {
-		Directory directory = command.head().directory();
+		GroupDirectory directory = command.head().directory();
 		ShardEntry group = (directory != null) ? directory.entry(number) : null;
 		if (directory == null || group == null || this.context.local().number() != 0) {
 			return command.defer(replaced("there is no group %s besides group 0".formatted(number)));
@@ -185,7 +185,8 @@ public final class DirectoryCommands {
 		if (!command.head().isListed()) {
 			return command.defer(Deferral.busy("the groups are being restored"));
 		}
-		Directory changed = directory.with(new ShardEntry(number, group.id(), group.addresses(), group.level(), true));
+		GroupDirectory changed = directory
+			.with(new ShardEntry(number, group.id(), group.addresses(), group.level(), true));
 		write(changed, command);
 		return command.reply(changed);
 	}
@@ -246,8 +247,8 @@ public final class DirectoryCommands {
 		return command.reply(resumes);
 	}
 
-	private static void write(Directory directory, ShardCommand command) {
-		command.set(Directory.TREE, KeyRange.MIN_KEY, ShardJson.write(directory));
+	private static void write(GroupDirectory directory, ShardCommand command) {
+		command.set(GroupDirectory.TREE, KeyRange.MIN_KEY, ShardJson.write(directory));
 		if (directory.groups().size() > 1) {
 			PartitionedMaps.updateLevel(command.changes(), directory.commonLevel(), command.invocation().opNumber());
 		}

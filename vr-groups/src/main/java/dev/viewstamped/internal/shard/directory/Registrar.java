@@ -10,7 +10,7 @@ import java.util.function.Consumer;
 import dev.viewstamped.internal.group.LinkSettings;
 import dev.viewstamped.internal.handler.execution.Deferral;
 import dev.viewstamped.internal.shard.member.ShardContext;
-import dev.viewstamped.internal.shard.model.Directory;
+import dev.viewstamped.internal.shard.model.GroupDirectory;
 import dev.viewstamped.internal.shard.model.ShardEntry;
 import dev.viewstamped.internal.shard.model.ShardMessage;
 import dev.viewstamped.internal.shard.model.ShardMessage.Leave;
@@ -86,7 +86,7 @@ public final class Registrar {
 	}
 
 	private void join(ShardEntry own, ShardState applied, boolean primary) {
-		Directory stored = applied.directory();
+		GroupDirectory stored = applied.directory();
 		UUID cut = applied.cut();
 		if (stored != null && cut == null) {
 			this.context.local().stop(whyNotListed(own, stored));
@@ -100,7 +100,7 @@ public final class Registrar {
 		}
 	}
 
-	private static String whyNotListed(ShardEntry own, Directory stored) {
+	private static String whyNotListed(ShardEntry own, GroupDirectory stored) {
 		return stored.groups()
 			.stream()
 			.filter((group) -> Objects.equals(group.id(), own.id()))
@@ -112,8 +112,8 @@ public final class Registrar {
 	}
 
 	private void maintain(ShardEntry own, ShardState applied) {
-		Directory stored = applied.listing();
-		Directory latest = this.context.topology().directory();
+		GroupDirectory stored = applied.listing();
+		GroupDirectory latest = this.context.topology().directory();
 		if (latest == null || !latest.firstId().equals(stored.firstId()) || latest.version() < stored.version()) {
 			latest = stored;
 		}
@@ -147,7 +147,7 @@ public final class Registrar {
 	 * Push the directory from group 0 to another group. That group's own polling is not
 	 * enough, because all the addresses that it knows for group 0 may be outdated.
 	 */
-	private void announce(Directory directory, ShardEntry group) {
+	private void announce(GroupDirectory directory, ShardEntry group) {
 		int number = group.number();
 		if (this.announced[number] < directory.version() && !this.announcing.get(number)
 				&& this.context.links().to(group).hasPrimary()) {
@@ -181,7 +181,7 @@ public final class Registrar {
 		});
 	}
 
-	private void store(Directory directory) {
+	private void store(GroupDirectory directory) {
 		send(this.context.links().local(), null, new Store(directory), (stored) -> this.context.topology().refresh());
 	}
 

@@ -13,10 +13,10 @@ import dev.viewstamped.internal.handler.execution.Deferral;
 import dev.viewstamped.internal.map.Ownership.Holder;
 import dev.viewstamped.internal.map.PartitionedMaps;
 import dev.viewstamped.internal.map.key.Partition;
-import dev.viewstamped.internal.support.LibraryNames;
 import dev.viewstamped.internal.protocol.state.Cursor;
 import dev.viewstamped.internal.shard.model.ShardMessage.Lock;
 import dev.viewstamped.internal.shard.model.ShardMessage.Pause;
+import dev.viewstamped.internal.support.LibraryNames;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,7 +39,7 @@ import org.jspecify.annotations.Nullable;
  * @param pausedFor the ID of the backup for which the group is paused, if any
  * @param retired whether the group has been drained and has retired
  */
-public record ShardDescription(int number, @Nullable UUID id, @Nullable Directory directory, long[] slotVersions,
+public record ShardDescription(int number, @Nullable UUID id, @Nullable GroupDirectory directory, long[] slotVersions,
 		long entries, long locks, List<LockSummary> oldestLocks, List<LockSummary> moves, long decisions, long backlog,
 		@Nullable String obstacle, @Nullable UUID pausedFor, boolean retired) {
 

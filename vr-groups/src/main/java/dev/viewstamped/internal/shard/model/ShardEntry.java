@@ -6,7 +6,7 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A group as the {@link Directory} lists it.
+ * A group as the {@link GroupDirectory} lists it.
  *
  * @param number the number of the group
  * @param id its ID, or {@code null} if it has not registered since a restore

@@ -170,7 +170,7 @@ public sealed interface ShardMessage<R> {
 	 * @param claim what the sender knows about its group
 	 * @param cut the backup that the group was restored from, if any
 	 */
-	record Register(ShardEntry group, Claim claim, @Nullable UUID cut) implements ShardMessage<Directory> {
+	record Register(ShardEntry group, Claim claim, @Nullable UUID cut) implements ShardMessage<GroupDirectory> {
 
 		/**
 		 * What the sender of a registration knows about its group.
@@ -196,13 +196,13 @@ public sealed interface ShardMessage<R> {
 	/**
 	 * Stores a copy of the directory.
 	 */
-	record Store(Directory directory) implements ShardMessage<Boolean> {
+	record Store(GroupDirectory directory) implements ShardMessage<Boolean> {
 	}
 
 	/**
 	 * Marks a group as draining in the directory.
 	 */
-	record Drain(int number) implements ShardMessage<Directory> {
+	record Drain(int number) implements ShardMessage<GroupDirectory> {
 	}
 
 	/**

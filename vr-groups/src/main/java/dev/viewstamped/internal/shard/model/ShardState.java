@@ -54,9 +54,9 @@ public final class ShardState {
 
 	private final @Nullable UUID id;
 
-	private final @Nullable Directory directory;
+	private final @Nullable GroupDirectory directory;
 
-	public ShardState(Function<String, Tree> trees, int number, @Nullable UUID id, @Nullable Directory directory) {
+	public ShardState(Function<String, Tree> trees, int number, @Nullable UUID id, @Nullable GroupDirectory directory) {
 		this.trees = trees;
 		this.number = number;
 		this.id = id;
@@ -87,11 +87,11 @@ public final class ShardState {
 		return this.id;
 	}
 
-	public @Nullable Directory directory() {
+	public @Nullable GroupDirectory directory() {
 		return this.directory;
 	}
 
-	public Directory listing() {
+	public GroupDirectory listing() {
 		return Objects.requireNonNull(this.directory);
 	}
 

@@ -15,7 +15,7 @@ import dev.viewstamped.internal.map.key.Partition;
 import dev.viewstamped.internal.protocol.state.HandlerResult;
 import dev.viewstamped.internal.shard.member.ShardCommand;
 import dev.viewstamped.internal.shard.member.ShardContext;
-import dev.viewstamped.internal.shard.model.Directory;
+import dev.viewstamped.internal.shard.model.GroupDirectory;
 import dev.viewstamped.internal.shard.model.ShardEntry;
 import dev.viewstamped.internal.shard.model.ShardMessage.Advance;
 import dev.viewstamped.internal.shard.model.ShardState;
@@ -72,7 +72,7 @@ public final class Mover {
 			return;
 		}
 		int own = this.context.local().number();
-		Directory directory = applied.listing();
+		GroupDirectory directory = applied.listing();
 		BitSet owned = applied.ownership().owned();
 		Map<Integer, List<Integer>> missing = IntStream.range(0, Partition.SLOTS)
 			.filter((slot) -> !owned.get(slot) && directory.homeOf(slot) == own)

@@ -30,7 +30,7 @@ import dev.viewstamped.internal.map.key.Partition;
 import dev.viewstamped.internal.protocol.client.VrClient;
 import dev.viewstamped.internal.protocol.message.QueryReply;
 import dev.viewstamped.internal.protocol.message.Reply;
-import dev.viewstamped.internal.shard.model.Directory;
+import dev.viewstamped.internal.shard.model.GroupDirectory;
 import dev.viewstamped.internal.shard.model.ShardEntry;
 import dev.viewstamped.internal.template.PartitionRouter;
 import org.jspecify.annotations.Nullable;
@@ -121,7 +121,7 @@ public final class Router implements PartitionRouter {
 	 * Return the group with the given number, or group 0 if that number is unknown.
 	 */
 	private Target target(int number) {
-		Directory directory = this.topology.directory();
+		GroupDirectory directory = this.topology.directory();
 		if (directory == null) {
 			return new Target(0, this.links.first(), null);
 		}

@@ -7,7 +7,7 @@ import java.util.function.Function;
 
 import dev.viewstamped.ReadOptions.Consistency;
 import dev.viewstamped.internal.protocol.state.Tree;
-import dev.viewstamped.internal.shard.model.Directory;
+import dev.viewstamped.internal.shard.model.GroupDirectory;
 import dev.viewstamped.internal.shard.model.ShardCodec;
 import dev.viewstamped.internal.shard.model.ShardEntry;
 import dev.viewstamped.internal.shard.model.ShardMessage;
@@ -42,7 +42,7 @@ public final class ShardAdmin {
 	/**
 	 * Start to move all slots away from the highest group, which then retires.
 	 */
-	public CompletableFuture<Directory> drain(int number) {
+	public CompletableFuture<GroupDirectory> drain(int number) {
 		return send(this.links.first(), null, new Drain(number))
 			.whenComplete((directory, failure) -> this.topology.refresh());
 	}

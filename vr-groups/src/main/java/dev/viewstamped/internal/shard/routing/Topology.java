@@ -21,7 +21,7 @@ import dev.viewstamped.internal.handler.failure.Failure;
 import dev.viewstamped.internal.map.key.Partition;
 import dev.viewstamped.internal.protocol.client.VrClient;
 import dev.viewstamped.internal.protocol.message.QueryReply;
-import dev.viewstamped.internal.shard.model.Directory;
+import dev.viewstamped.internal.shard.model.GroupDirectory;
 import dev.viewstamped.internal.shard.model.ShardCodec;
 import dev.viewstamped.internal.shard.model.ShardDescription;
 import dev.viewstamped.internal.shard.model.ShardEntry;
@@ -65,7 +65,7 @@ public final class Topology {
 	/** The number of the group that owns each slot. The array is copied on write. */
 	private volatile byte[] owners = new byte[Partition.SLOTS];
 
-	private volatile @Nullable Directory directory;
+	private volatile @Nullable GroupDirectory directory;
 
 	private volatile @Nullable UUID firstId;
 
@@ -80,12 +80,12 @@ public final class Topology {
 	/**
 	 * Return the latest directory of groups, or {@code null} if only one group is known.
 	 */
-	public @Nullable Directory directory() {
+	public @Nullable GroupDirectory directory() {
 		return this.directory;
 	}
 
 	public List<ShardEntry> groups() {
-		Directory current = this.directory;
+		GroupDirectory current = this.directory;
 		return (current != null) ? current.groups() : List.of();
 	}
 
@@ -195,13 +195,13 @@ public final class Topology {
 		if (description.number() == 0) {
 			this.firstId = id;
 		}
-		Directory offered = description.directory();
+		GroupDirectory offered = description.directory();
 		boolean changed = offered != null && offered.complete() && offered.lists(description.number(), id)
 				&& supersedes(offered, link == this.links.local());
 		if (changed) {
 			adopt(Objects.requireNonNull(offered));
 		}
-		Directory current = this.directory;
+		GroupDirectory current = this.directory;
 		if (current != null && current.lists(description.number(), id)) {
 			byte[] updated = this.owners.clone();
 			for (int slot = 0; slot < Partition.SLOTS; slot++) {
@@ -220,14 +220,14 @@ public final class Topology {
 	 * both have the same ID for group 0, the higher version wins. Otherwise, as after a
 	 * restore, versions are not comparable, and only the local group is trusted.
 	 */
-	private boolean supersedes(Directory offered, boolean local) {
-		Directory current = this.directory;
+	private boolean supersedes(GroupDirectory offered, boolean local) {
+		GroupDirectory current = this.directory;
 		return (current != null && current.firstId().equals(offered.firstId())) ? offered.version() > current.version()
 				: local;
 	}
 
-	private void adopt(Directory adopted) {
-		Directory before = this.directory;
+	private void adopt(GroupDirectory adopted) {
+		GroupDirectory before = this.directory;
 		if (before == null || !before.firstId().equals(adopted.firstId())) {
 			Arrays.fill(this.versions, 0);
 			this.owners = new byte[Partition.SLOTS];

@@ -29,9 +29,9 @@ import org.jspecify.annotations.Nullable;
  * there is no deadlock.
  * <p>
  * Commands that need the same locks may share an attempt, and then each has its
- * {@link Turn}. They join before the first lock is requested, because a lock fixes the
- * time and the application level that handlers see for its group, and those must not
- * predate a command's call.
+ * {@link CommandTransaction}. They join before the first lock is requested, because a
+ * lock fixes the time and the application level that handlers see for its group, and
+ * those must not predate a command's call.
  */
 final class Attempt {
 
@@ -68,7 +68,7 @@ final class Attempt {
 	private final Wakeup wakeup = new Wakeup();
 
 	/** The commands whose handler has not started. */
-	private final Set<Turn> waiting = new LinkedHashSet<>();
+	private final Set<CommandTransaction> waiting = new LinkedHashSet<>();
 
 	private final List<HeldLock> locks = new ArrayList<>();
 
@@ -89,7 +89,8 @@ final class Attempt {
 	/**
 	 * Create an attempt.
 	 * @param steps the groups and their partitions, highest group first
-	 * @param earlierNeeds the {@link Turn#unmetNeeds()} of the call's last attempt
+	 * @param earlierNeeds the {@link CommandTransaction#unmetNeeds()} of the call's last
+	 * attempt
 	 */
 	Attempt(ShardContext context, List<Step> steps, Map<Integer, Need> earlierNeeds) {
 		this.context = context;
@@ -103,7 +104,7 @@ final class Attempt {
 		return !this.started && this.failure == null && this.waiting.size() < MAX_TURNS;
 	}
 
-	void join(Turn turn) {
+	void join(CommandTransaction turn) {
 		this.waiting.add(turn);
 	}
 
@@ -124,7 +125,8 @@ final class Attempt {
 			this.wakeup.fire();
 			return;
 		}
-		Turn oldest = Collections.max(this.waiting, Comparator.comparingLong(Turn::callAgeNanos));
+		CommandTransaction oldest = Collections.max(this.waiting,
+				Comparator.comparingLong(CommandTransaction::callAgeNanos));
 		Lock lock = new Lock(this.id, this.context.local().number(), this.context.groupId(), oldest.claim().command(),
 				this.waiting.size(), step.prefixes(), oldest.callAgeNanos(),
 				this.earlierNeeds.get(step.group().number()));
@@ -179,7 +181,7 @@ final class Attempt {
 		this.wakeup.fire();
 	}
 
-	void abort(Turn turn, Deferral reason) {
+	void abort(CommandTransaction turn, Deferral reason) {
 		if (this.failure != null) {
 			return;
 		}
@@ -199,7 +201,7 @@ final class Attempt {
 	 * Record that the handler of a command is about to run.
 	 * @return whether it is the last command to run under this attempt's locks
 	 */
-	boolean admit(Turn turn) {
+	boolean admit(CommandTransaction turn) {
 		long now = this.context.nowNanos();
 		this.waiting.remove(turn);
 		this.running = true;
@@ -258,7 +260,7 @@ final class Attempt {
 	/**
 	 * Return whether this attempt has dropped a waiting command without running it.
 	 */
-	boolean hasDismissed(Turn turn) {
+	boolean hasDismissed(CommandTransaction turn) {
 		return !this.waiting.contains(turn);
 	}
 

@@ -14,7 +14,7 @@ import dev.viewstamped.internal.protocol.state.Cursor;
 import dev.viewstamped.internal.protocol.state.HandlerResult;
 import dev.viewstamped.internal.shard.member.ShardCommand;
 import dev.viewstamped.internal.shard.member.ShardContext;
-import dev.viewstamped.internal.shard.model.Directory;
+import dev.viewstamped.internal.shard.model.GroupDirectory;
 import dev.viewstamped.internal.shard.model.ShardJson;
 import dev.viewstamped.internal.shard.model.ShardMessage.Forget;
 import dev.viewstamped.internal.shard.model.ShardState;
@@ -62,7 +62,7 @@ public final class CommitSender {
 		}
 		byte[] stored = Objects.requireNonNull(applied.tree(ShardState.DECISIONS).get(key));
 		Decision decision = ShardJson.read(stored, Decision.class);
-		Directory directory = applied.listing();
+		GroupDirectory directory = applied.listing();
 		if (directory.lists(decision.participant(), decision.participantId())) {
 			this.context.messenger()
 				.send(Objects.requireNonNull(directory.entry(decision.participant())), decision.commit(),

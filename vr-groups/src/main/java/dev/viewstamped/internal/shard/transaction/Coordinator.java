@@ -49,7 +49,7 @@ public final class Coordinator {
 	private final CommitSender commits;
 
 	/** The commands whose handler has not started, by the key of their request. */
-	private final Map<Object, Turn> pending = new HashMap<>();
+	private final Map<Object, CommandTransaction> pending = new HashMap<>();
 
 	/** The attempts that may still commit, by ID. Each tick removes the ended ones. */
 	private final Map<UUID, Attempt> undecided = new LinkedHashMap<>();
@@ -58,7 +58,7 @@ public final class Coordinator {
 	private final Map<List<Step>, Attempt> latest = new HashMap<>();
 
 	/** The commands whose entry is in the log but not yet applied, in log order. */
-	private final Deque<Turn> appended = new ArrayDeque<>();
+	private final Deque<CommandTransaction> appended = new ArrayDeque<>();
 
 	/**
 	 * The quota that a deferred call must reserve in each group at its next attempt. It
@@ -76,7 +76,7 @@ public final class Coordinator {
 		if (claim.late()) {
 			return giveUp(claim);
 		}
-		Turn turn = this.pending.get(claim.key());
+		CommandTransaction turn = this.pending.get(claim.key());
 		if (turn != null && !turn.attempt().hasDismissed(turn)) {
 			return resume(turn, claim, head);
 		}
@@ -98,7 +98,7 @@ public final class Coordinator {
 	 */
 	private Admission giveUp(Claim claim) {
 		Deferral reason = Deferral.busy("its partitions could not be locked within its timeout");
-		Turn turn = this.pending.remove(claim.key());
+		CommandTransaction turn = this.pending.remove(claim.key());
 		this.queue.leave(claim.key());
 		if (turn != null && !turn.attempt().hasDismissed(turn)) {
 			turn.attempt().abort(turn, reason);
@@ -145,7 +145,7 @@ public final class Coordinator {
 		Attempt previous = shares ? this.latest.get(locks) : null;
 		Attempt attempt = (previous != null && previous.isJoinable()) ? previous
 				: new Attempt(this.context, locks, earlierNeeds);
-		Turn turn = new Turn(this.context, attempt, claim, unlocked, this::appended);
+		CommandTransaction turn = new CommandTransaction(this.context, attempt, claim, unlocked, this::appended);
 		attempt.join(turn);
 		this.pending.put(claim.key(), turn);
 		if (attempt != previous) {
@@ -163,7 +163,7 @@ public final class Coordinator {
 		return attempt;
 	}
 
-	private Admission resume(Turn turn, Claim claim, ShardState head) {
+	private Admission resume(CommandTransaction turn, Claim claim, ShardState head) {
 		Attempt attempt = turn.attempt();
 		if (attempt.isLocking()) {
 			return Admission.after(attempt.signal());
@@ -188,7 +188,7 @@ public final class Coordinator {
 	/**
 	 * Check again that a command can run, now that its remote locks are held.
 	 */
-	private Admission admitLocked(Turn turn, Claim claim, ShardState head) {
+	private Admission admitLocked(CommandTransaction turn, Claim claim, ShardState head) {
 		Deferral failure = turn.attempt().failure();
 		Deferral obstacle = (failure != null) ? failure : head.obstacleToTransactions();
 		if (obstacle != null) {
@@ -205,7 +205,7 @@ public final class Coordinator {
 		return claim.footprint().partitions().stream().map(Partition::prefix).toList();
 	}
 
-	private void appended(Turn turn) {
+	private void appended(CommandTransaction turn) {
 		this.appended.add(turn);
 		CallKey call = CallKey.of(turn.claim());
 		this.needs.remove(call);
@@ -229,7 +229,7 @@ public final class Coordinator {
 	 * Tell the participants the outcome of the command whose entry has been applied.
 	 */
 	public void settleNext(ShardState applied) {
-		Turn turn = this.appended.remove();
+		CommandTransaction turn = this.appended.remove();
 		turn.decisions().forEach((key) -> this.commits.send(key, applied));
 		turn.attempt().settled();
 		(turn.decisions().isEmpty() ? this.context.statistics().unchanged : this.context.statistics().committed)

@@ -82,7 +82,7 @@ final class HeldLock {
 		this.released = last;
 		if (!last) {
 			this.changes = decided.addedTo(this.changes);
-			this.room = this.room.minus(Room.takenBy(growth));
+			this.room = this.room.minus(QuotaReservation.takenBy(growth));
 		}
 	}
 

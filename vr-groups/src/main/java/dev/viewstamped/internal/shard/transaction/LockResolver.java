@@ -7,7 +7,7 @@ import java.util.concurrent.TimeUnit;
 
 import dev.viewstamped.internal.map.Ownership.Holder;
 import dev.viewstamped.internal.shard.member.ShardContext;
-import dev.viewstamped.internal.shard.model.Directory;
+import dev.viewstamped.internal.shard.model.GroupDirectory;
 import dev.viewstamped.internal.shard.model.ShardMessage.Lock;
 import dev.viewstamped.internal.shard.model.ShardMessage.Release;
 import dev.viewstamped.internal.shard.model.ShardMessage.Resolve;
@@ -48,7 +48,7 @@ public final class LockResolver {
 		this.context.statistics().oldestLockNanos = oldestNanos;
 	}
 
-	private void resolve(Lock lock, Watch watch, Directory directory) {
+	private void resolve(Lock lock, Watch watch, GroupDirectory directory) {
 		watch.asking = true;
 		if (!directory.lists(lock.coordinator(), lock.coordinatorId())) {
 			release(lock, watch);

@@ -82,8 +82,8 @@ public final class Participant {
 			return command.defer(Deferral.NO_ROOM);
 		}
 		boolean own = lock.coordinator() == this.context.local().number();
-		StateSize room = (own || lock.locksSlots()) ? StateSize.ZERO : Room.of(quota, need.size(), lock.turns(),
-				areasOfPartitions(quota.layout()), head.tree(ShardState.LOCKS).size());
+		StateSize room = (own || lock.locksSlots()) ? StateSize.ZERO : QuotaReservation.of(quota, need.size(),
+				lock.turns(), areasOfPartitions(quota.layout()), head.tree(ShardState.LOCKS).size());
 		Reservations.set(command.changes(), ShardState.keyOf(lock.attempt()), room);
 		Holder holder = new Holder(lock.attempt(), invocation.opNumber(), invocation.timestampNanos());
 		command.set(ShardState.LOCKS, ShardState.keyOf(lock.attempt()), ShardState.encodeLock(holder, 0, lock));

@@ -10,11 +10,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.Collectors;
 
-import dev.viewstamped.internal.diagnostics.RecoveryText;
+import dev.viewstamped.internal.diagnostics.ForcedRecoveryText;
 import dev.viewstamped.internal.protocol.message.Header;
 import dev.viewstamped.internal.protocol.model.Member;
-import dev.viewstamped.internal.protocol.replica.report.RecoveryOutcome;
-import dev.viewstamped.internal.protocol.replica.report.RecoveryReport;
+import dev.viewstamped.internal.protocol.replica.report.ForcedRecoveryOutcome;
+import dev.viewstamped.internal.protocol.replica.report.ForcedRecoveryReport;
 import dev.viewstamped.internal.protocol.replica.report.ReplicaReport;
 import dev.viewstamped.internal.protocol.replica.report.Status;
 import dev.viewstamped.internal.runtime.VrNode;
@@ -61,7 +61,7 @@ final class RecoveryOperation {
 			}
 		}
 		if (this.groupNumber > 0) {
-			return refusal(new RecoveryOutcome.Refused(RecoveryOutcome.Reason.SEVERAL_GROUPS));
+			return refusal(new ForcedRecoveryOutcome.Refused(ForcedRecoveryOutcome.Reason.SEVERAL_GROUPS));
 		}
 		try {
 			return await(this.node
@@ -76,11 +76,11 @@ final class RecoveryOperation {
 		}
 	}
 
-	private WebEndpointResponse<OperationResponseBody> await(CompletableFuture<RecoveryOutcome> request)
+	private WebEndpointResponse<OperationResponseBody> await(CompletableFuture<ForcedRecoveryOutcome> request)
 			throws InterruptedException, ExecutionException, TimeoutException {
 		long deadlineNanos = System.nanoTime() + TIMEOUT.toNanos();
-		RecoveryOutcome outcome = request.get(TIMEOUT.toNanos(), TimeUnit.NANOSECONDS);
-		if (outcome instanceof RecoveryOutcome.Refused refused) {
+		ForcedRecoveryOutcome outcome = request.get(TIMEOUT.toNanos(), TimeUnit.NANOSECONDS);
+		if (outcome instanceof ForcedRecoveryOutcome.Refused refused) {
 			return refusal(refused);
 		}
 		while (true) {
@@ -95,7 +95,7 @@ final class RecoveryOperation {
 		}
 	}
 
-	private static WebEndpointResponse<OperationResponseBody> refusal(RecoveryOutcome.Refused refused) {
+	private static WebEndpointResponse<OperationResponseBody> refusal(ForcedRecoveryOutcome.Refused refused) {
 		return new WebEndpointResponse<>(describe(refused), GroupOperations.CONFLICT);
 	}
 
@@ -109,7 +109,7 @@ final class RecoveryOperation {
 	 * and the outcome of the latest attempt to recover.
 	 * @return the description, or {@code null} if there is nothing to report
 	 */
-	static @Nullable JsonObject describe(RecoveryReport report) {
+	static @Nullable JsonObject describe(ForcedRecoveryReport report) {
 		List<UUID> predecessors = report.ancestry().predecessors();
 		return (predecessors.isEmpty() && report.latest() == null) ? null
 				: new JsonObject()
@@ -118,13 +118,13 @@ final class RecoveryOperation {
 					.with("latest", report.latest(), RecoveryOperation::describe);
 	}
 
-	private static JsonObject describe(RecoveryOutcome outcome) {
-		JsonObject described = new JsonObject().with("message", RecoveryText.of(outcome));
-		if (outcome instanceof RecoveryOutcome.Refused it) {
+	private static JsonObject describe(ForcedRecoveryOutcome outcome) {
+		JsonObject described = new JsonObject().with("message", ForcedRecoveryText.of(outcome));
+		if (outcome instanceof ForcedRecoveryOutcome.Refused it) {
 			return described.with("reason", NodeDescription.label(it.reason()).replace('_', '-'))
 				.with("members", members(it.replicas()));
 		}
-		RecoveryOutcome.Recovered it = (RecoveryOutcome.Recovered) outcome;
+		ForcedRecoveryOutcome.Recovered it = (ForcedRecoveryOutcome.Recovered) outcome;
 		return described.with("groupId", Header.format(it.groupId()))
 			.with("predecessor", Header.format(it.predecessor()))
 			.with("lastOpNumber", it.lastOpNumber())

@@ -32,12 +32,12 @@ import dev.viewstamped.internal.protocol.model.Versions;
 import dev.viewstamped.internal.protocol.replica.options.Advice;
 import dev.viewstamped.internal.protocol.replica.options.AutopilotOptions;
 import dev.viewstamped.internal.protocol.replica.options.CheckpointOptions;
-import dev.viewstamped.internal.protocol.replica.options.OperatorCommands;
 import dev.viewstamped.internal.protocol.replica.options.PolicySettings;
 import dev.viewstamped.internal.protocol.replica.options.PolicySettings.Peers;
 import dev.viewstamped.internal.protocol.replica.options.ReplicaLimits;
 import dev.viewstamped.internal.protocol.replica.options.ReplicaOptions;
 import dev.viewstamped.internal.protocol.replica.options.ReplicaTiming;
+import dev.viewstamped.internal.protocol.replica.options.ShellCommands;
 import dev.viewstamped.internal.protocol.replica.options.UpgradeOptions;
 import dev.viewstamped.internal.protocol.replica.port.BackupSource;
 import dev.viewstamped.internal.runtime.HeapBudget;
@@ -233,8 +233,7 @@ class NodeSettings {
 		PolicySettings policy = PolicySettings.resolve(peers, StorageChoice.of(vr.storage()).durable(),
 				PolicySettings.Bootstrap.valueOf(vr.bootstrap().name()),
 				(vr.onStateLoss() != null) ? PolicySettings.OnStateLoss.valueOf(vr.onStateLoss().name()) : null,
-				vr.discovery().minInstances(), 
-				vr.groups().number() > 0 || vr.embedded().groups() > 1);
+				vr.discovery().minInstances(), vr.groups().number() > 0 || vr.embedded().groups() > 1);
 		PolicyConflict.in(policy).ifPresent((conflict) -> {
 			throw refusal(conflict.property(), conflict.reason(), conflict.action());
 		});
@@ -321,7 +320,7 @@ class NodeSettings {
 				checkpoints())
 			.withUpgrades(upgrades())
 			.withAdvice(new Advice("Start a replica there with vr.join=%s", "POST /actuator/vr/upgrade",
-					OperatorCommands.GENERIC))
+					ShellCommands.GENERIC))
 			.withKind(kind());
 	}
 

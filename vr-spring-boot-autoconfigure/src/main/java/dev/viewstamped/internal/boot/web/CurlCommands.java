@@ -6,7 +6,7 @@ import java.net.InetAddress;
 import dev.viewstamped.internal.boot.config.PortTls;
 import dev.viewstamped.internal.boot.config.TransportPath;
 import dev.viewstamped.internal.boot.config.TransportPort;
-import dev.viewstamped.internal.protocol.replica.options.OperatorCommands;
+import dev.viewstamped.internal.protocol.replica.options.ShellCommands;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.boot.context.properties.bind.Binder;
@@ -15,7 +15,7 @@ import org.springframework.core.env.Environment;
 /**
  * Builds the curl commands that messages suggest for the {@link OperatorEndpoint}.
  */
-public final class CurlCommands implements OperatorCommands {
+public final class CurlCommands implements ShellCommands {
 
 	private final OperatorSecret secret;
 

@@ -9,7 +9,7 @@ import dev.viewstamped.internal.protocol.message.Header;
 import dev.viewstamped.internal.protocol.model.GroupAncestry;
 import dev.viewstamped.internal.protocol.model.Succession;
 import dev.viewstamped.internal.protocol.replica.report.Condition;
-import dev.viewstamped.internal.protocol.replica.report.RecoveryReport;
+import dev.viewstamped.internal.protocol.replica.report.ForcedRecoveryReport;
 import org.junit.jupiter.api.Test;
 
 import static dev.viewstamped.internal.feature.kubernetes.MembershipReconcilerTests.assertWaits;
@@ -101,7 +101,7 @@ class BootstrapMarkerTests {
 		Groups group = Groups.of(3);
 		marker.advance(group.view());
 		UUID successor = new UUID(0, 7);
-		group.recovery = new RecoveryReport(GroupAncestry.NONE.succeededBy(successor, group.groupId, List.of(),
+		group.recovery = new ForcedRecoveryReport(GroupAncestry.NONE.succeededBy(successor, group.groupId, List.of(),
 				new Succession(Viewstamp.ZERO, false, 0, false)), null);
 		group.groupId = successor;
 		assertThat(marker.advance(group.view())).isEqualTo(ReconcilerAction.NONE);

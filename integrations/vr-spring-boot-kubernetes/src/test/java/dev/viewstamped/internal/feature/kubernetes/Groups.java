@@ -19,11 +19,11 @@ import dev.viewstamped.internal.protocol.model.Obstacle;
 import dev.viewstamped.internal.protocol.model.Standby;
 import dev.viewstamped.internal.protocol.model.Versions;
 import dev.viewstamped.internal.protocol.replica.report.Condition;
+import dev.viewstamped.internal.protocol.replica.report.ForcedRecoveryReport;
 import dev.viewstamped.internal.protocol.replica.report.MemberHealth;
 import dev.viewstamped.internal.protocol.replica.report.MembershipReport;
 import dev.viewstamped.internal.protocol.replica.report.PeerReport;
 import dev.viewstamped.internal.protocol.replica.report.QuorumReport;
-import dev.viewstamped.internal.protocol.replica.report.RecoveryReport;
 import dev.viewstamped.internal.protocol.replica.report.ReplicaReport;
 import dev.viewstamped.internal.protocol.replica.report.ReplicaStatistics;
 import dev.viewstamped.internal.protocol.replica.report.Role;
@@ -62,7 +62,7 @@ final class Groups {
 
 	boolean formed = true;
 
-	RecoveryReport recovery = RecoveryReport.NONE;
+	ForcedRecoveryReport recovery = ForcedRecoveryReport.NONE;
 
 	@Nullable Condition condition;
 

@@ -129,7 +129,7 @@ public final class Autopilot {
 	 * tracks this, because any may become the primary.
 	 */
 	private void watchInstances() {
-		Membership membership = this.state.participants().membership();
+		Membership membership = this.state.knownMembership().membership();
 		if (membership != this.watched) {
 			this.watched = membership;
 			Set<Integer> ids = membership.replicas().stream().map(Member::memberId).collect(Collectors.toSet());
@@ -141,7 +141,7 @@ public final class Autopilot {
 	}
 
 	private MembershipPolicy policy(AutopilotOptions options) {
-		Membership membership = this.state.addresses().current(this.state.participants().membership());
+		Membership membership = this.state.addresses().current(this.state.knownMembership().membership());
 		List<Observed> standbys = membership.standbys()
 			.stream()
 			.map((standby) -> observe(new Member(standby.memberId(), standby.address())))
@@ -162,7 +162,7 @@ public final class Autopilot {
 		// A durable replica is worth waiting for, because it returns with its state
 		boolean exited = !this.state.durability().isDurable() && this.failureDetector.hasProbablyExited(id);
 		return new Observed(replica, silentNanos, Math.min(silentNanos, this.state.nowNanos() - this.noQuorumNanos),
-				exited, this.failureDetector.stoppingNanos(id), this.state.participants().membership().isLeaving(id),
+				exited, this.failureDetector.stoppingNanos(id), this.state.knownMembership().membership().isLeaving(id),
 				this.failureDetector.stableNanos(id), this.failureDetector.health(id), traits);
 	}
 
@@ -172,7 +172,7 @@ public final class Autopilot {
 	}
 
 	private void append(MembershipDecision decision) {
-		Membership membership = this.state.addresses().current(this.state.participants().membership());
+		Membership membership = this.state.addresses().current(this.state.knownMembership().membership());
 		Member subject = decision.subject();
 		if (subject != null && decision.reason().dismisses()) {
 			this.normalCase.propose(Operation.DISMISS, new MembershipPayload.Dismissal(subject, decision.reason())
@@ -212,7 +212,7 @@ public final class Autopilot {
 	}
 
 	private @Nullable MembershipDecision admission(UUID processId) {
-		Standby standby = this.state.participants().appliedMembership().standbyOf(processId);
+		Standby standby = this.state.knownMembership().appliedMembership().standbyOf(processId);
 		return (standby != null)
 				? new MembershipDecision(Reason.JOINED, new Member(standby.memberId(), standby.address()), List.of())
 				: null;

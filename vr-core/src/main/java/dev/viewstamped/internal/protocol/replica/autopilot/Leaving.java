@@ -5,7 +5,7 @@ import dev.viewstamped.internal.protocol.model.GroupLocation;
 import dev.viewstamped.internal.protocol.model.Lifecycle;
 import dev.viewstamped.internal.protocol.model.Member;
 import dev.viewstamped.internal.protocol.replica.core.FailureDetector;
-import dev.viewstamped.internal.protocol.replica.core.Participants;
+import dev.viewstamped.internal.protocol.replica.core.KnownMembership;
 import dev.viewstamped.internal.protocol.replica.core.Peer;
 import dev.viewstamped.internal.protocol.replica.core.ReplicaState;
 import dev.viewstamped.internal.protocol.replica.options.AutopilotOptions;
@@ -75,7 +75,7 @@ public final class Leaving {
 		}
 		// A standby may exit once the log marks it as leaving. Committing that entry
 		// proves that the group works without this replica
-		return this.state.participants().appliedMembership().isLeaving(this.state.self()) ? Drain.RETIRED
+		return this.state.knownMembership().appliedMembership().isLeaving(this.state.self()) ? Drain.RETIRED
 				: Drain.UNANNOUNCED;
 	}
 
@@ -102,10 +102,10 @@ public final class Leaving {
 		if (!this.failureDetector.quorum().hasQuorum()) {
 			return this.state.status().hasLog();
 		}
-		Participants participants = this.state.participants();
-		boolean settled = this.state.isNormal() && participants.isChecked() && !participants.endsEpoch();
+		KnownMembership knownMembership = this.state.knownMembership();
+		boolean settled = this.state.isNormal() && knownMembership.isChecked() && !knownMembership.endsEpoch();
 		return this.state.isMember() && settled && (overdue || (keepsSize()
-				&& participants.others().stream().map(Member::memberId).noneMatch(this::isWorthAwaiting)));
+				&& knownMembership.others().stream().map(Member::memberId).noneMatch(this::isWorthAwaiting)));
 	}
 
 	/**
@@ -114,7 +114,7 @@ public final class Leaving {
 	 */
 	private boolean isWorthAwaiting(int memberId) {
 		return !this.failureDetector.isSilent(memberId) && !this.failureDetector.isStopping(memberId)
-				&& !this.state.participants().isReplaced(memberId)
+				&& !this.state.knownMembership().isReplaced(memberId)
 				&& !(this.state.isMember(memberId) && this.failureDetector.health(memberId) == MemberHealth.HEALTHY);
 	}
 
@@ -132,7 +132,7 @@ public final class Leaving {
 	 * provide it. Waiting would only make other stopping instances wait for this one.
 	 */
 	private boolean isStranded() {
-		return this.state.status() == Status.RECOVERING && this.state.participants()
+		return this.state.status() == Status.RECOVERING && this.state.knownMembership()
 			.others()
 			.stream()
 			.map(Member::memberId)
@@ -145,7 +145,7 @@ public final class Leaving {
 	 * members do not count towards that majority, because this replica may be cut off.
 	 */
 	private boolean areAllOthersLeaving(AutopilotOptions options) {
-		Participants participants = this.state.participants();
+		KnownMembership knownMembership = this.state.knownMembership();
 		long stopping = this.state.configuration()
 			.members()
 			.stream()
@@ -153,10 +153,10 @@ public final class Leaving {
 			.filter((id) -> id == this.state.self() || this.failureDetector.isStopping(id))
 			.count();
 		return hasAnnouncedLast() && stopping >= this.state.quorums().majority()
-				&& participants.others()
+				&& knownMembership.others()
 					.stream()
 					.map(Member::memberId)
-					.allMatch((id) -> participants.isReplaced(id) || isLeavingToo(id)
+					.allMatch((id) -> knownMembership.isReplaced(id) || isLeavingToo(id)
 							|| this.failureDetector.silentNanos(id) > options.replaceAfterNanos());
 	}
 
@@ -176,7 +176,7 @@ public final class Leaving {
 	 */
 	public @Nullable GroupLocation relocation() {
 		return (this.state.status() == Status.RETIRED && this.state.hasAutopilot())
-				? new GroupLocation(this.state.groupId(), this.state.participants().membership(), this.state.view())
+				? new GroupLocation(this.state.groupId(), this.state.knownMembership().membership(), this.state.view())
 				: null;
 	}
 

@@ -67,7 +67,7 @@ final class VoteWait {
 	}
 
 	private boolean isReleased() {
-		return this.state.participants().membership().isLeaving(this.state.self());
+		return this.state.knownMembership().membership().isLeaving(this.state.self());
 	}
 
 }

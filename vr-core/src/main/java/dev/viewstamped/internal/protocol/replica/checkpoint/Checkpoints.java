@@ -427,7 +427,7 @@ public final class Checkpoints {
 	private ProtocolSection appliedSection() {
 		long opNumber = this.applier.appliedNumber();
 		return new ProtocolSection(this.state.log().timestampNanos(opNumber), this.applier.lastWriteNanos(),
-				this.schedule.payloadBytes(), history(opNumber), this.state.participants().appliedMembership(),
+				this.schedule.payloadBytes(), history(opNumber), this.state.knownMembership().appliedMembership(),
 				this.applier.clientTable().snapshot());
 	}
 
@@ -451,7 +451,7 @@ public final class Checkpoints {
 	}
 
 	private void announce(CheckpointId id) {
-		this.state.participants().broadcastToFollowers(new CheckpointTaken(this.state.header(), id));
+		this.state.knownMembership().broadcastToFollowers(new CheckpointTaken(this.state.header(), id));
 	}
 
 	private void truncateLog(long maxOpNumber) {

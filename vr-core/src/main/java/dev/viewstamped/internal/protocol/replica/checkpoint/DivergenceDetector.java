@@ -99,7 +99,7 @@ final class DivergenceDetector {
 	}
 
 	private void remember(int memberId, CheckpointId id) {
-		this.checkpoints.keySet().removeIf(this.state.participants()::hasDeparted);
+		this.checkpoints.keySet().removeIf(this.state.knownMembership()::hasDeparted);
 		Deque<CheckpointId> latest = this.checkpoints.computeIfAbsent(memberId, (member) -> new ArrayDeque<>());
 		latest.removeIf((known) -> known.viewstamp().equals(id.viewstamp()));
 		latest.addLast(id);

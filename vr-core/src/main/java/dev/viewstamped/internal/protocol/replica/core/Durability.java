@@ -470,7 +470,7 @@ public final class Durability {
 	 * and any upgrade among the given log entries.
 	 */
 	private void raiseProtocol(List<Entry> entries) {
-		this.protocol = Math.max(this.protocol, this.state.participants().appliedMembership().versions().protocol());
+		this.protocol = Math.max(this.protocol, this.state.knownMembership().appliedMembership().versions().protocol());
 		for (Entry entry : entries) {
 			if (entry.operation() == Operation.UPGRADE) {
 				this.protocol = Math.max(this.protocol,

@@ -145,7 +145,7 @@ public final class FailureDetector {
 	 */
 	public Map<Integer, Lifecycle> lifecycles() {
 		Map<Integer, Lifecycle> reported = new HashMap<>(Map.of(this.state.self(), this.ownLifecycle));
-		for (Member other : this.state.participants().others()) {
+		for (Member other : this.state.knownMembership().others()) {
 			Peer peer = this.state.peer(other.memberId());
 			if (peer.pingNanos != NEVER && (peer.lifecycle.isStopping()
 					|| this.state.nowNanos() - peer.pingNanos < PolicyTiming.STAGE_NANOS)) {
@@ -164,7 +164,7 @@ public final class FailureDetector {
 	 * refuses new ones.
 	 */
 	public void recordRefusal(int memberId) {
-		if (this.state.participants().isKnown(memberId)) {
+		if (this.state.knownMembership().isKnown(memberId)) {
 			peer(memberId).disconnected = true;
 			peer(memberId).statelessNanos = this.state.nowNanos();
 		}
@@ -174,7 +174,7 @@ public final class FailureDetector {
 	 * Record that another replica has closed the connection on which its messages arrive.
 	 */
 	public void recordClose(int memberId) {
-		if (this.state.participants().isKnown(memberId)) {
+		if (this.state.knownMembership().isKnown(memberId)) {
 			peer(memberId).disconnected = true;
 			if (isStopping(memberId)) {
 				peer(memberId).statelessNanos = this.state.nowNanos();
@@ -378,8 +378,7 @@ public final class FailureDetector {
 		return new Ping(this.state.header(), this.state.isNormal(), this.ownLifecycle, this.ownStateCheck,
 				settings.location(this.state.self()), settings.ownVoters(), this.ownObstacle,
 				isStalling(this.state.self()), this.state.options().upgrades().build(), quotaBytes,
-				settings.ownQuotaReason(), this.state.nowNanos(), this.state.witnesses().own(),
-				null);
+				settings.ownQuotaReason(), this.state.nowNanos(), this.state.witnesses().own(), null);
 	}
 
 	private long nanosUntilPing() {
@@ -423,11 +422,11 @@ public final class FailureDetector {
 	private void send(Ping ping) {
 		if (this.state.isStandby() && this.lastStandbyPingNanos != NEVER && this.state.nowNanos()
 				- this.lastStandbyPingNanos < this.state.timing().viewChangeTimeoutNanos() / 2) {
-			this.state.participants().broadcast(ping);
+			this.state.knownMembership().broadcast(ping);
 		}
 		else {
 			this.lastStandbyPingNanos = this.state.nowNanos();
-			this.state.participants().broadcastToFollowers(ping);
+			this.state.knownMembership().broadcastToFollowers(ping);
 		}
 	}
 
@@ -532,10 +531,10 @@ public final class FailureDetector {
 	 * group is not in this replica's log.
 	 */
 	public List<Integer> admittedLater() {
-		int firstUnknown = this.state.participants().membership().nextMemberId();
+		int firstUnknown = this.state.knownMembership().membership().nextMemberId();
 		return this.state.peerIds()
 			.stream()
-			.filter((id) -> id >= firstUnknown && !this.state.participants().isKnown(id)
+			.filter((id) -> id >= firstUnknown && !this.state.knownMembership().isKnown(id)
 					&& isRecent(this.state.peer(id).pingNanos, SILENT_TIMEOUTS))
 			.sorted()
 			.toList();

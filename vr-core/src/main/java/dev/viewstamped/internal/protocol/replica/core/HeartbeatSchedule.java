@@ -39,7 +39,7 @@ public final class HeartbeatSchedule {
 	void tick(boolean healthy) {
 		long now = this.state.nowNanos();
 		if (!healthy || isMembershipChanging()) {
-			this.membership = this.state.participants().membership();
+			this.membership = this.state.knownMembership().membership();
 			onChange();
 		}
 		boolean wasSteady = this.steady;
@@ -60,7 +60,7 @@ public final class HeartbeatSchedule {
 
 	@SuppressWarnings("ReferenceEquality") // Every change creates a new one
 	private boolean isMembershipChanging() {
-		return this.membership != this.state.participants().membership() || this.state.participants().endsEpoch();
+		return this.membership != this.state.knownMembership().membership() || this.state.knownMembership().endsEpoch();
 	}
 
 	boolean isSteady() {

@@ -157,7 +157,7 @@ public final class LogApplier {
 				return true;
 			}
 			if (this.appliedNumber == 0) {
-				this.state.participants().applied(appliedMembership());
+				this.state.knownMembership().applied(appliedMembership());
 			}
 			Entry entry = this.state.log().get(this.appliedNumber + 1);
 			if (!makeRoomFor(entry)) {
@@ -269,7 +269,7 @@ public final class LogApplier {
 
 	public Membership appliedMembership() {
 		return (this.appliedNumber == 0) ? Membership.first(firstConfiguration())
-				: this.state.participants().appliedMembership();
+				: this.state.knownMembership().appliedMembership();
 	}
 
 	/**
@@ -296,12 +296,12 @@ public final class LogApplier {
 			}
 		}
 		return (this.state.epoch() == 0) ? this.state.configuration()
-				: this.state.participants().appliedMembership().configuration();
+				: this.state.knownMembership().appliedMembership().configuration();
 	}
 
 	private void change(Entry entry) {
 		try {
-			adoptMembership(membershipAfter(this.state.participants().appliedMembership(), entry));
+			adoptMembership(membershipAfter(this.state.knownMembership().appliedMembership(), entry));
 		}
 		catch (IllegalArgumentException ex) {
 			this.state.stop(new Condition.Failed(Activity.APPLY_ENTRY, entry.opNumber(), ex));
@@ -309,7 +309,7 @@ public final class LogApplier {
 	}
 
 	private void adoptMembership(Membership membership) {
-		this.state.participants().applied(membership);
+		this.state.knownMembership().applied(membership);
 		Versions supported = this.state.options().upgrades().build().newest();
 		if (!supported.cover(membership.versions())) {
 			this.state.stop(new Condition.Outdated(membership.versions(), supported));

@@ -66,7 +66,7 @@ public final class Releases {
 				return true;
 			}
 		}
-		for (Standby standby : this.state.participants().servingStandbys()) {
+		for (Standby standby : this.state.knownMembership().servingStandbys()) {
 			if (isNewer(standby.memberId())) {
 				return true;
 			}
@@ -103,7 +103,7 @@ public final class Releases {
 		}
 		return !this.state.reported().othersRunAnotherRelease() || Stream
 			.concat(Stream.of(this.state.self()),
-					this.state.participants()
+					this.state.knownMembership()
 						.others()
 						.stream()
 						.map(Member::memberId)

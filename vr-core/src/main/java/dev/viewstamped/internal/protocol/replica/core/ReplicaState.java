@@ -61,7 +61,7 @@ public final class ReplicaState {
 
 	private CrashVector crashVector;
 
-	private final Participants participants;
+	private final KnownMembership knownMembership;
 
 	private Quorums quorums;
 
@@ -118,7 +118,7 @@ public final class ReplicaState {
 
 		this.configuration = options.start().configuration();
 		GroupLocation located = options.start().located();
-		this.participants = new Participants(this,
+		this.knownMembership = new KnownMembership(this,
 				(located != null) ? located.membership() : Membership.first(this.configuration));
 		this.quorums = new Quorums(this.configuration);
 		this.crashVector = CrashVector.of();
@@ -229,8 +229,8 @@ public final class ReplicaState {
 		return this.reported;
 	}
 
-	public Participants participants() {
-		return this.participants;
+	public KnownMembership knownMembership() {
+		return this.knownMembership;
 	}
 
 	public Log log() {
@@ -261,9 +261,9 @@ public final class ReplicaState {
 	 * Forget the records and incarnations of the replicas that have left the group.
 	 */
 	public void forgetDeparted() {
-		this.peers.keySet().removeIf(this.participants::hasDeparted);
-		this.addresses.forget(this.participants::hasDeparted);
-		this.crashVector = this.crashVector.without(this.participants::hasDeparted);
+		this.peers.keySet().removeIf(this.knownMembership::hasDeparted);
+		this.addresses.forget(this.knownMembership::hasDeparted);
+		this.crashVector = this.crashVector.without(this.knownMembership::hasDeparted);
 	}
 
 	/**
@@ -303,7 +303,8 @@ public final class ReplicaState {
 	 * because it was replaced or is not the incarnation that the epoch started with.
 	 */
 	public boolean isOutsideEpoch() {
-		return !this.participants.isMoving() && (this.status == Status.TRANSITIONING || this.status == Status.RETIRED);
+		return !this.knownMembership.isMoving()
+				&& (this.status == Status.TRANSITIONING || this.status == Status.RETIRED);
 	}
 
 	public boolean isMember() {
@@ -487,7 +488,7 @@ public final class ReplicaState {
 	}
 
 	public void send(int memberId, PeerMessage message) {
-		if (this.status != Status.STOPPED ) {
+		if (this.status != Status.STOPPED) {
 			this.durability.send(memberId, message);
 		}
 	}

@@ -58,7 +58,7 @@ public final class ReportedSettings {
 	 * reported its setting counts as asking for the current size.
 	 */
 	public int maxVoters() {
-		return this.state.participants()
+		return this.state.knownMembership()
 			.others()
 			.stream()
 			.map((other) -> this.state.peer(other.memberId()))
@@ -122,7 +122,7 @@ public final class ReportedSettings {
 				smallest = member.memberId();
 			}
 		}
-		for (Standby standby : this.state.participants().servingStandbys()) {
+		for (Standby standby : this.state.knownMembership().servingStandbys()) {
 			if (this.state.peer(standby.memberId()).lifecycle == Lifecycle.ELIGIBLE
 					&& quotaBytes(standby.memberId()) < quotaBytes(smallest)) {
 				smallest = standby.memberId();

@@ -114,8 +114,8 @@ public final class Transitions {
 	public void leaveEpoch(@Nullable Membership next) {
 		this.state.check(this.state.status() != Status.RECOVERING, "a recovering replica has no epoch to leave");
 		this.state.setStatus(Status.TRANSITIONING);
-		this.state.participants().moveTo(next);
-		this.state.participants().updatePeers();
+		this.state.knownMembership().moveTo(next);
+		this.state.knownMembership().updatePeers();
 		this.listener.onLeaveView();
 	}
 
@@ -131,9 +131,9 @@ public final class Transitions {
 
 	private void adopt(Membership epoch) {
 		this.state.check(epoch.epoch() > this.state.epoch(), "a reconfiguration leads to a later epoch");
-		this.state.participants().moveTo(null);
+		this.state.knownMembership().moveTo(null);
 		this.state.setConfiguration(epoch.configuration());
-		this.state.participants().epochStart(epoch);
+		this.state.knownMembership().epochStart(epoch);
 		this.state.setView(0, 0);
 		this.state.setStatus(Status.TRANSITIONING);
 		this.state.setCrashVector(this.state.crashVector().merge(epoch.crashVector()));

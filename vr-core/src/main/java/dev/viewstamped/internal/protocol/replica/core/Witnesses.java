@@ -159,8 +159,8 @@ public final class Witnesses {
 	 */
 	public long heldByAll() {
 		long held = own().heldOpNumber();
-		for (Member other : this.state.participants().others()) {
-			if (!this.state.participants().followsLog(other.memberId())) {
+		for (Member other : this.state.knownMembership().others()) {
+			if (!this.state.knownMembership().followsLog(other.memberId())) {
 				continue;
 			}
 			Holdings reported = holdingsOf(other.memberId());
@@ -244,7 +244,7 @@ public final class Witnesses {
 	public WitnessReport report() {
 		SortedMap<Integer, MemberKind> witnesses = new TreeMap<>();
 		members(MemberKind::isWitness).forEach((memberId) -> witnesses.put(memberId, kindOf(memberId)));
-		for (Standby standby : this.state.participants().membership().standbys()) {
+		for (Standby standby : this.state.knownMembership().membership().standbys()) {
 			if (kindOf(standby.memberId()).isWitness()) {
 				witnesses.put(standby.memberId(), kindOf(standby.memberId()));
 			}

@@ -50,7 +50,7 @@ final class EpochAnnouncements {
 	 * Notify all replicas that are not known to be in the current epoch.
 	 */
 	void announce() {
-		for (Member other : this.state.participants().others()) {
+		for (Member other : this.state.knownMembership().others()) {
 			if (!isKnownIn(other.memberId())) {
 				announceTo(other.memberId());
 			}
@@ -69,7 +69,7 @@ final class EpochAnnouncements {
 						|| this.state.nowNanos() - peer.announcedNanos() >= pauseNanos)) {
 			peer.announcedAt(this.state.nowNanos());
 			this.state.send(memberId,
-					new StartEpoch(this.state.header(), this.state.participants().membership(), history));
+					new StartEpoch(this.state.header(), this.state.knownMembership().membership(), history));
 		}
 	}
 
@@ -79,9 +79,9 @@ final class EpochAnnouncements {
 	 * although a crash could still undo the recovery.
 	 */
 	private boolean isUnconfirmedSuccessor() {
-		return this.state.epoch() > 0 && this.state.participants().membership().oldConfiguration() == null
-				&& !this.state.participants().membership().ancestry().groupIds().isEmpty()
-				&& !this.state.participants().isChecked();
+		return this.state.epoch() > 0 && this.state.knownMembership().membership().oldConfiguration() == null
+				&& !this.state.knownMembership().membership().ancestry().groupIds().isEmpty()
+				&& !this.state.knownMembership().isChecked();
 	}
 
 	/**
@@ -93,7 +93,7 @@ final class EpochAnnouncements {
 		if (this.startHistory != null || this.state.epoch() == 0) {
 			return this.startHistory;
 		}
-		Viewstamp start = this.state.participants().membership().epochStart();
+		Viewstamp start = this.state.knownMembership().membership().epochStart();
 		History known = this.state.log().history();
 		return known.contains(start) ? known.upTo(start.opNumber()).latest(LogBase.MAX_RUNS)
 				: new History(start, List.of());
@@ -110,11 +110,11 @@ final class EpochAnnouncements {
 			return;
 		}
 		this.repeatedNanos = this.state.nowNanos();
-		for (Member other : this.state.participants().others()) {
+		for (Member other : this.state.knownMembership().others()) {
 			int id = other.memberId();
 			boolean awaitsResponse = waits && this.state.status() == Status.TRANSITIONING && this.state.isMember(id)
 					&& (!started.contains(id) || !checked);
-			boolean lags = !waits && !isKnownIn(id) && (!checked || !this.state.participants().isReplaced(id));
+			boolean lags = !waits && !isKnownIn(id) && (!checked || !this.state.knownMembership().isReplaced(id));
 			if (awaitsResponse || lags) {
 				announceTo(id);
 			}
@@ -125,7 +125,7 @@ final class EpochAnnouncements {
 	 * Notify the replaced replicas that this member has started the epoch.
 	 */
 	void notifyReplaced(boolean checked) {
-		Configuration old = this.state.participants().membership().oldConfiguration();
+		Configuration old = this.state.knownMembership().membership().oldConfiguration();
 		if (old != null) {
 			for (Member member : old.members()) {
 				if (!this.state.isMember(member.memberId())) {

@@ -119,13 +119,13 @@ public final class Epochs {
 	 * Handle an applied entry or an installed checkpoint.
 	 */
 	public void applied(Operation operation) {
-		Membership applied = this.state.participants().appliedMembership();
+		Membership applied = this.state.knownMembership().appliedMembership();
 		if (applied.epoch() > this.state.epoch()) {
 			enterEpoch(applied,
 					this.state.log().history().upTo(applied.epochStart().opNumber()).latest(LogBase.MAX_RUNS));
 		}
 		else if (operation == Operation.CHECK_EPOCH && isParticipating()) {
-			this.announcements.notifyReplaced(this.state.participants().isChecked());
+			this.announcements.notifyReplaced(this.state.knownMembership().isChecked());
 		}
 	}
 
@@ -136,8 +136,8 @@ public final class Epochs {
 			this.announcements.entered(current.history());
 			announce();
 		}
-		if (this.state.isPrimary() && !this.state.participants().endsEpoch() && this.state.epoch() > 0
-				&& this.state.participants().membership().checkedEpoch() < this.state.epoch()) {
+		if (this.state.isPrimary() && !this.state.knownMembership().endsEpoch() && this.state.epoch() > 0
+				&& this.state.knownMembership().membership().checkedEpoch() < this.state.epoch()) {
 			this.normalCase.propose(Operation.CHECK_EPOCH, new byte[0]);
 		}
 	}
@@ -155,7 +155,7 @@ public final class Epochs {
 		}
 		if (membership.epoch() == this.state.epoch()) {
 			if (isParticipating()) {
-				this.announcements.confirmTo(from, this.state.participants().isChecked());
+				this.announcements.confirmTo(from, this.state.knownMembership().isChecked());
 			}
 		}
 		else if (this.state.status() == Status.RECOVERING) {
@@ -212,7 +212,7 @@ public final class Epochs {
 			return;
 		}
 		if (later || (listed < 0 && !isReplacedIn(membership) && membership.nextMemberId() > this.state.self())) {
-			this.state.participants().markDropped();
+			this.state.knownMembership().markDropped();
 			return;
 		}
 		if (this.state.log().history().contains(start)) {
@@ -303,14 +303,14 @@ public final class Epochs {
 		}
 		this.announcements.announceTo(memberId);
 		if (isParticipating() && this.state.epoch() > 0) {
-			this.announcements.confirmTo(memberId, this.state.participants().isChecked());
+			this.announcements.confirmTo(memberId, this.state.knownMembership().isChecked());
 		}
 	}
 
 	public void on(EpochStarted message) {
 		this.started.put(message.header().from(), message.header().incarnation());
 		if (message.checked()) {
-			this.state.participants().reportedChecked();
+			this.state.knownMembership().reportedChecked();
 		}
 		maybeRetire();
 	}
@@ -335,7 +335,7 @@ public final class Epochs {
 		fallBack();
 		this.replacedMembers.tick();
 		if (this.state.epoch() > 0 && (waits || this.state.isPrimary())) {
-			this.announcements.repeat(waits, this.started.keySet(), this.state.participants().isChecked());
+			this.announcements.repeat(waits, this.started.keySet(), this.state.knownMembership().isChecked());
 		}
 	}
 
@@ -347,7 +347,7 @@ public final class Epochs {
 		boolean replaced = isReplacedIn(membership);
 		boolean listed = !membership.configuration().contains(this.state.self())
 				|| membership.incarnation(this.state.self()) == this.state.incarnation();
-		boolean fullyApplied = this.state.participants().appliedMembership().epoch() >= membership.epoch();
+		boolean fullyApplied = this.state.knownMembership().appliedMembership().epoch() >= membership.epoch();
 		this.next = null;
 		this.started.clear();
 		this.transitions.enterEpoch(membership);
@@ -358,7 +358,7 @@ public final class Epochs {
 			if (listed && fullyApplied) {
 				this.state.durability().persist();
 			}
-			this.state.participants().updatePeers();
+			this.state.knownMembership().updatePeers();
 			this.announcements.entered(startHistory);
 			announce();
 		};
@@ -373,7 +373,7 @@ public final class Epochs {
 	private void announce() {
 		this.announcements.announce();
 		if (isParticipating()) {
-			this.announcements.notifyReplaced(this.state.participants().isChecked());
+			this.announcements.notifyReplaced(this.state.knownMembership().isChecked());
 		}
 	}
 
@@ -391,10 +391,10 @@ public final class Epochs {
 			return;
 		}
 		if (member) {
-			this.relocation = new GroupLocation(this.state.groupId(), this.state.participants().membership(),
+			this.relocation = new GroupLocation(this.state.groupId(), this.state.knownMembership().membership(),
 					this.state.view());
 		}
-		else if (this.state.participants().isChecked()) {
+		else if (this.state.knownMembership().isChecked()) {
 			this.transitions.retire();
 		}
 	}

@@ -93,7 +93,7 @@ public final class JoinRequests {
 	}
 
 	private boolean isKnown(Join message) {
-		Membership membership = this.state.participants().membership();
+		Membership membership = this.state.knownMembership().membership();
 		if (message.newId()) {
 			return membership.standbyOf(message.processId()) != null;
 		}
@@ -152,7 +152,7 @@ public final class JoinRequests {
 		this.normalCase.propose(Operation.ADMIT,
 				new MembershipPayload.NewStandby(message.address(), message.processId(), displaced,
 						message.newId() ? -1 : absentAt(message.address()), message.newId())
-					.encode(this.state.participants().membership().versions().protocol()));
+					.encode(this.state.knownMembership().membership().versions().protocol()));
 	}
 
 	private int absentAt(String address) {
@@ -187,7 +187,7 @@ public final class JoinRequests {
 
 	private GroupLocation location() {
 		return new GroupLocation(this.state.groupId(),
-				this.state.addresses().current(this.state.participants().membership()), this.state.view());
+				this.state.addresses().current(this.state.knownMembership().membership()), this.state.view());
 	}
 
 }

@@ -84,7 +84,7 @@ public final class OperatorRequests {
 	private void transferLeadership(OperatorReplies.PendingRequest pending) {
 		String refusal = this.leadershipTransfer.startForOperator();
 		if (refusal != null) {
-			this.replies.send(pending, this.state.participants().endsEpoch() ? Outcome.CONFLICT : Outcome.INVALID,
+			this.replies.send(pending, this.state.knownMembership().endsEpoch() ? Outcome.CONFLICT : Outcome.INVALID,
 					refusal, 0);
 			return;
 		}
@@ -110,11 +110,11 @@ public final class OperatorRequests {
 	public void proceed() {
 		this.leadershipTransfer.proceed();
 		if (!this.waiting.isEmpty() && !this.leadershipTransfer.isInProgress()) {
-			int successor = this.leadershipTransfer.successor();
+			int target = this.leadershipTransfer.target();
 			for (OperatorReplies.PendingRequest pending : this.waiting) {
-				if (successor >= 0) {
-					this.replies.send(pending, Outcome.ACCEPTED,
-							"Member " + successor + " is taking over as the primary.", 0);
+				if (target >= 0) {
+					this.replies.send(pending, Outcome.ACCEPTED, "Member " + target + " is taking over as the primary.",
+							0);
 				}
 				else {
 					this.replies.send(pending, Outcome.CONFLICT,

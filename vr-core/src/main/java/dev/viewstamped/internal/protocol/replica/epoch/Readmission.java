@@ -48,7 +48,7 @@ public final class Readmission {
 	 */
 	public void on(Rejoin request) {
 		int memberId = request.header().from();
-		Membership membership = this.state.participants().membership();
+		Membership membership = this.state.knownMembership().membership();
 		if (!this.state.isPrimary() || !membership.ancestry().isAbsent(memberId)) {
 			this.state.network()
 				.ignored(request, "this replica is not the primary of a group that waits for the sender");
@@ -84,7 +84,7 @@ public final class Readmission {
 	 * fails, but the state then exists twice.
 	 */
 	void proceed() {
-		Membership membership = this.state.participants().membership();
+		Membership membership = this.state.knownMembership().membership();
 		if (membership.ancestry().absent().isEmpty() || !this.state.isPrimary()) {
 			return;
 		}

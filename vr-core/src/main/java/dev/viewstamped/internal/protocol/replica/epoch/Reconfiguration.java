@@ -101,7 +101,7 @@ public final class Reconfiguration {
 			this.replies.send(pending, Outcome.CONFLICT, conflict, 0);
 			return;
 		}
-		if (this.warmUp == null && !this.state.participants().endsEpoch()) {
+		if (this.warmUp == null && !this.state.knownMembership().endsEpoch()) {
 			if (this.leadershipTransfer.isInProgress()) {
 				// Reply NO_PRIMARY, so that the client retries after the transfer
 				this.replies.send(pending, Outcome.NO_PRIMARY,
@@ -121,7 +121,7 @@ public final class Reconfiguration {
 	}
 
 	private void replyToOtherEpoch(OperatorReplies.PendingRequest pending, TargetMembers group) {
-		Membership membership = this.state.participants().membership();
+		Membership membership = this.state.knownMembership().membership();
 		long expected = pending.request().expectedEpoch();
 		if (membership.epoch() == expected + 1 && membership.epoch() == this.state.epoch()
 				&& group.matches(membership.configuration())) {
@@ -147,12 +147,12 @@ public final class Reconfiguration {
 					+ current.group().describe()
 					+ " is in progress: the new members are fetching the state. Wait until it completes or fails.";
 		}
-		if (this.state.participants().endsEpoch()) {
+		if (this.state.knownMembership().endsEpoch()) {
 			Configuration next = this.applier.lastMembership().configuration();
 			return group.matches(next) ? null : "A reconfiguration to the members " + TargetMembers.describe(next)
 					+ " is in progress: it is in the log but not yet known to be committed. Wait until it completes.";
 		}
-		Membership membership = this.state.participants().membership();
+		Membership membership = this.state.knownMembership().membership();
 		long epochNumber = this.state.epoch();
 		if (membership.epoch() != epochNumber || membership.checkedEpoch() < epochNumber) {
 			return "The reconfiguration to epoch " + epochNumber + " is not complete: a quorum of "
@@ -200,7 +200,7 @@ public final class Reconfiguration {
 		else if (current != null) {
 			proceed(current);
 		}
-		if (this.state.participants().endsEpoch() && this.state.commitNumber() == this.state.log().opNumber()) {
+		if (this.state.knownMembership().endsEpoch() && this.state.commitNumber() == this.state.log().opNumber()) {
 			replyToWaiting(Outcome.ACCEPTED, effect(this.applier.lastMembership().configuration()),
 					this.state.log().opNumber());
 		}
@@ -228,7 +228,7 @@ public final class Reconfiguration {
 
 	public void append(MembershipPayload.Change change) {
 		this.normalCase.propose(Operation.RECONFIGURE,
-				change.encode(this.state.participants().membership().versions().protocol()));
+				change.encode(this.state.knownMembership().membership().versions().protocol()));
 		this.reads.leftView();
 	}
 
@@ -237,8 +237,8 @@ public final class Reconfiguration {
 	 * other change is in progress.
 	 */
 	public boolean isIdle() {
-		return this.warmUp == null && !this.state.participants().endsEpoch()
-				&& this.state.participants().appliedMembership().checkedEpoch() == this.state.epoch() && mayAppend();
+		return this.warmUp == null && !this.state.knownMembership().endsEpoch()
+				&& this.state.knownMembership().appliedMembership().checkedEpoch() == this.state.epoch() && mayAppend();
 	}
 
 	/**
@@ -250,7 +250,9 @@ public final class Reconfiguration {
 		return !this.normalCase.isSilent() && !this.leadershipTransfer.isInProgress() && !this.sequencer.isRunning()
 				&& !this.sequencer.awaitsUpgrade() && this.normalCase.hasCapacity()
 				&& this.normalCase.stalledNanos() <= this.state.timing().viewChangeTimeoutNanos()
-				&& this.applier.lastMembership().standbys().equals(this.state.participants().membership().standbys());
+				&& this.applier.lastMembership()
+					.standbys()
+					.equals(this.state.knownMembership().membership().standbys());
 	}
 
 	private void replyToWaiting(Outcome outcome, String message, long opNumber) {

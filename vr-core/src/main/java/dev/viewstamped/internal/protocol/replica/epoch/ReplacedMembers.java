@@ -7,7 +7,7 @@ import java.util.Set;
 
 import dev.viewstamped.internal.protocol.model.Configuration;
 import dev.viewstamped.internal.protocol.replica.core.FailureDetector;
-import dev.viewstamped.internal.protocol.replica.core.Participants;
+import dev.viewstamped.internal.protocol.replica.core.KnownMembership;
 import dev.viewstamped.internal.protocol.replica.core.ReplicaState;
 
 /**
@@ -40,11 +40,11 @@ final class ReplacedMembers {
 	}
 
 	void tick() {
-		Participants participants = this.state.participants();
-		Set<Integer> replaced = participants.membership().replaced();
+		KnownMembership knownMembership = this.state.knownMembership();
+		Set<Integer> replaced = knownMembership.membership().replaced();
 		this.neededNanos.keySet().retainAll(replaced);
 		long now = this.state.nowNanos();
-		boolean settled = participants.isChecked() && this.state.status().hasLog();
+		boolean settled = knownMembership.isChecked() && this.state.status().hasLog();
 		Set<Integer> gone = new HashSet<>();
 		for (int id : replaced) {
 			if (!settled || this.failureDetector.isInContact(id)) {
@@ -56,11 +56,11 @@ final class ReplacedMembers {
 				gone.add(id);
 			}
 		}
-		participants.stopConnectingTo(gone);
+		knownMembership.stopConnectingTo(gone);
 	}
 
 	private boolean knowsCurrentMember(int memberId) {
-		Configuration old = this.state.participants().membership().oldConfiguration();
+		Configuration old = this.state.knownMembership().membership().oldConfiguration();
 		return this.state.peer(memberId).epoch() >= this.state.epoch()
 				|| (old != null && old.members().stream().anyMatch((it) -> this.state.isMember(it.memberId())));
 	}

@@ -68,7 +68,7 @@ public final class StandbyLifecycle {
 				: membership.nextMemberId() <= this.state.self()
 						|| membership.configuration().contains(this.state.self()) || isAbsent();
 		if (!retained) {
-			this.state.participants().markDropped();
+			this.state.knownMembership().markDropped();
 		}
 	}
 
@@ -78,7 +78,7 @@ public final class StandbyLifecycle {
 	 * may not be configured to join as a new standby.
 	 */
 	private boolean isAbsent() {
-		return this.state.participants().membership().ancestry().isAbsent(this.state.self());
+		return this.state.knownMembership().membership().ancestry().isAbsent(this.state.self());
 	}
 
 	public void tick() {
@@ -90,7 +90,7 @@ public final class StandbyLifecycle {
 		}
 		else if (this.state.nowNanos() - this.contactNanos > SILENT_TIMEOUTS
 				* this.state.timing().viewChangeTimeoutNanos()) {
-			this.state.participants().markDropped();
+			this.state.knownMembership().markDropped();
 		}
 	}
 
@@ -107,8 +107,8 @@ public final class StandbyLifecycle {
 	 * @return the location, or {@code null} if the standby has not been dropped
 	 */
 	public @Nullable GroupLocation relocation() {
-		return this.state.participants().isDropped()
-				? new GroupLocation(this.state.groupId(), this.state.participants().membership(), this.state.view())
+		return this.state.knownMembership().isDropped()
+				? new GroupLocation(this.state.groupId(), this.state.knownMembership().membership(), this.state.view())
 				: null;
 	}
 

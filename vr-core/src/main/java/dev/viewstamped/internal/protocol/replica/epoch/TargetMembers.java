@@ -39,7 +39,7 @@ public final class TargetMembers {
 	 * previous epoch if a request is retried after it has succeeded.
 	 */
 	TargetMembers(ReplicaState state, FailureDetector failureDetector, OperatorRequest request) {
-		Membership membership = state.participants().membership();
+		Membership membership = state.knownMembership().membership();
 		Configuration old = membership.oldConfiguration();
 		Configuration ended = (old != null && old.epoch() == request.expectedEpoch()) ? old
 				: membership.configuration();
@@ -114,7 +114,7 @@ public final class TargetMembers {
 				return "The address " + address + " is listed more than once. List each member once.";
 			}
 		}
-		Membership membership = this.state.participants().membership();
+		Membership membership = this.state.knownMembership().membership();
 		if (matches(membership.configuration())) {
 			return "The members of epoch " + membership.epoch() + " are already " + describe()
 					+ ", so there is nothing to change.";
@@ -185,7 +185,7 @@ public final class TargetMembers {
 	 * Return the standbys that are to be promoted to members.
 	 */
 	List<Standby> newcomers() {
-		Membership membership = this.state.participants().membership();
+		Membership membership = this.state.knownMembership().membership();
 		List<Standby> newcomers = new ArrayList<>();
 		for (Standby standby : membership.standbys()) {
 			if (isNamed(standby.address())) {
@@ -205,21 +205,21 @@ public final class TargetMembers {
 	}
 
 	public static MembershipPayload.Change change(ReplicaState state, List<Member> members, int replicationQuorumMax) {
-		Configuration before = state.addresses().current(state.participants().membership().configuration());
+		Configuration before = state.addresses().current(state.knownMembership().membership().configuration());
 		List<Member> sorted = members.stream().sorted(Comparator.comparingInt(Member::memberId)).toList();
 		return new MembershipPayload.Change(new Configuration(before.epoch() + 1, sorted, replicationQuorumMax),
 				sorted.stream().map((member) -> incarnation(state, member.memberId())).toList(), before);
 	}
 
 	private static long incarnation(ReplicaState state, int memberId) {
-		Standby standby = state.participants().membership().standby(memberId);
+		Standby standby = state.knownMembership().membership().standby(memberId);
 		long known = state.crashVector().get(memberId);
 		return (standby != null) ? Math.max(known, standby.incarnation()) : known;
 	}
 
 	/** Return the ID of the member or standby at an address, or -1 if there is none. */
 	private int idOf(String address) {
-		Membership membership = this.state.participants().membership();
+		Membership membership = this.state.knownMembership().membership();
 		for (Member member : membership.configuration().members()) {
 			if (member.address().equals(address)) {
 				return member.memberId();

@@ -169,7 +169,7 @@ public final class Upgrade {
 	 */
 	private boolean mayAppend() {
 		return this.requests.acceptsOwnEntry()
-				&& this.state.participants().membership().checkedEpoch() == this.state.epoch()
+				&& this.state.knownMembership().membership().checkedEpoch() == this.state.epoch()
 				&& this.applier.lastMembership().standbys().equals(agreedMembership().standbys());
 	}
 
@@ -236,7 +236,7 @@ public final class Upgrade {
 	}
 
 	private Membership agreedMembership() {
-		return this.state.participants().membership();
+		return this.state.knownMembership().membership();
 	}
 
 	/**

@@ -24,7 +24,7 @@ final class VersionSupport {
 
 	private final FailureDetector failureDetector;
 
-	private final List<Participant> participants = new ArrayList<>();
+	private final List<Participant> knownMembership = new ArrayList<>();
 
 	private Versions common;
 
@@ -35,7 +35,7 @@ final class VersionSupport {
 		this.failureDetector = failureDetector;
 		this.common = state.options().upgrades().build().newest();
 		this.newest = Versions.FIRST;
-		Membership membership = state.participants().membership();
+		Membership membership = state.knownMembership().membership();
 		for (Member member : membership.configuration().members()) {
 			add(member, false);
 		}
@@ -56,7 +56,7 @@ final class VersionSupport {
 		boolean self = id == this.state.self();
 		Versions supported = (self ? this.state.options().upgrades().build() : this.state.reported().build(id))
 			.newest();
-		this.participants.add(new Participant(process, isStandby, self || this.failureDetector.isBuildKnown(id),
+		this.knownMembership.add(new Participant(process, isStandby, self || this.failureDetector.isBuildKnown(id),
 				!self && this.failureDetector.isStopping(id), supported));
 		this.common = this.common.common(supported);
 		// A witness runs no application code, so it claims to support every application
@@ -100,7 +100,7 @@ final class VersionSupport {
 
 	private @Nullable String names(Predicate<Participant> filter) {
 		String names = null;
-		for (Participant participant : this.participants) {
+		for (Participant participant : this.knownMembership) {
 			if (filter.test(participant)) {
 				names = (names != null) ? names + ", " + participant.name() : participant.name();
 			}
@@ -116,7 +116,7 @@ final class VersionSupport {
 		if (this.common.cover(this.newest)) {
 			return null;
 		}
-		List<String> behind = this.participants.stream()
+		List<String> behind = this.knownMembership.stream()
 			.filter((participant) -> !participant.newest().cover(this.newest))
 			.map((participant) -> participant.name() + " runs a release that only supports up to "
 					+ participant.newest())

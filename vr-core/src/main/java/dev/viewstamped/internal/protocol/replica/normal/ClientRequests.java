@@ -144,7 +144,7 @@ public final class ClientRequests {
 	 * step down.
 	 */
 	public boolean acceptsEntries() {
-		return !this.normalCase.isSilent() && !this.state.participants().endsEpoch()
+		return !this.normalCase.isSilent() && !this.state.knownMembership().endsEpoch()
 				&& !this.isTransferringLeadership.getAsBoolean();
 	}
 

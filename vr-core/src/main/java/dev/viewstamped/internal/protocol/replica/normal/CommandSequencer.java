@@ -258,7 +258,7 @@ public final class CommandSequencer {
 				this.normalCase.announcements().recordWaiting(ReplyRoutes.member(arrival.origin()), entry.opNumber());
 			}
 		}
-		List<Standby> standbys = this.state.participants().membership().standbys();
+		List<Standby> standbys = this.state.knownMembership().membership().standbys();
 		if (!standbys.isEmpty() && this.applier.calls().isUrgent(this.backpressure.commandName(request))) {
 			standbys.forEach(
 					(standby) -> this.normalCase.announcements().recordWaiting(standby.memberId(), entry.opNumber()));

@@ -132,7 +132,7 @@ public final class CommitAnnouncements {
 		long number = limited(Math.max(this.state.commitNumber(), stored));
 		if (number > known) {
 			this.syncedNumber = number;
-			this.state.participants().broadcast(new Synced(this.state.header(), this.state.crashVector(), number));
+			this.state.knownMembership().broadcast(new Synced(this.state.header(), this.state.crashVector(), number));
 		}
 	}
 
@@ -221,7 +221,7 @@ public final class CommitAnnouncements {
 		long done = Math.max(this.applier.appliedNumber(), this.inheritedNumber);
 		long committed = commitNumber;
 		if (committed > this.state.commitNumber() && committed == this.state.log().opNumber()
-				&& this.state.participants().endsEpoch()) {
+				&& this.state.knownMembership().endsEpoch()) {
 			// Hold back the commit of a reconfiguration, so that backups do not start the
 			// next epoch before this primary and the standbys
 			committed--;

@@ -495,7 +495,7 @@ public final class NormalCase {
 			this.announcements.standbys().add(parent, entries);
 			this.announcements.prepared(entries.size());
 
-			this.state.participants()
+			this.state.knownMembership()
 				.broadcast(new Prepare(this.state.header(), this.state.viewStart(), this.announcements.isEarly(),
 						this.announcements.crashVector(), parent, this.announcements.announce(), entries,
 						this.replier));
@@ -508,7 +508,7 @@ public final class NormalCase {
 			this.state.peers().forEach((peer) -> peer.setCommitUnanswered(true));
 		}
 		this.lastSentNanos = this.state.nowNanos();
-		this.state.participants()
+		this.state.knownMembership()
 			.broadcast(new Commit(this.state.header(), this.state.viewStart(), this.announcements.isEarly(),
 					this.announcements.crashVector(), this.announcements.preparedNumber(),
 					this.announcements.announce()));

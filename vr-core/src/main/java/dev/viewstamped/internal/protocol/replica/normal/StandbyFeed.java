@@ -122,7 +122,7 @@ final class StandbyFeed {
 				? this.sentNanos + this.state.timing().heartbeatIntervalNanos() / BATCHES_PER_HEARTBEAT
 						- this.state.nowNanos()
 				: this.state.heartbeats()
-					.nanosUntilDue(this.sentNanos, this.state.participants()
+					.nanosUntilDue(this.sentNanos, this.state.knownMembership()
 						.membership()
 						.standbys()
 						.stream()
@@ -130,12 +130,12 @@ final class StandbyFeed {
 	}
 
 	private boolean isUnused() {
-		return this.batch.isEmpty() && this.state.participants().membership().standbys().isEmpty();
+		return this.batch.isEmpty() && this.state.knownMembership().membership().standbys().isEmpty();
 	}
 
 	private void sendToAll() {
 		PeerMessage whole = messageFrom(0);
-		for (Standby standby : this.state.participants().membership().standbys()) {
+		for (Standby standby : this.state.knownMembership().membership().standbys()) {
 			if (this.batch.isEmpty() && this.announcements.acknowledgedNumber() > this.sentCommitNumber) {
 				this.state.peer(standby.memberId()).setCommitUnanswered(true);
 			}

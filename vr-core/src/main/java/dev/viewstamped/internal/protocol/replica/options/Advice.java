@@ -8,13 +8,13 @@ package dev.viewstamped.internal.protocol.replica.options;
  * @param upgrade how to finalize a rolling upgrade
  * @param commands the commands for an operator on this replica's machine
  */
-public record Advice(String join, String upgrade, OperatorCommands commands) {
+public record Advice(String join, String upgrade, ShellCommands commands) {
 
 	/** Instructions that name no property or URL. */
 	public static final Advice GENERIC = new Advice("Start a replica there that joins %s", "finalize the upgrade",
-			OperatorCommands.GENERIC);
+			ShellCommands.GENERIC);
 
-	public Advice withCommands(OperatorCommands newCommands) {
+	public Advice withCommands(ShellCommands newCommands) {
 		return new Advice(this.join, this.upgrade, newCommands);
 	}
 

@@ -95,7 +95,7 @@ final class ReadIndexes {
 	 * committing entries, while the old ones still confirm this view.
 	 */
 	boolean isAvailable() {
-		return this.state.isPrimary() && !this.state.participants().endsEpoch();
+		return this.state.isPrimary() && !this.state.knownMembership().endsEpoch();
 	}
 
 	/**
@@ -261,7 +261,7 @@ final class ReadIndexes {
 		if (this.fastest.isEmpty() || leaseNanos > 0
 				|| this.sentNanos - this.broadcastNanos >= this.state.timing().heartbeatIntervalNanos()) {
 			this.broadcastNanos = this.sentNanos;
-			this.state.participants().broadcast(message);
+			this.state.knownMembership().broadcast(message);
 		}
 		else {
 			this.fastest.forEach((memberId) -> this.state.send(memberId, message));

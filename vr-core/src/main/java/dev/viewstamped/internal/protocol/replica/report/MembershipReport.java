@@ -29,12 +29,12 @@ import org.jspecify.annotations.Nullable;
  */
 public record MembershipReport(boolean formedGroup, GroupChange change, @Nullable Configuration oldConfiguration,
 		List<Standby> standbys, Versions versions, UpgradeReport upgrade, boolean hasBackup,
-		@Nullable RestoreReport restoredFrom, WitnessReport witness, RecoveryReport recovery,
+		@Nullable RestoreReport restoredFrom, WitnessReport witness, ForcedRecoveryReport recovery,
 		@Nullable AutopilotReport autopilot) {
 
 	public MembershipReport(boolean formedGroup, GroupChange change, @Nullable Configuration oldConfiguration,
 			List<Standby> standbys, Versions versions, UpgradeReport upgrade, boolean hasBackup,
-			@Nullable RestoreReport restoredFrom, WitnessReport witness, RecoveryReport recovery) {
+			@Nullable RestoreReport restoredFrom, WitnessReport witness, ForcedRecoveryReport recovery) {
 		this(formedGroup, change, oldConfiguration, standbys, versions, upgrade, hasBackup, restoredFrom, witness,
 				recovery, null);
 	}
@@ -42,7 +42,7 @@ public record MembershipReport(boolean formedGroup, GroupChange change, @Nullabl
 	public MembershipReport(boolean formedGroup, GroupChange change, @Nullable Configuration oldConfiguration,
 			List<Standby> standbys, Versions versions, UpgradeReport upgrade) {
 		this(formedGroup, change, oldConfiguration, standbys, versions, upgrade, false, null, WitnessReport.NONE,
-				RecoveryReport.NONE);
+				ForcedRecoveryReport.NONE);
 	}
 
 }

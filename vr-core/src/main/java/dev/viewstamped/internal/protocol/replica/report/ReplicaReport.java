@@ -78,8 +78,8 @@ public record ReplicaReport(UUID groupId, int memberId, Role role, Status status
 	 * Return the forced recovery with which this incarnation started its group, once a
 	 * crash can no longer undo it.
 	 */
-	public RecoveryOutcome.@Nullable Recovered recovered() {
-		return (this.membership.recovery().latest() instanceof RecoveryOutcome.Recovered it
+	public ForcedRecoveryOutcome.@Nullable Recovered recovered() {
+		return (this.membership.recovery().latest() instanceof ForcedRecoveryOutcome.Recovered it
 				&& this.commitNumber > it.foundingOpNumber()) ? it : null;
 	}
 

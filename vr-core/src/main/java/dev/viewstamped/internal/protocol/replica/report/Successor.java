@@ -14,6 +14,6 @@ import dev.viewstamped.internal.protocol.state.Checkpoint;
  * compares the survivor's wall clock with it to detect a jump, because it has no other
  * clock to compare with
  */
-public record Successor(GroupLocation location, Checkpoint checkpoint, RecoveryOutcome.Recovered outcome,
+public record Successor(GroupLocation location, Checkpoint checkpoint, ForcedRecoveryOutcome.Recovered outcome,
 		long followedNanos) {
 }

@@ -210,7 +210,7 @@ public final class Bootstrap {
 		}
 		else if (hasElapsed(this.sentNanos, this.state.timing().heartbeatIntervalNanos())) {
 			this.sentNanos = this.state.nowNanos();
-			this.state.participants().broadcast(current);
+			this.state.knownMembership().broadcast(current);
 		}
 	}
 
@@ -391,7 +391,7 @@ public final class Bootstrap {
 		this.consents.clear();
 		this.proposedNanos = this.state.nowNanos();
 		this.sentNanos = this.state.nowNanos();
-		this.state.participants().broadcast(newProposal);
+		this.state.knownMembership().broadcast(newProposal);
 	}
 
 	private UUID newGroupId() {
@@ -418,7 +418,7 @@ public final class Bootstrap {
 	private void withdraw(Propose current) {
 		this.founding = null;
 		this.proposal = null;
-		this.state.participants().broadcast(new Withdraw(current.header()));
+		this.state.knownMembership().broadcast(new Withdraw(current.header()));
 		startHelloRound();
 	}
 

@@ -206,11 +206,11 @@ public final class CrashRecovery {
 
 	private void send() {
 		if (this.announced) {
-			this.state.participants()
+			this.state.knownMembership()
 				.broadcast(new Recovery(this.state.header(), this.nonce, this.state.crashVector()));
 		}
 		else {
-			this.state.participants().broadcast(new IncarnationRequest(this.state.header(), this.nonce));
+			this.state.knownMembership().broadcast(new IncarnationRequest(this.state.header(), this.nonce));
 		}
 	}
 

@@ -77,7 +77,7 @@ public final class Restart {
 		this.state.durability().resumed(persistentState);
 		// Use the stored membership, although the group may be in a later epoch by now
 		Membership applied = this.applier.appliedMembership();
-		this.state.participants().applied(applied);
+		this.state.knownMembership().applied(applied);
 		if (applied.epoch() > this.state.epoch()) {
 			// The checkpoint includes a reconfiguration whose epoch this replica has not
 			// entered, so handle that reconfiguration as if it had just been applied
@@ -86,11 +86,11 @@ public final class Restart {
 			return;
 		}
 		Membership initial = membershipAtEpochStart(applied);
-		this.state.participants().epochStart(initial);
+		this.state.knownMembership().epochStart(initial);
 		if (this.state.epoch() > 0) {
 			// All entries of the previous epoch are committed
 			this.state.commit(initial.epochStart().opNumber());
-			if (this.state.participants().isReplaced(this.state.self())) {
+			if (this.state.knownMembership().isReplaced(this.state.self())) {
 				this.applier.becameNormal();
 				this.transitions.leaveEpoch(null);
 				return;

@@ -60,11 +60,11 @@ final class ContactWatch {
 				this.supported.clear();
 			}
 		}
-		if (this.state.participants().membership().isLeaving(this.state.self())) {
+		if (this.state.knownMembership().membership().isLeaving(this.state.self())) {
 			// This standby has announced that it is leaving, so others may force a
 			// recovery without asking it. Assume that any unreachable replica that may
 			// have state is doing so, as if this standby had consented
-			this.state.participants()
+			this.state.knownMembership()
 				.others()
 				.stream()
 				.map(Member::memberId)
@@ -73,7 +73,7 @@ final class ContactWatch {
 		}
 		// Record when too few members were left for the group to commit. That cannot be
 		// known during a reconfiguration, because the new members may carry on
-		if (!this.state.status().hasLog() || this.state.participants().endsEpoch() || othersMayGoOn()) {
+		if (!this.state.status().hasLog() || this.state.knownMembership().endsEpoch() || othersMayGoOn()) {
 			this.exitsNanos = Peer.NEVER;
 		}
 		else if (this.exitsNanos == Peer.NEVER) {

@@ -24,16 +24,16 @@ import dev.viewstamped.internal.protocol.replica.epoch.Epochs;
 import dev.viewstamped.internal.protocol.replica.epoch.Readmission;
 import dev.viewstamped.internal.protocol.replica.options.PolicyTiming;
 import dev.viewstamped.internal.protocol.replica.port.BackgroundExecutor;
-import dev.viewstamped.internal.protocol.replica.report.RecoveryOutcome;
-import dev.viewstamped.internal.protocol.replica.report.RecoveryOutcome.Reason;
-import dev.viewstamped.internal.protocol.replica.report.RecoveryOutcome.Refused;
-import dev.viewstamped.internal.protocol.replica.report.RecoveryReport;
+import dev.viewstamped.internal.protocol.replica.report.ForcedRecoveryOutcome;
+import dev.viewstamped.internal.protocol.replica.report.ForcedRecoveryOutcome.Reason;
+import dev.viewstamped.internal.protocol.replica.report.ForcedRecoveryOutcome.Refused;
+import dev.viewstamped.internal.protocol.replica.report.ForcedRecoveryReport;
 import dev.viewstamped.internal.protocol.replica.report.Status;
 import dev.viewstamped.internal.protocol.replica.report.Successor;
-import dev.viewstamped.internal.protocol.replica.successor.RecoveryAttempt.Cause;
-import dev.viewstamped.internal.protocol.replica.successor.RecoveryPhase.Built;
-import dev.viewstamped.internal.protocol.replica.successor.RecoveryPhase.Electing;
-import dev.viewstamped.internal.protocol.replica.successor.RecoveryPhase.Preparing;
+import dev.viewstamped.internal.protocol.replica.successor.ForcedRecoveryAttempt.Cause;
+import dev.viewstamped.internal.protocol.replica.successor.ForcedRecoveryPhase.Built;
+import dev.viewstamped.internal.protocol.replica.successor.ForcedRecoveryPhase.Electing;
+import dev.viewstamped.internal.protocol.replica.successor.ForcedRecoveryPhase.Preparing;
 import dev.viewstamped.internal.protocol.state.StateLayout;
 import org.jspecify.annotations.Nullable;
 
@@ -50,7 +50,8 @@ import org.jspecify.annotations.Nullable;
  * A replica that consents to another's proposal abandons its own. Two survivors that
  * reach each other therefore never both continue.
  * <p>
- * This class decides when a {@link RecoveryAttempt} starts, and which of two prevails.
+ * This class decides when a {@link ForcedRecoveryAttempt} starts, and which of two
+ * prevails.
  */
 public final class ForcedRecovery {
 
@@ -69,15 +70,14 @@ public final class ForcedRecovery {
 	/** The state of an earlier incarnation, if the new group is to be built from it. */
 	private @Nullable RetainedState retained;
 
-	private @Nullable RecoveryAttempt attempt;
+	private @Nullable ForcedRecoveryAttempt attempt;
 
 	private long nextAutomaticNanos;
 
-	private @Nullable RecoveryOutcome latest;
+	private @Nullable ForcedRecoveryOutcome latest;
 
 	public ForcedRecovery(ReplicaState state, FailureDetector failureDetector, Checkpoints checkpoints, Epochs epochs,
-			SuccessorVoter voter, BooleanSupplier lagging, StateLayout layout,
-			BackgroundExecutor background) {
+			SuccessorVoter voter, BooleanSupplier lagging, StateLayout layout, BackgroundExecutor background) {
 		this.state = state;
 		this.voter = voter;
 		this.builder = new SuccessorBuilder(state, layout);
@@ -123,14 +123,15 @@ public final class ForcedRecovery {
 	/**
 	 * Return the phase of the attempt in progress, if there is one.
 	 */
-	public @Nullable RecoveryPhase phase() {
+	public @Nullable ForcedRecoveryPhase phase() {
 		return (this.attempt != null) ? this.attempt.phase() : null;
 	}
 
-	public RecoveryReport report() {
+	public ForcedRecoveryReport report() {
 		// Omit the last refusal once the replica has stopped, as it no longer retries
 		boolean obsolete = this.latest instanceof Refused && this.state.status() == Status.STOPPED;
-		return new RecoveryReport(this.state.participants().membership().ancestry(), obsolete ? null : this.latest);
+		return new ForcedRecoveryReport(this.state.knownMembership().membership().ancestry(),
+				obsolete ? null : this.latest);
 	}
 
 	/**
@@ -145,7 +146,7 @@ public final class ForcedRecovery {
 	 * @param gone the members that the operator has confirmed to be gone
 	 * @param requester receives the outcome
 	 */
-	public void request(Set<Integer> gone, Consumer<RecoveryOutcome> requester) {
+	public void request(Set<Integer> gone, Consumer<ForcedRecoveryOutcome> requester) {
 		if (isFounding() || servesOperator()) {
 			requester.accept(new Refused(Reason.IN_PROGRESS));
 		}
@@ -153,7 +154,8 @@ public final class ForcedRecovery {
 			start(Cause.OPERATOR,
 					(outcome) -> requester.accept((outcome instanceof Refused it)
 							? new Refused(it.reason(), it.replicas(), it.detail(), gone) : outcome))
-				.elect(gone.stream().collect(Collectors.toMap((id) -> id, (id) -> Excuse.CONFIRMED_BY_OPERATOR)));
+				.elect(gone.stream()
+					.collect(Collectors.toMap((id) -> id, (id) -> VoteExemption.CONFIRMED_BY_OPERATOR)));
 		}
 	}
 
@@ -190,7 +192,7 @@ public final class ForcedRecovery {
 	 * Build a successor from the state of an earlier incarnation. No election is needed,
 	 * because no replica is left that could vote.
 	 */
-	public void continueFrom(RetainedState copy, boolean automatic, Consumer<RecoveryOutcome> requester) {
+	public void continueFrom(RetainedState copy, boolean automatic, Consumer<ForcedRecoveryOutcome> requester) {
 		this.retained = copy;
 		SurvivingState surviving = copy.state();
 		Configuration last = surviving.lastMembership().configuration();
@@ -229,7 +231,7 @@ public final class ForcedRecovery {
 				continueFrom(this.retained, true, this::record);
 			}
 			else {
-				start(Cause.CONSENT, this::record).elect(this.survivor.excuses());
+				start(Cause.CONSENT, this::record).elect(this.survivor.exemptions());
 			}
 		}
 	}
@@ -242,11 +244,11 @@ public final class ForcedRecovery {
 	/**
 	 * Start an attempt, in place of any automatic one that is in progress.
 	 */
-	private RecoveryAttempt start(Cause cause, Consumer<RecoveryOutcome> requester) {
+	private ForcedRecoveryAttempt start(Cause cause, Consumer<ForcedRecoveryOutcome> requester) {
 		if (this.attempt != null) {
 			this.attempt.end();
 		}
-		this.attempt = new RecoveryAttempt(cause, (outcome) -> {
+		this.attempt = new ForcedRecoveryAttempt(cause, (outcome) -> {
 			if (outcome instanceof Refused) {
 				retryLater();
 			}
@@ -261,7 +263,7 @@ public final class ForcedRecovery {
 				+ this.state.withJitter(this.state.timing().viewChangeTimeoutNanos());
 	}
 
-	private void record(RecoveryOutcome outcome) {
+	private void record(ForcedRecoveryOutcome outcome) {
 		this.latest = outcome;
 	}
 
@@ -297,7 +299,7 @@ public final class ForcedRecovery {
 	 * admits it.
 	 */
 	public void on(Join join) {
-		Standby standby = this.state.participants().membership().standbyAt(join.address());
+		Standby standby = this.state.knownMembership().membership().standbyAt(join.address());
 		if (phase() instanceof Electing it && !join.newId() && standby != null
 				&& standby.processId().equals(join.replaced())) {
 			on(new SuccessorVote(new Header(Header.NO_GROUP, 0, 0, standby.memberId(), 0),

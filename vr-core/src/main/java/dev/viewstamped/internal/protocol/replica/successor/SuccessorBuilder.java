@@ -18,7 +18,7 @@ import dev.viewstamped.internal.protocol.model.Succession;
 import dev.viewstamped.internal.protocol.replica.checkpoint.SurvivingState;
 import dev.viewstamped.internal.protocol.replica.core.ReplicaState;
 import dev.viewstamped.internal.protocol.replica.options.ReplicaOptions;
-import dev.viewstamped.internal.protocol.replica.report.RecoveryOutcome.Recovered;
+import dev.viewstamped.internal.protocol.replica.report.ForcedRecoveryOutcome.Recovered;
 import dev.viewstamped.internal.protocol.replica.report.Successor;
 import dev.viewstamped.internal.protocol.state.Checkpoint;
 import dev.viewstamped.internal.protocol.state.StateLayout;

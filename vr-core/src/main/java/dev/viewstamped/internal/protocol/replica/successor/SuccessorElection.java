@@ -27,8 +27,8 @@ import dev.viewstamped.internal.protocol.model.Standby;
 import dev.viewstamped.internal.protocol.replica.core.Quorums;
 import dev.viewstamped.internal.protocol.replica.port.InstanceInventory;
 import dev.viewstamped.internal.protocol.replica.port.InstanceInventory.ListedReplica;
-import dev.viewstamped.internal.protocol.replica.report.RecoveryOutcome.Reason;
-import dev.viewstamped.internal.protocol.replica.report.RecoveryOutcome.Refused;
+import dev.viewstamped.internal.protocol.replica.report.ForcedRecoveryOutcome.Reason;
+import dev.viewstamped.internal.protocol.replica.report.ForcedRecoveryOutcome.Refused;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -60,7 +60,7 @@ final class SuccessorElection {
 	/** The earlier forced recoveries, and the members that have not rejoined since. */
 	private final GroupAncestry ancestry;
 
-	private final Map<Integer, Excuse> gone;
+	private final Map<Integer, VoteExemption> gone;
 
 	private final @Nullable Set<InstanceInventory.Instance> instances;
 
@@ -84,7 +84,7 @@ final class SuccessorElection {
 	 * @param instances the result of an inventory that preceded the round, if any
 	 */
 	SuccessorElection(SuccessorVote own, boolean automatic, UUID groupId, List<Configuration> configurations,
-			Membership last, Set<Member> promotable, Map<Integer, Excuse> gone,
+			Membership last, Set<Member> promotable, Map<Integer, VoteExemption> gone,
 			@Nullable Set<InstanceInventory.Instance> instances) {
 		this.proposal = new ProposeSuccessor(own.header(), own.successor(), own.position(), automatic);
 		this.groupId = groupId;
@@ -198,7 +198,7 @@ final class SuccessorElection {
 		// An automatic recovery does not wait for votes from replicas that are gone.
 		// While it waited, a competing survivor's proposal could abort it, again and
 		// again
-		return awaited().allMatch((voter) -> this.proposal.automatic() && excuse(voter).isPresent())
+		return awaited().allMatch((voter) -> this.proposal.automatic() && exemption(voter).isPresent())
 				&& (objection == null || objection.reason() != Reason.BUSY);
 	}
 
@@ -210,7 +210,7 @@ final class SuccessorElection {
 		if (objection != null) {
 			return objection;
 		}
-		return refusal(Reason.SILENT, awaited().filter((voter) -> excuse(voter).isEmpty()).toList());
+		return refusal(Reason.SILENT, awaited().filter((voter) -> exemption(voter).isEmpty()).toList());
 	}
 
 	private Stream<Member> awaited() {
@@ -231,12 +231,12 @@ final class SuccessorElection {
 	/**
 	 * Return why a replica need not vote, if there is a reason.
 	 */
-	Optional<Excuse> excuse(Member voter) {
+	Optional<VoteExemption> exemption(Member voter) {
 		if (this.occupied != null && !this.occupied.contains(voter.address())) {
-			return Optional.of(Excuse.NOT_IN_INVENTORY);
+			return Optional.of(VoteExemption.NOT_IN_INVENTORY);
 		}
 		if (!this.proposal.automatic() && !mayBeMember(voter.memberId())) {
-			return Optional.of(Excuse.NOT_A_MEMBER);
+			return Optional.of(VoteExemption.NOT_A_MEMBER);
 		}
 		return Optional.ofNullable(this.gone.get(voter.memberId()));
 	}

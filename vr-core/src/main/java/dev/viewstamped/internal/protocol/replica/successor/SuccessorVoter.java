@@ -123,7 +123,7 @@ public final class SuccessorVoter {
 		boolean consents = voterState != VoterState.SERVING && voterState != VoterState.BUSY
 				&& vote.position().compareTo(proposal.position()) <= 0;
 		if (consents && !this.consented.containsValue(proposal)) {
-			this.consented.keySet().removeIf((survivor) -> !this.state.participants().isKnown(survivor));
+			this.consented.keySet().removeIf((survivor) -> !this.state.knownMembership().isKnown(survivor));
 			this.consented.put(proposal.header().from(), proposal);
 			if (this.state.status() == Status.RECOVERING) {
 				this.recovery.startAttempt();
@@ -223,10 +223,10 @@ public final class SuccessorVoter {
 		GroupAncestry ancestry = message.membership().ancestry();
 		GroupLocation location = new GroupLocation(ancestry.groupIds().get(0), message.membership(),
 				message.header().view());
-		if (hasState() && !hasConsentedTo(location.groupId()) ) {
+		if (hasState() && !hasConsentedTo(location.groupId())) {
 			// Before stopping, pass the news of the new group on to the old group's other
 			// replicas, which the new group may be unable to reach
-			this.state.participants()
+			this.state.knownMembership()
 				.broadcastToFollowers(new StartEpoch(this.state.header(), message.membership(), message.history()));
 			this.state.network().flush();
 			this.state.stop(new Condition.Succeeded(this.state.groupId(), location.groupId()));

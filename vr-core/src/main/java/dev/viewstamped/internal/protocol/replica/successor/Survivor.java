@@ -23,8 +23,8 @@ import dev.viewstamped.internal.protocol.replica.core.FailureDetector;
 import dev.viewstamped.internal.protocol.replica.core.ReplicaState;
 import dev.viewstamped.internal.protocol.replica.epoch.Epochs;
 import dev.viewstamped.internal.protocol.replica.port.InstanceInventory;
-import dev.viewstamped.internal.protocol.replica.report.RecoveryOutcome.Reason;
-import dev.viewstamped.internal.protocol.replica.report.RecoveryOutcome.Refused;
+import dev.viewstamped.internal.protocol.replica.report.ForcedRecoveryOutcome.Reason;
+import dev.viewstamped.internal.protocol.replica.report.ForcedRecoveryOutcome.Refused;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -86,8 +86,7 @@ final class Survivor {
 
 	/**
 	 * Return whether this replica should continue instead of the sender of a proposal:
-	 * both logs are equal, and only this replica is
-	 * eligible to be the primary.
+	 * both logs are equal, and only this replica is eligible to be the primary.
 	 */
 	boolean takesPrecedenceOver(ProposeSuccessor automatic) {
 		return triesAutomatically() && this.state.kind() == MemberKind.FULL
@@ -102,22 +101,22 @@ final class Survivor {
 	 * standby is still needed if this replica has consented to that standby's own forced
 	 * recovery, because the standby may have started a new group.
 	 */
-	Map<Integer, Excuse> excuses() {
-		Map<Integer, Excuse> replicas = new HashMap<>();
-		this.vanished.forEach((id) -> replicas.put(id, Excuse.VANISHED));
-		this.state.participants()
+	Map<Integer, VoteExemption> exemptions() {
+		Map<Integer, VoteExemption> replicas = new HashMap<>();
+		this.vanished.forEach((id) -> replicas.put(id, VoteExemption.VANISHED));
+		this.state.knownMembership()
 			.membership()
 			.standbys()
 			.stream()
 			.filter(Standby::leaving)
 			.map(Standby::memberId)
 			.filter((id) -> !this.failureDetector.isInContact(id) && !this.contact.supported().contains(id))
-			.forEach((id) -> replicas.put(id, Excuse.LEAVING));
+			.forEach((id) -> replicas.put(id, VoteExemption.LEAVING));
 		return replicas;
 	}
 
 	SuccessorElection startElection(UUID successorId, boolean automatic, SurvivingState surviving, boolean salvaged,
-			Map<Integer, Excuse> gone, @Nullable Set<InstanceInventory.Instance> instances) {
+			Map<Integer, VoteExemption> gone, @Nullable Set<InstanceInventory.Instance> instances) {
 		SuccessorElection election = new SuccessorElection(this.voter.ownVote(successorId), automatic,
 				surviving.groupId(), configurations(surviving, salvaged), surviving.lastMembership(),
 				(this.state.hasAutopilot() && !automatic) ? surviving.promotableStandbys() : Set.of(), gone, instances);
@@ -169,7 +168,7 @@ final class Survivor {
 	 * automatic recovery ends all HTTP sessions, because a lost command may be a logout.
 	 */
 	Succession succession(SuccessorElection election, SurvivingState surviving, long wallClockNanos) {
-		boolean mayHaveSuccessor = !election.haveLogs(this.contact.supported()) ;
+		boolean mayHaveSuccessor = !election.haveLogs(this.contact.supported());
 		Viewstamp position = this.voter.ownVote(election.proposal().successor()).position();
 		if (election.isLogComplete() && !mayHaveSuccessor) {
 			return new Succession(position, true, 0, false);

@@ -279,7 +279,7 @@ final class PageTransfer {
 	 */
 	boolean refused() {
 		this.refusals++;
-		if (this.refusals >= this.state.participants().sources().size() - 1) {
+		if (this.refusals >= this.state.knownMembership().sources().size() - 1) {
 			suspend();
 			return false;
 		}

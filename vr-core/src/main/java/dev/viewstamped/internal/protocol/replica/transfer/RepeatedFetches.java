@@ -152,7 +152,7 @@ final class RepeatedFetches {
 		}
 		this.sentNanos = this.state.nowNanos();
 		long expectedNanos = Math.max(this.longestAttemptNanos, this.attemptNanos);
-		this.state.participants().broadcast(new SlowDown(this.state.header(), neededOpNumber, expectedNanos));
+		this.state.knownMembership().broadcast(new SlowDown(this.state.header(), neededOpNumber, expectedNanos));
 		this.pacedNanos += Math.min(sinceNanos, SlowDown.VALID_TIMEOUTS * this.state.timing().viewChangeTimeoutNanos());
 		// The group tolerates fewer failures without a member, so it gets a whole attempt
 		long minNanos = this.state.isMember() ? 2 * this.longestAttemptNanos : 0;

@@ -192,7 +192,7 @@ public final class StateTransfer {
 	 * Request the log of a later view that this replica has learned of.
 	 */
 	public void requestView(long view) {
-		int primary = this.state.participants().primaryToAsk(view);
+		int primary = this.state.knownMembership().primaryToAsk(view);
 		if (primary != this.state.self()
 				&& due(this.lastGetViewNanos, this.state.timing().heartbeatIntervalNanos() / 2)) {
 			this.lastGetViewNanos = this.state.nowNanos();

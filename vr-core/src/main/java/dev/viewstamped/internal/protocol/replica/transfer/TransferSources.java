@@ -59,7 +59,7 @@ public final class TransferSources {
 	}
 
 	private int after(int source, IntPredicate suitable) {
-		List<Member> members = this.state.participants().sources();
+		List<Member> members = this.state.knownMembership().sources();
 		int index = 0;
 		while (index < members.size() && members.get(index).memberId() != source) {
 			index++;

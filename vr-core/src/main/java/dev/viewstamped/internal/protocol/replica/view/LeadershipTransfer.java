@@ -53,7 +53,7 @@ public final class LeadershipTransfer {
 	private Reason reason = Reason.LEADERSHIP_TRANSFER;
 
 	/** The member that leadership was transferred to. */
-	private int successor = NONE;
+	private int target = NONE;
 
 	public LeadershipTransfer(ReplicaState state, FailureDetector failureDetector, Releases releases,
 			NormalCase normalCase, CommandSequencer sequencer, ViewChange viewChange) {
@@ -77,8 +77,8 @@ public final class LeadershipTransfer {
 	 * Return the member that the last finished transfer chose as the new primary, or -1
 	 * if there was none.
 	 */
-	public int successor() {
-		return this.successor;
+	public int target() {
+		return this.target;
 	}
 
 	/**
@@ -90,7 +90,7 @@ public final class LeadershipTransfer {
 		if (!this.state.isPrimary()) {
 			return "Member " + this.state.self() + " is not the primary.";
 		}
-		if (this.state.participants().endsEpoch()) {
+		if (this.state.knownMembership().endsEpoch()) {
 			return "A reconfiguration is in progress and may change the primary. Wait until it completes.";
 		}
 		if (candidateOrFallback() == NONE) {
@@ -115,7 +115,7 @@ public final class LeadershipTransfer {
 		}
 		if (!this.inProgress) {
 			this.inProgress = true;
-			this.successor = NONE;
+			this.target = NONE;
 			this.view = this.state.view();
 			this.startedNanos = this.state.nowNanos();
 			this.reason = reason;
@@ -124,7 +124,7 @@ public final class LeadershipTransfer {
 	}
 
 	/**
-	 * Start a transfer that an operator requested. It is refused if the successor runs an
+	 * Start a transfer that an operator requested. It is refused if the target runs an
 	 * older release, because that member would transfer leadership back.
 	 * @return why a transfer is impossible or pointless, or {@code null} if it has
 	 * started
@@ -149,7 +149,7 @@ public final class LeadershipTransfer {
 		}
 		int backup = candidateOrFallback();
 		boolean primary = this.state.isPrimary() && this.state.view() == this.view
-				&& !this.state.participants().endsEpoch();
+				&& !this.state.knownMembership().endsEpoch();
 		boolean overdue = this.state.nowNanos() - this.startedNanos > this.state.timing().viewChangeTimeoutNanos();
 		boolean pointless = this.reason == Reason.SLOW_PROCESS && !hasFasterCandidate();
 		if (!primary || pointless || (overdue && !this.sequencer.isRunning())) {
@@ -158,35 +158,35 @@ public final class LeadershipTransfer {
 		else if (backup != NONE && this.normalCase.lag(backup) == 0 && !this.sequencer.isRunning()
 				&& this.failureDetector.quorum().canChangeView()) {
 			this.inProgress = false;
-			this.successor = backup;
+			this.target = backup;
 			this.viewChange.transferLeadershipTo(backup, this.reason, this.startedNanos);
 		}
 	}
 
 	/**
-	 * Return the best successor among the full members that are in contact, are eligible
-	 * and wait for neither disk nor memory, or {@link #NONE} if there is none. Backups
-	 * that keep up rank first, then those with the preferred release, then those that
-	 * read all entries, then those whose process does not stall, then those that have
-	 * acknowledged the most entries.
+	 * Return the best target among the full members that are in contact, are eligible and
+	 * wait for neither disk nor memory, or {@link #NONE} if there is none. Backups that
+	 * keep up rank first, then those with the preferred release, then those that read all
+	 * entries, then those whose process does not stall, then those that have acknowledged
+	 * the most entries.
 	 */
 	int candidate() {
 		return best(Lifecycle.ELIGIBLE);
 	}
 
 	/**
-	 * Return whether a slow primary has a suitable successor. That backup must keep up
-	 * with the log and must not be slow itself. It must not run an older release either,
-	 * or it would transfer leadership back.
+	 * Return whether a slow primary has a suitable target. That backup must keep up with
+	 * the log and must not be slow itself. It must not run an older release either, or it
+	 * would transfer leadership back.
 	 */
 	boolean hasFasterCandidate() {
-		int successor = candidate();
-		return successor != NONE && keepsUp(successor) && !this.failureDetector.isStalling(successor)
-				&& this.releases.compare(successor, this.state.self()) >= 0;
+		int target = candidate();
+		return target != NONE && keepsUp(target) && !this.failureDetector.isStalling(target)
+				&& this.releases.compare(target, this.state.self()) >= 0;
 	}
 
 	/**
-	 * Return the best eligible successor. If there is none and this primary is stopping,
+	 * Return the best eligible target. If there is none and this primary is stopping,
 	 * fall back on a member that is still starting, as a view change would.
 	 */
 	private int candidateOrFallback() {

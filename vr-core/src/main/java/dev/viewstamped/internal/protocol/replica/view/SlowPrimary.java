@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * Makes a primary that alone is held up, by its process, sweeps or checkpoint, transfer
  * leadership. Not in the paper, where a primary stays for as long as it sends anything.
  * <p>
- * The load of being the primary may be the cause, and each successor then becomes as
+ * The load of being the primary may be the cause, and each new primary then becomes as
  * slow. So every member counts the slow primaries that the group has left, and each of
  * them delays the next transfer.
  */

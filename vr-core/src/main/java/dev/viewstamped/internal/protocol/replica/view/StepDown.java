@@ -129,7 +129,7 @@ final class StepDown {
 			return 0;
 		}
 		long writesNanos = Math.max(this.normalCase.stalledNanos(), this.state.durability().stalledNanos());
-		if (this.state.participants().endsEpoch()) {
+		if (this.state.knownMembership().endsEpoch()) {
 			// No leadership transfer can relieve a primary whose sweep hangs now
 			writesNanos = Math.max(writesNanos, this.state.memory().blockedNanos(Obstacle.SWEEP));
 		}

@@ -104,7 +104,7 @@ public final class ViewChange {
 		this.doViewChanges.clear();
 		this.stepDown.restart();
 		if (this.state.isPrimary()) {
-			this.state.participants().broadcastToFollowers(startView());
+			this.state.knownMembership().broadcastToFollowers(startView());
 		}
 	}
 
@@ -363,7 +363,7 @@ public final class ViewChange {
 	private void voteToLeave() {
 		if (this.votes.isOwnDue()) {
 			this.votes.add(this.state.self());
-			this.state.participants().broadcast(new StartViewChange(this.state.header(), false));
+			this.state.knownMembership().broadcast(new StartViewChange(this.state.header(), false));
 			considerVotes();
 		}
 	}
@@ -446,7 +446,7 @@ public final class ViewChange {
 
 	private void announce() {
 		this.lastSentNanos = this.state.nowNanos();
-		this.state.participants().broadcast(new StartViewChange(this.state.header(), true));
+		this.state.knownMembership().broadcast(new StartViewChange(this.state.header(), true));
 		if (this.state.primary() != this.state.self() && !this.grant.isBinding()) {
 			this.state.send(this.state.primary(), this.doViewChanges.own());
 		}

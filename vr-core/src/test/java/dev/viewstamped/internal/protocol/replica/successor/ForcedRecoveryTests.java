@@ -33,7 +33,7 @@ import dev.viewstamped.internal.protocol.replica.options.PolicySettings.Peers;
 import dev.viewstamped.internal.protocol.replica.port.BackgroundExecutor;
 import dev.viewstamped.internal.protocol.replica.port.InstanceInventory;
 import dev.viewstamped.internal.protocol.replica.report.Condition;
-import dev.viewstamped.internal.protocol.replica.report.RecoveryOutcome;
+import dev.viewstamped.internal.protocol.replica.report.ForcedRecoveryOutcome;
 import dev.viewstamped.internal.protocol.replica.report.Successor;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -104,8 +104,8 @@ class ForcedRecoveryTests {
 			true        | 1     |                       | voter     |
 			true        | 1     |                       | other     | NOT_IN_INVENTORY
 			""")
-	void excuseOfMemberOrPromotableStandbyOrOtherStandby(boolean automatic, int voter, @Nullable Excuse known,
-			@Nullable String listed, @Nullable Excuse excuse) {
+	void excuseOfMemberOrPromotableStandbyOrOtherStandby(boolean automatic, int voter, @Nullable VoteExemption known,
+			@Nullable String listed, @Nullable VoteExemption excuse) {
 		Configuration members = Entries.options(0).start().configuration();
 		UUID id = new UUID(1, 1);
 		SuccessorElection election = new SuccessorElection(
@@ -113,7 +113,7 @@ class ForcedRecoveryTests {
 				List.of(members), Membership.first(members), Set.of(new Member(3, "standby")),
 				(known != null) ? Map.of(voter, known) : Map.of(),
 				(listed != null) ? Set.of(new InstanceInventory.Instance(listed, null, null)) : null);
-		assertThat(election.excuse(new Member(voter, "voter"))).isEqualTo(Optional.ofNullable(excuse));
+		assertThat(election.exemption(new Member(voter, "voter"))).isEqualTo(Optional.ofNullable(excuse));
 	}
 
 	@Test
@@ -155,13 +155,13 @@ class ForcedRecoveryTests {
 
 		private final ForcedRecovery recovery;
 
-		private @Nullable RecoveryOutcome answer;
+		private @Nullable ForcedRecoveryOutcome answer;
 
 		Script(OnStateLoss onStateLoss) {
-			PolicySettings policy = PolicySettings.resolve(Peers.PLATFORM, false, Bootstrap.AUTO, onStateLoss, null, false);
+			PolicySettings policy = PolicySettings.resolve(Peers.PLATFORM, false, Bootstrap.AUTO, onStateLoss, null,
+					false);
 			AutopilotOptions autopilot = policy.acceptsProof()
-					? new AutopilotOptions(3, Long.MAX_VALUE, 0, "", false, () -> Set.copyOf(this.instances))
-					: null;
+					? new AutopilotOptions(3, Long.MAX_VALUE, 0, "", false, () -> Set.copyOf(this.instances)) : null;
 			this.group = new DirectGroup((options) -> options.withPolicy(policy).withAutopilot(autopilot), this);
 			IntStream.range(0, 3).forEach(this.group::start);
 			this.recovery = ReplicaInternals.of(this.group.at(0)).forcedRecovery();
@@ -186,7 +186,8 @@ class ForcedRecoveryTests {
 		}
 
 		Script vote(int from, VoterState state, Viewstamp position) {
-			RecoveryPhase.Electing phase = (RecoveryPhase.Electing) Objects.requireNonNull(this.recovery.phase());
+			ForcedRecoveryPhase.Electing phase = (ForcedRecoveryPhase.Electing) Objects
+				.requireNonNull(this.recovery.phase());
 			this.recovery
 				.on(new SuccessorVote(header(from), phase.election().proposal().successor(), state, position, 0));
 			this.recovery.tick();
@@ -220,12 +221,12 @@ class ForcedRecoveryTests {
 		}
 
 		String result() {
-			RecoveryPhase phase = this.recovery.phase();
+			ForcedRecoveryPhase phase = this.recovery.phase();
 			if (phase != null) {
 				return phase.getClass().getSimpleName();
 			}
-			RecoveryOutcome outcome = (this.answer != null) ? this.answer : this.recovery.report().latest();
-			return (outcome instanceof RecoveryOutcome.Refused it) ? it.reason().name() : "none";
+			ForcedRecoveryOutcome outcome = (this.answer != null) ? this.answer : this.recovery.report().latest();
+			return (outcome instanceof ForcedRecoveryOutcome.Refused it) ? it.reason().name() : "none";
 		}
 
 		private Header header(int from) {

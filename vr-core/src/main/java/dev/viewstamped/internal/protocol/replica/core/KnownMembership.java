@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * members and standbys. Also tracks the members of the previous epoch, and of any later
  * epoch whose log is being fetched.
  */
-public final class Participants {
+public final class KnownMembership {
 
 	private final ReplicaState state;
 
@@ -65,7 +65,7 @@ public final class Participants {
 	/** The protocol version that the network was last asked to require. */
 	private int protocol;
 
-	Participants(ReplicaState state, Membership epochStart) {
+	KnownMembership(ReplicaState state, Membership epochStart) {
 		this.state = state;
 		this.initialMembership = epochStart;
 		this.appliedMembership = epochStart;

@@ -4,10 +4,10 @@ package dev.viewstamped.internal.protocol.replica.options;
  * Builds the curl commands shown in messages to operators.
  */
 @FunctionalInterface
-public interface OperatorCommands {
+public interface ShellCommands {
 
 	/** Names only the operation, for a replica that has no web server. */
-	OperatorCommands GENERIC = (operation, options) -> "the operation " + operation;
+	ShellCommands GENERIC = (operation, options) -> "the operation " + operation;
 
 	/**
 	 * Return a command, quoted for use within a sentence. It never contains a secret.

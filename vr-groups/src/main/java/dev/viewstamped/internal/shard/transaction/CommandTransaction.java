@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The transaction of one command, which runs under the locks of an {@link Attempt}.
  */
-final class Turn implements Transaction {
+final class CommandTransaction implements Transaction {
 
 	private final ShardContext context;
 
@@ -46,7 +46,7 @@ final class Turn implements Transaction {
 	 */
 	private final List<byte[]> unlocked;
 
-	private final Consumer<Turn> onAppended;
+	private final Consumer<CommandTransaction> onAppended;
 
 	private final List<RemotePartitions> remotes = new ArrayList<>();
 
@@ -72,7 +72,8 @@ final class Turn implements Transaction {
 	 * Create a turn.
 	 * @param onAppended called when the entry of the command is in the log
 	 */
-	Turn(ShardContext context, Attempt attempt, Claim claim, List<byte[]> unlocked, Consumer<Turn> onAppended) {
+	CommandTransaction(ShardContext context, Attempt attempt, Claim claim, List<byte[]> unlocked,
+			Consumer<CommandTransaction> onAppended) {
 		this.context = context;
 		this.attempt = attempt;
 		this.claim = claim;

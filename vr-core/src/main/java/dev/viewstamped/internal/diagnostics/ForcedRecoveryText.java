@@ -9,28 +9,28 @@ import java.util.stream.Stream;
 import dev.viewstamped.internal.protocol.message.Header;
 import dev.viewstamped.internal.protocol.model.Member;
 import dev.viewstamped.internal.protocol.model.Succession;
-import dev.viewstamped.internal.protocol.replica.report.RecoveryOutcome;
+import dev.viewstamped.internal.protocol.replica.report.ForcedRecoveryOutcome;
 
 /**
- * Turns a {@link RecoveryOutcome} into a message for operators.
+ * Turns a {@link ForcedRecoveryOutcome} into a message for operators.
  */
-public final class RecoveryText {
+public final class ForcedRecoveryText {
 
 	private static final String RESTORE = "restore a backup with vr.restore.from and vr.bootstrap=auto";
 
-	private RecoveryText() {
+	private ForcedRecoveryText() {
 	}
 
-	public static String of(RecoveryOutcome outcome) {
-		return (outcome instanceof RecoveryOutcome.Recovered recovered) ? recovered(recovered)
-				: refused((RecoveryOutcome.Refused) outcome);
+	public static String of(ForcedRecoveryOutcome outcome) {
+		return (outcome instanceof ForcedRecoveryOutcome.Recovered recovered) ? recovered(recovered)
+				: refused((ForcedRecoveryOutcome.Refused) outcome);
 	}
 
-	private static String kind(RecoveryOutcome.Recovered it) {
+	private static String kind(ForcedRecoveryOutcome.Recovered it) {
 		return it.automatic() ? "An automatic recovery (vr.on-state-loss)" : "A forced recovery";
 	}
 
-	private static String recovered(RecoveryOutcome.Recovered it) {
+	private static String recovered(ForcedRecoveryOutcome.Recovered it) {
 		String kept = "%s has replaced group %s with group %s, which has this replica's whole log up to op %s and continues after op %s. "
 			.formatted(kind(it), Header.format(it.predecessor()), Header.format(it.groupId()), it.lastOpNumber(),
 					it.foundingOpNumber());
@@ -48,7 +48,7 @@ public final class RecoveryText {
 	}
 
 	/** Only the operator can know whether the members that are gone have continued. */
-	private static String otherSuccessor(RecoveryOutcome.Recovered it) {
+	private static String otherSuccessor(ForcedRecoveryOutcome.Recovered it) {
 		return (it.automatic() || it.lost().isEmpty()) ? ""
 				: ", unless members %s have continued as a group of their own".formatted(it.lost());
 	}
@@ -73,7 +73,7 @@ public final class RecoveryText {
 					.formatted(TimeUnit.NANOSECONDS.toSeconds(aheadNanos) + 1);
 	}
 
-	private static String refused(RecoveryOutcome.Refused it) {
+	private static String refused(ForcedRecoveryOutcome.Refused it) {
 		String replicas = it.replicas()
 			.stream()
 			.map((replica) -> "member " + replica.memberId()

@@ -13,32 +13,32 @@ import dev.viewstamped.internal.protocol.replica.options.AutopilotOptions;
 import dev.viewstamped.internal.protocol.replica.options.PolicyTiming;
 import dev.viewstamped.internal.protocol.replica.port.BackgroundExecutor;
 import dev.viewstamped.internal.protocol.replica.port.InstanceInventory;
-import dev.viewstamped.internal.protocol.replica.report.RecoveryOutcome;
-import dev.viewstamped.internal.protocol.replica.report.RecoveryOutcome.Reason;
-import dev.viewstamped.internal.protocol.replica.report.RecoveryOutcome.Refused;
+import dev.viewstamped.internal.protocol.replica.report.ForcedRecoveryOutcome;
+import dev.viewstamped.internal.protocol.replica.report.ForcedRecoveryOutcome.Reason;
+import dev.viewstamped.internal.protocol.replica.report.ForcedRecoveryOutcome.Refused;
 import dev.viewstamped.internal.protocol.replica.report.Status;
 import dev.viewstamped.internal.protocol.replica.report.Successor;
-import dev.viewstamped.internal.protocol.replica.successor.RecoveryPhase.Building;
-import dev.viewstamped.internal.protocol.replica.successor.RecoveryPhase.Built;
-import dev.viewstamped.internal.protocol.replica.successor.RecoveryPhase.Confirming;
-import dev.viewstamped.internal.protocol.replica.successor.RecoveryPhase.Ended;
-import dev.viewstamped.internal.protocol.replica.successor.RecoveryPhase.Preparing;
-import dev.viewstamped.internal.protocol.replica.successor.RecoveryPhase.Voting;
+import dev.viewstamped.internal.protocol.replica.successor.ForcedRecoveryPhase.Building;
+import dev.viewstamped.internal.protocol.replica.successor.ForcedRecoveryPhase.Built;
+import dev.viewstamped.internal.protocol.replica.successor.ForcedRecoveryPhase.Confirming;
+import dev.viewstamped.internal.protocol.replica.successor.ForcedRecoveryPhase.Ended;
+import dev.viewstamped.internal.protocol.replica.successor.ForcedRecoveryPhase.Preparing;
+import dev.viewstamped.internal.protocol.replica.successor.ForcedRecoveryPhase.Voting;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One attempt at a forced recovery, which passes through the {@link RecoveryPhase phases}
- * and ends with one outcome.
+ * One attempt at a forced recovery, which passes through the {@link ForcedRecoveryPhase
+ * phases} and ends with one outcome.
  * <p>
  * If there is an {@link InstanceInventory}, an automatic attempt takes one before the
  * election and one after it. They must be equal, or else the state could have moved to an
  * instance that was not asked.
  */
-final class RecoveryAttempt {
+final class ForcedRecoveryAttempt {
 
 	private final Cause cause;
 
-	private final Consumer<RecoveryOutcome> requester;
+	private final Consumer<ForcedRecoveryOutcome> requester;
 
 	private final ReplicaState state;
 
@@ -50,12 +50,12 @@ final class RecoveryAttempt {
 
 	private final BackgroundExecutor background;
 
-	private RecoveryPhase phase = new Preparing();
+	private ForcedRecoveryPhase phase = new Preparing();
 
 	/** The state salvaged from a damaged disk, if the replica has no other. */
 	private @Nullable SurvivingState salvaged;
 
-	RecoveryAttempt(Cause cause, Consumer<RecoveryOutcome> requester, ReplicaState state, Survivor survivor,
+	ForcedRecoveryAttempt(Cause cause, Consumer<ForcedRecoveryOutcome> requester, ReplicaState state, Survivor survivor,
 			SuccessorVoter voter, SuccessorBuilder builder, BackgroundExecutor background) {
 		this.cause = cause;
 		this.requester = requester;
@@ -66,7 +66,7 @@ final class RecoveryAttempt {
 		this.background = background;
 	}
 
-	RecoveryPhase phase() {
+	ForcedRecoveryPhase phase() {
 		return this.phase;
 	}
 
@@ -77,7 +77,7 @@ final class RecoveryAttempt {
 	/**
 	 * Ask the other replicas, and build the successor if their votes allow it.
 	 */
-	void elect(Map<Integer, Excuse> gone) {
+	void elect(Map<Integer, VoteExemption> gone) {
 		if (!this.state.kind().keepsState()) {
 			refuse(new Refused(Reason.LOG_ONLY));
 		}
@@ -96,7 +96,7 @@ final class RecoveryAttempt {
 		}
 	}
 
-	private void startVoting(SurvivingState surviving, Map<Integer, Excuse> gone,
+	private void startVoting(SurvivingState surviving, Map<Integer, VoteExemption> gone,
 			@Nullable Set<InstanceInventory.Instance> instances) {
 		if (!this.builder.layout().isSelfContained(surviving.state())) {
 			refuse(new Refused(Reason.SEVERAL_GROUPS));
@@ -131,7 +131,7 @@ final class RecoveryAttempt {
 	}
 
 	private void ask(Member other, SuccessorElection election) {
-		if (!this.state.participants().isKnown(other.memberId())) {
+		if (!this.state.knownMembership().isKnown(other.memberId())) {
 			// A voter that lacks a quorum connects back, and then receives the proposal
 			this.state.network().listenTo(other);
 		}
@@ -237,7 +237,7 @@ final class RecoveryAttempt {
 		/** An operator's request, which names the replicas that are gone. */
 		OPERATOR,
 
-		/** The consent of every replica that has no {@link Excuse}. */
+		/** The consent of every replica that has no {@link VoteExemption}. */
 		CONSENT,
 
 		/** The process has kept the most recent state, and no replica is left to vote. */

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * The outcome of a forced recovery. Like a {@link Condition}, it holds data and no text
  * for operators.
  */
-public sealed interface RecoveryOutcome {
+public sealed interface ForcedRecoveryOutcome {
 
 	/**
 	 * The survivor continues as a new group.
@@ -33,7 +33,7 @@ public sealed interface RecoveryOutcome {
 	 */
 	record Recovered(UUID predecessor, UUID groupId, long lastOpNumber, long lastTimestampNanos, long uncommitted,
 			long foundingOpNumber, List<Integer> lost, Succession succession, long tokensAheadNanos,
-			boolean automatic) implements RecoveryOutcome {
+			boolean automatic) implements ForcedRecoveryOutcome {
 
 		/**
 		 * Return whether the log is known to have every acknowledged command.
@@ -52,7 +52,7 @@ public sealed interface RecoveryOutcome {
 	 * @param confirmed the IDs that the request has confirmed to be gone
 	 */
 	record Refused(Reason reason, List<Member> replicas, @Nullable String detail,
-			Set<Integer> confirmed) implements RecoveryOutcome {
+			Set<Integer> confirmed) implements ForcedRecoveryOutcome {
 
 		public Refused(Reason reason, List<Member> replicas, @Nullable String detail) {
 			this(reason, replicas, detail, Set.of());

@@ -12,7 +12,7 @@ import dev.viewstamped.internal.protocol.replica.report.ViewChangeReport.Reason;
  * running. If the backup does not remain primary, this member waits twice as long before
  * it tries again. Not in the paper.
  */
-public final class UpgradeSuccession {
+public final class OutdatedPrimary {
 
 	private static final int MAX_DOUBLINGS = 10;
 
@@ -22,8 +22,8 @@ public final class UpgradeSuccession {
 
 	private final LeadershipTransfer leadershipTransfer;
 
-	/** The last time at which there was no suitable successor. */
-	private long noSuccessorNanos;
+	/** The last time at which there was no suitable target. */
+	private long noTargetNanos;
 
 	private int attempts;
 
@@ -33,11 +33,11 @@ public final class UpgradeSuccession {
 	/** The application release of the backup last chosen to take over leadership. */
 	private String triedRelease = "";
 
-	public UpgradeSuccession(ReplicaState state, Releases releases, LeadershipTransfer leadershipTransfer) {
+	public OutdatedPrimary(ReplicaState state, Releases releases, LeadershipTransfer leadershipTransfer) {
 		this.state = state;
 		this.releases = releases;
 		this.leadershipTransfer = leadershipTransfer;
-		this.noSuccessorNanos = state.nowNanos();
+		this.noTargetNanos = state.nowNanos();
 	}
 
 	/**
@@ -45,14 +45,14 @@ public final class UpgradeSuccession {
 	 * @param allowed whether leadership may be transferred now
 	 */
 	public void tick(boolean allowed) {
-		int successor = (allowed && this.state.isPrimary() && this.releases.isNewerElsewhere())
+		int target = (allowed && this.state.isPrimary() && this.releases.isNewerElsewhere())
 				? this.leadershipTransfer.candidate() : LeadershipTransfer.NONE;
-		if (successor == LeadershipTransfer.NONE || !this.leadershipTransfer.keepsUp(successor)
-				|| this.releases.compare(successor, this.state.self()) <= 0) {
-			this.noSuccessorNanos = this.state.nowNanos();
+		if (target == LeadershipTransfer.NONE || !this.leadershipTransfer.keepsUp(target)
+				|| this.releases.compare(target, this.state.self()) <= 0) {
+			this.noTargetNanos = this.state.nowNanos();
 			return;
 		}
-		String release = this.releases.of(successor);
+		String release = this.releases.of(target);
 		if (!release.equals(this.triedRelease)) {
 			this.triedRelease = release;
 			this.attempts = 0;
@@ -61,10 +61,10 @@ public final class UpgradeSuccession {
 		// Transfer at once after a reconfiguration, because it makes the oldest member
 		// the primary even if another member runs a newer release
 		boolean isNewEpoch = this.state.hasAutopilot() && this.state.epoch() > this.triedEpoch && this.state.view() == 0
-				&& this.state.participants().isChecked();
-		if (isNewEpoch || this.state.nowNanos() - this.noSuccessorNanos > delayNanos) {
+				&& this.state.knownMembership().isChecked();
+		if (isNewEpoch || this.state.nowNanos() - this.noTargetNanos > delayNanos) {
 			this.triedEpoch = this.state.epoch();
-			this.noSuccessorNanos = this.state.nowNanos();
+			this.noTargetNanos = this.state.nowNanos();
 			this.attempts += (this.leadershipTransfer.start(Reason.UPGRADE) == null) ? 1 : 0;
 		}
 	}

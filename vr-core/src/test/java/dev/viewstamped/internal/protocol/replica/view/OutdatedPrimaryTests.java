@@ -22,7 +22,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Tests leadership transfer during a rolling upgrade from release 1.9 to 1.10.
  */
-class UpgradeSuccessionTests {
+class OutdatedPrimaryTests {
 
 	private static final long TIMEOUT_NANOS = ChangingGroup.TIMEOUT_NANOS;
 

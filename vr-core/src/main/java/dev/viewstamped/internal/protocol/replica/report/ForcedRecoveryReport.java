@@ -11,8 +11,8 @@ import org.jspecify.annotations.Nullable;
  * @param latest the outcome of the forced recovery that created this replica's group, or
  * else the reason why its latest automatic attempt was refused
  */
-public record RecoveryReport(GroupAncestry ancestry, @Nullable RecoveryOutcome latest) {
+public record ForcedRecoveryReport(GroupAncestry ancestry, @Nullable ForcedRecoveryOutcome latest) {
 
-	public static final RecoveryReport NONE = new RecoveryReport(GroupAncestry.NONE, null);
+	public static final ForcedRecoveryReport NONE = new ForcedRecoveryReport(GroupAncestry.NONE, null);
 
 }

@@ -20,16 +20,16 @@ import org.jspecify.annotations.Nullable;
  * @param version increases with each change
  * @param groups the groups, ordered by number. A group that has retired is not listed
  * @param cut the ID of the backup from which all groups were last restored, if any
- * @param retired the IDs of the last {@value LinkSettings#MAX_GROUPS} groups that have retired, the
- * latest first, so that a delayed request cannot register one of them again
+ * @param retired the IDs of the last {@value LinkSettings#MAX_GROUPS} groups that have
+ * retired, the latest first, so that a delayed request cannot register one of them again
  */
-public record Directory(long version, List<ShardEntry> groups, @Nullable UUID cut, List<UUID> retired) {
+public record GroupDirectory(long version, List<ShardEntry> groups, @Nullable UUID cut, List<UUID> retired) {
 
 	public static final String TREE = Transactions.DIRECTORY;
 
-	public static @Nullable Directory in(Function<String, Tree> state) {
+	public static @Nullable GroupDirectory in(Function<String, Tree> state) {
 		byte[] stored = state.apply(TREE).get(KeyRange.MIN_KEY);
-		return (stored != null) ? ShardJson.read(stored, Directory.class) : null;
+		return (stored != null) ? ShardJson.read(stored, GroupDirectory.class) : null;
 	}
 
 	public @Nullable ShardEntry entry(int number) {
@@ -86,12 +86,12 @@ public record Directory(long version, List<ShardEntry> groups, @Nullable UUID cu
 		return (int) home;
 	}
 
-	public Directory with(ShardEntry group) {
+	public GroupDirectory with(ShardEntry group) {
 		return group.equals(entry(group.number())) ? this
 				: replaced(Stream.concat(others(group.number()), Stream.of(group)), this.cut, this.retired);
 	}
 
-	public Directory without(int number, UUID id) {
+	public GroupDirectory without(int number, UUID id) {
 		return replaced(others(number), this.cut,
 				Stream.concat(Stream.of(id), this.retired.stream()).limit(LinkSettings.MAX_GROUPS).toList());
 	}
@@ -99,7 +99,7 @@ public record Directory(long version, List<ShardEntry> groups, @Nullable UUID cu
 	/**
 	 * Return the directory after a restore, in which each group has to register again.
 	 */
-	public Directory restored(UUID restoredCut) {
+	public GroupDirectory restored(UUID restoredCut) {
 		return replaced(
 				this.groups.stream()
 					.map((group) -> new ShardEntry(group.number(), null, List.of(), group.level(), group.draining())),
@@ -110,9 +110,9 @@ public record Directory(long version, List<ShardEntry> groups, @Nullable UUID cu
 		return this.groups.stream().filter((group) -> group.number() != number);
 	}
 
-	private Directory replaced(Stream<ShardEntry> entries, @Nullable UUID newCut, List<UUID> newRetired) {
-		return new Directory(this.version + 1, entries.sorted(Comparator.comparingInt(ShardEntry::number)).toList(),
-				newCut, newRetired);
+	private GroupDirectory replaced(Stream<ShardEntry> entries, @Nullable UUID newCut, List<UUID> newRetired) {
+		return new GroupDirectory(this.version + 1,
+				entries.sorted(Comparator.comparingInt(ShardEntry::number)).toList(), newCut, newRetired);
 	}
 
 }

@@ -3,11 +3,11 @@ package dev.viewstamped.internal.protocol.replica.successor;
 import dev.viewstamped.internal.protocol.replica.report.Successor;
 
 /**
- * The phases of a {@link RecoveryAttempt}, in their order. An attempt that needs no
+ * The phases of a {@link ForcedRecoveryAttempt}, in their order. An attempt that needs no
  * election goes from {@link Preparing} straight to {@link Building}. Each phase before
  * {@link Built} can lead to {@link Ended} instead.
  */
-public sealed interface RecoveryPhase {
+public sealed interface ForcedRecoveryPhase {
 
 	/**
 	 * Return whether the survivor still consents to another replica's recovery.
@@ -24,14 +24,14 @@ public sealed interface RecoveryPhase {
 	}
 
 	/** A phase in which votes count, even late ones. */
-	sealed interface Electing extends RecoveryPhase {
+	sealed interface Electing extends ForcedRecoveryPhase {
 
 		SuccessorElection election();
 
 	}
 
 	/** The survivor takes the first inventory, or reads its damaged disk. */
-	record Preparing() implements RecoveryPhase {
+	record Preparing() implements ForcedRecoveryPhase {
 	}
 
 	/** The survivor repeats its proposal until all have voted or the time is up. */
@@ -43,15 +43,15 @@ public sealed interface RecoveryPhase {
 	}
 
 	/** The survivor has captured its log, and applies it in the background. */
-	record Building() implements RecoveryPhase {
+	record Building() implements ForcedRecoveryPhase {
 	}
 
 	/** The next incarnation can start the new group. */
-	record Built(Successor successor) implements RecoveryPhase {
+	record Built(Successor successor) implements ForcedRecoveryPhase {
 	}
 
 	/** The attempt was refused, or another one has replaced it. */
-	record Ended() implements RecoveryPhase {
+	record Ended() implements ForcedRecoveryPhase {
 	}
 
 }

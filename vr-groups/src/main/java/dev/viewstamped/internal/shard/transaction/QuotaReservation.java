@@ -14,12 +14,12 @@ import dev.viewstamped.internal.protocol.state.StateSize;
  * allowed size is reserved for each command, and otherwise a small share of the free
  * space. A command that needs more is retried with a request for the size that it needs.
  */
-final class Room {
+final class QuotaReservation {
 
 	/** Beyond the requested size, a lock reserves at most 1/SHARES of the free quota. */
 	private static final int SHARES = 8;
 
-	private Room() {
+	private QuotaReservation() {
 	}
 
 	/**

@@ -15,21 +15,21 @@ import org.jspecify.annotations.Nullable;
  * @param deferred the observation for which the latest decision was deferred, if it was
  * @param attempt the action with which the process is trying to obtain state, if any
  */
-public record Memory(ProcessHistory history, Contacts contacts, KnownReplicas known, Findings findings,
+public record DiscoveryMemory(ProcessHistory history, Contacts contacts, KnownReplicas known, Findings findings,
 		Formation formation, Standoff standoff, Debounce deferred, @Nullable Action attempt) {
 
-	public static Memory of(ProcessHistory history) {
-		return new Memory(history, Contacts.NONE, KnownReplicas.NONE, Findings.NONE, Formation.NONE, Standoff.NONE,
-				Debounce.NONE, null);
+	public static DiscoveryMemory of(ProcessHistory history) {
+		return new DiscoveryMemory(history, Contacts.NONE, KnownReplicas.NONE, Findings.NONE, Formation.NONE,
+				Standoff.NONE, Debounce.NONE, null);
 	}
 
 	/**
 	 * Remember the lookup with which a round starts.
 	 * @param name the fully qualified name that was resolved, or an empty string
 	 */
-	public Memory afterLookup(String name, List<String> answer, LocalState local) {
+	public DiscoveryMemory afterLookup(String name, List<String> answer, LocalState local) {
 		GroupSummary own = local.group();
-		return new Memory(this.history.afterLookup(name),
+		return new DiscoveryMemory(this.history.afterLookup(name),
 				(own != null) ? this.contacts.afterLookup(answer, own) : this.contacts,
 				(own != null) ? this.known.adopt(own, this.contacts.voters()) : this.known, this.findings,
 				this.formation, this.standoff, this.deferred, local.waiting() ? null : this.attempt);
@@ -38,11 +38,11 @@ public record Memory(ProcessHistory history, Contacts contacts, KnownReplicas kn
 	/**
 	 * Remember what a round has decided.
 	 */
-	public Memory afterAction(Action action, long nowNanos) {
+	public DiscoveryMemory afterAction(Action action, long nowNanos) {
 		boolean starts = action instanceof Action.Join || action instanceof Action.Form
 				|| action instanceof Action.Continue;
 		boolean abandonsFounding = this.attempt instanceof Action.Form && action instanceof Action.Wait;
-		return new Memory(this.history, this.contacts, this.known, this.findings,
+		return new DiscoveryMemory(this.history, this.contacts, this.known, this.findings,
 				abandonsFounding ? this.formation.withoutFounders() : this.formation, this.standoff,
 				(action instanceof Action.Defer it) ? this.deferred.observe(it.observation(), nowNanos) : Debounce.NONE,
 				starts ? action : this.attempt);
@@ -53,10 +53,10 @@ public record Memory(ProcessHistory history, Contacts contacts, KnownReplicas kn
 	 * latest round, and no other instance may be left to report them.
 	 * @param repaired whether an operator has given up its group, which is then forgotten
 	 */
-	public Memory afterIncarnation(ReplicaReport last, boolean repaired, long nowNanos) {
+	public DiscoveryMemory afterIncarnation(ReplicaReport last, boolean repaired, long nowNanos) {
 		KnownReplicas next = repaired ? KnownReplicas.NONE
 				: this.known.withStops(Stream.ofNullable(GroupSummary.of(last)).toList(), nowNanos);
-		return new Memory(this.history, this.contacts, next, this.findings, this.formation, this.standoff,
+		return new DiscoveryMemory(this.history, this.contacts, next, this.findings, this.formation, this.standoff,
 				this.deferred, this.attempt);
 	}
 
@@ -70,14 +70,15 @@ public record Memory(ProcessHistory history, Contacts contacts, KnownReplicas kn
 		return this.history.resolved() || (own != null && (group.id().equals(own) || group.succeeds(own)));
 	}
 
-	Memory with(Formation next) {
-		return new Memory(this.history, this.contacts, this.known, this.findings, next, this.standoff, this.deferred,
-				this.attempt);
+	DiscoveryMemory with(Formation next) {
+		return new DiscoveryMemory(this.history, this.contacts, this.known, this.findings, next, this.standoff,
+				this.deferred, this.attempt);
 	}
 
 	/** Remember that the directory has held state, which forbids a new group. */
-	public Memory withUsedDirectory(@Nullable UUID groupId) {
-		return new Memory(new ProcessHistory(this.history.installation(), this.history.resolved(), true, true, groupId),
+	public DiscoveryMemory withUsedDirectory(@Nullable UUID groupId) {
+		return new DiscoveryMemory(
+				new ProcessHistory(this.history.installation(), this.history.resolved(), true, true, groupId),
 				this.contacts, this.known, this.findings, this.formation, this.standoff, this.deferred, this.attempt);
 	}
 

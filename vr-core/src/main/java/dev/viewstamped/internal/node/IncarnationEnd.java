@@ -5,7 +5,7 @@ package dev.viewstamped.internal.node;
  * A replica's state is given up nowhere else. What then happens to a directory depends on
  * the {@link IdentitySource}.
  */
-public enum Transition {
+public enum IncarnationEnd {
 
 	// @formatter:off
 	/**
@@ -42,7 +42,7 @@ public enum Transition {
 
 	private final String reason;
 
-	Transition(State state, Identity identity, String reason) {
+	IncarnationEnd(State state, Identity identity, String reason) {
 		this.state = state;
 		this.identity = identity;
 		this.reason = reason;

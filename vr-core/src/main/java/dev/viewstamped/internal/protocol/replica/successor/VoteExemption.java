@@ -3,9 +3,9 @@ package dev.viewstamped.internal.protocol.replica.successor;
 /**
  * The evidence that lets a forced recovery do without a replica's vote. Silence, a closed
  * connection and a missing DNS record are only guesses: they can move a vote to a standby
- * while the group has a quorum, but never excuse a voter.
+ * while the group has a quorum, but never exempt a voter.
  */
-enum Excuse {
+enum VoteExemption {
 
 	/** An operator has confirmed that the replica is gone. */
 	CONFIRMED_BY_OPERATOR,
