@@ -1,0 +1,7 @@
+/**
+ * Scenarios with faulty clocks.
+ */
+@NullMarked
+package dev.viewstamped.simulator.scenario.clock;
+
+import org.jspecify.annotations.NullMarked;
