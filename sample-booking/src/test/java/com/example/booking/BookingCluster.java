@@ -5,8 +5,8 @@ import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 
-import dev.viewstamped.embedded.EmbeddedVrCluster;
-import dev.viewstamped.embedded.VrTestClock;
+import dev.viewstamped.test.EmbeddedVrCluster;
+import dev.viewstamped.test.VrTestClock;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.opentelemetry.sdk.testing.exporter.InMemorySpanExporter;
 import io.opentelemetry.sdk.trace.SdkTracerProvider;

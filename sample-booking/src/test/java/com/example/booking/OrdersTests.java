@@ -5,8 +5,8 @@ import java.util.Set;
 import java.util.UUID;
 
 import dev.viewstamped.UniqueIndexViolationException;
-import dev.viewstamped.embedded.VrTest;
-import dev.viewstamped.embedded.VrTestClock;
+import dev.viewstamped.test.VrTest;
+import dev.viewstamped.test.VrTestClock;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 

@@ -3,8 +3,8 @@ package com.example.booking;
 import java.time.Duration;
 import java.util.UUID;
 
-import dev.viewstamped.embedded.VrTest;
-import dev.viewstamped.embedded.VrTestClock;
+import dev.viewstamped.test.VrTest;
+import dev.viewstamped.test.VrTestClock;
 import jakarta.validation.ConstraintViolationException;
 import org.junit.jupiter.api.Test;
 

@@ -11,8 +11,8 @@ import java.util.stream.Stream;
 public final class Layers {
 
 	/** The values, messages and state that the protocol works with. */
-	public static final List<List<String>> DATA = below("internal.", "spi.codec", "protocol.model",
-			"protocol.message", "protocol.codec", "protocol.state");
+	public static final List<List<String>> DATA = below("internal.", "spi.codec", "protocol.model", "protocol.message",
+			"protocol.codec", "protocol.state");
 
 	/** The parts of a replica. */
 	public static final List<List<String>> REPLICA = below("internal.protocol.replica.", "port", "options", "report",
@@ -34,8 +34,7 @@ public final class Layers {
 			below("internal.", "spi", "support spi.web"),
 			below("internal.", "json.form", "json.check", "json.mapper", "json.direct", "json", "map.key spi.json"),
 			below("internal.", "map", "handler.failure", "handler", "handler.context", "handler.execution"),
-			below("", "reactive"),
-			below("internal.", "template", "group web template.validation", "proxy"),
+			below("", "reactive"), below("internal.", "template", "group web template.validation", "proxy"),
 			below("internal.feature.", "event timer idempotency maintenance activity certificate backup", "lock",
 					"leader layout"),
 			// vr-spring-boot-autoconfigure
@@ -47,7 +46,7 @@ public final class Layers {
 			below("internal.", "shard", "partitioning", "partitioning.backup partitioning.actuate"),
 			below("", "groups.autoconfigure"),
 			// vr-spring-boot-test
-			below("", "embedded"))
+			below("", "test"))
 		.flatMap(List::stream)
 		.toList();
 

@@ -144,7 +144,7 @@ class ArchitectureTests {
 	@Tag("thorough")
 	void onlyTheTestModuleUsesTestLibraries() {
 		noClasses().that()
-			.resideOutsideOfPackage(ROOT + ".embedded")
+			.resideOutsideOfPackage(ROOT + ".test")
 			.should()
 			.dependOnClassesThat()
 			.resideInAnyPackage("org.junit..", "org.springframework..test..")
@@ -248,7 +248,7 @@ class ArchitectureTests {
 	void onlyGroupThreadsCreatesThreadsAndExecutors() {
 		noClasses().that()
 			.resideOutsideOfPackages(GroupThreads.class.getPackageName(), LogQueue.class.getPackageName(),
-					ROOT + ".internal.embedded", ROOT + ".embedded")
+					ROOT + ".internal.embedded", ROOT + ".test")
 			.should()
 			.callConstructorWhere(target(owner(assignableTo(Thread.class).or(assignableTo(ThreadFactory.class))
 				.or(assignableTo(ExecutorService.class))
@@ -270,7 +270,7 @@ class ArchitectureTests {
 		noClasses().that(not(belongToAnyOf(NonBlockingLog.class, LogQueue.class)))
 			.and()
 			.resideOutsideOfPackages(ROOT + "..autoconfigure", ROOT + ".internal.boot.config",
-					ROOT + ".internal.embedded", ROOT + ".embedded")
+					ROOT + ".internal.embedded", ROOT + ".test")
 			.should()
 			.dependOnClassesThat(
 					belongToAnyOf(LogFactory.class, LogAccessor.class, System.Logger.class).or(resideInAnyPackage(

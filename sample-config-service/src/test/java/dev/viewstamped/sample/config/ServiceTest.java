@@ -6,7 +6,7 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 import dev.viewstamped.VrOperations;
-import dev.viewstamped.embedded.EmbeddedVr;
+import dev.viewstamped.test.EmbeddedVr;
 import org.junit.jupiter.api.Tag;
 
 import org.springframework.boot.test.context.SpringBootTest;

@@ -3,8 +3,8 @@ package com.example.gateway;
 import java.util.Map;
 
 import dev.viewstamped.autoconfigure.VrAutoConfiguration;
-import dev.viewstamped.embedded.EmbeddedVrCluster;
 import dev.viewstamped.gateway.autoconfigure.VrGatewayAutoConfiguration;
+import dev.viewstamped.test.EmbeddedVrCluster;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 

@@ -8,8 +8,8 @@ import java.util.Map;
 import java.util.Objects;
 
 import dev.viewstamped.ReplicatedState;
-import dev.viewstamped.embedded.EmbeddedVrCluster;
 import dev.viewstamped.gateway.autoconfigure.VrGatewayAutoConfiguration;
+import dev.viewstamped.test.EmbeddedVrCluster;
 import io.micrometer.core.instrument.MeterRegistry;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;

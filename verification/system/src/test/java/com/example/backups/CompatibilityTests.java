@@ -2,8 +2,8 @@ package com.example.backups;
 
 import java.nio.file.Path;
 
-import dev.viewstamped.embedded.VrBackupCheck;
-import dev.viewstamped.embedded.VrTest;
+import dev.viewstamped.test.VrBackupCheck;
+import dev.viewstamped.test.VrTest;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.beans.factory.annotation.Autowired;

@@ -9,10 +9,10 @@ import dev.viewstamped.ReplicatedCommand;
 import dev.viewstamped.ReplicatedEventListener;
 import dev.viewstamped.ReplicatedEventListener.Delivery;
 import dev.viewstamped.ReplicatedState;
-import dev.viewstamped.embedded.VrBackupCheck;
-import dev.viewstamped.embedded.VrBackupCheck.Report;
-import dev.viewstamped.embedded.VrBackupCheck.UnreadableEntry;
-import dev.viewstamped.embedded.VrTest;
+import dev.viewstamped.test.VrBackupCheck;
+import dev.viewstamped.test.VrBackupCheck.Report;
+import dev.viewstamped.test.VrBackupCheck.UnreadableEntry;
+import dev.viewstamped.test.VrTest;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 

@@ -2,7 +2,7 @@ package com.example.context;
 
 import com.example.context.Notes.Note;
 import dev.viewstamped.VrOperations;
-import dev.viewstamped.embedded.EmbeddedVr;
+import dev.viewstamped.test.EmbeddedVr;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 

@@ -11,7 +11,7 @@ import dev.viewstamped.ReadOptions;
 import dev.viewstamped.ReplicaUnavailableException;
 import dev.viewstamped.VrOperations;
 import dev.viewstamped.autoconfigure.VrDiscovery;
-import dev.viewstamped.embedded.EmbeddedVrCluster;
+import dev.viewstamped.test.EmbeddedVrCluster;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;

@@ -1,6 +1,6 @@
 package com.example.demo;
 
-import dev.viewstamped.embedded.EmbeddedVr;
+import dev.viewstamped.test.EmbeddedVr;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.beans.factory.annotation.Autowired;

@@ -1,6 +1,6 @@
 package com.example.demo;
 
-import dev.viewstamped.embedded.VrTest;
+import dev.viewstamped.test.VrTest;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.beans.factory.annotation.Autowired;

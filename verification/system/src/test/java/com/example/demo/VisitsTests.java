@@ -2,7 +2,7 @@ package com.example.demo;
 
 import java.util.Base64;
 
-import dev.viewstamped.embedded.EmbeddedVr;
+import dev.viewstamped.test.EmbeddedVr;
 import jakarta.servlet.Filter;
 import jakarta.servlet.http.Cookie;
 import org.junit.jupiter.api.Test;

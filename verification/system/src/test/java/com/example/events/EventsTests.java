@@ -4,7 +4,7 @@ import java.time.Duration;
 
 import dev.viewstamped.EventsMissed;
 import dev.viewstamped.VrOperations;
-import dev.viewstamped.embedded.EmbeddedVr;
+import dev.viewstamped.test.EmbeddedVr;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;

@@ -16,7 +16,7 @@ import dev.viewstamped.PartitionedMap;
 import dev.viewstamped.ReplicatedCommand;
 import dev.viewstamped.ReplicatedState;
 import dev.viewstamped.VrOperations;
-import dev.viewstamped.embedded.EmbeddedVrCluster;
+import dev.viewstamped.test.EmbeddedVrCluster;
 import org.aopalliance.intercept.MethodInterceptor;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;

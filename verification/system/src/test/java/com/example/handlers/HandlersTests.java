@@ -5,7 +5,7 @@ import java.net.URI;
 import com.example.handlers.Fees.ChargeFee;
 import dev.viewstamped.VrOperations;
 import dev.viewstamped.autoconfigure.VrAutoConfiguration;
-import dev.viewstamped.embedded.EmbeddedVrCluster;
+import dev.viewstamped.test.EmbeddedVrCluster;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;

@@ -19,7 +19,7 @@ import dev.viewstamped.IdempotencyKeyReusedException;
 import dev.viewstamped.InvalidIdempotencyKeyException;
 import dev.viewstamped.ReplicatedCommand;
 import dev.viewstamped.VrOperations;
-import dev.viewstamped.embedded.EmbeddedVrCluster;
+import dev.viewstamped.test.EmbeddedVrCluster;
 import io.micrometer.core.instrument.MeterRegistry;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;

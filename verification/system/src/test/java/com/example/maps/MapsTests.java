@@ -11,8 +11,8 @@ import java.util.stream.IntStream;
 import dev.viewstamped.CursorPage;
 import dev.viewstamped.UniqueIndexViolationException;
 import dev.viewstamped.VrOperations;
-import dev.viewstamped.embedded.VrTest;
-import dev.viewstamped.embedded.VrTestClock;
+import dev.viewstamped.test.VrTest;
+import dev.viewstamped.test.VrTestClock;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.beans.factory.annotation.Autowired;

@@ -1,8 +1,8 @@
 package com.example.partitions;
 
 import dev.viewstamped.VrOperations;
-import dev.viewstamped.embedded.VrTest;
-import dev.viewstamped.embedded.VrTestClock;
+import dev.viewstamped.test.VrTest;
+import dev.viewstamped.test.VrTestClock;
 
 import org.springframework.beans.factory.annotation.Autowired;
 

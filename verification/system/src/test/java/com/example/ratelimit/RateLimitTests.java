@@ -3,8 +3,8 @@ package com.example.ratelimit;
 import java.time.Duration;
 import java.util.stream.IntStream;
 
-import dev.viewstamped.embedded.VrTest;
-import dev.viewstamped.embedded.VrTestClock;
+import dev.viewstamped.test.VrTest;
+import dev.viewstamped.test.VrTestClock;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.beans.factory.annotation.Autowired;

@@ -14,7 +14,7 @@ import com.example.slice.SliceComponents.Ringer;
 import com.example.slice.SliceComponents.SetAlarm;
 import dev.viewstamped.VrException;
 import dev.viewstamped.VrOperations;
-import dev.viewstamped.embedded.EmbeddedVrCluster;
+import dev.viewstamped.test.EmbeddedVrCluster;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 

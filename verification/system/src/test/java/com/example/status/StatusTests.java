@@ -6,7 +6,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 
 import dev.viewstamped.GroupEvent;
 import dev.viewstamped.GroupMonitor;
-import dev.viewstamped.embedded.EmbeddedVrCluster;
+import dev.viewstamped.test.EmbeddedVrCluster;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;

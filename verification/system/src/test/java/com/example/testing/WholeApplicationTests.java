@@ -2,8 +2,8 @@ package com.example.testing;
 
 import java.time.Duration;
 
-import dev.viewstamped.embedded.EmbeddedVr;
-import dev.viewstamped.embedded.VrTestClock;
+import dev.viewstamped.test.EmbeddedVr;
+import dev.viewstamped.test.VrTestClock;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.beans.factory.annotation.Autowired;

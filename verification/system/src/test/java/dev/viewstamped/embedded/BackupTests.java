@@ -28,6 +28,7 @@ import dev.viewstamped.internal.protocol.replica.report.ReplicaReport;
 import dev.viewstamped.internal.protocol.replica.report.Status;
 import dev.viewstamped.internal.protocol.state.BackupFile;
 import dev.viewstamped.internal.runtime.VrNode;
+import dev.viewstamped.test.EmbeddedVrCluster;
 import io.micrometer.core.instrument.MeterRegistry;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;

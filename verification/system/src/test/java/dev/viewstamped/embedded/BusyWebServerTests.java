@@ -14,6 +14,7 @@ import java.util.concurrent.TimeUnit;
 import dev.viewstamped.Command;
 import dev.viewstamped.ReplicatedCommand;
 import dev.viewstamped.VrOperations;
+import dev.viewstamped.test.EmbeddedVrCluster;
 import jakarta.servlet.http.HttpServlet;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;

@@ -8,6 +8,7 @@ import java.util.Map;
 import dev.viewstamped.internal.runtime.VrNode;
 import dev.viewstamped.internal.transport.ConnectionReport;
 import dev.viewstamped.internal.transport.KeyStores;
+import dev.viewstamped.test.EmbeddedVrCluster;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;

@@ -26,6 +26,7 @@ import dev.viewstamped.ReplicatedState;
 import dev.viewstamped.VrOperations;
 import dev.viewstamped.internal.protocol.model.Digest;
 import dev.viewstamped.internal.runtime.VrNode;
+import dev.viewstamped.test.EmbeddedVrCluster;
 import org.awaitility.Awaitility;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;

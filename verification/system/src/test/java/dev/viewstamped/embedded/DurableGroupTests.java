@@ -21,6 +21,7 @@ import dev.viewstamped.internal.protocol.replica.report.ReplicaReport;
 import dev.viewstamped.internal.runtime.VrNode;
 import dev.viewstamped.internal.storage.StorageException;
 import dev.viewstamped.internal.storage.StorageReport;
+import dev.viewstamped.test.EmbeddedVrCluster;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

@@ -23,12 +23,16 @@ import dev.viewstamped.embedded.LedgerApplication.FindFee;
 import dev.viewstamped.embedded.LedgerApplication.Ledger;
 import dev.viewstamped.embedded.LedgerApplication.Receipts;
 import dev.viewstamped.embedded.LedgerApplication.Transfer;
+import dev.viewstamped.groups.autoconfigure.VrGroupsAutoConfiguration;
 import dev.viewstamped.internal.feature.lock.ListLocks;
 import dev.viewstamped.internal.feature.lock.ListLocks.ListedLock;
 import dev.viewstamped.internal.group.ReplicaGroup;
 import dev.viewstamped.internal.partitioning.Partitioning;
 import dev.viewstamped.session.ReplicatedSession;
 import dev.viewstamped.session.ReplicatedSessionRepository;
+import dev.viewstamped.test.BackupChecks;
+import dev.viewstamped.test.EmbeddedVrCluster;
+import dev.viewstamped.test.VrBackupCheck;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -108,7 +112,7 @@ class EmbeddedGroupsTests {
 
 	@Test
 	void backupCheckReadsThePartOfEveryGroup(@TempDir Path directory) {
-		VrBackupCheck check = new VrBackupCheck(() -> bean(0, ReplicaGroup.class));
+		VrBackupCheck check = BackupChecks.of(bean(0, ReplicaGroup.class));
 		Path file = directory.resolve("ledger.vrbackup");
 		cluster.takeBackup(0, file);
 		long before = check.inspect(file).checkedEntries();
@@ -123,7 +127,8 @@ class EmbeddedGroupsTests {
 	void clientWithoutMapsFindsTheOtherGroup() {
 		String account = accountIn(1, "client");
 		String token = vr(0).executeForResult(new Deposit(account, 0)).token();
-		new ApplicationContextRunner().withConfiguration(AutoConfigurations.of(VrAutoConfiguration.class))
+		new ApplicationContextRunner()
+			.withConfiguration(AutoConfigurations.of(VrAutoConfiguration.class, VrGroupsAutoConfiguration.class))
 			.withPropertyValues("vr.mode=client", "vr.group=ledger", "vr.client.secret=secret-of-the-clients",
 					"vr.timing.request-timeout=60s", "vr.members=" + cluster.baseUrl(0).replace("http", "ws") + "/vr")
 			.run((client) -> {

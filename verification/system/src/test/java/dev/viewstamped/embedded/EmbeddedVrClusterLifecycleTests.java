@@ -2,6 +2,7 @@ package dev.viewstamped.embedded;
 
 import java.util.List;
 
+import dev.viewstamped.test.EmbeddedVrCluster;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.context.ConfigurableApplicationContext;

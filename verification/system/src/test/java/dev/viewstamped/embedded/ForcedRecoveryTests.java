@@ -15,6 +15,7 @@ import dev.viewstamped.GroupEvent;
 import dev.viewstamped.HeldLock;
 import dev.viewstamped.ReplicatedLocks;
 import dev.viewstamped.ReplicatedState;
+import dev.viewstamped.test.EmbeddedVrCluster;
 import io.micrometer.core.instrument.MeterRegistry;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;

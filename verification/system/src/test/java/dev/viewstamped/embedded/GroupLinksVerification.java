@@ -27,6 +27,8 @@ import dev.viewstamped.internal.protocol.message.OperatorReply;
 import dev.viewstamped.internal.protocol.replica.report.Condition;
 import dev.viewstamped.internal.runtime.VrNode;
 import dev.viewstamped.internal.transport.KeyStores;
+import dev.viewstamped.test.EmbeddedVrCluster;
+import dev.viewstamped.test.EmbeddedVrGroup;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;

@@ -32,8 +32,10 @@ import dev.viewstamped.ReplicatedQuery;
 import dev.viewstamped.ReplicatedState;
 import dev.viewstamped.VrOperations;
 import dev.viewstamped.autoconfigure.VrAutoConfiguration;
+import dev.viewstamped.groups.autoconfigure.VrGroupsAutoConfiguration;
 import dev.viewstamped.internal.boot.console.Http;
 import dev.viewstamped.internal.map.key.Partition;
+import dev.viewstamped.test.EmbeddedVrCluster;
 import io.micrometer.core.instrument.MeterRegistry;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ThrowingRunnable;
@@ -87,7 +89,7 @@ class GrowingApplicationTests {
 			.of("vr.mode=client", "vr.group=store", "vr.timing.request-timeout=60s",
 					"vr.members=" + cluster.baseUrl(0).replace("http://", ""))
 			.applyTo(client);
-		client.register(VrAutoConfiguration.class, Cache.class, Journal.class);
+		client.register(VrAutoConfiguration.class, VrGroupsAutoConfiguration.class, Cache.class, Journal.class);
 		client.refresh();
 	}
 

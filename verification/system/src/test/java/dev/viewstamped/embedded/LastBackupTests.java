@@ -11,6 +11,7 @@ import dev.viewstamped.VrOperations;
 import dev.viewstamped.embedded.EmbeddedRestoreTests.Application;
 import dev.viewstamped.embedded.EmbeddedRestoreTests.Find;
 import dev.viewstamped.embedded.EmbeddedRestoreTests.Put;
+import dev.viewstamped.test.EmbeddedVrCluster;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

@@ -16,6 +16,7 @@ import dev.viewstamped.internal.boot.console.Http;
 import dev.viewstamped.internal.protocol.replica.options.ShellCommands;
 import dev.viewstamped.internal.protocol.state.BackupFile;
 import dev.viewstamped.internal.transport.KeyStores;
+import dev.viewstamped.test.EmbeddedVrCluster;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeAll;

@@ -25,6 +25,7 @@ import dev.viewstamped.internal.protocol.replica.report.ReplicaReport;
 import dev.viewstamped.internal.protocol.replica.report.Status;
 import dev.viewstamped.internal.protocol.state.StateMaps;
 import dev.viewstamped.internal.runtime.VrNode;
+import dev.viewstamped.test.EmbeddedVrCluster;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;

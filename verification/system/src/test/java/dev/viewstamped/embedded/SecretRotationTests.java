@@ -19,6 +19,8 @@ import dev.viewstamped.autoconfigure.VrAutoConfiguration;
 import dev.viewstamped.autoconfigure.VrConnectionDetails;
 import dev.viewstamped.embedded.LedgerApplication.FindBalance;
 import dev.viewstamped.embedded.LedgerApplication.Transfer;
+import dev.viewstamped.groups.autoconfigure.VrGroupsAutoConfiguration;
+import dev.viewstamped.test.EmbeddedVrCluster;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -150,7 +152,8 @@ class SecretRotationTests {
 
 	private static ApplicationContextRunner client(EmbeddedVrCluster cluster, String secret) {
 		VrConnectionDetails members = cluster.replica(0).getBean(VrConnectionDetails.class);
-		return new ApplicationContextRunner().withConfiguration(AutoConfigurations.of(VrAutoConfiguration.class))
+		return new ApplicationContextRunner()
+			.withConfiguration(AutoConfigurations.of(VrAutoConfiguration.class, VrGroupsAutoConfiguration.class))
 			.withPropertyValues("vr.mode=client", "vr.group=ledger", "vr.client.secret=" + secret,
 					"vr.timing.request-timeout=30s")
 			// A restarted member has another port

@@ -16,6 +16,7 @@ import dev.viewstamped.internal.spi.thread.Worker;
 import dev.viewstamped.internal.storage.StorageLanes.Lane;
 import dev.viewstamped.internal.storage.StorageThreads;
 import dev.viewstamped.internal.thread.GroupThreads;
+import dev.viewstamped.test.EmbeddedVrCluster;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

@@ -11,6 +11,7 @@ import dev.viewstamped.internal.transport.tomcat.GracefulProtocol;
 import dev.viewstamped.internal.transport.tomcat.TomcatSocketTakeover;
 import dev.viewstamped.internal.transport.websocket.SocketTakeover;
 import dev.viewstamped.internal.web.ConnectionDrain;
+import dev.viewstamped.test.EmbeddedVrCluster;
 import org.apache.catalina.connector.Connector;
 import org.apache.coyote.http11.Http11NioProtocol;
 import org.assertj.core.api.AbstractObjectAssert;

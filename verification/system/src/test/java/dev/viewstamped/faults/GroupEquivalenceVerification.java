@@ -27,7 +27,7 @@ import dev.viewstamped.ReplicatedValue;
 import dev.viewstamped.UniqueIndexViolationException;
 import dev.viewstamped.UsesGlobalState;
 import dev.viewstamped.VrOperations;
-import dev.viewstamped.embedded.EmbeddedVrCluster;
+import dev.viewstamped.test.EmbeddedVrCluster;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;

@@ -15,7 +15,6 @@ import dev.viewstamped.Command;
 import dev.viewstamped.HeldLock;
 import dev.viewstamped.ReplicatedLocks;
 import dev.viewstamped.VrOperations;
-import dev.viewstamped.embedded.EmbeddedVrCluster;
 import dev.viewstamped.format.ReferenceApplication.Order;
 import dev.viewstamped.format.ReferenceApplication.OrderId;
 import dev.viewstamped.format.ReferenceApplication.Shop;
@@ -32,6 +31,7 @@ import dev.viewstamped.internal.feature.timer.TimerOperations.ResolveParked;
 import dev.viewstamped.internal.group.ReplicaGroup;
 import dev.viewstamped.session.ReplicatedSession;
 import dev.viewstamped.session.ReplicatedSessionRepository;
+import dev.viewstamped.test.EmbeddedVrCluster;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 

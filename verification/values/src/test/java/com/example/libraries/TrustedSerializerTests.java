@@ -11,7 +11,7 @@ import dev.viewstamped.ReplicatedMap;
 import dev.viewstamped.ReplicatedQuery;
 import dev.viewstamped.ReplicatedState;
 import dev.viewstamped.autoconfigure.VrJsonMapperCustomizer;
-import dev.viewstamped.embedded.VrTest;
+import dev.viewstamped.test.VrTest;
 import org.junit.jupiter.api.Test;
 import org.locationtech.jts.geom.Coordinate;
 import org.locationtech.jts.geom.Geometry;

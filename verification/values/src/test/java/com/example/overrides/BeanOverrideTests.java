@@ -12,8 +12,8 @@ import java.util.Optional;
 
 import com.example.overrides.Refunds.Refund;
 import dev.viewstamped.VrOperations;
-import dev.viewstamped.embedded.EmbeddedVr;
-import dev.viewstamped.embedded.VrTest;
+import dev.viewstamped.test.EmbeddedVr;
+import dev.viewstamped.test.VrTest;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;

@@ -9,8 +9,8 @@ import dev.viewstamped.ReplicatedEventListener
 import dev.viewstamped.ReplicatedQuery
 import dev.viewstamped.ReplicatedState
 import dev.viewstamped.VrOperations
-import dev.viewstamped.embedded.EmbeddedVr
-import dev.viewstamped.embedded.VrTest
+import dev.viewstamped.test.EmbeddedVr
+import dev.viewstamped.test.VrTest
 import io.mockk.every
 import io.mockk.verify
 import org.assertj.core.api.Assertions.assertThat

@@ -18,7 +18,7 @@ import dev.viewstamped.ReplicatedState
 import dev.viewstamped.VrOperations
 import dev.viewstamped.autoconfigure.ImportReplicatedServices
 import dev.viewstamped.autoconfigure.VrAutoConfiguration
-import dev.viewstamped.embedded.VrTest
+import dev.viewstamped.test.VrTest
 import kotlin.time.Duration
 import kotlin.time.Duration.Companion.seconds
 import org.assertj.core.api.Assertions.assertThat

@@ -8,7 +8,7 @@ import dev.viewstamped.IdempotencyKeyReusedException
 import dev.viewstamped.ReplicatedLocks
 import dev.viewstamped.ReplicatedName
 import dev.viewstamped.VrOperations
-import dev.viewstamped.embedded.VrTest
+import dev.viewstamped.test.VrTest
 import java.time.Duration
 import java.util.concurrent.CompletableFuture
 import kotlinx.coroutines.CoroutineScope

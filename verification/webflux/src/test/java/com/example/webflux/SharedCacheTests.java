@@ -20,7 +20,7 @@ import dev.viewstamped.ReplicatedState;
 import dev.viewstamped.VrException;
 import dev.viewstamped.autoconfigure.VrAutoConfiguration;
 import dev.viewstamped.cache.autoconfigure.VrCacheAutoConfiguration;
-import dev.viewstamped.embedded.EmbeddedVrCluster;
+import dev.viewstamped.test.EmbeddedVrCluster;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.MeterRegistry;
 import org.junit.jupiter.api.AfterAll;

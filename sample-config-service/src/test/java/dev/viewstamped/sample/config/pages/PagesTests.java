@@ -12,11 +12,11 @@ import java.util.stream.IntStream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 
-import dev.viewstamped.embedded.EmbeddedVr;
 import dev.viewstamped.sample.browser.Browser;
 import dev.viewstamped.sample.browser.BrowserTest;
 import dev.viewstamped.sample.config.Http;
 import dev.viewstamped.sample.config.ServiceTest;
+import dev.viewstamped.test.EmbeddedVr;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;

@@ -10,8 +10,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 
-import dev.viewstamped.embedded.EmbeddedVr;
 import dev.viewstamped.sample.config.Http;
+import dev.viewstamped.test.EmbeddedVr;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

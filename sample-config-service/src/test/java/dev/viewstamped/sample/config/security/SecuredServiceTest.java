@@ -5,8 +5,8 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
-import dev.viewstamped.embedded.EmbeddedVr;
 import dev.viewstamped.sample.config.ServiceTest;
+import dev.viewstamped.test.EmbeddedVr;
 import org.junit.jupiter.api.Tag;
 
 import org.springframework.boot.test.context.SpringBootTest;

@@ -3,8 +3,8 @@ package dev.viewstamped.sample.config.store;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-import dev.viewstamped.embedded.EmbeddedVr;
 import dev.viewstamped.sample.config.Http;
+import dev.viewstamped.test.EmbeddedVr;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;

@@ -5,9 +5,9 @@ import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
 
-import dev.viewstamped.embedded.EmbeddedVrCluster;
 import dev.viewstamped.sample.config.ConfigServiceApplication;
 import dev.viewstamped.sample.config.Http;
+import dev.viewstamped.test.EmbeddedVrCluster;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 

@@ -1,7 +1,7 @@
 package com.example.worker;
 
 import dev.viewstamped.GroupMonitor;
-import dev.viewstamped.embedded.VrTest;
+import dev.viewstamped.test.VrTest;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.beans.factory.annotation.Autowired;

@@ -31,7 +31,7 @@ import dev.viewstamped.CommandRejectedException;
 import dev.viewstamped.ReplicaUnavailableException;
 import dev.viewstamped.VrOperations;
 import dev.viewstamped.cache.autoconfigure.VrCacheProperties;
-import dev.viewstamped.embedded.EmbeddedVrCluster;
+import dev.viewstamped.test.EmbeddedVrCluster;
 import org.aopalliance.intercept.MethodInterceptor;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;

@@ -12,8 +12,8 @@ import java.util.concurrent.ScheduledExecutorService;
 
 import dev.viewstamped.ReplicatedLocks;
 import dev.viewstamped.VrOperations;
-import dev.viewstamped.embedded.EmbeddedVr;
 import dev.viewstamped.internal.runtime.SystemTime;
+import dev.viewstamped.test.EmbeddedVr;
 import org.junit.jupiter.api.Tag;
 
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;

@@ -7,10 +7,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.atomic.AtomicInteger;
 
-import dev.viewstamped.embedded.EmbeddedVrCluster;
 import dev.viewstamped.internal.template.CommandObserver;
 import dev.viewstamped.session.ReplicatedSessionRepository;
 import dev.viewstamped.session.autoconfigure.VrSessionAutoConfiguration;
+import dev.viewstamped.test.EmbeddedVrCluster;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;

@@ -18,7 +18,7 @@ import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
 import dev.viewstamped.autoconfigure.VrConnectionDetails;
-import dev.viewstamped.embedded.EmbeddedVrCluster;
+import dev.viewstamped.test.EmbeddedVrCluster;
 import jakarta.servlet.http.HttpSession;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;

@@ -21,8 +21,8 @@ import dev.viewstamped.ReplicatedQuery;
 import dev.viewstamped.ReplicatedState;
 import dev.viewstamped.VrException;
 import dev.viewstamped.VrOperations;
-import dev.viewstamped.embedded.EmbeddedVrCluster;
 import dev.viewstamped.internal.runtime.VrNode;
+import dev.viewstamped.test.EmbeddedVrCluster;
 
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.context.annotation.Import;

@@ -16,7 +16,7 @@ import java.util.stream.IntStream;
 import dev.viewstamped.Command;
 import dev.viewstamped.VrOperations;
 import dev.viewstamped.benchmark.LoadAgent;
-import dev.viewstamped.embedded.EmbeddedVrCluster;
+import dev.viewstamped.test.EmbeddedVrCluster;
 import tools.jackson.databind.ObjectReader;
 import tools.jackson.databind.ObjectWriter;
 import tools.jackson.databind.json.JsonMapper;

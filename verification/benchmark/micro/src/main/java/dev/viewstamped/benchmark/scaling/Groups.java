@@ -9,7 +9,7 @@ import java.util.stream.LongStream;
 import dev.viewstamped.Command;
 import dev.viewstamped.VrOperations;
 import dev.viewstamped.benchmark.scaling.Store.GroupOf;
-import dev.viewstamped.embedded.EmbeddedVrCluster;
+import dev.viewstamped.test.EmbeddedVrCluster;
 
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.builder.SpringApplicationBuilder;

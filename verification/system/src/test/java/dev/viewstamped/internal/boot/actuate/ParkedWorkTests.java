@@ -22,7 +22,7 @@ import dev.viewstamped.ReplicatedEventListener.Delivery;
 import dev.viewstamped.VrOperations;
 import dev.viewstamped.autoconfigure.VrAutoConfiguration;
 import dev.viewstamped.autoconfigure.VrEndpointAutoConfiguration;
-import dev.viewstamped.embedded.EmbeddedVrCluster;
+import dev.viewstamped.test.EmbeddedVrCluster;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.search.RequiredSearch;
 import org.awaitility.Awaitility;

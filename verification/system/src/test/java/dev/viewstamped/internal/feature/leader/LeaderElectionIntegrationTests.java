@@ -7,7 +7,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 
 import dev.viewstamped.LeaderLifecycle;
-import dev.viewstamped.embedded.EmbeddedVrCluster;
+import dev.viewstamped.test.EmbeddedVrCluster;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 

@@ -16,7 +16,7 @@ import dev.viewstamped.HeldLock;
 import dev.viewstamped.ReplicatedCommand;
 import dev.viewstamped.ReplicatedLocks;
 import dev.viewstamped.VrOperations;
-import dev.viewstamped.embedded.EmbeddedVrCluster;
+import dev.viewstamped.test.EmbeddedVrCluster;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;

@@ -7,12 +7,12 @@ import java.util.Map;
 import java.util.Set;
 
 import dev.viewstamped.VrOperations;
-import dev.viewstamped.embedded.EmbeddedVrCluster;
 import dev.viewstamped.internal.feature.login.ReactiveSharedAuthorizedClients;
 import dev.viewstamped.internal.feature.login.ReactiveSharedOneTimeTokens;
 import dev.viewstamped.internal.feature.login.SharedAuthorizedClients;
 import dev.viewstamped.session.ReplicatedSession;
 import dev.viewstamped.session.ReplicatedSessionRepository;
+import dev.viewstamped.test.EmbeddedVrCluster;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;

@@ -12,7 +12,7 @@ import dev.viewstamped.ReplicatedCommand;
 import dev.viewstamped.ReplicatedEventListener;
 import dev.viewstamped.VrOperations;
 import dev.viewstamped.autoconfigure.VrConnectionDetails;
-import dev.viewstamped.embedded.EmbeddedVrCluster;
+import dev.viewstamped.test.EmbeddedVrCluster;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.observation.Observation;
 import io.micrometer.observation.ObservationRegistry;

@@ -11,7 +11,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
@@ -29,7 +28,6 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 
 import dev.viewstamped.Command;
-import dev.viewstamped.GroupStatus;
 import dev.viewstamped.PartitionKey;
 import dev.viewstamped.PartitionedMap;
 import dev.viewstamped.Query;
@@ -38,14 +36,13 @@ import dev.viewstamped.ReplicatedCommand;
 import dev.viewstamped.ReplicatedQuery;
 import dev.viewstamped.ReplicatedState;
 import dev.viewstamped.VrOperations;
-import dev.viewstamped.embedded.EmbeddedVrCluster;
 import dev.viewstamped.internal.feature.backup.BackupBusyException;
 import dev.viewstamped.internal.feature.backup.BackupDirectory;
 import dev.viewstamped.internal.feature.backup.BackupExtension;
 import dev.viewstamped.internal.feature.backup.BackupFiles;
 import dev.viewstamped.internal.feature.backup.BackupSchedule;
-import dev.viewstamped.internal.feature.backup.Backups;
 import dev.viewstamped.internal.feature.backup.RestoreFile;
+import dev.viewstamped.internal.feature.backup.ScheduledRuns;
 import dev.viewstamped.internal.group.ReplicaGroup;
 import dev.viewstamped.internal.map.Ownership;
 import dev.viewstamped.internal.map.key.Partition;
@@ -59,6 +56,7 @@ import dev.viewstamped.internal.runtime.HeapBudget;
 import dev.viewstamped.internal.shard.model.ShardDescription;
 import dev.viewstamped.internal.shard.model.ShardEntry;
 import dev.viewstamped.internal.shard.routing.Topology;
+import dev.viewstamped.test.EmbeddedVrCluster;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -270,23 +268,9 @@ class CutTests {
 	@Test
 	void groupZeroSchedulesTheBackupsOfAllGroups() throws IOException {
 		assertThat(extension(1).schedule()).isNull();
-		BackupSchedule schedule = new BackupSchedule(new BackupDirectory(directory.resolve("cuts"), "bank"),
-				Duration.ofHours(1), 1, new BackupSchedule.Source() {
-
-					@Override
-					public GroupStatus status() {
-						return cluster.status(0);
-					}
-
-					@Override
-					public BackupHeader take(Runnable onProgress, Backups.Target target) throws IOException {
-						return extension(0).backups().take(false, onProgress, target);
-					}
-
-				}, Instant::now);
-		schedule.runIfDue();
-		schedule.runIfDue();
-		assertThat(schedule.files()).map(BackupHeader::groups).containsExactly(2);
+		BackupDirectory cuts = new BackupDirectory(directory.resolve("cuts"), "bank");
+		assertThat(ScheduledRuns.runTwice(cuts, extension(0).backups(), cluster.status(0))).map(BackupHeader::groups)
+			.containsExactly(2);
 	}
 
 	@Test

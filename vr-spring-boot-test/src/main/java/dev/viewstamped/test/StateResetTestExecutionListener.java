@@ -1,4 +1,4 @@
-package dev.viewstamped.embedded;
+package dev.viewstamped.test;
 
 import org.springframework.core.Ordered;
 import org.springframework.test.annotation.DirtiesContext.HierarchyMode;

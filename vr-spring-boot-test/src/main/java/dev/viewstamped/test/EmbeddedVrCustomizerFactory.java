@@ -1,4 +1,4 @@
-package dev.viewstamped.embedded;
+package dev.viewstamped.test;
 
 import java.time.Duration;
 import java.util.List;
