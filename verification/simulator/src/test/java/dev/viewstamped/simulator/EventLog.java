@@ -3,6 +3,7 @@ package dev.viewstamped.simulator;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Locale;
+import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 
 import dev.viewstamped.internal.protocol.message.PeerMessage;
@@ -26,6 +27,9 @@ public final class EventLog {
 
 	private final Deque<Event> last = new ArrayDeque<>();
 
+	private BiConsumer<String, @Nullable Packet> observer = (description, packet) -> {
+	};
+
 	private long step;
 
 	private long hash = 1;
@@ -33,6 +37,14 @@ public final class EventLog {
 	public EventLog(SimulatedTime time, boolean printing) {
 		this.time = time;
 		this.printing = printing;
+	}
+
+	/**
+	 * Pass the description and the packet of each later event to an observer, except for
+	 * diagnostics.
+	 */
+	public void observe(BiConsumer<String, @Nullable Packet> observer) {
+		this.observer = observer;
 	}
 
 	/**
@@ -109,6 +121,7 @@ public final class EventLog {
 	private void add(String description, @Nullable Packet packet) {
 		mix(this.time.nowNanos());
 		mix(description.hashCode());
+		this.observer.accept(description, packet);
 		retain(new Event(this.step, this.time.nowNanos(), () -> description, packet));
 	}
 
