@@ -79,7 +79,7 @@ jobs:
           - { name: passing-faults, tests: 'BlockedLogVerification,BrokenLinkVerification,ClockStepVerification' }
           - { name: stalls, tests: 'StalledHandlerVerification,CircuitBreakerVerification' }
           - { name: sessions, tests: SessionCapacityVerification }
-          - { name: models, tests: ChangedModelVerification }
+          - { name: models, tests: 'ChangedModelVerification,PlainPathVerification' }
           # The runner's image also has JDK 25
           - { name: jdks, tests: JdkChangeVerification }
           - { name: capacity, tests: CapacityVerification }

@@ -44,6 +44,14 @@ class ModuleBoundaryTests {
 	}
 
 	@Test
+	void onlyTheTestSupportUsesTheModuleOfSeveralGroups() {
+		assertThat(SourceTree.LIBRARY)
+			.filteredOn((module) -> !module.equals("vr-groups")
+					&& usedBy(module).anyMatch((type) -> LibraryClasses.moduleOf(type).equals("vr-groups")))
+			.containsExactly("vr-spring-boot-test");
+	}
+
+	@Test
 	void engineDeclaresNoSuchDependency() {
 		assertThat(SourceTree.ENGINE)
 			.allSatisfy((module) -> assertThat(SourceTree.ROOT.resolve(module).resolve("pom.xml")).content()
