@@ -92,8 +92,8 @@ public record GroupStatus(String group, boolean available, @Nullable GroupCondit
 		BACKUP,
 
 		/**
-		 * Stores the log entries of the primary and votes, but runs no application code
-		 * and never becomes the primary.
+		 * <b>Experimental.</b> Stores the log entries of the primary and votes, but runs
+		 * no application code and never becomes the primary.
 		 */
 		WITNESS,
 

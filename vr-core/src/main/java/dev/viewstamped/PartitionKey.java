@@ -7,9 +7,10 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Declares the partitions that a command or query uses. Put it on the parameters of a
- * handler method, on the components of a {@link Command} or {@link Query}, or on the
- * components of a record that is a parameter of a handler method.
+ * <b>Experimental.</b> Declares the partitions that a command or query uses. Put it on
+ * the parameters of a handler method, on the components of a {@link Command} or
+ * {@link Query}, or on the components of a record that is a parameter of a handler
+ * method.
  * <p>
  * The annotated value is a key as {@link ReplicatedState} describes it, or a
  * {@link java.util.Collection} of keys. A record stands for the partition of its first

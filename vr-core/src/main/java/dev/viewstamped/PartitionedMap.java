@@ -6,10 +6,10 @@ import java.util.function.BiFunction;
 import java.util.stream.Stream;
 
 /**
- * A {@link ReplicatedMap} whose entries can be spread over several groups. The
- * <em>partition key</em> of an entry is its key or, if that is a record, the partition
- * key of its first component. A <em>partition</em> consists of all entries with the same
- * partition key in all partitioned maps, and always belongs to a single group.
+ * <b>Experimental.</b> A {@link ReplicatedMap} whose entries can be spread over several
+ * groups. The <em>partition key</em> of an entry is its key or, if that is a record, the
+ * partition key of its first component. A <em>partition</em> consists of all entries with
+ * the same partition key in all partitioned maps, and always belongs to a single group.
  * <p>
  * A handler can use only the partitions that its call declares with {@link PartitionKey},
  * and a range must lie within one partition. Anything else throws

@@ -41,10 +41,13 @@ public @interface ReplicatedEventListener {
 	String map() default "";
 
 	/**
-	 * Specify which application instances receive each event.
-	 * @return the delivery mode, {@link Delivery#EVERY_INSTANCE} by default
+	 * Which application instances receive each event. There is no default, because only
+	 * {@link Delivery#ONE_INSTANCE} never misses an event, and only
+	 * {@link Delivery#EVERY_INSTANCE} reaches all instances. A method that takes a
+	 * {@link MapChange} or {@link EventsMissed} needs the latter.
+	 * @return the delivery mode
 	 */
-	Delivery delivery() default Delivery.EVERY_INSTANCE;
+	Delivery delivery();
 
 	/**
 	 * The ID under which pending events are stored for this method with
@@ -75,7 +78,8 @@ public @interface ReplicatedEventListener {
 		/**
 		 * Deliver the event to every instance, including instances that are only clients
 		 * of the group. Use this mode to update caches and gauges, or to push updates to
-		 * browsers.
+		 * browsers. An instance misses events while it is down, or if it falls too far
+		 * behind, and then receives {@link EventsMissed}.
 		 */
 		EVERY_INSTANCE,
 

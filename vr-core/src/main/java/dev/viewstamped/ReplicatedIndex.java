@@ -40,7 +40,7 @@ public interface ReplicatedIndex<I, K, V> {
 	boolean isComplete();
 
 	/**
-	 * Return the part of this index that covers one partition of a
+	 * <b>Experimental.</b> Return the part of this index that covers one partition of a
 	 * {@link PartitionedMap}. A call that declares exactly one partition need not name
 	 * it.
 	 * @param key the partition key

@@ -41,8 +41,9 @@ public interface ReplicatedState {
 	<K, V> ReplicatedMap<K, V> map(String name, Class<K> keyType, ValueType<V> valueType);
 
 	/**
-	 * Create a map whose entries can be spread over several groups. A map that already
-	 * has entries cannot become partitioned: move its entries to a map with a new name.
+	 * <b>Experimental.</b> Create a map whose entries can be spread over several groups.
+	 * A map that already has entries cannot become partitioned: move its entries to a map
+	 * with a new name.
 	 * @param <K> the type of the keys
 	 * @param <V> the type of the values
 	 * @param name the name, which must stay the same in all releases
@@ -53,7 +54,7 @@ public interface ReplicatedState {
 	<K, V> PartitionedMap<K, V> partitionedMap(String name, Class<K> keyType, Class<V> valueType);
 
 	/**
-	 * Create a partitioned map with a generic value type.
+	 * <b>Experimental.</b> Create a partitioned map with a generic value type.
 	 * @param <K> the type of the keys
 	 * @param <V> the type of the values
 	 * @param name the name, which must stay the same in all releases

@@ -7,9 +7,10 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Declares that a command or query with {@link PartitionKey partition keys} also uses the
- * global state, which consists of all maps and values that are not partitioned. Put it on
- * the handler method, or on the {@link Command} or {@link Query} class.
+ * <b>Experimental.</b> Declares that a command or query with {@link PartitionKey
+ * partition keys} also uses the global state, which consists of all maps and values that
+ * are not partitioned. Put it on the handler method, or on the {@link Command} or
+ * {@link Query} class.
  * <p>
  * The global state belongs to group 0, so such calls do not scale with the number of
  * groups. A call without partition keys uses the global state without this annotation.

@@ -138,10 +138,11 @@ public interface VrOperations {
 	<R extends @Nullable Object> CompletableFuture<QueryResult<R>> submitQuery(Query<R> query, ReadOptions options);
 
 	/**
-	 * Run a query on all partitions of the {@linkplain PartitionedMap partitioned maps},
-	 * and wait for the partial results. Each run of the handler sees some of the
-	 * partitions, and cannot use the global state. Every partition is read exactly once,
-	 * at some moment during this call, even if it moves to another group meanwhile.
+	 * <b>Experimental.</b> Run a query on all partitions of the
+	 * {@linkplain PartitionedMap partitioned maps}, and wait for the partial results.
+	 * Each run of the handler sees some of the partitions, and cannot use the global
+	 * state. Every partition is read exactly once, at some moment during this call, even
+	 * if it moves to another group meanwhile.
 	 * <p>
 	 * The results together are <strong>not a snapshot</strong>, so they may show half of
 	 * a command that changes several groups. For a consistent result, name the partitions
@@ -158,12 +159,12 @@ public interface VrOperations {
 	<R extends @Nullable Object> List<R> queryAll(Query<R> query);
 
 	/**
-	 * Variant of {@link #queryAll} for results that do not fit into memory or into a
-	 * reply. Each run of the handler sees partitions that take about 1 MB together, or
-	 * more if a single partition is larger. The stream is lazy: it runs the handler for
-	 * one result at a time, each within {@code vr.timing.request-timeout}, and throws the
-	 * exceptions of {@link #queryAll} as it is consumed. It holds no lock, and need not
-	 * be closed.
+	 * <b>Experimental.</b> Variant of {@link #queryAll} for results that do not fit into
+	 * memory or into a reply. Each run of the handler sees partitions that take about 1
+	 * MB together, or more if a single partition is larger. The stream is lazy: it runs
+	 * the handler for one result at a time, each within
+	 * {@code vr.timing.request-timeout}, and throws the exceptions of {@link #queryAll}
+	 * as it is consumed. It holds no lock, and need not be closed.
 	 * @param <R> the result type
 	 * @param query a query without partition keys
 	 * @return one or more partial results, which together cover every partition exactly

@@ -18,6 +18,7 @@ import dev.viewstamped.Command;
 import dev.viewstamped.CommandContext;
 import dev.viewstamped.ReplicatedCommand;
 import dev.viewstamped.ReplicatedEventListener;
+import dev.viewstamped.ReplicatedEventListener.Delivery;
 import dev.viewstamped.ReplicatedMap;
 import dev.viewstamped.ReplicatedQuery;
 import dev.viewstamped.ReplicatedState;
@@ -319,7 +320,7 @@ class RollbackTests {
 
 		private final BlockingQueue<String> seen = new LinkedBlockingQueue<>();
 
-		@ReplicatedEventListener
+		@ReplicatedEventListener(delivery = Delivery.EVERY_INSTANCE)
 		void on(Happened event) {
 			this.seen.add(event.what());
 		}

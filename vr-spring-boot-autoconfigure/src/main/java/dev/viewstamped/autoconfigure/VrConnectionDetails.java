@@ -19,9 +19,9 @@ public interface VrConnectionDetails extends ConnectionDetails {
 	List<String> getMembers();
 
 	/**
-	 * Return the addresses of some members of group 0, for a replica of any other group.
-	 * They have the same form as those of {@link #getMembers()}, and their number must
-	 * not change.
+	 * <b>Experimental.</b> Return the addresses of some members of group 0, for a replica
+	 * of any other group. They have the same form as those of {@link #getMembers()}, and
+	 * their number must not change.
 	 * @return the addresses, or an empty list to use {@code vr.groups.first}
 	 */
 	default List<String> getFirstGroupMembers() {

@@ -15,7 +15,8 @@ import org.springframework.util.unit.DataSize;
  *
  * @param enabled Whether this application takes part in a replica group.
  * @param mode Whether this application runs its own replica, is only a client of the
- * group, or is a witness, which is a member that runs none of the application.
+ * group, or is a witness (experimental), which is a member that runs none of the
+ * application.
  * @param group Name of the replica group. Peers from another group are refused. Defaults
  * to the application name.
  * @param members Comma-separated list of the members of the initial configuration, in
@@ -42,8 +43,9 @@ import org.springframework.util.unit.DataSize;
  * is 'never'.
  * @param discovery Settings for a group that finds its instances and manages its own
  * members.
- * @param groups Settings for an application that spreads its state over several groups.
- * @param witness Settings for a witness.
+ * @param groups Experimental. Settings for an application that spreads its state over
+ * several groups.
+ * @param witness Experimental. Settings for a witness.
  * @param restore Settings for restoring a backup.
  * @param backup Settings for scheduled backups.
  * @param embedded Settings for replicas that run together in one JVM.
@@ -107,8 +109,8 @@ public record VrProperties(@DefaultValue("true") boolean enabled, @DefaultValue(
 		CLIENT,
 
 		/**
-		 * Run a member that counts for quorums, but calls no handlers or listeners and
-		 * never becomes the primary.
+		 * <b>Experimental.</b> Run a member that counts for quorums, but calls no
+		 * handlers or listeners and never becomes the primary.
 		 */
 		WITNESS
 
@@ -134,27 +136,29 @@ public record VrProperties(@DefaultValue("true") boolean enabled, @DefaultValue(
 	}
 
 	/**
-	 * Settings for an application that spreads its state over several groups.
+	 * <b>Experimental.</b> Settings for an application that spreads its state over
+	 * several groups.
 	 *
-	 * @param number Number of the group that this replica belongs to, from 0 to 15. Each
-	 * further group takes the next number, and appends it to the name of the group.
-	 * @param first Comma-separated list of some members of group 0, each as host:port or
-	 * ws[s]://host:port[/path]. Required in all other groups, and must not be set in
-	 * group 0.
+	 * @param number Experimental. Number of the group that this replica belongs to, from
+	 * 0 to 15. Each further group takes the next number, and appends it to the name of
+	 * the group.
+	 * @param first Experimental. Comma-separated list of some members of group 0, each as
+	 * host:port or ws[s]://host:port[/path]. Required in all other groups, and must not
+	 * be set in group 0.
 	 */
 	public record Groups(@DefaultValue("0") int number, @DefaultValue List<String> first) {
 	}
 
 	/**
-	 * Settings for a witness.
+	 * <b>Experimental.</b> Settings for a witness.
 	 *
-	 * @param keep Whether a witness keeps the state and the log, or only the recent log
-	 * entries. Applies only with 'vr.mode=witness'.
+	 * @param keep Experimental. Whether a witness keeps the state and the log, or only
+	 * the recent log entries. Applies only with 'vr.mode=witness'.
 	 */
 	public record Witness(@DefaultValue("state") Keep keep) {
 
 		/**
-		 * What a witness keeps.
+		 * <b>Experimental.</b> What a witness keeps.
 		 */
 		public enum Keep {
 
@@ -227,8 +231,8 @@ public record VrProperties(@DefaultValue("true") boolean enabled, @DefaultValue(
 	 *
 	 * @param replicas Number of replicas to run in this JVM for each group. Ignored if
 	 * 'vr.members' or 'vr.join' is set.
-	 * @param groups Number of groups to run in this JVM, from 1 to 16. More than one
-	 * requires partitioned maps. Ignored if 'vr.members' or 'vr.join' is set.
+	 * @param groups Experimental. Number of groups to run in this JVM, from 1 to 16. More
+	 * than one requires partitioned maps. Ignored if 'vr.members' or 'vr.join' is set.
 	 */
 	public record Embedded(@DefaultValue("0") int replicas, @DefaultValue("1") int groups) {
 

@@ -13,6 +13,7 @@ import java.util.stream.IntStream;
 import dev.viewstamped.EventsMissed;
 import dev.viewstamped.FreePorts;
 import dev.viewstamped.ReplicatedEventListener;
+import dev.viewstamped.ReplicatedEventListener.Delivery;
 import dev.viewstamped.VrException;
 import dev.viewstamped.VrOperations;
 import dev.viewstamped.autoconfigure.ThreeApplicationsTests.Append;
@@ -246,7 +247,7 @@ class JoinGroupTests {
 
 		private volatile boolean detached;
 
-		@ReplicatedEventListener
+		@ReplicatedEventListener(delivery = Delivery.EVERY_INSTANCE)
 		void on(EventsMissed missed) {
 			this.detached |= missed.opNumber() == Long.MAX_VALUE;
 		}

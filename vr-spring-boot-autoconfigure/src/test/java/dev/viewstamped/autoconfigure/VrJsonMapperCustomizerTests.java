@@ -17,6 +17,7 @@ import dev.viewstamped.Command;
 import dev.viewstamped.CommandContext;
 import dev.viewstamped.ReplicatedCommand;
 import dev.viewstamped.ReplicatedEventListener;
+import dev.viewstamped.ReplicatedEventListener.Delivery;
 import dev.viewstamped.ReplicatedMap;
 import dev.viewstamped.ReplicatedName;
 import dev.viewstamped.ReplicatedState;
@@ -210,7 +211,7 @@ class VrJsonMapperCustomizerTests {
 
 		final BlockingQueue<Patient> patients = new LinkedBlockingQueue<>();
 
-		@ReplicatedEventListener
+		@ReplicatedEventListener(delivery = Delivery.EVERY_INSTANCE)
 		void admitted(Patient patient) {
 			this.patients.add(patient);
 		}

@@ -97,7 +97,8 @@ public final class EmbeddedVrCluster implements AutoCloseable {
 	}
 
 	/**
-	 * Return the number of groups, including those that were added, drained or stopped.
+	 * <b>Experimental.</b> Return the number of groups, including those that were added,
+	 * drained or stopped.
 	 * @return the number of groups
 	 */
 	public int groups() {
@@ -105,7 +106,7 @@ public final class EmbeddedVrCluster implements AutoCloseable {
 	}
 
 	/**
-	 * Return one of the groups.
+	 * <b>Experimental.</b> Return one of the groups.
 	 * @param number the number of the group, from 0
 	 * @return the group
 	 * @throws IllegalArgumentException if there is no such group
@@ -135,8 +136,8 @@ public final class EmbeddedVrCluster implements AutoCloseable {
 	}
 
 	/**
-	 * Start a group with the next number, and wait until its members are available. It
-	 * then receives its share of the entries in the background.
+	 * <b>Experimental.</b> Start a group with the next number, and wait until its members
+	 * are available. It then receives its share of the entries in the background.
 	 * @return the new group
 	 * @throws IllegalStateException if the cluster has 16 groups, or if its timeout
 	 * elapses first
@@ -153,8 +154,9 @@ public final class EmbeddedVrCluster implements AutoCloseable {
 	}
 
 	/**
-	 * Wait until every group with running members has registered and owns its share of
-	 * the slots, and all members know that. Returns at once if there is only one group.
+	 * <b>Experimental.</b> Wait until every group with running members has registered and
+	 * owns its share of the slots, and all members know that. Returns at once if there is
+	 * only one group.
 	 * @throws IllegalStateException if the cluster's timeout elapses first
 	 */
 	public void awaitBalanced() {
@@ -374,8 +376,8 @@ public final class EmbeddedVrCluster implements AutoCloseable {
 		}
 
 		/**
-		 * Set the number of groups. The default is 1. With more, the application must
-		 * declare a partitioned map.
+		 * <b>Experimental.</b> Set the number of groups. The default is 1. With more, the
+		 * application must declare a partitioned map.
 		 * @param groups the number of groups, from 1 to 16
 		 * @return this builder
 		 */

@@ -26,9 +26,9 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.util.Assert;
 
 /**
- * One of the groups of an {@link EmbeddedVrCluster}. Each method does for this group what
- * the cluster's method of the same name does for group 0. Member IDs start at 0 in every
- * group. This class is not thread-safe.
+ * <b>Experimental.</b> One of the groups of an {@link EmbeddedVrCluster}. Each method
+ * does for this group what the cluster's method of the same name does for group 0. Member
+ * IDs start at 0 in every group. This class is not thread-safe.
  *
  * @see EmbeddedVrCluster#group(int)
  */

@@ -8,6 +8,7 @@ import dev.viewstamped.Command;
 import dev.viewstamped.CommandContext;
 import dev.viewstamped.ReplicatedCommand;
 import dev.viewstamped.ReplicatedEventListener;
+import dev.viewstamped.ReplicatedEventListener.Delivery;
 import dev.viewstamped.VrOperations;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -78,7 +79,7 @@ class VrTestClockLimitsTests {
 			context.publish(new Blocked());
 		}
 
-		@ReplicatedEventListener
+		@ReplicatedEventListener(delivery = Delivery.EVERY_INSTANCE)
 		void on(Blocked event) throws InterruptedException {
 			this.released.await();
 		}

@@ -7,6 +7,7 @@ import java.util.Objects;
 
 import dev.viewstamped.CommandResult;
 import dev.viewstamped.ReplicatedEventListener;
+import dev.viewstamped.ReplicatedEventListener.Delivery;
 import dev.viewstamped.VrOperations;
 import dev.viewstamped.internal.feature.session.ReplicatedSessionEvent;
 import dev.viewstamped.internal.feature.session.SessionCommands.DeleteSession;
@@ -153,7 +154,7 @@ public final class ReactiveReplicatedSessionRepository implements ReactiveSessio
 	 * Publish Spring Session's event on every instance, because any instance may hold
 	 * resources for the session.
 	 */
-	@ReplicatedEventListener
+	@ReplicatedEventListener(delivery = Delivery.EVERY_INSTANCE)
 	void on(ReplicatedSessionEvent event) {
 		this.publisher.publishEvent(this.sessions.toEvent(event, this));
 	}

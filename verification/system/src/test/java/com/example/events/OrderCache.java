@@ -7,7 +7,9 @@ import dev.viewstamped.EventsMissed;
 import dev.viewstamped.MapChange;
 import dev.viewstamped.Query;
 import dev.viewstamped.ReplicatedEventListener;
+import dev.viewstamped.ReplicatedEventListener.Delivery;
 import dev.viewstamped.VrOperations;
+
 import org.springframework.stereotype.Component;
 
 record AllOrders() implements Query<Map<String, String>> {
@@ -25,7 +27,7 @@ class OrderCache {
 		this.vr = vr;
 	}
 
-	@ReplicatedEventListener(map = "orders")
+	@ReplicatedEventListener(map = "orders", delivery = Delivery.EVERY_INSTANCE)
 	void changed(MapChange<String, String> change) {
 		if (change.after() != null) {
 			this.customers.put(change.key(), change.after());
@@ -35,7 +37,7 @@ class OrderCache {
 		}
 	}
 
-	@ReplicatedEventListener
+	@ReplicatedEventListener(delivery = Delivery.EVERY_INSTANCE)
 	void missed(EventsMissed missed) {
 		Map<String, String> all = this.vr.query(new AllOrders());
 		this.customers.keySet().retainAll(all.keySet());

@@ -9,6 +9,7 @@ import dev.viewstamped.EventsMissed;
 import dev.viewstamped.MapChange;
 import dev.viewstamped.Query;
 import dev.viewstamped.ReplicatedEventListener;
+import dev.viewstamped.ReplicatedEventListener.Delivery;
 import dev.viewstamped.VrOperations;
 
 import org.springframework.stereotype.Component;
@@ -24,12 +25,12 @@ class NoteCache {
 		this.vr = vr;
 	}
 
-	@ReplicatedEventListener(map = "notes")
+	@ReplicatedEventListener(map = "notes", delivery = Delivery.EVERY_INSTANCE)
 	void changed(MapChange<String, String> change) {
 		this.notes.compute(change.key(), (key, before) -> change.after());
 	}
 
-	@ReplicatedEventListener
+	@ReplicatedEventListener(delivery = Delivery.EVERY_INSTANCE)
 	void missed(EventsMissed missed) {
 		Set<String> removed = new HashSet<>(this.notes.keySet());
 		this.vr.queryAllInPages(new AllNotes()).forEach((page) -> {

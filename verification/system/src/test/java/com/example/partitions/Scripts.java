@@ -16,6 +16,7 @@ import dev.viewstamped.PartitionedMap;
 import dev.viewstamped.Query;
 import dev.viewstamped.ReplicatedCommand;
 import dev.viewstamped.ReplicatedEventListener;
+import dev.viewstamped.ReplicatedEventListener.Delivery;
 import dev.viewstamped.ReplicatedIndex;
 import dev.viewstamped.ReplicatedMap;
 import dev.viewstamped.ReplicatedQuery;
@@ -108,7 +109,7 @@ class Scripts {
 		return run();
 	}
 
-	@ReplicatedEventListener(map = "lines")
+	@ReplicatedEventListener(map = "lines", delivery = Delivery.EVERY_INSTANCE)
 	void changed(MapChange<Line, String> change) {
 		this.heard.add(change.key() + "=" + change.after());
 	}

@@ -10,6 +10,7 @@ import dev.viewstamped.CommandContext;
 import dev.viewstamped.MapChange;
 import dev.viewstamped.ReplicatedCommand;
 import dev.viewstamped.ReplicatedEventListener;
+import dev.viewstamped.ReplicatedEventListener.Delivery;
 import dev.viewstamped.ReplicatedIndex;
 import dev.viewstamped.ReplicatedMap;
 import dev.viewstamped.ReplicatedQuery;
@@ -153,14 +154,14 @@ class MapsInASliceTests {
 
 		private final List<String> heard = new CopyOnWriteArrayList<>();
 
-		@ReplicatedEventListener(map = "coupons")
+		@ReplicatedEventListener(map = "coupons", delivery = Delivery.EVERY_INSTANCE)
 		void changed(MapChange<String, String> change) {
 			if (change.after() == null) {
 				this.heard.add("removed " + change.key());
 			}
 		}
 
-		@ReplicatedEventListener
+		@ReplicatedEventListener(delivery = Delivery.EVERY_INSTANCE)
 		void counted(Counted event) {
 			this.heard.add("counted " + event.count());
 		}

@@ -129,7 +129,7 @@ final class SliceComponents {
 			this.bell.notifyOne(rang);
 		}
 
-		@ReplicatedEventListener
+		@ReplicatedEventListener(delivery = Delivery.EVERY_INSTANCE)
 		void everywhere(Rang rang) {
 			this.bell.notifyEach(rang);
 		}

@@ -3,6 +3,7 @@ package com.example.stomp;
 import dev.viewstamped.CommandContext;
 import dev.viewstamped.ReplicatedCommand;
 import dev.viewstamped.ReplicatedEventListener;
+import dev.viewstamped.ReplicatedEventListener.Delivery;
 
 import org.springframework.messaging.simp.SimpMessagingTemplate;
 import org.springframework.stereotype.Service;
@@ -24,7 +25,7 @@ class UserMessages {
 		this.context.publish(new UserMessage(user, text));
 	}
 
-	@ReplicatedEventListener
+	@ReplicatedEventListener(delivery = Delivery.EVERY_INSTANCE)
 	void deliver(UserMessage message) {
 		this.sockets.convertAndSendToUser(message.user(), "/queue/messages", message.text());
 	}

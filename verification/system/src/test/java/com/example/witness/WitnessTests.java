@@ -26,6 +26,7 @@ import dev.viewstamped.Query;
 import dev.viewstamped.ReadOptions;
 import dev.viewstamped.ReplicatedCommand;
 import dev.viewstamped.ReplicatedEventListener;
+import dev.viewstamped.ReplicatedEventListener.Delivery;
 import dev.viewstamped.ReplicatedLocks;
 import dev.viewstamped.ReplicatedMap;
 import dev.viewstamped.ReplicatedQuery;
@@ -271,7 +272,7 @@ class WitnessTests {
 
 		private final Set<String> calls = ConcurrentHashMap.newKeySet();
 
-		@ReplicatedEventListener(map = "texts")
+		@ReplicatedEventListener(map = "texts", delivery = Delivery.EVERY_INSTANCE)
 		void changed(MapChange<String, String> change) {
 			this.calls.add("change");
 		}

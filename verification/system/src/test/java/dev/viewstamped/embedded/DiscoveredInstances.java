@@ -23,6 +23,7 @@ import dev.viewstamped.LeaderLifecycle;
 import dev.viewstamped.MapChange;
 import dev.viewstamped.ReplicatedCommand;
 import dev.viewstamped.ReplicatedEventListener;
+import dev.viewstamped.ReplicatedEventListener.Delivery;
 import dev.viewstamped.ReplicatedLocks;
 import dev.viewstamped.ReplicatedMap;
 import dev.viewstamped.ReplicatedState;
@@ -219,7 +220,7 @@ final class DiscoveredInstances implements AutoCloseable {
 			return visit(session);
 		}
 
-		@ReplicatedEventListener(map = "counts")
+		@ReplicatedEventListener(map = "counts", delivery = Delivery.EVERY_INSTANCE)
 		void on(MapChange<String, Long> change) {
 			this.notified = true;
 		}

@@ -444,12 +444,12 @@ class GrowingApplicationTests {
 			this.vr = vr;
 		}
 
-		@ReplicatedEventListener(map = "stock")
+		@ReplicatedEventListener(map = "stock", delivery = Delivery.EVERY_INSTANCE)
 		void changed(MapChange<String, Integer> change) {
 			this.stock.compute(change.key(), (item, before) -> change.after());
 		}
 
-		@ReplicatedEventListener
+		@ReplicatedEventListener(delivery = Delivery.EVERY_INSTANCE)
 		void missed(EventsMissed missed) {
 			Map<String, Integer> all = state(this.vr);
 			this.stock.keySet().retainAll(all.keySet());
@@ -464,24 +464,24 @@ class GrowingApplicationTests {
 
 		final Map<Integer, Long> missedUpTo = new ConcurrentHashMap<>();
 
-		@ReplicatedEventListener
+		@ReplicatedEventListener(delivery = Delivery.EVERY_INSTANCE)
 		void missed(EventsMissed missed) {
 			this.missedUpTo.put(missed.group(), missed.opNumber());
 		}
 
-		@ReplicatedEventListener(map = "stock")
+		@ReplicatedEventListener(map = "stock", delivery = Delivery.EVERY_INSTANCE)
 		void changed(MapChange<String, Integer> change) {
 			if (!change.key().startsWith("busy")) {
 				this.lines.add("changed %s in %s at %s".formatted(change.key(), change.group(), change.opNumber()));
 			}
 		}
 
-		@ReplicatedEventListener(map = "announcements")
+		@ReplicatedEventListener(map = "announcements", delivery = Delivery.EVERY_INSTANCE)
 		void announced(MapChange<String, Boolean> change) {
 			this.lines.add("announced %s in %s at %s".formatted(change.key(), change.group(), change.opNumber()));
 		}
 
-		@ReplicatedEventListener
+		@ReplicatedEventListener(delivery = Delivery.EVERY_INSTANCE)
 		void published(Stocked event, EventContext context) {
 			this.lines.add("published %s in %s at %s".formatted(event.item(), context.group(), context.opNumber()));
 		}

@@ -15,6 +15,7 @@ import dev.viewstamped.CommandRejectedException;
 import dev.viewstamped.MapChange;
 import dev.viewstamped.ReplicatedCommand;
 import dev.viewstamped.ReplicatedEventListener;
+import dev.viewstamped.ReplicatedEventListener.Delivery;
 import dev.viewstamped.ReplicatedMap;
 import dev.viewstamped.ReplicatedState;
 import dev.viewstamped.VrException;
@@ -108,12 +109,12 @@ class BulkApplication {
 			return command.text().length();
 		}
 
-		@ReplicatedEventListener(map = "values")
+		@ReplicatedEventListener(map = "values", delivery = Delivery.EVERY_INSTANCE)
 		void changed(MapChange<Integer, String> change) {
 			this.notifications.incrementAndGet();
 		}
 
-		@ReplicatedEventListener
+		@ReplicatedEventListener(delivery = Delivery.EVERY_INSTANCE)
 		void seen(Seen event) {
 			this.notifications.incrementAndGet();
 		}

@@ -15,6 +15,7 @@ import dev.viewstamped.Query;
 import dev.viewstamped.ReplicaUnavailableException;
 import dev.viewstamped.ReplicatedCommand;
 import dev.viewstamped.ReplicatedEventListener;
+import dev.viewstamped.ReplicatedEventListener.Delivery;
 import dev.viewstamped.ReplicatedMap;
 import dev.viewstamped.ReplicatedQuery;
 import dev.viewstamped.ReplicatedState;
@@ -134,7 +135,7 @@ class FloodedApplication {
 
 		private final AtomicLong changes = new AtomicLong();
 
-		@ReplicatedEventListener(map = "values")
+		@ReplicatedEventListener(map = "values", delivery = Delivery.EVERY_INSTANCE)
 		void changed(MapChange<String, String> change) {
 			this.changes.incrementAndGet();
 		}

@@ -6,6 +6,7 @@ import dev.viewstamped.Command
 import dev.viewstamped.MapChange
 import dev.viewstamped.ReplicatedCommand
 import dev.viewstamped.ReplicatedEventListener
+import dev.viewstamped.ReplicatedEventListener.Delivery
 import dev.viewstamped.ReplicatedQuery
 import dev.viewstamped.ReplicatedState
 import dev.viewstamped.VrOperations
@@ -68,7 +69,7 @@ class MockkBeanTests {
 		@ReplicatedQuery("guests.count")
 		open fun count() = guests.size()
 
-		@ReplicatedEventListener(map = "guests")
+		@ReplicatedEventListener(map = "guests", delivery = Delivery.EVERY_INSTANCE)
 		open fun on(change: MapChange<String, String>) {
 		}
 

@@ -12,6 +12,7 @@ import dev.viewstamped.PartitionKey
 import dev.viewstamped.Query
 import dev.viewstamped.ReplicatedCommand
 import dev.viewstamped.ReplicatedEventListener
+import dev.viewstamped.ReplicatedEventListener.Delivery
 import dev.viewstamped.ReplicatedName
 import dev.viewstamped.ReplicatedQuery
 import dev.viewstamped.ReplicatedState
@@ -215,7 +216,7 @@ class ValueClassTests @Autowired constructor(private val till: Till, private val
 	}
 
 	open class ValueClassListener {
-		@ReplicatedEventListener
+		@ReplicatedEventListener(delivery = Delivery.EVERY_INSTANCE)
 		open fun on(event: Cents) {
 		}
 	}

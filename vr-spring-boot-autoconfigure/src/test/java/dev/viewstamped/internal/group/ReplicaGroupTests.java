@@ -345,7 +345,7 @@ class ReplicaGroupTests {
 			return Objects.requireNonNull(this.states.get(query.item()));
 		}
 
-		@ReplicatedEventListener
+		@ReplicatedEventListener(delivery = Delivery.EVERY_INSTANCE)
 		void onEveryInstance(Expired event) {
 			this.expired.add(event.item());
 		}

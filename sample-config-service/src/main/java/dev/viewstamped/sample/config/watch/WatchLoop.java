@@ -6,6 +6,7 @@ import java.util.concurrent.TimeUnit;
 import dev.viewstamped.EventsMissed;
 import dev.viewstamped.MapChange;
 import dev.viewstamped.ReplicatedEventListener;
+import dev.viewstamped.ReplicatedEventListener.Delivery;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
@@ -34,12 +35,12 @@ class WatchLoop implements SmartLifecycle, DisposableBean {
 		this.watchers = watchers;
 	}
 
-	@ReplicatedEventListener(map = "revisions")
+	@ReplicatedEventListener(map = "revisions", delivery = Delivery.EVERY_INSTANCE)
 	void sourceChanged(MapChange<String, Long> change) {
 		wakeUp();
 	}
 
-	@ReplicatedEventListener
+	@ReplicatedEventListener(delivery = Delivery.EVERY_INSTANCE)
 	void changesMissed(EventsMissed missed) {
 		wakeUp();
 	}

@@ -68,7 +68,7 @@ public final class MapWarnings {
 
 	Stream<String> entryWarnings() {
 		return Stream.concat(Stream.ofNullable(this.maps.keyWatch().refusal()),
-				this.group.extension(ReleaseCheck.class).stream().flatMap((check) -> check.warnings().stream()));
+				this.group.extension(ReleaseCheck.class).stream().flatMap((check) -> check.entryWarnings().stream()));
 	}
 
 	/** Work that has not started may wait for a rollout, which is no standstill. */

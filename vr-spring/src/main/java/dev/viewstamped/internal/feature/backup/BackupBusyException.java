@@ -11,7 +11,7 @@ public final class BackupBusyException extends IllegalStateException {
 		super("This replica is already taking a backup. Try again when it has finished, or ask another replica");
 	}
 
-	BackupBusyException(String reason) {
+	public BackupBusyException(String reason) {
 		super(reason + ". Try again later");
 	}
 

@@ -7,7 +7,7 @@ package dev.viewstamped.internal.feature.backup;
 @SuppressWarnings("serial")
 public final class BackupRefusedException extends IllegalStateException {
 
-	BackupRefusedException(String message) {
+	public BackupRefusedException(String message) {
 		super(message);
 	}
 

@@ -92,7 +92,7 @@ final class ListenerMethod {
 		boolean takesChange = eventClass() == MapChange.class;
 		if (takesChange && map().isEmpty()) {
 			throw invalid("it takes a MapChange but does not specify a map",
-					"Name the map, as in @ReplicatedEventListener(map = \"stock\")");
+					"Name the map, as in @ReplicatedEventListener(map = \"stock\", delivery = EVERY_INSTANCE)");
 		}
 		if (!takesChange && !map().isEmpty()) {
 			throw invalid("it listens to changes of the map '%s' but takes a %s".formatted(map(), this.type),

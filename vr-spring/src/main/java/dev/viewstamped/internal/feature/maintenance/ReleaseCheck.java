@@ -102,7 +102,7 @@ public final class ReleaseCheck implements GroupExtension {
 	}
 
 	/** Return what the latest sample of the entries has shown. */
-	public List<String> warnings() {
+	public List<String> entryWarnings() {
 		return this.warnings;
 	}
 

@@ -232,13 +232,13 @@ class EventListenersTests {
 
 		final CountDownLatch latch = new CountDownLatch(1);
 
-		@ReplicatedEventListener(map = "stock")
+		@ReplicatedEventListener(map = "stock", delivery = Delivery.EVERY_INSTANCE)
 		void on(MapChange<String, Integer> change) throws InterruptedException {
 			this.received.add(String.valueOf(change.after()));
 			this.latch.await(30, TimeUnit.SECONDS);
 		}
 
-		@ReplicatedEventListener
+		@ReplicatedEventListener(delivery = Delivery.EVERY_INSTANCE)
 		void on(EventsMissed missed) {
 			this.received.add("missed up to " + missed.opNumber());
 		}
@@ -249,7 +249,7 @@ class EventListenersTests {
 
 		final BlockingQueue<String> received = new LinkedBlockingQueue<>();
 
-		@ReplicatedEventListener(map = "stock")
+		@ReplicatedEventListener(map = "stock", delivery = Delivery.EVERY_INSTANCE)
 		void on(MapChange<?, ?> change) {
 			if (change.opNumber() == 13) {
 				Thread.currentThread().interrupt();
@@ -264,7 +264,7 @@ class EventListenersTests {
 
 		private boolean failed;
 
-		@ReplicatedEventListener
+		@ReplicatedEventListener(delivery = Delivery.EVERY_INSTANCE)
 		void on(EventsMissed missed) {
 			if (!this.failed) {
 				this.failed = true;
@@ -297,7 +297,7 @@ class EventListenersTests {
 
 	static class NoRetries {
 
-		@ReplicatedEventListener(maxAttempts = 3)
+		@ReplicatedEventListener(maxAttempts = 3, delivery = Delivery.EVERY_INSTANCE)
 		void on(Ordered event) {
 		}
 
@@ -305,7 +305,7 @@ class EventListenersTests {
 
 	static class WithoutMap {
 
-		@ReplicatedEventListener
+		@ReplicatedEventListener(delivery = Delivery.EVERY_INSTANCE)
 		void on(MapChange<String, Integer> change) {
 		}
 
@@ -313,7 +313,7 @@ class EventListenersTests {
 
 	static class WrongMap {
 
-		@ReplicatedEventListener(map = "stok")
+		@ReplicatedEventListener(map = "stok", delivery = Delivery.EVERY_INSTANCE)
 		void on(MapChange<String, Integer> change) {
 		}
 
@@ -321,7 +321,7 @@ class EventListenersTests {
 
 	static class WrongTypes {
 
-		@ReplicatedEventListener(map = "stock")
+		@ReplicatedEventListener(map = "stock", delivery = Delivery.EVERY_INSTANCE)
 		void on(MapChange<String, String> change) {
 		}
 
@@ -347,7 +347,7 @@ class EventListenersTests {
 	@Async
 	static class AsyncClass {
 
-		@ReplicatedEventListener
+		@ReplicatedEventListener(delivery = Delivery.EVERY_INSTANCE)
 		void on(EventsMissed event) {
 		}
 
@@ -369,7 +369,7 @@ class EventListenersTests {
 	static class AsyncInherited implements Background {
 
 		@Override
-		@ReplicatedEventListener
+		@ReplicatedEventListener(delivery = Delivery.EVERY_INSTANCE)
 		public void on(String event) {
 		}
 
@@ -377,7 +377,7 @@ class EventListenersTests {
 
 	static class Deferring {
 
-		@ReplicatedEventListener
+		@ReplicatedEventListener(delivery = Delivery.EVERY_INSTANCE)
 		CompletableFuture<Void> on(String event) {
 			return new CompletableFuture<>();
 		}
@@ -386,7 +386,7 @@ class EventListenersTests {
 
 	static class Returning {
 
-		@ReplicatedEventListener
+		@ReplicatedEventListener(delivery = Delivery.EVERY_INSTANCE)
 		String on(String event) {
 			return event;
 		}

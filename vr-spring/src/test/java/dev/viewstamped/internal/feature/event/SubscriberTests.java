@@ -11,6 +11,7 @@ import dev.viewstamped.EventsMissed;
 import dev.viewstamped.MapChange;
 import dev.viewstamped.ReplicatedCommand;
 import dev.viewstamped.ReplicatedEventListener;
+import dev.viewstamped.ReplicatedEventListener.Delivery;
 import dev.viewstamped.ReplicatedMap;
 import dev.viewstamped.internal.handler.BeanMethod;
 import dev.viewstamped.internal.handler.execution.ChangeListener.Change;
@@ -130,12 +131,12 @@ class SubscriberTests {
 
 	record Recorder(List<String> received) {
 
-		@ReplicatedEventListener(map = "stock")
+		@ReplicatedEventListener(map = "stock", delivery = Delivery.EVERY_INSTANCE)
 		void changed(MapChange<String, Integer> change) {
 			this.received.add("group %s op %s".formatted(change.group(), change.opNumber()));
 		}
 
-		@ReplicatedEventListener
+		@ReplicatedEventListener(delivery = Delivery.EVERY_INSTANCE)
 		void missed(EventsMissed missed) {
 			this.received.add("missed group %s op %s".formatted(missed.group(), missed.opNumber()));
 		}

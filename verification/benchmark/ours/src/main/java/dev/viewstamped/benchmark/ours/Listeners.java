@@ -5,6 +5,7 @@ import java.util.concurrent.atomic.LongAdder;
 
 import dev.viewstamped.MapChange;
 import dev.viewstamped.ReplicatedEventListener;
+import dev.viewstamped.ReplicatedEventListener.Delivery;
 
 import org.springframework.beans.factory.BeanRegistrar;
 import org.springframework.beans.factory.BeanRegistry;
@@ -44,7 +45,7 @@ class Listeners {
 
 		private final LongAdder changes = new LongAdder();
 
-		@ReplicatedEventListener(map = "values")
+		@ReplicatedEventListener(map = "values", delivery = Delivery.EVERY_INSTANCE)
 		void changed(MapChange<String, StoredValue> change) {
 			this.changes.increment();
 		}
@@ -56,7 +57,7 @@ class Listeners {
 	 */
 	static class Slow {
 
-		@ReplicatedEventListener(map = "values")
+		@ReplicatedEventListener(map = "values", delivery = Delivery.EVERY_INSTANCE)
 		void changed(MapChange<String, StoredValue> change) throws InterruptedException {
 			TimeUnit.SECONDS.sleep(1);
 		}

@@ -23,8 +23,8 @@ import static org.assertj.core.api.Assertions.assertThat;
  * The primary's log, or its part that is not applied yet, approaches its limit.
  * <p>
  * Our rule: commands are paced and then stopped, and wait for as long as they have time.
- * The primary names the cause and the member. {@link SharedWaitTests} and
- * {@link OutrunTransferTests} reach the other causes.
+ * The primary names the cause and the member. {@code SharedWaitTests} and
+ * {@code OutrunTransferTests} reach the other causes.
  */
 @Tag("thorough")
 class WriteLimitTests {

@@ -112,12 +112,12 @@ class NamesTests {
 
 		final List<Audited> outbox = new CopyOnWriteArrayList<>();
 
-		@ReplicatedEventListener
+		@ReplicatedEventListener(delivery = Delivery.EVERY_INSTANCE)
 		void sealed(OrderEvent event) {
 			this.everyInstance.add("sealed " + event);
 		}
 
-		@ReplicatedEventListener
+		@ReplicatedEventListener(delivery = Delivery.EVERY_INSTANCE)
 		void audited(Audited event) {
 			this.everyInstance.add("audited " + event);
 		}

@@ -181,17 +181,17 @@ class ReplicatedEventsTests {
 
 		final List<String> lines = new CopyOnWriteArrayList<>();
 
-		@ReplicatedEventListener(map = "stock")
+		@ReplicatedEventListener(map = "stock", delivery = Delivery.EVERY_INSTANCE)
 		void changed(MapChange<String, Integer> change) {
 			this.lines.add(change.key() + ": " + change.before() + " -> " + change.after());
 		}
 
-		@ReplicatedEventListener
+		@ReplicatedEventListener(delivery = Delivery.EVERY_INSTANCE)
 		void taken(StockEvent event) {
 			this.lines.add("taken " + event.item());
 		}
 
-		@ReplicatedEventListener
+		@ReplicatedEventListener(delivery = Delivery.EVERY_INSTANCE)
 		void missed(EventsMissed event) {
 			this.lines.add("missed");
 		}

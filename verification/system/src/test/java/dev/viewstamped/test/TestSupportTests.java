@@ -1,4 +1,4 @@
-package dev.viewstamped.embedded;
+package dev.viewstamped.test;
 
 import java.io.IOException;
 import java.lang.reflect.Method;
