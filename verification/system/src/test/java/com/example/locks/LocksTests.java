@@ -17,6 +17,8 @@ import org.springframework.jdbc.core.simple.JdbcClient;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
+import static org.mockito.Mockito.mock;
+import static org.mockito.Mockito.verify;
 
 /**
  * Runs the examples in {@code docs/guide/locks.md}.
@@ -51,6 +53,16 @@ class LocksTests {
 		stock.write("apple", 2, this.locks.tryLock("stock/apple", Duration.ofSeconds(10), lease));
 		assertThatIllegalStateException().isThrownBy(() -> stock.write("apple", 3, paused));
 		assertThat(jdbc.sql("SELECT amount FROM stock").query(Integer.class).single()).isEqualTo(2);
+	}
+
+	@Test
+	void exportIsSkippedWhileItsLockIsHeld(@Autowired Exports exports) throws InterruptedException {
+		Runnable export = mock();
+		HeldLock held = this.locks.lock("export");
+		assertThat(exports.runUnlessBusy(export)).isFalse();
+		held.close();
+		Awaitility.await().until(() -> exports.runUnlessBusy(export));
+		verify(export).run();
 	}
 
 	@Test

@@ -40,6 +40,15 @@ class MapsTests {
 	}
 
 	@Test
+	void couponsAreNumberedAndExpire(@Autowired Coupons coupons, @Autowired VrTestClock clock) {
+		assertThat(coupons.issue("ann", Duration.ofDays(1))).isEqualTo(1);
+		assertThat(coupons.issue("bob", Duration.ofDays(3))).isEqualTo(2);
+		clock.advance(Duration.ofDays(2));
+		assertThat(coupons.redeem(1)).isFalse();
+		assertThat(coupons.redeem(2)).isTrue();
+	}
+
+	@Test
 	void articlesAreFoundThroughIndexes(@Autowired Articles articles) {
 		IntStream.range(0, 21).forEach((i) -> articles.publish("part-" + i, "ann", Set.of("java", "tag-" + i)));
 		assertThatExceptionOfType(UniqueIndexViolationException.class)
