@@ -5,6 +5,7 @@ repo_url: !ENV [PROJECT_HOME, '']
 site_dir: target/site
 strict: true
 hooks:
+  - .ci/javadoc.py
   - .ci/repository_links.py
 
 validation:
@@ -67,7 +68,7 @@ nav:
           - guide/idempotency.md
           - guide/context.md
           - guide/releases.md
-          - guide/partitions.md
+          - guide/clients.md
           - guide/testing.md
       - Ready-made features:
           - guide/sessions.md
@@ -86,10 +87,9 @@ nav:
           - guide/kotlin.md
   - Operations:
       - Deploy:
-          - operations/checklist.md
           - operations/platforms.md
+          - operations/checklist.md
           - Discovery: operations/discovery.md
-          - Volumes: operations/volumes.md
           - operations/kubernetes.md
           - operations/storage.md
           - operations/security.md
@@ -110,6 +110,7 @@ nav:
           - operations/lost-majority.md
       - Experimental:
           - operations/witnesses.md
+          - guide/partitions.md
           - operations/groups.md
           - operations/kubernetes-topologies.md
   - Reference:
@@ -118,10 +119,10 @@ nav:
       - reference/properties.md
       - reference/actuator.md
       - reference/troubleshooting.md
-      - Conditions: reference/conditions.md
-      - reference/warnings.md
       - reference/discovery-rules.md
       - reference/volume-rules.md
+      - reference/handler-cases.md
+      - reference/lock-cases.md
       - reference/restore-cases.md
       - reference/compatibility.md
       - reference/glossary.md

@@ -63,9 +63,14 @@ jobs:
     steps:
       - uses: actions/checkout@v5
       - uses: mamba-org/setup-micromamba@v2
+      - uses: actions/download-artifact@v4
+        with:
+          name: bundle
+          path: ${{ runner.temp }}
       - run: |
+          unzip -q "$RUNNER_TEMP/bundle.zip" -d "$RUNNER_TEMP/release"
           micromamba create --quiet --yes --prefix "$RUNNER_TEMP/mkdocs" --channel conda-forge mkdocs-material=9.7
-          "$RUNNER_TEMP/mkdocs/bin/mkdocs" build --strict
+          RELEASE=$RUNNER_TEMP/release "$RUNNER_TEMP/mkdocs/bin/mkdocs" build --strict
       - uses: actions/upload-pages-artifact@v3
         with:
           path: target/site

@@ -24,7 +24,7 @@ spec:
         severity: critical
       annotations:
         summary: Writes have stopped, because the group has no primary with a quorum, or its primary commits nothing.
-        runbook: docs/reference/conditions.md#conditions
+        runbook: docs/reference/troubleshooting.md#conditions
     - alert: VrGroupUnreachable
       expr: max by (namespace, job) (max_over_time(vr_members[1h])) unless on (namespace, job) vr_members
       for: 3m
@@ -109,7 +109,7 @@ spec:
         severity: warning
       annotations:
         summary: The instance shows the health detail {{ $labels.kind }}Warning, which says what is wrong.
-        runbook: docs/operations/monitoring.md#kinds-of-warning
+        runbook: docs/reference/troubleshooting.md#kinds-of-warning
     - alert: VrReplicaFault
       # A standby reports state-transfer for good. A replica rewrites lost files too quickly for a scrape.
       expr: >-
@@ -120,7 +120,7 @@ spec:
         severity: warning
       annotations:
         summary: An instance reports the condition {{ $labels.code }}.
-        runbook: docs/reference/conditions.md#conditions
+        runbook: docs/reference/troubleshooting.md#conditions
     - alert: VrReplicaDegraded
       expr: vr_condition{code=~"no-quorum|recovering|retired|backpressure|slow-process"} == 1
       for: 10m
@@ -128,7 +128,7 @@ spec:
         severity: warning
       annotations:
         summary: An instance has reported the condition {{ $labels.code }} for ten minutes.
-        runbook: docs/reference/conditions.md#conditions
+        runbook: docs/reference/troubleshooting.md#conditions
     - alert: VrMemberMissing
       # A replica that is cut off or retired would blame all others.
       expr: max by (namespace, job, peer) (vr_peer_connected == 0 unless on (namespace, job, instance) vr_condition == 1)

@@ -33,7 +33,7 @@ const PAGES = [
 	{ href: '#/overview', label: 'Overview', icon: 'activity', open: overview, onWitness: true },
 	{ href: '#/members', label: 'Members', icon: 'server', open: members, onWitness: true },
 	{ href: '#/upgrades', label: 'Upgrades', icon: 'upgrade', open: upgrades, onWitness: true },
-	{ href: '#/backups', label: 'Backups', icon: 'archive', open: backups, onWitness: true },
+	{ href: '#/backups', label: 'Backup files', icon: 'archive', open: backups, onWitness: true },
 	{ section: 'State' },
 	{ href: '#/groups', label: 'Groups', icon: 'grid', open: groups, partitioned: true },
 	{ href: '#/maps', label: 'Maps', icon: 'database', open: maps, ownGroup: true },

@@ -53,7 +53,7 @@ class VrClientAutoConfigurationTests {
 			.run((context) -> Awaitility.await()
 				.untilAsserted(() -> assertThat(context.getBean(VrNode.class).report().condition())
 					.isEqualTo(new GroupCondition(GroupCondition.Code.NO_QUORUM, List.of("localhost:1"),
-							"Waiting for a primary: localhost:1 (connection refused). Only the replicas can tell whether data is at risk. See docs/reference/conditions.md"))));
+							"Waiting for a primary: localhost:1 (connection refused). Only the replicas can tell whether data is at risk. See docs/reference/troubleshooting.md"))));
 	}
 
 	@Test

@@ -175,7 +175,7 @@ class VrReconfigurationEndpointTests {
 		this.node.setReport(Reports.joining());
 		assertThat(get("").body())
 			.isEqualTo("{\"group\":\"config\",\"role\":\"none\",\"status\":\"recovering\",\"storage\":\"memory\","
-					+ "\"condition\":{\"code\":\"recovering\",\"message\":\"Connecting to the group at one of 1 addresses. This instance does not protect the data yet. See docs/reference/conditions.md\"},"
+					+ "\"condition\":{\"code\":\"recovering\",\"message\":\"Connecting to the group at one of 1 addresses. This instance does not protect the data yet. See docs/reference/troubleshooting.md\"},"
 					+ "\"peers\":[{\"address\":\"localhost:8080\",\"connected\":true}]}");
 		assertThat(get("/epoch").body()).isEqualTo("{}");
 	}

@@ -47,7 +47,7 @@ class MonitoringTests {
 			String runbook = rule.requiredAt("/annotations/runbook").stringValue();
 			assertThat(TESTS).content().contains("{alertname=\"" + alert + "\"}");
 			assertThat(runbook).startsWith("docs/");
-			assertThat(Path.of("../docs/operations/monitoring.md")).content()
+			assertThat(Path.of("../docs/reference/troubleshooting.md")).content()
 				.contains("[`" + alert + "`](../" + runbook.substring("docs/".length()) + ")");
 		});
 	}

@@ -241,10 +241,10 @@ class ConsoleTests {
 		browser.driver()
 			.executeCdpCommand("Browser.setDownloadBehavior",
 					Map.of("behavior", "allow", "downloadPath", downloads.toString()));
-		open(browser, 0, "backups", "Backups");
-		browser.awaitText("Scheduled backups");
+		open(browser, 0, "backups", "Backup files");
+		browser.awaitText("Scheduled backup files");
 		browser.checkAccessibility("backups");
-		browser.press("Download backup");
+		browser.press("Download backup file");
 		browser.awaitText(".toast", "Downloaded");
 		String name = browser.text(".toast").strip().split(" ")[1];
 		browser.await().untilAsserted(() -> assertThat(downloads.resolve(name)).isNotEmptyFile());
@@ -314,9 +314,9 @@ class ConsoleTests {
 		showGroup(browser, 4, 2, "body.condition = { code: 'no-quorum', message: 'Waiting for 1 more of 4 members' }");
 		browser.awaitText("h1", "No quorum: writes stopped");
 		browser.awaitText("Waiting for 1 more of 4 members");
-		browser.press("Backups");
+		browser.press("Backup files");
 		browser.awaitText("Without a quorum, you can still save");
-		checkDialog(browser, "Download stale backup", "it may lack commands");
+		checkDialog(browser, "Download stale backup file", "it may lack commands");
 		answer(browser, "/vr", "body = { group: 'config', primary: body.primary, peers: body.configuration }");
 		browser.awaitText("This application is a client");
 		browser.press("Overview");
@@ -446,7 +446,7 @@ class ConsoleTests {
 		browser.press("Overview");
 		browser.awaitText("h1", "Under-replicated");
 		assertThat(browser.text(".stats")).containsSubsequence("97% full", "of 16 MB", "9,000", "4,000");
-		for (String page : List.of("Maps", "Backups")) {
+		for (String page : List.of("Maps", "Backup files")) {
 			browser.press(page);
 			browser.awaitText("h1", page);
 			assertThat(browser.text(".banner")).containsSubsequence("This member is a witness", "Open member 0");

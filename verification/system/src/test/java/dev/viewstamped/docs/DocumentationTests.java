@@ -35,10 +35,12 @@ class DocumentationTests {
 		assertThat(new Page("README.md", prose).words()).isLessThanOrEqualTo(900);
 	}
 
+	/** The exceptions are searched, and not read from top to bottom. */
 	@Test
 	void pagesForUsersAreShort() {
 		List<Page> forUsers = this.pages.stream()
-			.filter((page) -> page.name().matches("docs/(?!internals/|reference/properties).*"))
+			.filter((page) -> page.name()
+				.matches("docs/(?!internals/|reference/properties|reference/troubleshooting).*"))
 			.toList();
 		assertThat(forUsers)
 			.allSatisfy((page) -> assertThat(page.words()).as("words of %s", page).isLessThanOrEqualTo(2500));

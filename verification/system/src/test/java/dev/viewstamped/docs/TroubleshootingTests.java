@@ -2,7 +2,6 @@ package dev.viewstamped.docs;
 
 import java.util.List;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 import dev.viewstamped.GroupCondition;
 import dev.viewstamped.SourceTree;
@@ -22,8 +21,6 @@ class TroubleshootingTests {
 
 	private final Page messages = Page.of("docs/reference/troubleshooting.md");
 
-	private final Page conditions = Page.of("docs/reference/conditions.md");
-
 	@Test
 	void everyMessageOccursInTheSources() {
 		List<String> sources = SourceTree.mainSources(SourceTree.LIBRARY)
@@ -31,8 +28,8 @@ class TroubleshootingTests {
 			.map((file) -> COMMENT.matcher(Page.read(file)).replaceAll(""))
 			.map((code) -> CONCATENATION.matcher(code).replaceAll(""))
 			.toList();
-		List<String> quotations = Stream.of(this.messages, this.conditions, Page.of("docs/reference/warnings.md"))
-			.flatMap((page) -> page.text().lines())
+		List<String> quotations = this.messages.text()
+			.lines()
 			.filter((line) -> line.startsWith("| `"))
 			.flatMap((row) -> Page.inlineCode(row.split("\\|")[1]).stream())
 			.toList();
@@ -45,7 +42,7 @@ class TroubleshootingTests {
 	@Test
 	void everyConditionIsExplained() {
 		assertThat(GroupCondition.Code.values())
-			.allSatisfy((code) -> assertThat(this.conditions.text()).contains("| `" + code.label() + "` |"));
+			.allSatisfy((code) -> assertThat(this.messages.text()).contains("| `" + code.label() + "` |"));
 	}
 
 	private static boolean containsInOrder(String source, String message) {

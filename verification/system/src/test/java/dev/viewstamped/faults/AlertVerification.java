@@ -358,7 +358,7 @@ class AlertVerification {
 		assertThat(values("label/code/values")).containsAll(find("code(?:=~|!~)\"([^\"]*)", queries));
 		assertThat(values("label/outcome/values")).containsAll(find("outcome!~\"([^\"]*)", queries));
 		assertThat(values("label/kind/values"))
-			.allSatisfy((kind) -> assertThat(Path.of("../../docs/operations/monitoring.md")).content()
+			.allSatisfy((kind) -> assertThat(Path.of("../../docs/reference/troubleshooting.md")).content()
 				.containsPattern("\\| `" + kind + "` \\|.*\\]\\("));
 	}
 
@@ -379,7 +379,9 @@ class AlertVerification {
 	}
 
 	private static JsonNode panels() {
-		return JsonMapper.shared().readTree(Prometheus.COMPONENT.resolve("dashboard.json")).path("panels");
+		JsonNode dashboard = JsonMapper.shared().readTree(Prometheus.COMPONENT.resolve("dashboard.json"));
+		// A collapsed row contains its panels
+		return JsonMapper.shared().valueToTree(dashboard.findParents("targets"));
 	}
 
 	private static String panel(String title, String job) {

@@ -20,7 +20,8 @@ public class JvmOptionsTests {
 	private static final int MIN_ZGC_MEGABYTES = 700;
 
 	@ParameterizedTest
-	@ValueSource(strings = { "docs/operations/compose.yaml", "k8s/overlays/deployment/deployment.yaml" })
+	@ValueSource(strings = { "docs/to-production.md", "docs/operations/compose.yaml",
+			"k8s/overlays/deployment/deployment.yaml" })
 	void fileHasTheOptionsOfTheChecklist(String file) {
 		assertThat(Path.of("../..", file)).content().contains(checklistLine("ZGC"), "MALLOC_ARENA_MAX");
 	}

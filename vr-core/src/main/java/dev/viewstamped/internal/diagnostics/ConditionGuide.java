@@ -95,7 +95,7 @@ public final class ConditionGuide {
 			case OUTDATED -> "operations/upgrades";
 			case GROUP_REPLACED -> "operations/groups";
 			case NO_QUORUM, RECOVERING, STATE_TRANSFER, GROUP_MISMATCH, SUPERSEDED, HANDLER_ERROR ->
-				"reference/conditions";
+				"reference/troubleshooting";
 		};
 	}
 

@@ -4,7 +4,7 @@ import { actionButton, askFullMember, loaded, perform, readOnlyNote } from '../p
 import { status } from '../status.js';
 import { banner, card, codeBlock, dialog, el, emptyState, formatDuration, formatNumber, formatRelative, formatSize, formatTime, pageHeader, stats, table, time } from '../ui.js';
 
-const DESCRIPTION = 'A backup is one file with the whole state. Any replica takes it while it serves.';
+const DESCRIPTION = 'A backup file has the whole state. Any replica takes it while it serves.';
 
 /** The bytes of the download that is in progress, if any. It continues when the user leaves the page. */
 let receivedBytes;
@@ -12,23 +12,23 @@ let receivedBytes;
 export default function backups(page) {
 	page.followStatus();
 	if (witnessKeeps(status.data) === 'log') {
-		return (node) => [pageHeader('Backups'), askFullMember(node, 'keeps only the log')];
+		return (node) => [pageHeader('Backup files'), askFullMember(node, 'keeps only the log')];
 	}
 	const feed = page.poll('backups');
 	return (node) => {
 		if (isClient(node)) {
-			return [pageHeader('Backups', DESCRIPTION), banner('info', 'This application is a client, and has no state to back up. Open the console of a member.')];
+			return [pageHeader('Backup files', DESCRIPTION), banner('info', 'This application is a client, and has no state to back up. Open the console of a member.')];
 		}
 		const hasQuorum = toleranceOf(node).serving;
-		const busy = (receivedBytes !== undefined || feed.data?.running) && 'A backup is being taken. One runs at a time.';
+		const busy = (receivedBytes !== undefined || feed.data?.running) && 'A backup file is being written. One runs at a time.';
 		return [
-			pageHeader('Backups', DESCRIPTION,
-				actionButton('Download stale backup', confirmStale, { style: hasQuorum ? '' : 'primary', refusal: busy }),
-				actionButton('Download backup', () => save(), { style: hasQuorum ? 'primary' : '', iconName: 'download',
-					refusal: busy || (!hasQuorum && 'This needs a quorum. Download a stale backup instead.') })),
+			pageHeader('Backup files', DESCRIPTION,
+				actionButton('Download stale backup file', confirmStale, { style: hasQuorum ? '' : 'primary', refusal: busy }),
+				actionButton('Download backup file', () => save(), { style: hasQuorum ? 'primary' : '', iconName: 'download',
+					refusal: busy || (!hasQuorum && 'This needs a quorum. Download a stale backup file instead.') })),
 			readOnlyNote(),
-			!hasQuorum && banner('info', 'Without a quorum, you can still save what this replica has as a stale backup, and restore it into a new group.'),
-			busy && banner('info', 'A backup is being taken. ', receivedBytes > 0 && `${formatSize(receivedBytes)} received.`),
+			!hasQuorum && banner('info', 'Without a quorum, you can still save what this replica has as a stale backup file, and restore it into a new group.'),
+			busy && banner('info', 'A backup file is being written. ', receivedBytes > 0 && `${formatSize(receivedBytes)} received.`),
 			loaded(feed, scheduled),
 			restoreCard(),
 		];
@@ -38,16 +38,16 @@ export default function backups(page) {
 function scheduled({ schedule, last, lastFailure, files, restoredFrom }) {
 	const failing = lastFailure && !(Date.parse(last?.time) > Date.parse(lastFailure.time));
 	return [
-		failing && banner('danger', el('strong', 'The last backup failed'), ' at ', time(lastFailure.time), '. ', lastFailure.message),
-		restoredFrom && banner('info', `This group was restored from a backup of ${formatTime(restoredFrom.time)}, at op ${formatNumber(restoredFrom.opNumber)}.`),
+		failing && banner('danger', el('strong', 'The last backup file could not be written'), ' at ', time(lastFailure.time), '. ', lastFailure.message),
+		restoredFrom && banner('info', `This group was restored from a backup file of ${formatTime(restoredFrom.time)}, at op ${formatNumber(restoredFrom.opNumber)}.`),
 		schedule && stats(
-			{ label: 'Last backup', value: last ? formatRelative(last.time) : 'None yet', detail: last && `at op ${formatNumber(last.opNumber)}`, tone: failing && 'danger' },
+			{ label: 'Last backup file', value: last ? formatRelative(last.time) : 'None yet', detail: last && `at op ${formatNumber(last.opNumber)}`, tone: failing && 'danger' },
 			last && { label: 'Size', value: formatSize(last.sizeBytes), detail: last.durationMillis !== undefined && `took ${formatDuration(last.durationMillis)}` },
 			{ label: 'Schedule', value: `Every ${formatDuration(schedule.intervalSeconds * 1000)}`, detail: `keeps the newest ${schedule.retain}` }),
-		card({ title: 'Scheduled backups', description: schedule && ['In ', el('code', schedule.directory), ' on this replica\'s machine'] }, table({
+		card({ title: 'Scheduled backup files', description: schedule && ['In ', el('code', schedule.directory), ' on this replica\'s machine'] }, table({
 			caption: 'Backup files', rows: files, key: (file) => file.name,
-			empty: schedule ? emptyState('archive', 'No backup yet', 'The first one appears here when it is due.')
-				: emptyState('archive', 'This replica has no schedule', ['Set ', el('code', 'vr.backup.directory'), ' to take backups regularly and keep the newest ones.']),
+			empty: schedule ? emptyState('archive', 'No backup file yet', 'The first one appears here when it is due.')
+				: emptyState('archive', 'This replica has no schedule', ['Set ', el('code', 'vr.backup.directory'), ' to write backup files regularly and keep the newest ones.']),
 			columns: [
 				{ label: 'File', cell: (file) => el('code', file.name) },
 				{ label: 'Taken', cell: (file) => time(file.time) },
@@ -63,14 +63,14 @@ function restoreCard() {
 		el('ol.card-body.instructions',
 			el('li', 'Stop all replicas of the old group, and copy the file to each member of the new one.'),
 			el('li', 'Start every member with an empty storage directory and the same file:', codeBlock('java -jar app.jar \\\n  --vr.bootstrap=auto \\\n  --vr.restore.from=/path/to/backup')),
-			el('li', 'When the group serves, remove ', el('code', 'vr.restore.from'), '. Otherwise a group that loses its state returns to this backup.'),
-			el('li', 'Expect timers to run again and events to be delivered again if they were pending in the backup. Locks are not restored.')));
+			el('li', 'When the group serves, remove ', el('code', 'vr.restore.from'), '. Otherwise a group that loses its state returns to this file.'),
+			el('li', 'Expect timers to run again and events to be delivered again if they were pending in the file. Locks are not restored.')));
 }
 
 async function confirmStale() {
 	const confirmed = await dialog({
-		title: 'Download a stale backup?', confirm: 'Download',
-		body: 'A stale backup has what this replica has applied. It needs no quorum, but it may lack commands that the group has acknowledged.',
+		title: 'Download a stale backup file?', confirm: 'Download',
+		body: 'A stale backup file has what this replica has applied. It needs no quorum, but it may lack commands that the group has acknowledged.',
 	});
 	if (confirmed) {
 		save('stale');
@@ -88,7 +88,7 @@ function save(consistency) {
 			return { message: `Downloaded ${file.name} (${formatSize(file.size)})` };
 		}
 		catch (error) {
-			throw new Error(`No backup was saved. ${error.message}`, { cause: error });
+			throw new Error(`No backup file was saved. ${error.message}`, { cause: error });
 		}
 		finally {
 			receivedBytes = undefined;

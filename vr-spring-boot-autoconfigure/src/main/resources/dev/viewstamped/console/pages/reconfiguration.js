@@ -134,7 +134,7 @@ function price({ size, replication, viewChange, majority }) {
 
 function advice(before, after, members) {
 	if (!before.serving) {
-		return banner('danger', 'Without a quorum, the group cannot change its members. Bring members back, or restore a backup.');
+		return banner('danger', 'Without a quorum, the group cannot change its members. Bring members back, or restore a backup file.');
 	}
 	if (after.size < MIN_MEMBERS) {
 		return banner('warn', `The new group needs at least ${MIN_MEMBERS} members. Choose ${MIN_MEMBERS - after.size} more.`);

@@ -23,7 +23,7 @@ class SignInPageTests {
 		browser.awaitText("The user name or the password is wrong.");
 		browser.checkAccessibility("sign-in");
 		signIn(browser, "password");
-		browser.awaitText("Backups");
+		browser.awaitText("Backup files");
 		assertThat(browser.driver().getCurrentUrl()).isEqualTo(page);
 		browser.driver().manage().deleteAllCookies();
 	}

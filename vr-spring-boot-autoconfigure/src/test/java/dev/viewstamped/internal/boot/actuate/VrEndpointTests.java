@@ -113,7 +113,7 @@ class VrEndpointTests {
 	void memberWithoutAQuorum() {
 		assertJson(endpoint(Reports::noQuorum).part("status", null).getBody(),
 				"""
-						{"status":"normal","role":"backup","condition":{"code":"no-quorum","message":"Waiting for 1 more of 3 members. Do not restart this instance, because its memory may have the only copy of the data. See docs/reference/conditions.md"}}""");
+						{"status":"normal","role":"backup","condition":{"code":"no-quorum","message":"Waiting for 1 more of 3 members. Do not restart this instance, because its memory may have the only copy of the data. See docs/reference/troubleshooting.md"}}""");
 	}
 
 	@Test
@@ -144,7 +144,7 @@ class VrEndpointTests {
 		assertJson(endpoint.node(),
 				"""
 						{"group":"config","role":"none","status":"recovering","storage":"memory",
-						"condition":{"code":"recovering","message":"Connecting to the group at one of 1 addresses. This instance does not protect the data yet. See docs/reference/conditions.md"},
+						"condition":{"code":"recovering","message":"Connecting to the group at one of 1 addresses. This instance does not protect the data yet. See docs/reference/troubleshooting.md"},
 						"peers":[{"address":"localhost:8080","connected":true}]}""");
 		assertJson(endpoint.part("view", null).getBody(), "{}");
 		assertJson(endpoint.part("epoch", null).getBody(), "{}");

@@ -44,7 +44,7 @@ class VrHealthIndicatorTests {
 		assertThat(health.getStatus()).isEqualTo(Status.OUT_OF_SERVICE);
 		assertThat(health.getDetails()).containsEntry("condition", "no-quorum")
 			.containsEntry("message",
-					"Waiting for 1 more of 3 members. Do not restart this instance, because its memory may have the only copy of the data. See docs/reference/conditions.md");
+					"Waiting for 1 more of 3 members. Do not restart this instance, because its memory may have the only copy of the data. See docs/reference/troubleshooting.md");
 	}
 
 	@ParameterizedTest
