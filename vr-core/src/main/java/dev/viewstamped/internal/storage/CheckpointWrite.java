@@ -22,8 +22,6 @@ final class CheckpointWrite {
 
 	private volatile boolean hurried;
 
-	private volatile long opNumber;
-
 	private volatile long writtenBytes;
 
 	CheckpointWrite(JournalContext context) {
@@ -49,10 +47,6 @@ final class CheckpointWrite {
 		return this.permit.availablePermits() == 0;
 	}
 
-	void start(long checkpointOpNumber) {
-		this.opNumber = checkpointOpNumber;
-	}
-
 	/** Record the size of the file so far and, unless it is urgent, keep to the rate. */
 	void pace(long bytes, boolean urgent) {
 		long addedBytes = bytes - this.writtenBytes;
@@ -61,7 +55,6 @@ final class CheckpointWrite {
 	}
 
 	void end() {
-		this.opNumber = 0;
 		this.writtenBytes = 0;
 		// Drain first, so that the semaphore never has two permits. Both a checkpoint
 		// write and a rewrite of the whole state may call this for the same checkpoint
@@ -84,10 +77,6 @@ final class CheckpointWrite {
 
 	private long bytesPerSecond() {
 		return this.context.options().checkpointBytesPerSecond() * (this.hurried ? SHUTDOWN_RATE_FACTOR : 1);
-	}
-
-	long opNumber() {
-		return this.opNumber;
 	}
 
 	long writtenBytes() {

@@ -371,12 +371,9 @@ public final class DurableStorage implements Storage, AutoCloseable {
 		StorageWorker current = this.worker;
 		List<CheckpointFile> files = (current != null) ? current.superblock().checkpoints() : List.of();
 		CheckpointFile latest = files.isEmpty() ? null : files.get(0);
-		long age = (latest != null) ? Math.max(0, this.lanes.currentTimeMillis() - latest.writtenAtMillis()) : -1;
-		return new StorageReport(this.directory.location(), whyStateLost() != null, this.failed.get(), meter.bytes(),
-				meter.segments(), meter.syncCount(), meter.totalSyncNanos(), meter.lastSyncNanos(),
-				(latest != null) ? latest.opNumber() : 0, (latest != null) ? latest.bytes() : 0, age,
-				(current != null) ? current.checkpointWrite().opNumber() : 0,
-				(current != null) ? current.checkpointWrite().writtenBytes() : 0,
+		return new StorageReport(this.directory.location(), this.failed.get(), meter.bytes(), meter.segments(),
+				meter.syncCount(), meter.totalSyncNanos(), meter.lastSyncNanos(),
+				(latest != null) ? latest.opNumber() : 0, (latest != null) ? latest.bytes() : 0,
 				(current != null) ? current.losses() : 0);
 	}
 

@@ -365,7 +365,6 @@ final class StorageWorker {
 	 * background lane.
 	 */
 	private void writeTemporary(Checkpoint checkpoint, long generation, long lossesBefore) throws IOException {
-		this.checkpointWrite.start(checkpoint.opNumber());
 		CheckpointFile file = this.files.checkpointFiles()
 			.write(checkpoint, generation, this.lanes.currentTimeMillis(), this.housekeeping, this::pace);
 		inBackground(lossesBefore, () -> {

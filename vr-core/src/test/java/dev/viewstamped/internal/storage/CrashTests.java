@@ -26,7 +26,7 @@ class CrashTests {
 		assertThat(run.notices).isEmpty();
 		assertThat(run.stored).isEqualTo(run.states.size() - 1);
 		assertThat(run.storage().report().checkpointOpNumber()).isEqualTo(78);
-		assertThat(run.storage().report().writingOpNumber()).isZero();
+		assertThat(run.directory.list()).noneMatch(CheckpointFiles::isTemporary);
 		assertThat(run.directory.list()).filteredOn(CheckpointFile::isName).hasSize(2);
 		assertThat(run.storage().report().segments()).isLessThan(12);
 	}

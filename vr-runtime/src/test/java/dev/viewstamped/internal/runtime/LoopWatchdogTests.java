@@ -74,7 +74,7 @@ class LoopWatchdogTests {
 	void onlyMemberNeedsARestartOnlyInDurableMode() {
 		this.watchdog.publish(primaryOf(1, null));
 		assertThat(check(1, 2 * FIVE_MINUTES)).isZero();
-		this.watchdog.publish(primaryOf(1, new StorageReport("data", false, false, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0)));
+		this.watchdog.publish(primaryOf(1, new StorageReport("data", false, 0, 0, 0, 0, 0, 0, 0, 0)));
 		assertThat(check(1, 2 * FIVE_MINUTES)).isPositive();
 	}
 

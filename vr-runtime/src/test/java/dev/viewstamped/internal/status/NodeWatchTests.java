@@ -188,7 +188,7 @@ class NodeWatchTests {
 	@Test
 	void firstLineNamesStorageDirectory(CapturedOutput output) {
 		NodeReport report = report(3, null);
-		StorageReport storage = new StorageReport("/data", false, false, 0, 0, 0, 0, 0, 0, 0, -1, 0, 0, 0);
+		StorageReport storage = StorageReport.closed("/data");
 		new NodeWatch(logger, SECOND).accept(new NodeReport(report.group(), report.replica(), -1, null,
 				report.connections(), report.counters(), storage), 0);
 		assertThat(output).contains("Member 0 of 3 in group 'config' keeps its state on disk in /data. The data "

@@ -119,8 +119,7 @@ public final class Reports {
 		CheckpointReport checkpoints = new CheckpointReport(100, new Digest(1, 2, 3, 4), 2_500_000_000L, 7, 1_500_000,
 				3);
 		TransferReport transfer = new TransferReport(300, 2, 0.4567, 65536, 12);
-		StorageReport storage = new StorageReport("/data", false, false, 1 << 20, 2, 42, 84_000_000, 1_234_567, 90,
-				4711, 10, 0, 0, 0);
+		StorageReport storage = new StorageReport("/data", false, 1 << 20, 2, 42, 84_000_000, 1_234_567, 90, 4711, 0);
 		return new NodeReport("config",
 				new ReplicaReport(GROUP_ID, 0, Role.BACKUP, Status.NORMAL, 6, 1, 128, 126, 125, CONFIGURATION,
 						new QuorumReport(2, 2), null, List.of(),
