@@ -103,13 +103,14 @@ class GroupsMutationTests {
 					NaiveRule.replace("ChangesSize.check(localBytes + remoteBytes());", "")
 						.and("if (remoteBytes() > ChangesSize.MAX_BYTES)", "if (false)"),
 					"changesThatDoNotFitIntoACommitAreNotDecided", 0, "L10-LIVENESS-SETTLED"),
-			new Mutation("lets a request follow its slot", NaiveRule.replace(
-					"CommandCall call = new CommandCall(footprint, payload, timeout, blocking, awaited, false);", """
-							CommandCall call = new CommandCall(footprint, payload, timeout, blocking, awaited, false);
-							int owner = call.lowestOwner();
-							this.scheduler.schedule(timeout.dividedBy(2), () -> {
-							if (!call.result.isDone() && call.lowestOwner() != owner) { call.send(); }
-							});"""), "requestDoesNotFollowItsSlot", 0, "S20-ATOMIC"),
+			new Mutation("lets a request follow its slot", NaiveRule
+				.replace("return start(new CommandCall(footprint, payload, timeout, blocking, awaited, false));", """
+						CommandCall call = new CommandCall(footprint, payload, timeout, blocking, awaited, false);
+						int owner = call.lowestOwner();
+						this.scheduler.schedule(timeout.dividedBy(2), () -> {
+						if (!call.result.isDone() && call.lowestOwner() != owner) { call.send(); }
+						});
+						return start(call);"""), "requestDoesNotFollowItsSlot", 0, "S20-ATOMIC"),
 			new Mutation("leaves timers behind when their slot moves",
 					NaiveRule.replace("(attached != null) ? attached.keysOf", "false ? attached.keysOf"),
 					"timerThatFallsDueWhileItsSlotMovesRunsOnceAndHoldsUpNoOther", 1, "L10-LIVENESS-SETTLED", "S20-"),
