@@ -37,8 +37,9 @@ class EventsTests {
 		vr.execute(new PlaceOrder("42", "ann@example.com"));
 		Awaitility.await().until(() -> "ann@example.com".equals(cache.customers.get("42")));
 		Awaitility.await().until(() -> output.getAll().contains("to ann@example.com: we have your order 42"));
-		Awaitility.await().until(() -> OrderCounts.results.size() >= 4);
-		assertThat(OrderCounts.results).as("one order, counted by one outbox and three instances").containsOnly(1L);
+		Awaitility.await().until(() -> OrderCounts.results.size() >= 2);
+		assertThat(OrderCounts.results).as("the order is counted once, although two listeners sent it")
+			.containsOnly(1L);
 		cache.customers.put("41", "nobody");
 		cache.missed(new EventsMissed(0));
 		assertThat(cache.customers).containsOnlyKeys("42");

@@ -22,7 +22,7 @@ import org.springframework.stereotype.Component;
 @Component
 class OrderCounts {
 
-	/** The results that the listeners of all embedded instances have received. */
+	/** The results that the listeners have received. */
 	static final List<Long> results = new CopyOnWriteArrayList<>();
 
 	private final ReplicatedMap<String, Long> counts;
