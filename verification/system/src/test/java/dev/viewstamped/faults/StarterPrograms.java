@@ -24,7 +24,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 final class StarterPrograms {
 
 	private static final Pattern DEPENDENCY = Pattern
-		.compile("vr-(core|runtime|spring|spring-boot-autoconfigure)-\\d.*(?<!-tests\\.jar)"
+		.compile("vr-(core|runtime|spring|groups|spring-boot-autoconfigure)-\\d.*(?<!-tests\\.jar)"
 				+ "|spring-boot-(?!test|session|webflux|http-codec).*"
 				+ "|spring-(core|beans|context|aop|expression|web|webmvc|websocket)-.*"
 				+ "|micrometer-(core|commons|observation|jakarta9)-.*"

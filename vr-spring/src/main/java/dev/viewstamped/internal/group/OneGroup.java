@@ -21,7 +21,7 @@ record OneGroup(LocalGroup local) implements SeveralGroups {
 		}
 		if (this.local.service().maps().hasPartitioned()) {
 			throw new StartupException(
-					"The application declares a partitioned map, but the module for several groups is missing.",
+					"The application declares a partitioned map, but the module for several groups is missing",
 					ADD_MODULE);
 		}
 	}
