@@ -13,7 +13,7 @@ SOURCES = re.compile(r"\[([^\]]*)\]\(\.\./(?:integrations/)?([\w-]+)/src/main/ja
 
 
 def on_page_markdown(markdown, page, **_):
-    if not RELEASE or not page.is_homepage:
+    if not RELEASE or page.file.src_uri != "README.md":
         return markdown
     # MkDocs would reject a Markdown link to a file that is not among its pages
     return SOURCES.sub(r'<a href="javadoc/\2/index.html">\1</a>', markdown)

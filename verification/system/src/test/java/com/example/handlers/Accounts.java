@@ -22,7 +22,7 @@ class Accounts {
 	public long add(String account, long cents) {
 		long balance = balance(account) + cents;
 		if (balance < 0) {
-			throw new ResponseStatusException(HttpStatus.CONFLICT, "The account " + account + " would be overdrawn");
+			throw new ResponseStatusException(HttpStatus.CONFLICT, account + " would be overdrawn");
 		}
 		this.balances.put(account, balance);
 		return balance;
