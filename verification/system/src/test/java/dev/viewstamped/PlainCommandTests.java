@@ -89,7 +89,7 @@ class PlainCommandTests {
 
 		private static Set<String> filesOf(Stream<String> methods) {
 			return methods.map((method) -> method.substring("dev/viewstamped/".length()).split("[$.]")[0])
-				.filter((file) -> !file.equals("PlainCommandTests") && !file.startsWith("embedded/"))
+				.filter((file) -> !file.equals("PlainCommandTests") && !file.startsWith("test/"))
 				.collect(Collectors.toCollection(TreeSet::new));
 		}
 

@@ -26,7 +26,8 @@ public final class GroupCalls {
 	GroupCalls(VrClient local, SeveralGroups groups, @Nullable LocalSnapshots snapshots,
 			BiFunction<CallRouter, @Nullable LocalSnapshots, VrTemplate> templates) {
 		this.groups = groups;
-		this.template = templates.apply(new CallRouter(local, groups.first(), groups.router()), snapshots);
+		this.template = templates.apply(new CallRouter(local, groups.first(), groups.router(), groups::isActive),
+				snapshots);
 		this.localTemplate = (groups.first() != local) ? templates.apply(new CallRouter(local), snapshots)
 				: this.template;
 		this.otherTemplates = (other) -> templates.apply(new CallRouter(other), null);

@@ -31,22 +31,27 @@ public final class CallRouter {
 
 	private final PartitionRouter partitions;
 
+	private final BooleanSupplier tracksGroups;
+
 	/**
 	 * Create a router that sends every call to the same group.
 	 */
 	public CallRouter(VrClient group) {
-		this(group, group, PartitionRouter.to(group));
+		this(group, group, PartitionRouter.to(group), () -> false);
 	}
 
 	/**
 	 * Create a router for an application that may have several groups.
 	 * @param local the client of the group of this process
 	 * @param first the client of group 0, which may be the same
+	 * @param tracksGroups whether this process tracks the other groups. Until it does, a
+	 * call without partition keys runs no code of the partition router
 	 */
-	public CallRouter(VrClient local, VrClient first, PartitionRouter partitions) {
+	public CallRouter(VrClient local, VrClient first, PartitionRouter partitions, BooleanSupplier tracksGroups) {
 		this.local = new GroupClient(local, partitions);
 		this.first = (first != local) ? new GroupClient(first, partitions) : this.local;
 		this.partitions = partitions;
+		this.tracksGroups = tracksGroups;
 	}
 
 	CompletableFuture<Reply> submit(Call call, Footprint footprint, byte[] payload, Duration timeout,
@@ -85,8 +90,8 @@ public final class CallRouter {
 	}
 
 	private boolean dependsOnPartitions(Call call) {
-		return call.type().partitions().hasKeys()
-				|| (this.partitions.hasSeveralGroups() && !call.name().startsWith(LibraryNames.PREFIX));
+		boolean severalGroups = this.tracksGroups.getAsBoolean() && this.partitions.hasSeveralGroups();
+		return call.type().partitions().hasKeys() || (severalGroups && !call.name().startsWith(LibraryNames.PREFIX));
 	}
 
 	private GroupClient groupOf(Call call) {

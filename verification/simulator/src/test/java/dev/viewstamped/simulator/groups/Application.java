@@ -117,8 +117,8 @@ final class Application {
 				nanoTime, this.random, () -> {
 				});
 		this.template = new VrTemplate(
-				new CallRouter(this.links.local().calls(), this.links.local().calls(), this.router), MAPPER, registry,
-				this.service::isHandling, this.timeout, GroupsOptions.MAX_COMMAND_BYTES, CallValidator.NONE,
+				new CallRouter(this.links.local().calls(), this.links.local().calls(), this.router, () -> true), MAPPER,
+				registry, this.service::isHandling, this.timeout, GroupsOptions.MAX_COMMAND_BYTES, CallValidator.NONE,
 				(command, outcome, nanos) -> {
 				}, this.service.propagation(), null);
 
