@@ -278,7 +278,7 @@ public final class NodeWatch {
 	public static String name(String group, @Nullable ReplicaReport replica) {
 		String node = "Client";
 		if (replica != null) {
-			node = (replica.memberId() < 0) ? "New replica" : "Member " + replica.memberId();
+			node = (replica.memberId() < 0) ? "Replica" : "Member " + replica.memberId();
 		}
 		return node + " of group '" + group + "'";
 	}

@@ -143,7 +143,9 @@ final class ConnectionHandler implements WebSocketHandler {
 			return "closed normally by the remote side";
 		}
 		if (status.equalsCode(CloseStatus.GOING_AWAY)) {
-			return "closed because the remote side is shutting down";
+			// A running node sends this code too, when it gives up a silent connection
+			// or reconnects
+			return "closed by the remote side, for example to shut down";
 		}
 		return status.equalsCode(CloseStatus.NO_CLOSE_FRAME) ? "connection closed unexpectedly"
 				: "closed by the remote side with code " + status.getCode();

@@ -62,6 +62,14 @@ class NodeWatchTests {
 	}
 
 	@Test
+	void replicaIsNotCalledNewBeforeItHasReadItsMemberId() {
+		ReplicaReport replica = new ReplicaReport(Header.NO_GROUP, -1, Role.NONE, Status.RECOVERING, 0, -1, 0, 0, 0,
+				new Configuration(0, List.of(new Member(0, "host0:8080"))), new QuorumReport(1, 1), RECOVERING,
+				List.of(), ReplicaStatistics.NONE, true);
+		assertThat(NodeWatch.name("config", replica)).isEqualTo("Replica of group 'config'");
+	}
+
+	@Test
 	void progressIsLoggedOncePerSecond(CapturedOutput output) {
 		for (int percent = 0; percent < 100; percent++) {
 			this.watch.accept(report(3, new Condition.Recovering(Phase.APPLYING_LOG, percent, 100)),

@@ -12,7 +12,7 @@ class ConnectionHandlerTests {
 	void closeIsDescribedInWords() {
 		assertThat(ConnectionHandler.describe(CloseStatus.NORMAL)).isEqualTo("closed normally by the remote side");
 		assertThat(ConnectionHandler.describe(CloseStatus.GOING_AWAY))
-			.isEqualTo("closed because the remote side is shutting down");
+			.isEqualTo("closed by the remote side, for example to shut down");
 		assertThat(ConnectionHandler.describe(CloseStatus.NO_CLOSE_FRAME)).isEqualTo("connection closed unexpectedly");
 		assertThat(ConnectionHandler.describe(CloseStatus.POLICY_VIOLATION))
 			.isEqualTo("closed by the remote side with code 1008");
