@@ -237,6 +237,8 @@ class AutopilotMutationTests {
 					"standbyContinuesAGroupOfTwoWhoseBackupLags", "L13-"),
 			new Mutation("never continues between epochs", "!this.vanished.isEmpty() ||", "",
 					"survivorBetweenTwoEpochsContinues", "L13-"),
+			new Mutation("forgets its voters between epochs", "|| dependsOnDiscovery", "",
+					"survivorBetweenTwoEpochsContinuesAfterMissingADismissal", "L13-"),
 			new Mutation("keeps a log for the operator that the successor has",
 					"other.ancestry().hasInherited(this.local.id(), this.local.logPosition())", "false",
 					"dismissedStandbyJoinsTheSuccessorByItself", "L13-"),

@@ -394,6 +394,28 @@ class AutopilotWaitTests extends DefaultSettingsStories {
 		});
 	}
 
+	/**
+	 * The survivor asks the dismissed standby for its consent, although the epoch that
+	 * discovery reports on does not list that standby.
+	 */
+	@Test
+	void survivorBetweenTwoEpochsContinuesAfterMissingADismissal() {
+		this.fleet.run(5, (fleet) -> {
+			fleet.settle();
+			Instance replaced = fleet.member(2);
+			Instance dismissed = fleet.member(4);
+			drop((packet) -> packet.from() == replaced.host()
+					|| (packet.to() == replaced.host() && !(packet.message() instanceof StartEpoch)));
+			stop(dismissed);
+			fleet.until("it has left its epoch", () -> replaced.report().status() == Status.TRANSITIONING);
+			fleet.instances().stream().filter((it) -> it != replaced).forEach(this::crashAndRestart);
+			fleet.startAt(dismissed.host());
+			fleet.packets().setFilter(null);
+			fleet.settle();
+			expect(hasContinued(), "the survivor has continued the group");
+		});
+	}
+
 	@Test
 	void outdatedSurvivorLeavesTheRecoveryToOneThatItDoesNotKnow() {
 		this.fleet.run(4, (fleet) -> {

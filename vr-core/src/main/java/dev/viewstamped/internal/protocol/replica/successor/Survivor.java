@@ -25,6 +25,7 @@ import dev.viewstamped.internal.protocol.replica.epoch.Epochs;
 import dev.viewstamped.internal.protocol.replica.port.InstanceInventory;
 import dev.viewstamped.internal.protocol.replica.report.ForcedRecoveryOutcome.Reason;
 import dev.viewstamped.internal.protocol.replica.report.ForcedRecoveryOutcome.Refused;
+import dev.viewstamped.internal.protocol.replica.report.Status;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -72,8 +73,15 @@ final class Survivor {
 		return this.checkpoints.captureWithLog();
 	}
 
+	/**
+	 * Return the voters that discovery must watch. Between two epochs, only discovery can
+	 * tell that the group has stalled, and it withdraws that finding for a while whenever
+	 * these voters change. They must therefore outlast the finding.
+	 */
 	List<Member> voters() {
-		return triesAutomatically() ? this.voters : List.of();
+		boolean dependsOnDiscovery = this.state.status() == Status.TRANSITIONING
+				&& this.state.options().policy().continues();
+		return (triesAutomatically() || dependsOnDiscovery) ? this.voters : List.of();
 	}
 
 	boolean triesAutomatically() {
