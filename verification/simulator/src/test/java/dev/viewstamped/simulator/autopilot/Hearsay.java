@@ -96,6 +96,8 @@ final class Hearsay {
 		Set<String> expected = new TreeSet<>((replica != null) ? listedBy(replica) : this.named);
 		if (replica != null && replica.inside().status() == Status.TRANSITIONING) {
 			expected.addAll(this.announced);
+			// The replica may have entered the later epoch, but its log ends in its own
+			expected.addAll(addresses(replica.inside().appliedMembership()));
 		}
 		expected.removeAll(this.stopping);
 		return expected;

@@ -266,6 +266,10 @@ public interface ReplicaInternals {
 			return this.state.knownMembership().membership();
 		}
 
+		public Membership appliedMembership() {
+			return this.state.knownMembership().appliedMembership();
+		}
+
 		@Override
 		public long incarnation() {
 			return this.state.incarnation();
