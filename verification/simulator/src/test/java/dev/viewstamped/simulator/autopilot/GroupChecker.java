@@ -432,13 +432,17 @@ final class GroupChecker {
 		return this.membership != null && isWithinTolerance(null);
 	}
 
-	/** Return whether the running instances have the intact directories of a majority. */
+	/**
+	 * Return whether the running instances have the intact directories of a majority. An
+	 * instance that has met this group's successor does not count, because it must not
+	 * serve this group again.
+	 */
 	boolean hasMajorityOfDirectories() {
 		return this.membership != null && neededConfigurations().allMatch((voters) -> voters.members()
 			.stream()
 			.filter((voter) -> this.fleet.instances()
 				.stream()
-				.anyMatch((it) -> it.volume().holds(this, voter.memberId())))
+				.anyMatch((it) -> it.volume().holds(this, voter.memberId()) && !it.hearsay().hasMetSuccessorOf(id())))
 			.count() >= voters.majority());
 	}
 
