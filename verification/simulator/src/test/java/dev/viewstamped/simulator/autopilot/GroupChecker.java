@@ -141,8 +141,11 @@ final class GroupChecker {
 						|| !other.replica().hasState()
 						|| !instance.prober().hasAsked(other.address(), other.replica().sinceNanos()), "S12-ONE-GROUP",
 						"%s forms a group although it has asked %s", instance, other);
+				// The founders cannot know of a directory that arrives after their probes
+				boolean mountedLater = this.fleet.options().durable()
+						&& instance.prober().hasDecidedBefore(other.startedNanos());
 				check(instance.pods() == null || !other.installation().equals(instance.installation())
-						|| other.group() == this || !other.hasState(), "S37-MARKER",
+						|| other.group() == this || !other.hasState() || mountedLater, "S37-MARKER",
 						"%s forms a group although %s has state", instance, other);
 				check(!instance.policy().continues() || !other.hearsay().hasHadState()
 						|| !instance.prober().hasAsked(other.address(), 0), "S35-STATE-KEPT",

@@ -53,6 +53,9 @@ final class Prober {
 
 	private long answerNanos;
 
+	/** When the latest round began that the process has handled without a replica. */
+	private long decidingNanos;
+
 	/** The latest round that the node has handled. */
 	private @Nullable Round handled;
 
@@ -87,6 +90,13 @@ final class Prober {
 	 */
 	boolean hasAsked(String address, long sinceNanos) {
 		return this.answerNanos > sinceNanos && this.answer.contains(address);
+	}
+
+	/**
+	 * Return whether the round that led to the process's replica began before a time.
+	 */
+	boolean hasDecidedBefore(long nanos) {
+		return this.decidingNanos < nanos;
 	}
 
 	/** Return whether the latest lookup has begun after a time, and has succeeded. */
@@ -159,6 +169,9 @@ final class Prober {
 		this.instance.hearsay().onRound(round);
 		this.instance.process().command((node) -> {
 			this.handled = round;
+			if (!(node.state() instanceof NodeState.WithReplica)) {
+				this.decidingNanos = startNanos;
+			}
 			Decision decision = node.onRound(round);
 			if (decision.action() instanceof Action.Yield it && node.state() instanceof NodeState.Fenced) {
 				this.fleet.group(it.condition().ownGroupId()).checkYield(it.condition());
