@@ -12,6 +12,8 @@ from .network import pod_network
 
 TICK_SECONDS = 0.2
 RESTART_DELAY_SECONDS = 10
+# How long a deleted pod's address refuses connections before it falls silent. Only a refusal shows the other replicas that the process has exited
+NETWORK_REMOVAL_SECONDS = 1
 
 
 class PodWorker(threading.Thread):
@@ -41,6 +43,7 @@ class PodWorker(threading.Thread):
                         self.wait("CrashLoopBackOff", RESTART_DELAY_SECONDS)
                 except CannotStart as problem:
                     self.wait(str(problem), 1)
+            time.sleep(NETWORK_REMOVAL_SECONDS)
         with tolerating(404, 409):
             api.delete_namespaced_pod(metadata.name, metadata.namespace,
                                       body={"gracePeriodSeconds": 0, "preconditions": {"uid": metadata.uid}})
