@@ -53,8 +53,9 @@ public final class ForcedRecoveryControl {
 	}
 
 	/**
-	 * Return the replicas whose consent an automatic forced recovery asks for, or an
-	 * empty list if this replica is not attempting such a recovery.
+	 * Return the replicas whose consent an automatic forced recovery asks for. The list
+	 * is empty if this replica is not attempting such a recovery, except that a replica
+	 * between two epochs keeps it from one attempt to the next.
 	 */
 	public List<Member> voters() {
 		return this.protocols.forcedRecovery.voters();

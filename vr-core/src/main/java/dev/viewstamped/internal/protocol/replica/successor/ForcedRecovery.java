@@ -161,7 +161,8 @@ public final class ForcedRecovery {
 
 	/**
 	 * Return the replicas that were asked to consent to this replica's automatic
-	 * recovery, or an empty list if it is not attempting one.
+	 * recovery. The list is empty if it is not attempting one, except that a replica
+	 * between two epochs keeps it from one attempt to the next.
 	 */
 	public List<Member> voters() {
 		return this.survivor.voters();
