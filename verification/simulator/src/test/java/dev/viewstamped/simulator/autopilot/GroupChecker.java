@@ -143,7 +143,7 @@ final class GroupChecker {
 						"%s forms a group although it has asked %s", instance, other);
 				// The founders cannot know of a directory that arrives after their probes
 				boolean mountedLater = this.fleet.options().durable()
-						&& instance.prober().hasDecidedBefore(other.startedNanos());
+						&& instance.prober().hasDecidedBefore(other.volume().mountedNanos());
 				check(instance.pods() == null || !other.installation().equals(instance.installation())
 						|| other.group() == this || !other.hasState() || mountedLater, "S37-MARKER",
 						"%s forms a group although %s has state", instance, other);

@@ -70,8 +70,6 @@ final class Instance implements SimulatedNode.Environment {
 
 	private final long readyAfterNanos;
 
-	private final long startedNanos;
-
 	private final PolicySettings policy;
 
 	private final @Nullable SimulatedPods pods;
@@ -106,7 +104,6 @@ final class Instance implements SimulatedNode.Environment {
 		this.pods = (this.policy.peers() == Peers.PLATFORM) ? fleet.apiServer(this.installation).connect() : null;
 		this.behindProxy = fleet.template().behindProxy;
 		this.readyAfterNanos = fleet.template().readyAfterNanos;
-		this.startedNanos = fleet.nowNanos();
 		this.process = new SimulatedNode(this, fleet.events(), fleet.log(), SECOND, clock, fleet.random().split(),
 				fleet.random().split());
 		this.prober = new Prober(fleet, this, discovery);
@@ -456,10 +453,6 @@ final class Instance implements SimulatedNode.Environment {
 
 	@Nullable SimulatedPods pods() {
 		return this.pods;
-	}
-
-	long startedNanos() {
-		return this.startedNanos;
 	}
 
 	Hearsay hearsay() {

@@ -23,6 +23,8 @@ final class Volume implements SimulatedMachine.Listener {
 
 	private @Nullable GroupChecker group;
 
+	private long mountedNanos;
+
 	Volume(Fleet fleet, int host) {
 		this.fleet = fleet;
 		this.machine = new SimulatedMachine("volume " + host, DiskOptions.quiet(), fleet.events(), fleet.log(),
@@ -31,6 +33,15 @@ final class Volume implements SimulatedMachine.Listener {
 
 	SimulatedMachine machine() {
 		return this.machine;
+	}
+
+	void onMounted() {
+		this.mountedNanos = this.fleet.nowNanos();
+	}
+
+	/** Return when the volume last moved to a host, or 0 if it has never moved. */
+	long mountedNanos() {
+		return this.mountedNanos;
 	}
 
 	void onWrittenBy(HostedReplica replica, GroupChecker owner) {

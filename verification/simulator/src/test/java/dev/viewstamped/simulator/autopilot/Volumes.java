@@ -30,6 +30,7 @@ final class Volumes {
 		if (from != host) {
 			this.fleet.log().note("the volume at host " + from + " moves to host " + host);
 			this.fleet.note("DIRECTORY_MOVED");
+			volume.onMounted();
 		}
 		this.byHost.put(from, at(host));
 		this.byHost.put(host, volume);
