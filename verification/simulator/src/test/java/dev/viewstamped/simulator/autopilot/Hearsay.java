@@ -114,7 +114,9 @@ final class Hearsay {
 		if (replica != null && replica.inside().status() == Status.TRANSITIONING) {
 			expected.addAll(this.announced);
 			// The replica may have entered the later epoch, but its log ends in its own
-			expected.addAll(addresses(replica.inside().appliedMembership()));
+			Membership last = replica.inside().lastMembership();
+			last.configuration().members().forEach((member) -> expected.add(member.address()));
+			last.standbys().stream().filter((it) -> !it.leaving()).forEach((it) -> expected.add(it.address()));
 		}
 		expected.removeAll(this.stopping);
 		return expected;

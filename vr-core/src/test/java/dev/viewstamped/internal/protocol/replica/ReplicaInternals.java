@@ -266,8 +266,8 @@ public interface ReplicaInternals {
 			return this.state.knownMembership().membership();
 		}
 
-		public Membership appliedMembership() {
-			return this.state.knownMembership().appliedMembership();
+		public Membership lastMembership() {
+			return this.applier.lastMembership();
 		}
 
 		@Override
