@@ -16,6 +16,7 @@ import java.util.stream.Stream;
 
 import dev.viewstamped.Viewstamp;
 import dev.viewstamped.internal.diagnostics.DecisionText;
+import dev.viewstamped.internal.node.NodeState;
 import dev.viewstamped.internal.protocol.model.Configuration;
 import dev.viewstamped.internal.protocol.model.Entry;
 import dev.viewstamped.internal.protocol.model.GroupAge;
@@ -436,17 +437,22 @@ final class GroupChecker {
 	}
 
 	/**
-	 * Return whether the running instances have the intact directories of a majority. An
-	 * instance that has met this group's successor does not count, because it must not
-	 * serve this group again.
+	 * Return whether the running instances have the intact directories of a majority. A
+	 * voter that has left for this group's successor does not count, although its
+	 * directory names this group until the successor admits it.
 	 */
 	boolean hasMajorityOfDirectories() {
 		return this.membership != null && neededConfigurations().allMatch((voters) -> voters.members()
 			.stream()
 			.filter((voter) -> this.fleet.instances()
 				.stream()
-				.anyMatch((it) -> it.volume().holds(this, voter.memberId()) && !it.hearsay().hasMetSuccessorOf(id())))
+				.anyMatch((it) -> it.volume().holds(this, voter.memberId()) && !hasLeftForSuccessor(it)))
 			.count() >= voters.majority());
+	}
+
+	private boolean hasLeftForSuccessor(Instance instance) {
+		return instance.hearsay().hasMetSuccessorOf(id()) && instance.group() != this
+				&& !(instance.state() instanceof NodeState.Resuming);
 	}
 
 	/**
