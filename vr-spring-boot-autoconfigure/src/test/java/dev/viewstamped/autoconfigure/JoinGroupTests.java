@@ -1,12 +1,15 @@
 package dev.viewstamped.autoconfigure;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -32,6 +35,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -39,6 +43,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.builder.SpringApplicationBuilder;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.ConfigurableApplicationContext;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -76,7 +82,8 @@ class JoinGroupTests {
 
 	@ParameterizedTest
 	@MethodSource("dev.viewstamped.Thoroughness#storageModes")
-	void newReplicaBecomesMemberAndTheReplacedOneRetires(String storage) {
+	@ExtendWith(OutputCaptureExtension.class)
+	void newReplicaBecomesMemberAndTheReplacedOneRetires(String storage, CapturedOutput output) throws IOException {
 		this.mode = storage;
 		IntStream.range(0, 3).forEach(this::startInitialMember);
 		IntStream.range(0, 3).forEach(this::awaitAvailable);
@@ -89,6 +96,10 @@ class JoinGroupTests {
 		assertThat(replica(3).role()).isEqualTo(Role.NONE);
 		assertThat(node(3).report().condition()).isNotNull();
 		assertThat(vr(3).execute(new Append("b"))).isEqualTo("ab");
+		String awaited = messageThatTheTutorialAwaits();
+		Awaitility.await("the new replica logs '" + awaited + "'")
+			.atMost(TIMEOUT)
+			.until(() -> output.getOut().lines().anyMatch((it) -> it.contains("Member 3 ") && it.contains(awaited)));
 
 		OperatorReply reply = reconfigure(3, 0, 1, 2, 3);
 		assertThat(reply.outcome()).as(reply.message()).isEqualTo(OperatorReply.Outcome.ACCEPTED);
@@ -211,6 +222,13 @@ class JoinGroupTests {
 
 	private ConfigurableApplicationContext context(int index) {
 		return Objects.requireNonNull(this.running.get(index));
+	}
+
+	private static String messageThatTheTutorialAwaits() throws IOException {
+		Matcher step = Pattern.compile("the new replica logs `(.+?)`")
+			.matcher(Files.readString(Path.of("../docs/getting-started.md")));
+		assertThat(step.find()).as("the tutorial's step that waits for the new replica").isTrue();
+		return step.group(1);
 	}
 
 	private String address(int index) {
