@@ -420,6 +420,10 @@ export function dialog({ title, body, confirm, cancel = confirm ? 'Cancel' : 'Cl
 	element.querySelector('[autofocus], input:not([readonly]), select, textarea:not([readonly])')?.focus();
 	return new Promise((resolve) => element.addEventListener('close', () => {
 		element.remove();
+		if (document.activeElement === document.body) {
+			// The control that opened the dialog is gone, so the browser could not return the focus to it
+			document.querySelector('main > [tabindex]')?.focus({ preventScroll: true });
+		}
 		resolve(result);
 	}));
 }

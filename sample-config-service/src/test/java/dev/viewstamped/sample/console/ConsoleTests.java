@@ -164,12 +164,28 @@ class ConsoleTests {
 		browser.awaitText("[aria-label=Members]", standby);
 		assertThat(group.get("/epoch").get("configuration").findValues("memberId")).map(JsonNode::asInt)
 			.containsExactly(0, 1, 3);
-		browser.await()
-			.until(() -> browser.script("return document.activeElement.closest('main') !== null"),
-					Boolean.TRUE::equals);
+		awaitFocusInPage(browser);
 		browser.checkAccessibility("members");
 		open(browser, 2, "overview", "Retired: this replica has left the group");
 		assertThat(browser.text(".picture")).doesNotContain("Backup");
+	}
+
+	@Test
+	void focusReturnsToThePageIfTheRowOfADialogIsGone(Browser browser) {
+		open(browser, 0, "members", "Members");
+		showGroup(browser, 4, 4, "");
+		browser.press("Replace member 3");
+		browser.awaitText("dialog", "Member 3 at config-3:8080 leaves");
+		showGroup(browser, 3, 3, "");
+		browser.awaitNoText("[aria-label=Members]", "config-3");
+		browser.type(Keys.ESCAPE);
+		awaitFocusInPage(browser);
+	}
+
+	private static void awaitFocusInPage(Browser browser) {
+		browser.await()
+			.until(() -> browser.script("return document.activeElement.closest('main') !== null"),
+					Boolean.TRUE::equals);
 	}
 
 	@Test
