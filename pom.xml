@@ -45,16 +45,12 @@
 	</modules>
 
 	<properties>
-		<maven.compiler.release>17</maven.compiler.release>
+		<maven.compiler.release>25</maven.compiler.release>
 		<project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
 		<project.build.outputTimestamp>2026-11-21T00:00:00Z</project.build.outputTimestamp>
-		<!-- What the published POMs ask for: the first release with Jackson 3.1. Gradle takes the highest version of each dependency, so a later one would upgrade the application. -->
-		<spring-boot.oldest>4.0.4</spring-boot.oldest>
-		<spring-boot.latest>4.2.0</spring-boot.latest>
-		<!-- The profile "sources" sets the version of this build. -->
-		<spring-boot.version>${spring-boot.oldest}</spring-boot.version>
-		<archunit.version>1.4.1</archunit.version>
-		<kubernetes-client.version>7.8.0</kubernetes-client.version>
+		<spring-boot.version>4.2.1</spring-boot.version>
+		<archunit.version>1.5.1</archunit.version>
+		<kubernetes-client.version>8.0.0</kubernetes-client.version>
 		<!-- The profile "thorough" turns on Error Prone, the check of the format, and the verification of bytecode. -->
 		<checks.main>-parameters</checks.main>
 		<checks.test>-parameters</checks.test>
@@ -63,17 +59,19 @@
 		<coverage.agent/>
 		<!-- Each test JVM has to warm up, and to start its own shared contexts. A third one pays off only with the long tests, which often wait. -->
 		<test.forks>2</test.forks>
-		<error-prone.version>2.42.0</error-prone.version>
-		<nullaway.version>0.14.3</nullaway.version>
-		<shedlock.version>7.2.1</shedlock.version>
-		<spring-cloud-gateway.version>5.1.0</spring-cloud-gateway.version>
-		<spring-cloud-stream.version>5.1.0</spring-cloud-stream.version>
+		<error-prone.version>2.54.0</error-prone.version>
+		<nullaway.version>0.14.4</nullaway.version>
+		<shedlock.version>7.12.0</shedlock.version>
+		<spring-cloud-gateway.version>5.1.1</spring-cloud-gateway.version>
+		<spring-cloud-stream.version>5.1.1</spring-cloud-stream.version>
 		<uplot.version>1.6.30</uplot.version>
 		<spring-boot.run.skip>true</spring-boot.run.skip>
 		<!-- Each published jar sets its own. -->
 		<module.name>dev.viewstamped.unpublished</module.name>
+		<!-- Mockito needs its agent. Byte Buddy and Artemis use Unsafe, and Netty loads native code. -->
+		<test.libraries>-javaagent:"@{org.mockito:mockito-core:jar}" --sun-misc-unsafe-memory-access=allow --enable-native-access=ALL-UNNAMED</test.libraries>
 		<!-- Test JVMs are short-lived and load many classes. Reserve enough space for classes, symbols and compiled code to avoid recompilation and extra garbage collections, and use large pages if available. -->
-		<test.jvm.options>@{coverage.agent} -Dtest.output=${test.output} ${checks.bytecode} -XX:+UseSerialGC -XX:InitialRAMPercentage=6 -XX:MetaspaceSize=512m -XX:ReservedCodeCacheSize=400m -XX:+IgnoreUnrecognizedVMOptions -XX:SweeperThreshold=50 -XX:+UnlockExperimentalVMOptions -XX:SymbolTableSize=1048576 -XX:+UseTransparentHugePages -Xlog:pagesize=off</test.jvm.options>
+		<test.jvm.options>@{coverage.agent} ${test.libraries} -Dtest.output=${test.output} ${checks.bytecode} -XX:+UseSerialGC -XX:InitialRAMPercentage=6 -XX:MetaspaceSize=512m -XX:ReservedCodeCacheSize=400m -XX:+IgnoreUnrecognizedVMOptions -XX:SweeperThreshold=50 -XX:+UnlockExperimentalVMOptions -XX:SymbolTableSize=1048576 -XX:+UseTransparentHugePages -Xlog:pagesize=off</test.jvm.options>
 		<!-- Long tests of whole applications and pages, and the mutations. They run with -Dthorough, and if -Dtest selects them. -->
 		<excludedGroups>thorough,mutation</excludedGroups>
 		<!-- When to show what tests print: "on-failure" or "always". -->
@@ -194,6 +192,12 @@
 				</exclusions>
 			</dependency>
 			<dependency>
+				<!-- Fabric8 asks for this version, and Jackson's YAML module for an older one. -->
+				<groupId>org.snakeyaml</groupId>
+				<artifactId>snakeyaml-engine</artifactId>
+				<version>3.1.1</version>
+			</dependency>
+			<dependency>
 				<groupId>com.tngtech.archunit</groupId>
 				<artifactId>archunit</artifactId>
 				<version>${archunit.version}</version>
@@ -202,18 +206,6 @@
 	</dependencyManagement>
 
 	<profiles>
-		<profile>
-			<!-- Active in this build, but not in a POM that comes from a repository. -->
-			<id>sources</id>
-			<activation>
-				<file>
-					<exists>${basedir}/pom.xml</exists>
-				</file>
-			</activation>
-			<properties>
-				<spring-boot.version>${spring-boot.latest}</spring-boot.version>
-			</properties>
-		</profile>
 		<profile>
 			<!-- Quick feedback: the tests of vr-core, vr-runtime and vr-spring that are not tagged "slow". -->
 			<id>quick</id>
@@ -269,7 +261,7 @@
 					<plugin>
 						<groupId>org.jacoco</groupId>
 						<artifactId>jacoco-maven-plugin</artifactId>
-						<version>0.8.14</version>
+						<version>0.8.16</version>
 						<executions>
 							<execution>
 								<goals>
@@ -295,8 +287,6 @@
 			<!-- The artifacts that Maven Central requires in addition to the jars. See CONTRIBUTING.md. -->
 			<id>release</id>
 			<properties>
-				<!-- The flattened POMs get the versions of the build. -->
-				<spring-boot.version>${spring-boot.oldest}</spring-boot.version>
 				<release.directory>${maven.multiModuleProjectDirectory}/target/release</release.directory>
 				<altDeploymentRepository>local::file://${release.directory}</altDeploymentRepository>
 			</properties>
@@ -345,7 +335,7 @@
 					<plugin>
 						<groupId>org.apache.maven.plugins</groupId>
 						<artifactId>maven-source-plugin</artifactId>
-						<version>3.4.0</version>
+						<version>3.5.0</version>
 						<executions>
 							<execution>
 								<goals>
@@ -425,7 +415,7 @@
 					<plugin>
 						<groupId>com.github.siom79.japicmp</groupId>
 						<artifactId>japicmp-maven-plugin</artifactId>
-						<version>0.27.0</version>
+						<version>1.1.0</version>
 						<configuration>
 							<oldVersion>
 								<dependency>
@@ -526,13 +516,6 @@
 			</modules>
 		</profile>
 		<profile>
-			<!-- Starts an application on each supported Spring Boot release. See verification/README.md. -->
-			<id>boot-versions</id>
-			<modules>
-				<module>verification/boot-versions</module>
-			</modules>
-		</profile>
-		<profile>
 			<!-- Runs only the simulator's random runs, searches and mutations. See verification/README.md. -->
 			<id>simulate</id>
 			<properties>
@@ -559,12 +542,12 @@
 				<plugin>
 					<groupId>org.apache.maven.plugins</groupId>
 					<artifactId>maven-resources-plugin</artifactId>
-					<version>3.3.1</version>
+					<version>3.5.0</version>
 				</plugin>
 				<plugin>
 					<groupId>org.apache.maven.plugins</groupId>
 					<artifactId>maven-jar-plugin</artifactId>
-					<version>3.4.2</version>
+					<version>3.5.1</version>
 					<configuration>
 						<archive>
 							<manifest>
@@ -579,32 +562,27 @@
 				<plugin>
 					<groupId>org.codehaus.mojo</groupId>
 					<artifactId>flatten-maven-plugin</artifactId>
-					<version>1.7.3</version>
+					<version>1.10.2</version>
 				</plugin>
 				<plugin>
 					<groupId>org.apache.maven.plugins</groupId>
 					<artifactId>maven-install-plugin</artifactId>
-					<version>3.1.4</version>
+					<version>3.2.0</version>
 				</plugin>
 				<plugin>
 					<groupId>org.apache.maven.plugins</groupId>
 					<artifactId>maven-deploy-plugin</artifactId>
-					<version>3.1.4</version>
+					<version>3.2.0</version>
 				</plugin>
 				<plugin>
 					<groupId>org.apache.maven.plugins</groupId>
 					<artifactId>maven-site-plugin</artifactId>
-					<version>3.21.0</version>
+					<version>3.22.0</version>
 				</plugin>
 				<plugin>
 					<groupId>org.apache.maven.plugins</groupId>
 					<artifactId>maven-surefire-plugin</artifactId>
-					<version>3.5.4</version>
-				</plugin>
-				<plugin>
-					<groupId>org.apache.maven.plugins</groupId>
-					<artifactId>maven-failsafe-plugin</artifactId>
-					<version>3.5.4</version>
+					<version>3.7.0</version>
 				</plugin>
 			</plugins>
 		</pluginManagement>
@@ -641,8 +619,27 @@
 			<plugin>
 				<groupId>org.apache.maven.plugins</groupId>
 				<artifactId>maven-enforcer-plugin</artifactId>
-				<version>3.6.2</version>
+				<version>3.8.0</version>
 				<executions>
+					<execution>
+						<id>require-platform</id>
+						<goals>
+							<goal>enforce</goal>
+						</goals>
+						<configuration>
+							<failFast>true</failFast>
+							<rules>
+								<requireJavaVersion>
+									<version>[25,)</version>
+									<message>This build needs JDK 25 or later, but Maven runs on ${java.version}. Set JAVA_HOME to a JDK 25.</message>
+								</requireJavaVersion>
+								<requireMavenVersion>
+									<version>[3.10,)</version>
+									<message>This build needs Maven 3.10 or later, but this is Maven ${maven.version}.</message>
+								</requireMavenVersion>
+							</rules>
+						</configuration>
+					</execution>
 					<execution>
 						<id>enforce</id>
 						<goals>
@@ -650,12 +647,6 @@
 						</goals>
 						<configuration>
 							<rules>
-								<requireMavenVersion>
-									<version>[3.8,)</version>
-								</requireMavenVersion>
-								<requireJavaVersion>
-									<version>[17,)</version>
-								</requireJavaVersion>
 								<requirePluginVersions/>
 								<dependencyConvergence/>
 								<banDuplicatePomDependencyVersions/>
@@ -667,7 +658,7 @@
 			<plugin>
 				<groupId>io.spring.javaformat</groupId>
 				<artifactId>spring-javaformat-maven-plugin</artifactId>
-				<version>0.0.47</version>
+				<version>0.0.48</version>
 				<executions>
 					<execution>
 						<phase>${checks.format.phase}</phase>
@@ -680,7 +671,7 @@
 			<plugin>
 				<groupId>org.apache.maven.plugins</groupId>
 				<artifactId>maven-compiler-plugin</artifactId>
-				<version>3.14.1</version>
+				<version>3.16.0</version>
 				<configuration>
 					<parameters>true</parameters>
 					<showWarnings>true</showWarnings>
@@ -724,6 +715,20 @@
 								<arg>${checks.test}</arg>
 							</compilerArgs>
 						</configuration>
+					</execution>
+				</executions>
+			</plugin>
+			<plugin>
+				<groupId>org.apache.maven.plugins</groupId>
+				<artifactId>maven-dependency-plugin</artifactId>
+				<version>3.11.0</version>
+				<executions>
+					<execution>
+						<id>locate-agent</id>
+						<phase>process-test-classes</phase>
+						<goals>
+							<goal>properties</goal>
+						</goals>
 					</execution>
 				</executions>
 			</plugin>

@@ -4,7 +4,11 @@ updates:
     directory: /
     schedule:
       interval: monthly
-  - package-ecosystem: github-actions
+  - package-ecosystem: npm
     directory: /
+    schedule:
+      interval: monthly
+  - package-ecosystem: github-actions
+    directories: [/, /.github/actions/toolchain]
     schedule:
       interval: monthly

@@ -14,9 +14,6 @@
 	<description>A small ticket-booking application that keeps all of its data in the replicated state.</description>
 
 	<properties>
-		<!-- Not published, so also while a release is built. -->
-		<spring-boot.version>${spring-boot.latest}</spring-boot.version>
-		<tomcat.version>11.0.30</tomcat.version>
 		<spring-boot.run.skip>false</spring-boot.run.skip>
 		<spring-boot.run.profiles>demo</spring-boot.run.profiles>
 		<!-- Most of the time is spent on the first start of a process. -->
@@ -28,27 +25,6 @@
 		<cyclonedx.skip>true</cyclonedx.skip>
 		<japicmp.skip>true</japicmp.skip>
 	</properties>
-
-	<dependencyManagement>
-		<dependencies>
-			<!-- Replaces a vulnerable version. With Spring Boot's parent, the property alone does that. -->
-			<dependency>
-				<groupId>org.apache.tomcat.embed</groupId>
-				<artifactId>tomcat-embed-core</artifactId>
-				<version>${tomcat.version}</version>
-			</dependency>
-			<dependency>
-				<groupId>org.apache.tomcat.embed</groupId>
-				<artifactId>tomcat-embed-el</artifactId>
-				<version>${tomcat.version}</version>
-			</dependency>
-			<dependency>
-				<groupId>org.apache.tomcat.embed</groupId>
-				<artifactId>tomcat-embed-websocket</artifactId>
-				<version>${tomcat.version}</version>
-			</dependency>
-		</dependencies>
-	</dependencyManagement>
 
 	<dependencies>
 		<dependency>

@@ -14,9 +14,6 @@
 	<description>A replicated configuration service with a REST API, pages and the protocol of Spring Cloud Config. It shows the library in a complete product.</description>
 
 	<properties>
-		<!-- Not published, so also while a release is built. -->
-		<spring-boot.version>${spring-boot.latest}</spring-boot.version>
-		<tomcat.version>11.0.30</tomcat.version>
 		<spring-boot.run.skip>false</spring-boot.run.skip>
 		<!-- Most tests share one context. -->
 		<test.forks>1</test.forks>
@@ -26,27 +23,6 @@
 		<cyclonedx.skip>true</cyclonedx.skip>
 		<japicmp.skip>true</japicmp.skip>
 	</properties>
-
-	<dependencyManagement>
-		<dependencies>
-			<!-- Replaces a vulnerable version. With Spring Boot's parent, the property alone does that. -->
-			<dependency>
-				<groupId>org.apache.tomcat.embed</groupId>
-				<artifactId>tomcat-embed-core</artifactId>
-				<version>${tomcat.version}</version>
-			</dependency>
-			<dependency>
-				<groupId>org.apache.tomcat.embed</groupId>
-				<artifactId>tomcat-embed-el</artifactId>
-				<version>${tomcat.version}</version>
-			</dependency>
-			<dependency>
-				<groupId>org.apache.tomcat.embed</groupId>
-				<artifactId>tomcat-embed-websocket</artifactId>
-				<version>${tomcat.version}</version>
-			</dependency>
-		</dependencies>
-	</dependencyManagement>
 
 	<dependencies>
 		<dependency>
@@ -78,13 +54,13 @@
 		<dependency>
 			<groupId>org.springdoc</groupId>
 			<artifactId>springdoc-openapi-starter-webmvc-api</artifactId>
-			<version>3.2.1</version>
+			<version>3.4.0</version>
 		</dependency>
 		<dependency>
 			<!-- Compares values in the pages. -->
 			<groupId>org.webjars.npm</groupId>
 			<artifactId>diff</artifactId>
-			<version>5.1.0</version>
+			<version>8.0.4</version>
 		</dependency>
 		<dependency>
 			<groupId>dev.viewstamped</groupId>
@@ -112,7 +88,7 @@
 			<!-- The tests need only the script in this jar. -->
 			<groupId>com.deque.html.axe-core</groupId>
 			<artifactId>selenium</artifactId>
-			<version>4.11.1</version>
+			<version>4.14.1</version>
 			<scope>test</scope>
 			<exclusions>
 				<exclusion>
@@ -256,7 +232,7 @@
 					<plugin>
 						<groupId>com.google.cloud.tools</groupId>
 						<artifactId>jib-maven-plugin</artifactId>
-						<version>3.5.2</version>
+						<version>3.5.4</version>
 						<executions>
 							<execution>
 								<!-- Runs before the phase that checks the image. -->

@@ -24,8 +24,6 @@
 	</modules>
 
 	<properties>
-		<!-- Not published, so also while a release is built. -->
-		<spring-boot.version>${spring-boot.latest}</spring-boot.version>
 		<maven.install.skip>true</maven.install.skip>
 		<maven.deploy.skip>true</maven.deploy.skip>
 		<maven.javadoc.skip>true</maven.javadoc.skip>
@@ -54,12 +52,6 @@
 					<name>test</name>
 				</property>
 			</activation>
-			<modules>
-				<module>values</module>
-			</modules>
-		</profile>
-		<profile>
-			<id>processes</id>
 			<modules>
 				<module>values</module>
 			</modules>

@@ -15,6 +15,7 @@
 
 	<properties>
 		<module.name>dev.viewstamped.core</module.name>
+		<test.libraries/>
 	</properties>
 
 	<dependencies>
@@ -74,7 +75,7 @@
 					<plugin>
 						<groupId>org.codehaus.mojo</groupId>
 						<artifactId>exec-maven-plugin</artifactId>
-						<version>3.6.2</version>
+						<version>3.8.1</version>
 						<executions>
 							<execution>
 								<id>selected-tests-exist</id>

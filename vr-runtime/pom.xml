@@ -108,7 +108,7 @@
 					<plugin>
 						<groupId>org.codehaus.mojo</groupId>
 						<artifactId>exec-maven-plugin</artifactId>
-						<version>3.5.0</version>
+						<version>3.8.1</version>
 						<executions>
 							<execution>
 								<phase>verify</phase>

@@ -17,16 +17,11 @@ env:
 jobs:
   artifacts:
     name: Test, sign and upload
-    runs-on: ubuntu-24.04
+    runs-on: ubuntu-26.04
     timeout-minutes: 90
     steps:
-      - uses: actions/checkout@v5
-      - uses: actions/setup-java@v5
-        with:
-          distribution: temurin
-          java-version: 17
-          cache: maven
-      - uses: mamba-org/setup-micromamba@v2
+      - uses: actions/checkout@v7
+      - uses: ./.github/actions/toolchain
       - run: .ci/run
       - name: Build and sign
         env:
@@ -38,7 +33,7 @@ jobs:
           gpg --batch --import <<< "$GPG_PRIVATE_KEY"
           GPG_KEY=$(gpg --list-secret-keys --with-colons | awk -F: '$1 == "fpr" { print $10; exit }') \
             .ci/release "$VERSION" "$RUNNER_TEMP/release"
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v7
         with:
           name: bundle
           path: ${{ runner.temp }}/release/bundle.zip
@@ -53,7 +48,7 @@ jobs:
   site:
     name: Deploy the site
     needs: artifacts
-    runs-on: ubuntu-24.04
+    runs-on: ubuntu-26.04
     timeout-minutes: 15
     permissions:
       contents: read
@@ -61,9 +56,9 @@ jobs:
       id-token: write
     environment: github-pages
     steps:
-      - uses: actions/checkout@v5
-      - uses: mamba-org/setup-micromamba@v2
-      - uses: actions/download-artifact@v4
+      - uses: actions/checkout@v7
+      - uses: mamba-org/setup-micromamba@v3
+      - uses: actions/download-artifact@v8
         with:
           name: bundle
           path: ${{ runner.temp }}
@@ -71,7 +66,7 @@ jobs:
           unzip -q "$RUNNER_TEMP/bundle.zip" -d "$RUNNER_TEMP/release"
           micromamba create --quiet --yes --prefix "$RUNNER_TEMP/mkdocs" --channel conda-forge mkdocs-material=9.7
           RELEASE=$RUNNER_TEMP/release "$RUNNER_TEMP/mkdocs/bin/mkdocs" build --strict
-      - uses: actions/upload-pages-artifact@v3
+      - uses: actions/upload-pages-artifact@v5
         with:
           path: target/site
-      - uses: actions/deploy-pages@v4
+      - uses: actions/deploy-pages@v5

@@ -29,12 +29,12 @@
 	</modules>
 
 	<properties>
-		<maven.compiler.release>17</maven.compiler.release>
+		<maven.compiler.release>25</maven.compiler.release>
 		<project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
 		<!-- The build to measure, which may be an earlier one. See the compare script. -->
 		<vr.version>${project.version}</vr.version>
-		<spring-boot.version>4.2.0</spring-boot.version>
-		<slf4j.version>2.0.17</slf4j.version>
+		<spring-boot.version>4.2.1</spring-boot.version>
+		<slf4j.version>2.0.20</slf4j.version>
 	</properties>
 
 	<dependencyManagement>
@@ -98,27 +98,27 @@
 				<plugin>
 					<groupId>org.apache.maven.plugins</groupId>
 					<artifactId>maven-resources-plugin</artifactId>
-					<version>3.3.1</version>
+					<version>3.5.0</version>
 				</plugin>
 				<plugin>
 					<groupId>org.apache.maven.plugins</groupId>
 					<artifactId>maven-jar-plugin</artifactId>
-					<version>3.4.2</version>
+					<version>3.5.1</version>
 				</plugin>
 				<plugin>
 					<groupId>org.apache.maven.plugins</groupId>
 					<artifactId>maven-surefire-plugin</artifactId>
-					<version>3.5.4</version>
+					<version>3.7.0</version>
 				</plugin>
 				<plugin>
 					<groupId>org.apache.maven.plugins</groupId>
 					<artifactId>maven-install-plugin</artifactId>
-					<version>3.1.4</version>
+					<version>3.2.0</version>
 				</plugin>
 				<plugin>
 					<groupId>org.apache.maven.plugins</groupId>
 					<artifactId>maven-deploy-plugin</artifactId>
-					<version>3.1.4</version>
+					<version>3.2.0</version>
 				</plugin>
 				<plugin>
 					<groupId>org.apache.maven.plugins</groupId>
@@ -128,15 +128,41 @@
 				<plugin>
 					<groupId>org.apache.maven.plugins</groupId>
 					<artifactId>maven-site-plugin</artifactId>
-					<version>3.21.0</version>
+					<version>3.22.0</version>
 				</plugin>
 			</plugins>
 		</pluginManagement>
 		<plugins>
 			<plugin>
+				<groupId>org.apache.maven.plugins</groupId>
+				<artifactId>maven-enforcer-plugin</artifactId>
+				<version>3.8.0</version>
+				<executions>
+					<execution>
+						<id>require-platform</id>
+						<goals>
+							<goal>enforce</goal>
+						</goals>
+						<configuration>
+							<failFast>true</failFast>
+							<rules>
+								<requireJavaVersion>
+									<version>[25,)</version>
+									<message>This build needs JDK 25 or later, but Maven runs on ${java.version}. Set JAVA_HOME to a JDK 25.</message>
+								</requireJavaVersion>
+								<requireMavenVersion>
+									<version>[3.10,)</version>
+									<message>This build needs Maven 3.10 or later, but this is Maven ${maven.version}.</message>
+								</requireMavenVersion>
+							</rules>
+						</configuration>
+					</execution>
+				</executions>
+			</plugin>
+			<plugin>
 				<groupId>io.spring.javaformat</groupId>
 				<artifactId>spring-javaformat-maven-plugin</artifactId>
-				<version>0.0.47</version>
+				<version>0.0.48</version>
 				<executions>
 					<execution>
 						<phase>validate</phase>
@@ -149,7 +175,7 @@
 			<plugin>
 				<groupId>org.apache.maven.plugins</groupId>
 				<artifactId>maven-compiler-plugin</artifactId>
-				<version>3.14.1</version>
+				<version>3.16.0</version>
 				<configuration>
 					<parameters>true</parameters>
 					<showWarnings>true</showWarnings>
@@ -164,7 +190,7 @@
 				<!-- Location of each system's class path file, which the benchmark uses to start its processes. -->
 				<groupId>org.apache.maven.plugins</groupId>
 				<artifactId>maven-dependency-plugin</artifactId>
-				<version>3.8.1</version>
+				<version>3.11.0</version>
 				<executions>
 					<execution>
 						<id>class-path</id>

@@ -27,7 +27,7 @@
 	</modules>
 
 	<properties>
-		<blockhound.version>1.0.15.RELEASE</blockhound.version>
+		<blockhound.version>1.0.19.RELEASE</blockhound.version>
 	</properties>
 
 	<build>

@@ -11,10 +11,10 @@
 
 	<artifactId>vr-values-tests</artifactId>
 	<name>Viewstamped Replication for Spring Boot: tests of values and Kotlin</name>
-	<description>Pins the stored form of values and keys on each supported JDK and Spring Boot. It also tests Kotlin applications, and the classes of other libraries.</description>
+	<description>Pins the stored form of values and keys. It also tests Kotlin applications, and the classes of other libraries.</description>
 
 	<properties>
-		<!-- The Kotlin of the Spring Boot in use. A BOM does not manage the versions of plugins. -->
+		<!-- The Kotlin that Spring Boot manages. A BOM does not manage the versions of plugins. -->
 		<kotlin.version>2.4.21</kotlin.version>
 		<test.forks>1</test.forks>
 	</properties>
@@ -65,7 +65,6 @@
 		<dependency>
 			<groupId>com.google.protobuf</groupId>
 			<artifactId>protobuf-java</artifactId>
-			<version>4.36.2</version>
 			<scope>test</scope>
 		</dependency>
 		<dependency>
@@ -110,7 +109,7 @@
 				<artifactId>kotlin-maven-plugin</artifactId>
 				<version>${kotlin.version}</version>
 				<configuration>
-					<jvmTarget>17</jvmTarget>
+					<jvmTarget>25</jvmTarget>
 					<javaParameters>true</javaParameters>
 					<compilerPlugins>
 						<plugin>spring</plugin>
@@ -145,44 +144,19 @@
 
 	<profiles>
 		<profile>
-			<!-- Runs the same library jars on the oldest supported Spring Boot. -->
-			<id>oldest-boot</id>
-			<properties>
-				<spring-boot.version>${spring-boot.oldest}</spring-boot.version>
-				<kotlin.version>2.2.21</kotlin.version>
-			</properties>
-		</profile>
-		<profile>
-			<!-- Runs them on a Jackson that no Spring Boot manages yet. -->
+			<!-- Runs the tests on a Jackson that no Spring Boot manages yet. -->
 			<id>newest-jackson</id>
 			<dependencyManagement>
 				<dependencies>
 					<dependency>
 						<groupId>tools.jackson</groupId>
 						<artifactId>jackson-bom</artifactId>
-						<version>3.3.0</version>
+						<version>3.3.1</version>
 						<type>pom</type>
 						<scope>import</scope>
 					</dependency>
 				</dependencies>
 			</dependencyManagement>
-		</profile>
-		<profile>
-			<id>processes</id>
-			<build>
-				<plugins>
-					<plugin>
-						<groupId>org.apache.maven.plugins</groupId>
-						<artifactId>maven-surefire-plugin</artifactId>
-						<configuration>
-							<skipTests>false</skipTests>
-							<includes combine.self="override">
-								<include>**/*Verification.java</include>
-							</includes>
-						</configuration>
-					</plugin>
-				</plugins>
-			</build>
 		</profile>
 	</profiles>
 

@@ -11,10 +11,10 @@
 	<description>Runs the real Config Server and its client in this JVM, and the sample in separate processes</description>
 
 	<properties>
-		<maven.compiler.release>17</maven.compiler.release>
+		<maven.compiler.release>25</maven.compiler.release>
 		<project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
-		<spring-boot.version>4.2.0</spring-boot.version>
-		<spring-cloud.version>2026.0.0</spring-cloud.version>
+		<spring-boot.version>4.2.1</spring-boot.version>
+		<spring-cloud.version>2026.0.1</spring-cloud.version>
 	</properties>
 
 	<dependencyManagement>
@@ -78,9 +78,35 @@
 	<build>
 		<plugins>
 			<plugin>
+				<groupId>org.apache.maven.plugins</groupId>
+				<artifactId>maven-enforcer-plugin</artifactId>
+				<version>3.8.0</version>
+				<executions>
+					<execution>
+						<id>require-platform</id>
+						<goals>
+							<goal>enforce</goal>
+						</goals>
+						<configuration>
+							<failFast>true</failFast>
+							<rules>
+								<requireJavaVersion>
+									<version>[25,)</version>
+									<message>This build needs JDK 25 or later, but Maven runs on ${java.version}. Set JAVA_HOME to a JDK 25.</message>
+								</requireJavaVersion>
+								<requireMavenVersion>
+									<version>[3.10,)</version>
+									<message>This build needs Maven 3.10 or later, but this is Maven ${maven.version}.</message>
+								</requireMavenVersion>
+							</rules>
+						</configuration>
+					</execution>
+				</executions>
+			</plugin>
+			<plugin>
 				<groupId>io.spring.javaformat</groupId>
 				<artifactId>spring-javaformat-maven-plugin</artifactId>
-				<version>0.0.47</version>
+				<version>0.0.48</version>
 				<executions>
 					<execution>
 						<phase>validate</phase>
@@ -93,12 +119,12 @@
 			<plugin>
 				<groupId>org.apache.maven.plugins</groupId>
 				<artifactId>maven-resources-plugin</artifactId>
-				<version>3.3.1</version>
+				<version>3.5.0</version>
 			</plugin>
 			<plugin>
 				<groupId>org.apache.maven.plugins</groupId>
 				<artifactId>maven-jar-plugin</artifactId>
-				<version>3.4.2</version>
+				<version>3.5.1</version>
 				<configuration>
 					<skipIfEmpty>true</skipIfEmpty>
 				</configuration>
@@ -106,7 +132,7 @@
 			<plugin>
 				<groupId>org.apache.maven.plugins</groupId>
 				<artifactId>maven-compiler-plugin</artifactId>
-				<version>3.14.1</version>
+				<version>3.16.0</version>
 				<configuration>
 					<parameters>true</parameters>
 					<showWarnings>true</showWarnings>
@@ -119,7 +145,7 @@
 			<plugin>
 				<groupId>org.apache.maven.plugins</groupId>
 				<artifactId>maven-surefire-plugin</artifactId>
-				<version>3.5.4</version>
+				<version>3.7.0</version>
 				<configuration>
 					<includes>
 						<include>**/*Comparison.java</include>

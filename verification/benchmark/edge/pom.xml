@@ -20,7 +20,7 @@
 		<dependency>
 			<groupId>io.netty</groupId>
 			<artifactId>netty-handler</artifactId>
-			<version>4.2.19.Final</version>
+			<version>4.2.22.Final</version>
 		</dependency>
 	</dependencies>
 

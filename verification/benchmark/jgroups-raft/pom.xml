@@ -24,13 +24,13 @@
 		<dependency>
 			<groupId>org.jgroups</groupId>
 			<artifactId>jgroups-raft</artifactId>
-			<version>1.1.4.Final</version>
+			<version>1.1.6.Final</version>
 		</dependency>
 		<dependency>
 			<!-- The version that Spring Boot manages for this library's rows. -->
 			<groupId>tools.jackson.core</groupId>
 			<artifactId>jackson-databind</artifactId>
-			<version>3.1.4</version>
+			<version>3.1.9</version>
 		</dependency>
 	</dependencies>
 

@@ -66,7 +66,7 @@
 			<plugin>
 				<groupId>org.codehaus.mojo</groupId>
 				<artifactId>exec-maven-plugin</artifactId>
-				<version>3.6.2</version>
+				<version>3.8.1</version>
 				<executions>
 					<execution>
 						<id>calls</id>

@@ -20,22 +20,22 @@
 		<dependency>
 			<groupId>org.apache.ratis</groupId>
 			<artifactId>ratis-server</artifactId>
-			<version>3.3.0</version>
+			<version>3.3.1</version>
 		</dependency>
 		<dependency>
 			<groupId>org.apache.ratis</groupId>
 			<artifactId>ratis-client</artifactId>
-			<version>3.3.0</version>
+			<version>3.3.1</version>
 		</dependency>
 		<dependency>
 			<groupId>org.apache.ratis</groupId>
 			<artifactId>ratis-grpc</artifactId>
-			<version>3.3.0</version>
+			<version>3.3.1</version>
 		</dependency>
 		<dependency>
 			<groupId>org.apache.ratis</groupId>
 			<artifactId>ratis-metrics-default</artifactId>
-			<version>3.3.0</version>
+			<version>3.3.1</version>
 		</dependency>
 		<dependency>
 			<groupId>org.slf4j</groupId>

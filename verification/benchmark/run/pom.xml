@@ -54,7 +54,7 @@
 		<dependency>
 			<groupId>org.apache.xmlgraphics</groupId>
 			<artifactId>batik-svggen</artifactId>
-			<version>1.19</version>
+			<version>1.20</version>
 			<exclusions>
 				<exclusion>
 					<!-- Part of the JDK. -->
@@ -70,7 +70,7 @@
 			<plugin>
 				<groupId>org.codehaus.mojo</groupId>
 				<artifactId>exec-maven-plugin</artifactId>
-				<version>3.6.2</version>
+				<version>3.8.1</version>
 				<executions>
 					<execution>
 						<id>run</id>

@@ -33,7 +33,6 @@
 			<plugin>
 				<groupId>org.apache.maven.plugins</groupId>
 				<artifactId>maven-dependency-plugin</artifactId>
-				<version>3.8.1</version>
 				<executions>
 					<execution>
 						<phase>process-test-resources</phase>
@@ -45,7 +44,7 @@
 								<artifactItem>
 									<groupId>org.apache.tomcat</groupId>
 									<artifactId>tomcat</artifactId>
-									<version>11.0.24</version>
+									<version>11.0.29</version>
 									<type>tar.gz</type>
 									<excludes>*/webapps/**</excludes>
 									<outputDirectory>${project.build.directory}/tomcat</outputDirectory>

@@ -1,6 +1,6 @@
 // Shows values and their differences. A value is { value, secret }, or null if there is no entry.
 
-import { diffArrays } from './jsdiff/index.es6.js';
+import { diffArrays } from './jsdiff/diff/array.js';
 import { el, formatCount, icon } from './ui.js';
 
 /** Texts that differ by more lines or words are shown as replaced, because comparing them takes quadratic time. */

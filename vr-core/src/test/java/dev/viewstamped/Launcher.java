@@ -1,16 +1,10 @@
 package dev.viewstamped;
 
-import java.io.File;
 import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /**
  * The command line and environment from which a test starts a {@link ChildProcess}.
@@ -30,31 +24,6 @@ public final class Launcher {
 	/** Run the JVM of the tests, without the C2 compiler, which would not pay off. */
 	public static Launcher java(String... arguments) {
 		return of(jdkTool("java"), "-XX:TieredStopAtLevel=1").arguments(arguments);
-	}
-
-	/** Variant of {@link #java(String...)} for a given version of Java. */
-	public static Launcher java(int jdk, String... arguments) throws IOException {
-		return (jdk == Runtime.version().feature()) ? java(arguments)
-				: of(javaOf(jdk), "-XX:TieredStopAtLevel=1").arguments(arguments);
-	}
-
-	/** Find a JDK in the same places as the script {@code verification/values/run}. */
-	private static String javaOf(int jdk) throws IOException {
-		List<Path> homes = new ArrayList<>();
-		Stream.of(System.getenv("JAVA_HOME_" + jdk), System.getProperty("java.home"))
-			.filter(Objects::nonNull)
-			.map(Path::of)
-			.forEach(homes::add);
-		File[] installed = new File("/usr/lib/jvm").listFiles();
-		Stream.ofNullable(installed).flatMap(Stream::of).map(File::toPath).forEach(homes::add);
-		for (Path home : homes) {
-			Path release = home.resolve("release");
-			if (Files.exists(release)
-					&& Pattern.compile("JAVA_VERSION=\"" + jdk + "\\b").matcher(Files.readString(release)).find()) {
-				return home.resolve("bin/java").toString();
-			}
-		}
-		throw new IllegalStateException("Set JAVA_HOME_%s to the directory of a JDK %1$s".formatted(jdk));
 	}
 
 	static String jdkTool(String name) {

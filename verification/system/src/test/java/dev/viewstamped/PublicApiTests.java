@@ -62,8 +62,8 @@ class PublicApiTests {
 	}
 
 	@ParameterizedTest
-	@ValueSource(strings = { "sample-config-service/src", "verification/boot-versions/src/it", "sample-booking/src",
-			"verification/shop/src", "verification/system/src/test/java/com/example" })
+	@ValueSource(strings = { "sample-config-service/src", "sample-booking/src", "verification/shop/src",
+			"verification/system/src/test/java/com/example" })
 	void sampleAndExamplesUseNoInternalType(String directory) {
 		assertThat(filesIn(directory, ".java")).isNotEmpty()
 			.allSatisfy((file) -> assertThat(file).content(StandardCharsets.UTF_8).doesNotContain(INTERNAL));

@@ -329,9 +329,7 @@ class VrReplicaAutoConfigurationTests {
 			.run((context) -> assertThat(context).hasNotFailed().doesNotHaveBean(VrNode.class));
 	}
 
-	// A release compiles against Spring Boot 4.0, where the type has one parameter
-	@SuppressWarnings("rawtypes")
-	private static <C extends ApplicationContextAssertProvider> ContextConsumer<C> failure(String message) {
+	private static <C extends ApplicationContextAssertProvider<?, ?>> ContextConsumer<C> failure(String message) {
 		return (context) -> assertThat(context.getStartupFailure()).rootCause().hasMessageStartingWith(message);
 	}
 

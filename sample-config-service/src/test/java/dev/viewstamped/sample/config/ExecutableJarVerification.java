@@ -16,7 +16,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assumptions.assumeThat;
 
 /**
  * Runs the commands from {@code docs/operations/lifecycle.md} that speed up the start of
@@ -37,22 +36,18 @@ class ExecutableJarVerification {
 
 	@Test
 	void startsFromCdsArchive() throws IOException {
-		startsWithSharedClasses("-XX:SharedArchiveFile", System.getProperty("java.home"));
+		startsWithSharedClasses("-XX:SharedArchiveFile");
 	}
 
 	@Test
 	void startsFromAotCache() throws IOException {
-		String home = (Runtime.version().feature() >= 25) ? System.getProperty("java.home")
-				: System.getenv("JAVA_HOME_25");
-		assumeThat(home).as("The AOT cache requires Java 25. Set JAVA_HOME_25 to the directory of a JDK 25")
-			.isNotNull();
-		startsWithSharedClasses("-XX:AOTCache", home);
+		startsWithSharedClasses("-XX:AOTCache");
 	}
 
-	private void startsWithSharedClasses(String option, String javaHome) throws IOException {
+	private void startsWithSharedClasses(String option) throws IOException {
 		Files.copy(JAR, this.directory.resolve("app.jar"));
 		Path output = this.directory.resolve("output.log");
-		ChildProcess process = run(commands(option), javaHome, output);
+		ChildProcess process = run(commands(option), output);
 		try {
 			process.awaitReady(TIMEOUT, () -> process.readLog().contains("status normal"));
 			process.checkAlive();
@@ -78,10 +73,10 @@ class ExecutableJarVerification {
 		throw new IllegalStateException("No command in " + MANUAL + " has " + option);
 	}
 
-	private ChildProcess run(List<String> commands, String javaHome, Path output) throws IOException {
+	private ChildProcess run(List<String> commands, Path output) throws IOException {
 		int last = commands.size() - 1;
 		String script = String.join("\n", commands.subList(0, last)) + "\nexec " + commands.get(last);
-		String path = Path.of(javaHome, "bin") + File.pathSeparator + System.getenv("PATH");
+		String path = Path.of(System.getProperty("java.home"), "bin") + File.pathSeparator + System.getenv("PATH");
 		Path classes = this.directory.resolve("classes-%p.log");
 		// Each process runs for only seconds, too short for the C2 compiler to pay off
 		String options = "-XX:TieredStopAtLevel=1 -Xlog:class+load:file=" + classes;

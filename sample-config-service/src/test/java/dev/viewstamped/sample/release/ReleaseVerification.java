@@ -87,11 +87,6 @@ class ReleaseVerification {
 		assertThat(StringUtils.countOccurrencesOf(bom, "<dependency>")).isEqualTo(14);
 	}
 
-	@Test
-	void starterAsksForTheOldestSpringBoot() throws IOException {
-		assertThat(file("vr-spring-boot-starter", ".pom")).content().contains("<version>4.0.4</version>");
-	}
-
 	/**
 	 * Return the artifact's latest file with the given suffix, because each dry run of a
 	 * snapshot adds files. The file must be signed if a key is configured.

@@ -159,7 +159,7 @@ final class Archive {
 			.map((path) -> new File(path, exportedSource(path).orElseGet(() -> sourceOf(path, names, warnings)),
 					PropertyFormat.ofExtension(extensionOf(path)), contentOf(path)))
 			.sorted(Comparator.comparing((File file) -> !stemOf(file.path()).equals(file.source().application()))
-				.thenComparing((file) -> EXTENSIONS.indexOf(extensionOf(file.path()))))
+				.thenComparingInt((file) -> EXTENSIONS.indexOf(extensionOf(file.path()))))
 			.toList();
 	}
 

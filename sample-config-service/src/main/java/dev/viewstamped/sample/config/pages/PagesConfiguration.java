@@ -29,7 +29,7 @@ class PagesConfiguration implements WebMvcConfigurer {
 	@Override
 	public void addResourceHandlers(ResourceHandlerRegistry registry) {
 		serve(registry, "/ui/{file:theme\\.css|ui\\.js|group\\.js|icon\\.svg}", "dev/viewstamped/console/");
-		serve(registry, "/ui/jsdiff/*", "META-INF/resources/webjars/diff/" + this.diffVersion + "/lib/");
+		serve(registry, "/ui/jsdiff/**", "META-INF/resources/webjars/diff/" + this.diffVersion + "/libesm/");
 		serve(registry, "/ui/**", "pages/");
 	}
 

@@ -31,6 +31,7 @@ class SignInPage extends OncePerRequestFilter {
 	private static final Resource TEMPLATE = new ClassPathResource("login/login.html");
 
 	/** Has no action, so that the page's query and fragment survive the sign-in. */
+	@SuppressWarnings("InlineFormatString") // The markup would hide the logic
 	private static final String FORM = """
 			<form class="stack" method="post">
 				<input type="hidden" name="%s" value="%s">

@@ -85,26 +85,20 @@ class ProblemHandler extends ResponseEntityExceptionHandler {
 
 	@ExceptionHandler
 	@Nullable ResponseEntity<Object> failed(CommandFailedException ex, WebRequest request) {
-		Throwable cause = ex.getCause();
-		if (cause instanceof RefusedChangeException) {
-			return problem(ex, HttpStatus.CONFLICT, cause.getMessage(), request);
-		}
-		if (cause instanceof UnknownRevisionException unknown) {
-			return unknownRevision(unknown, request);
-		}
-		if (cause instanceof OutOfScopeException) {
-			return problem(ex, HttpStatus.FORBIDDEN, cause.getMessage(), request);
-		}
-		if (cause instanceof IdempotencyKeyReusedException) {
-			return problem(ex, HttpStatus.UNPROCESSABLE_CONTENT,
+		return switch (ex.getCause()) {
+			case RefusedChangeException cause -> problem(ex, HttpStatus.CONFLICT, cause.getMessage(), request);
+			case UnknownRevisionException unknown -> unknownRevision(unknown, request);
+			case OutOfScopeException cause -> problem(ex, HttpStatus.FORBIDDEN, cause.getMessage(), request);
+			case IdempotencyKeyReusedException _ -> problem(ex, HttpStatus.UNPROCESSABLE_CONTENT,
 					"The Idempotency-Key was already used for a different request. Use a new key for each request",
 					request);
-		}
-		if (cause instanceof InvalidCursorException) {
-			return problem(ex, HttpStatus.BAD_REQUEST, "The cursor is not the nextCursor of a page", request);
-		}
-		this.logger.error("A handler failed with " + ex.getCode(), ex);
-		return problem(ex, HttpStatus.INTERNAL_SERVER_ERROR, ex.getMessage(), request);
+			case InvalidCursorException _ ->
+				problem(ex, HttpStatus.BAD_REQUEST, "The cursor is not the nextCursor of a page", request);
+			case null, default -> {
+				this.logger.error("A handler failed with " + ex.getCode(), ex);
+				yield problem(ex, HttpStatus.INTERNAL_SERVER_ERROR, ex.getMessage(), request);
+			}
+		};
 	}
 
 	@ExceptionHandler

@@ -35,7 +35,7 @@ class PageFilesTests {
 	}
 
 	@ParameterizedTest
-	@ValueSource(strings = { "theme.css", "ui.js", "jsdiff/index.es6.js", "pages/home.js" })
+	@ValueSource(strings = { "theme.css", "ui.js", "jsdiff/diff/array.js", "pages/home.js" })
 	void filesAreRevalidatedByContent(String file) {
 		HttpResponse<String> response = this.http.get("/ui/" + file);
 		assertThat(Http.header(response, "Cache-Control")).isEqualTo("no-cache");

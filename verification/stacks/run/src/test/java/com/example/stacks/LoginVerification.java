@@ -9,7 +9,6 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -26,12 +25,14 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+import org.springframework.util.FileSystemUtils;
+
 import static com.example.stacks.Instances.HTTP_PORT;
 import static com.example.stacks.Instances.send;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Logs in at three processes, with a real OpenID provider. Needs Node.js and npm. See
+ * Logs in at three processes, with a real OpenID provider. Needs Node.js 26. See
  * {@code docs/guide/logins.md}.
  */
 class LoginVerification {
@@ -53,12 +54,9 @@ class LoginVerification {
 	@BeforeAll
 	static void startProvider() throws Exception {
 		Path folder = Files.createDirectories(Path.of("target", "provider"));
-		Files.copy(Path.of("src/test/provider/provider.mjs"), folder.resolve("provider.mjs"),
-				StandardCopyOption.REPLACE_EXISTING);
+		FileSystemUtils.copyRecursively(Path.of("src/test/provider"), folder);
 		Path log = folder.resolve("provider.log");
-		ChildProcess npm = Launcher.of("npm", "install", "--prefix", ".", "--no-audit", "oidc-provider@9.16.1")
-			.directory(folder)
-			.start(log);
+		ChildProcess npm = Launcher.of("npm", "install", "--no-audit", "--engine-strict").directory(folder).start(log);
 		assertThat(npm.awaitExit(Duration.ofMinutes(10))).as("exit code of %s", npm).isZero();
 		provider = Launcher.of("node", "provider.mjs", "" + PROVIDER_PORT, "" + HTTP_PORT).directory(folder).start(log);
 		provider.awaitReady(Instances.TIMEOUT, () -> send("GET", PROVIDER_PORT, "/test/refreshes").status() == 200);

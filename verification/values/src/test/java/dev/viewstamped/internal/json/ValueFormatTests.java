@@ -21,8 +21,8 @@ import org.springframework.core.ResolvableType;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Pins the JSON of each kind of value. {@code verification/values/run} repeats these
- * tests on each supported JDK, Spring Boot and Jackson.
+ * Pins the JSON of each kind of value. {@code .ci/run} repeats these tests on the newest
+ * Jackson too.
  */
 class ValueFormatTests {
 
@@ -77,7 +77,7 @@ class ValueFormatTests {
 		}
 	}
 
-	/** The checksum is that of the text of {@code toString} on Java 25. */
+	/** The checksum is that of the text of {@code toString}. */
 	@Test
 	void randomNumbersHaveOneText() {
 		for (JsonMapper mapper : MAPPERS) {

@@ -10,8 +10,7 @@ import org.springframework.context.ApplicationListener;
  */
 class SpringBootCheck implements ApplicationListener<ApplicationEnvironmentPreparedEvent> {
 
-	/** The oldest supported Spring Boot version, the first to manage Jackson 3.1. */
-	private static final Runtime.Version OLDEST = Runtime.Version.parse("4.0.4");
+	private static final Runtime.Version OLDEST = Runtime.Version.parse("4.2");
 
 	@Override
 	public void onApplicationEvent(ApplicationEnvironmentPreparedEvent event) {

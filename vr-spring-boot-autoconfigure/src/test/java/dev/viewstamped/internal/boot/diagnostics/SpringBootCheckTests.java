@@ -10,11 +10,11 @@ class SpringBootCheckTests {
 	@Test
 	void olderVersionIsRejectedWithBothVersionsInMessage() {
 		assertThatIllegalStateException().isThrownBy(() -> SpringBootCheck.check("3.5.7"))
-			.withMessageContainingAll("requires Spring Boot 4", "uses 3.5.7");
-		assertThatIllegalStateException().isThrownBy(() -> SpringBootCheck.check("4.0.3"));
+			.withMessageContainingAll("requires Spring Boot 4.2 or later", "uses 3.5.7");
+		assertThatIllegalStateException().isThrownBy(() -> SpringBootCheck.check("4.1.3"));
 		assertThatIllegalStateException().isThrownBy(() -> SpringBootCheck.check("4.0.0"));
-		assertThatCode(() -> SpringBootCheck.check("4.0.10")).doesNotThrowAnyException();
-		assertThatCode(() -> SpringBootCheck.check("4.1.0-SNAPSHOT")).doesNotThrowAnyException();
+		assertThatCode(() -> SpringBootCheck.check("4.2.0")).doesNotThrowAnyException();
+		assertThatCode(() -> SpringBootCheck.check("4.3.0-SNAPSHOT")).doesNotThrowAnyException();
 		assertThatCode(() -> SpringBootCheck.check("10.0.1")).doesNotThrowAnyException();
 	}
 

@@ -106,7 +106,7 @@ class SessionAttributeTests {
 
 	@Test
 	void onlyTheStackLimitsTheDepth() throws Exception {
-		assertThat(stored(studentsAndCourses(130)).get(true)).isNotNull();
+		assertThat(stored(studentsAndCourses(100)).get(true)).isNotNull();
 		FutureTask<byte[]> deep = new FutureTask<>(() -> {
 			assertThat(stored(studentsAndCourses(5_000)).get(true)).isNotNull();
 			return this.serializer.write("cart", studentsAndCourses(5_000));

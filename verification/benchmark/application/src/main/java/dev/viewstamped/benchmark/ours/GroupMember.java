@@ -34,7 +34,6 @@ public final class GroupMember {
 		System.setProperty("bench.member-port", Integer.toString(Settings.port(id)));
 		System.setProperty("server.address", "127.0.0.1");
 		System.setProperty("server.tomcat.max-keep-alive-requests", "-1");
-		// Virtual threads take effect on Java 21 and later
 		System.setProperty("spring.threads.virtual.enabled", "true");
 		System.setProperty("spring.main.banner-mode", "off");
 		System.setProperty("vr.group", GROUP);

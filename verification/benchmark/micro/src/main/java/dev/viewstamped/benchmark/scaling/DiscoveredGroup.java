@@ -97,13 +97,12 @@ final class DiscoveredGroup implements AutoCloseable {
 			return this.context.getBean(GroupMonitor.class).status();
 		}
 
-		@SuppressWarnings("deprecation") // The replacement of getId needs Java 19
 		Map<Thread, Long> cpuNanos() {
 			Thread[] all = new Thread[1000];
 			return Arrays.stream(all, 0, this.threads.enumerate(all))
 				.filter((thread) -> thread.getName().startsWith("vr-"))
 				.collect(Collectors.toMap(Function.identity(),
-						(thread) -> ManagementFactory.getThreadMXBean().getThreadCpuTime(thread.getId())));
+						(thread) -> ManagementFactory.getThreadMXBean().getThreadCpuTime(thread.threadId())));
 		}
 
 	}

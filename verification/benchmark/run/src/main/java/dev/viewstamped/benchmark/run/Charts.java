@@ -28,12 +28,10 @@ final class Charts {
 			Map.entry(ShopRows.HAZELCAST, "Hazelcast"), Map.entry(ShopRows.PUB_SUB, "Redis, pub/sub lock"),
 			Map.entry("jgroups-raft-json", "jgroups-raft, JSON"), Map.entry("sofajraft", "SOFAJRaft"),
 			Map.entry("sofajraft-durable", "SOFAJRaft"), Map.entry("ratis-durable", "Ratis"),
-			Map.entry(FullState.JAVA_17, "The same on Java 17"),
-			Map.entry(FullState.BEFORE, "An earlier build on Java 17"), Map.entry("client-tls", "TLS"),
-			Map.entry("client-listeners", "50 listeners and a slow one"), Map.entry("client-1m", "1,000,000 keys"),
-			Map.entry("order-record", "Order as a record"), Map.entry("order-class", "Order as a mutable class"),
-			Map.entry(CpuCost.FLOOR, "Plain Jackson"), Map.entry("record", "Order as a record"),
-			Map.entry("class", "Order as a mutable class"));
+			Map.entry("client-tls", "TLS"), Map.entry("client-listeners", "50 listeners and a slow one"),
+			Map.entry("client-1m", "1,000,000 keys"), Map.entry("order-record", "Order as a record"),
+			Map.entry("order-class", "Order as a mutable class"), Map.entry(CpuCost.FLOOR, "Plain Jackson"),
+			Map.entry("record", "Order as a record"), Map.entry("class", "Order as a mutable class"));
 
 	private final Results results;
 

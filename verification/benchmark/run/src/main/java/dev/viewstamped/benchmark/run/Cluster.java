@@ -152,7 +152,7 @@ final class Cluster implements AutoCloseable {
 	}
 
 	private List<String> command(List<String> extraFlags) throws IOException {
-		List<String> command = Jvm.command(this.options.systems().resolve(this.row.module()), this.row.jdk());
+		List<String> command = Jvm.command(this.options.systems().resolve(this.row.module()));
 		command.addAll(this.flags);
 		command.addAll(extraFlags);
 		command.addAll(List.of("-Dbench.port=" + this.options.port(), "-Dbench.data=" + this.data));

@@ -31,12 +31,6 @@ final class FullState {
 	/** Only this library, for trying JVM options. */
 	static final String ALONE = NAME + "-alone";
 
-	/** This library with the advice for Java 17. The other systems run on Java 25. */
-	static final String JAVA_17 = "java-17";
-
-	/** The build in {@code bench.before}, with its own advice, on Java 17. */
-	static final String BEFORE = "before";
-
 	private static final double QUOTA_PER_HEAP = 0.4;
 
 	private static final double FILLED = 0.9;
@@ -100,11 +94,7 @@ final class FullState {
 	}
 
 	static void compare(Options options, Results results) throws Exception {
-		List<String> systems = new ArrayList<>(List.of(ShopRows.OURS, JAVA_17, ShopRows.REFERENCE));
-		if (!System.getProperty("bench.before", "").isEmpty()) {
-			systems.add(BEFORE);
-		}
-		measure(systems, options, results);
+		measure(List.of(ShopRows.OURS, ShopRows.REFERENCE), options, results);
 	}
 
 	static void measureAlone(Options options, Results results) throws Exception {
@@ -115,14 +105,11 @@ final class FullState {
 		try (Clusters clusters = new Clusters()) {
 			List<FullState> entrants = new ArrayList<>();
 			for (String system : systems) {
-				Options build = system.equals(BEFORE)
-						? options.at(Path.of(System.getProperty("bench.before")), options.output()) : options;
-				int jdk = (system.equals(JAVA_17) || system.equals(BEFORE)) ? 17 : 25;
-				String advised = advisedOptions(build, jdk);
+				String advised = advisedOptions(options);
 				// The last option counts, as it does for the JVM
 				long heapMegabytes = Long.parseLong(find(".*-Xmx(\\d+)m", advised + " " + options.flags()));
 				int records = (int) (FILLED * QUOTA_PER_HEAP * (heapMegabytes << 20) / ENTRY_BYTES);
-				entrants.add(new FullState(system, clusters.start(row(system, advised).jdk(jdk), build), records,
+				entrants.add(new FullState(system, clusters.start(row(system, advised), options), records,
 						Duration.ofSeconds(BURN_IN_FACTOR * options.burnInSeconds())));
 			}
 			for (int turn = 1; turn <= options.rounds(); turn++) {
@@ -140,8 +127,8 @@ final class FullState {
 		}
 	}
 
-	private static String advisedOptions(Options build, int jdk) throws IOException {
-		return find("JAVA_TOOL_OPTIONS=(.*Use%s.*)".formatted((jdk == 17) ? "G1GC" : "ZGC"),
+	private static String advisedOptions(Options build) throws IOException {
+		return find("JAVA_TOOL_OPTIONS=(.*UseZGC.*)",
 				Files.readString(build.systems().resolve("../../docs/operations/checklist.md")));
 	}
 

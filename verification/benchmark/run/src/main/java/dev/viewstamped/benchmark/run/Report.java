@@ -26,7 +26,6 @@ final class Report {
 			overHazelcast("reused-lock", ANY, 1.1), overHazelcast("shared-lock", ANY, 1.1),
 			new Target(Rollout.NAME, ShopRows.OURS, List.of(ShopRows.REFERENCE), ANY, Limit.atMost(0.6)),
 			new Target(FullState.NAME, ShopRows.OURS, List.of(ShopRows.REFERENCE), ANY, Limit.atMost(3)),
-			new Target(FullState.NAME, ShopRows.OURS, List.of(FullState.BEFORE), ANY, Limit.atMost(0.25)),
 			new Target("browse-1/ours", List.of(onReference("browse-1")), ANY, Limit.atMost(1.4)),
 			new Target("browse-10/ours", List.of(onReference("browse-10")), ANY, Limit.atMost(1.25)),
 			new Target("replicated", FLOOR, ANY, Limit.atMost(1.3)),

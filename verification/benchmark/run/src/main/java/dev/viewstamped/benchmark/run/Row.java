@@ -33,8 +33,6 @@ final class Row {
 
 	private int keys;
 
-	private int jdk = Runtime.version().feature();
-
 	private String program = "";
 
 	private String debianPackage = "";
@@ -124,16 +122,6 @@ final class Row {
 		return this;
 	}
 
-	int jdk() {
-		return this.jdk;
-	}
-
-	/** Run the processes on a given version of Java. */
-	Row jdk(int version) {
-		this.jdk = version;
-		return this;
-	}
-
 	int keys() {
 		return this.keys;
 	}
@@ -171,8 +159,8 @@ final class Row {
 	 * Return a value that is equal for rows that can use the same processes.
 	 */
 	Object setup() {
-		return List.of(this.module, this.replica, this.onDisk, this.syncMicros, this.tls, this.keys, this.jdk,
-				this.arguments, this.flags);
+		return List.of(this.module, this.replica, this.onDisk, this.syncMicros, this.tls, this.keys, this.arguments,
+				this.flags);
 	}
 
 	List<String> arguments() {
