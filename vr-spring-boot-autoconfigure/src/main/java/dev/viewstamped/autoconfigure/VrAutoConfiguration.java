@@ -100,24 +100,9 @@ public final class VrAutoConfiguration {
 
 	VrAutoConfiguration(VrProperties properties, ObjectProvider<SslBundles> sslBundles, ApplicationContext context) {
 		new VrPropertiesCheck(properties).check(sslBundles.getIfAvailable());
-		refuseArbiter(context);
 		refuseCacheWithoutItsModule(context);
 		this.properties = properties;
 		this.context = context;
-	}
-
-	/**
-	 * Spring would ignore the removed property, and a team with two instances would
-	 * believe that it is protected.
-	 */
-	private static void refuseArbiter(ApplicationContext context) {
-		String arbiter = context.getEnvironment().getProperty("vr.discovery.arbiter");
-		// A release that had the property accepted "none", its default
-		if (arbiter != null && !arbiter.equalsIgnoreCase("none")) {
-			throw StartupException.ofProperty("vr.discovery.arbiter", arbiter,
-					"the arbiter has been removed, so a group of two stops when either instance is lost",
-					"Remove the property, and run at least three instances. With 'vr.members', the third can be a witness.");
-		}
 	}
 
 	/**

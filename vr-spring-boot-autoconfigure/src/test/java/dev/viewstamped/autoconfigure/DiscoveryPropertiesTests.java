@@ -71,11 +71,6 @@ class DiscoveryPropertiesTests {
 	}
 
 	@Test
-	void removedArbiterIsRefused() {
-		assertRefused("vr.discovery.arbiter=jdbc", "Property 'vr.discovery.arbiter'", "three instances");
-	}
-
-	@Test
 	void mockWebEnvironmentRunsGroupOfOne() {
 		this.runner.withPropertyValues("vr.on-state-loss=continue-with-proof")
 			.run((context) -> Awaitility.await()

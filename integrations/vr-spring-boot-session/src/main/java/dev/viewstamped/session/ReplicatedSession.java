@@ -11,8 +11,6 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.concurrent.locks.Lock;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
@@ -48,7 +46,7 @@ public final class ReplicatedSession implements Session {
 
 	private final SessionFactory factory;
 
-	private final Lock saveLock = new ReentrantLock();
+	private final Object saveMonitor = new Object();
 
 	private volatile UUID key;
 
@@ -201,15 +199,11 @@ public final class ReplicatedSession implements Session {
 	 * @throws IllegalArgumentException if an attribute cannot be serialized
 	 */
 	void save(Function<SaveSession, SaveResult> sender) {
-		this.saveLock.lock();
-		try {
+		synchronized (this.saveMonitor) {
 			Changes changes = new Changes();
 			for (SaveSession command = changes.first(); command != null;) {
 				command = changes.next(sender.apply(command));
 			}
-		}
-		finally {
-			this.saveLock.unlock();
 		}
 	}
 
@@ -219,10 +213,10 @@ public final class ReplicatedSession implements Session {
 	 */
 	CompletableFuture<Void> saveLater(Function<SaveSession, CompletableFuture<SaveResult>> sender) {
 		CompletableFuture<Void> ended = new CompletableFuture<>();
-		return this.latestSave.getAndSet(ended).thenCompose((previous) -> {
+		return this.latestSave.getAndSet(ended).thenCompose((_) -> {
 			Changes changes = new Changes();
 			return send(changes.first(), changes, sender);
-		}).whenComplete((result, failure) -> ended.complete(null));
+		}).whenComplete((_, _) -> ended.complete(null));
 	}
 
 	/**
@@ -266,7 +260,7 @@ public final class ReplicatedSession implements Session {
 		 * {@code null} if nothing has changed.
 		 */
 		@Nullable SaveSession first() {
-			ReplicatedSession.this.attributes.forEach((name, attribute) -> attribute.addChangeTo(this.changed));
+			ReplicatedSession.this.attributes.forEach((_, attribute) -> attribute.addChangeTo(this.changed));
 			return command(ReplicatedSession.this.saved, this.changed);
 		}
 

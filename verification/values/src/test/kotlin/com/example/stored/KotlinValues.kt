@@ -106,10 +106,8 @@ data class Boxed(
 	val uInt: UInt? = UInt.MAX_VALUE,
 )
 
-/** Kotlin 2.2 puts these annotations on a synthetic constructor only. */
 data class Annotated(@JsonProperty("amount") val cents: Cents, @JsonAlias("mail") val email: String?)
 
-/** Kotlin 2.2 does not copy this annotation to the field, which Jackson would use. */
 data class Formatted(@JsonFormat(pattern = "dd.MM.yyyy") val date: LocalDate = LocalDate.of(2020, 1, 2))
 
 class Body {

@@ -2,7 +2,6 @@ package dev.viewstamped.internal.storage;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.util.Set;
 import java.util.zip.CRC32C;
 
 import dev.viewstamped.internal.spi.codec.ByteReader;
@@ -30,9 +29,6 @@ final class SuperblockFile {
 
 	/** The ASCII bytes of "VRVOLUME", with which each superblock slot starts. */
 	private static final long MAGIC = 0x5652_564F_4C55_4D45L;
-
-	/** "VRSUPERB" and "VRSTORED", the magic of pre-release development builds. */
-	private static final Set<Long> PRERELEASE_MAGIC = Set.of(0x5652_5355_5045_5242L, 0x5652_5354_4F52_4544L);
 
 	private static final int HEADER_BYTES = Long.BYTES + 4 * Integer.BYTES;
 
@@ -65,9 +61,6 @@ final class SuperblockFile {
 		for (int copy = 0; copy < COPIES; copy++) {
 			ByteBuffer block = ByteBuffer.allocate(BLOCK_BYTES);
 			this.directory.read(FILE, (long) copy * BLOCK_BYTES, block);
-			if (PRERELEASE_MAGIC.contains(block.getLong(0))) {
-				throw prerelease();
-			}
 			ByteReader body = body(block);
 			if (body != null) {
 				long found = body.readLong();
@@ -168,14 +161,6 @@ final class SuperblockFile {
 					null);
 		}
 		return format;
-	}
-
-	private StorageException prerelease() {
-		return new StorageException(
-				"The directory %s was written by a development build from before the first release, whose format is not supported"
-					.formatted(this.directory.location()),
-				"Set vr.storage.directory to another directory. To keep the data, read it with the application's queries on the build that wrote it",
-				null);
 	}
 
 }

@@ -6,6 +6,7 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.List;
@@ -85,20 +86,20 @@ class DirectoryFormatTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "prerelease.txt", "prerelease-2.txt" })
-	void directoryOfADevelopmentBuildIsRejectedAndLeftUnchanged(String resource) throws IOException {
+	void directoryWithOtherMagicBytesCountsAsDamagedAndKeepsItsFiles(String resource) throws IOException {
 		MemoryDirectory directory = directory(read(resource));
-		Map<String, String> before = directory.contents();
-		List<Runnable> uses = List.of(new ScriptedRun(directory, Expected.NOTHING)::open,
-				() -> StorageIdentity.peek(directory), () -> StorageIdentity.markLost(directory),
-				() -> Samples.IDENTITY.clearPreviousState(directory));
-		for (Runnable use : uses) {
-			assertThatThrownBy(use::run).isInstanceOf(StorageException.class)
-				.hasMessageContaining("was written by a development build from before the first release")
-				.extracting((ex) -> ((StorageException) ex).getRemedy())
-				.asString()
-				.startsWith("Set vr.storage.directory to another directory");
-			assertThat(directory.contents()).isEqualTo(before);
-		}
+		Map<String, String> before = new HashMap<>(directory.contents());
+		assertThat(StorageIdentity.peek(directory)).isNull();
+		assertThat(StorageIdentity.isUsed(directory)).isTrue();
+		StorageIdentity.markLost(directory);
+		Samples.IDENTITY.clearPreviousState(directory);
+		assertThat(directory.contents()).isEqualTo(before);
+
+		ScriptedRun run = new ScriptedRun(directory, Expected.NOTHING);
+		assertThat(run.open()).isNull();
+		assertThat(run.notices).singleElement().asString().contains("No slot of the superblock is readable");
+		before.remove(SuperblockFile.FILE);
+		assertThat(directory.contents()).containsKey(SuperblockFile.FILE).containsAllEntriesOf(before);
 	}
 
 	/**

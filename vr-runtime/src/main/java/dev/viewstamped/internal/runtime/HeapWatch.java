@@ -70,12 +70,6 @@ public final class HeapWatch {
 		}
 	}
 
-	/** Warn of the ZGC of Java 17 and 21, which the options for Java 25 select there. */
-	public void warnOfSingleGeneration() {
-		this.log.warn("This JVM runs ZGC without generations, which must traverse the whole heap to free any of it. "
-				+ "Use Java 25, or replace -XX:+UseZGC with -XX:+UseG1GC -XX:MaxGCPauseMillis=10");
-	}
-
 	public synchronized void onCollection(Sample sample) {
 		checkCollector(sample);
 		checkApplication(sample);
@@ -86,7 +80,7 @@ public final class HeapWatch {
 			this.warnedOfCollector = true;
 			this.log
 				.warn(("The state has %s MB, and the JVM uses the serial collector, whose pauses stop the whole group. "
-						+ "On Java 25 with a heap of 700 MB or more, set -XX:+UseZGC. Otherwise, set -XX:+UseG1GC -XX:MaxGCPauseMillis=10")
+						+ "With a heap of 700 MB or more, set -XX:+UseZGC. Otherwise, set -XX:+UseG1GC -XX:MaxGCPauseMillis=10")
 					.formatted(sample.stateBytes() >> 20));
 		}
 	}

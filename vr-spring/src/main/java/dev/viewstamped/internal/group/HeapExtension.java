@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Reports each garbage collection to a {@link HeapWatch}. A concurrent collector without
- * generations, such as the ZGC of Java 17, never shows what is in use, so it reports
+ * generations, such as Shenandoah by default, never shows what is in use, so it reports
  * nothing.
  */
 public final class HeapExtension implements GroupExtension {
@@ -45,7 +45,7 @@ public final class HeapExtension implements GroupExtension {
 		.findFirst()
 		.orElse(null);
 
-	private final NotificationListener listener = (notification, handback) -> onCollection((String) handback);
+	private final NotificationListener listener = (_, handback) -> onCollection((String) handback);
 
 	private final HeapWatch watch;
 
@@ -72,9 +72,6 @@ public final class HeapExtension implements GroupExtension {
 	@Override
 	public void start() {
 		this.watch.checkContainer(JvmMemory.CURRENT);
-		if (this.pools.stream().anyMatch((pool) -> pool.getName().equals("ZHeap"))) {
-			this.watch.warnOfSingleGeneration();
-		}
 		if (this.oldGeneration != null) {
 			this.collectors = ManagementFactory.getGarbageCollectorMXBeans()
 				.stream()

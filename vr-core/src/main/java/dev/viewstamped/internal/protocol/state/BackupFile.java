@@ -10,7 +10,6 @@ import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Set;
 import java.util.UUID;
 import java.util.zip.CRC32C;
 import java.util.zip.CheckedOutputStream;
@@ -46,9 +45,6 @@ import dev.viewstamped.internal.spi.codec.MalformedDataException;
 public record BackupFile(BackupHeader header, Checkpoint checkpoint) {
 
 	private static final byte[] MAGIC = "VRBKDATA".getBytes(StandardCharsets.US_ASCII);
-
-	/** The magic bytes of backups taken by pre-release development builds. */
-	private static final Set<String> PRERELEASE_MAGIC = Set.of("VRBACKUP", "VRBKFILE");
 
 	private static final int FORMAT = 1;
 
@@ -162,11 +158,6 @@ public record BackupFile(BackupHeader header, Checkpoint checkpoint) {
 			throw new InvalidBackupException("The file is empty. Take the backup again, and check its HTTP status");
 		}
 		int known = Math.min(prefix.length, MAGIC.length);
-		if (PRERELEASE_MAGIC.contains(new String(prefix, 0, known, StandardCharsets.US_ASCII))) {
-			throw new InvalidBackupException(
-					"The backup was taken by a development build from before the first release, "
-							+ "whose format is not supported. Remove vr.restore.from to start empty. To keep the data, restore it with that build and read it with the application's queries");
-		}
 		if (!Arrays.equals(prefix, 0, known, MAGIC, 0, known)) {
 			throw new InvalidBackupException("The file is not a backup: it does not start with 'VRBKDATA'. "
 					+ "It may be compressed, or hold an error response that was saved in place of the backup");

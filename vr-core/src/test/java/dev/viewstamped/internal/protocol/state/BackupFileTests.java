@@ -110,9 +110,9 @@ class BackupFileTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "prerelease-backup.txt", "prerelease-backup-2.txt" })
-	void refusesTheBackupOfADevelopmentBuild(String resource) throws IOException {
+	void refusesABackupWithOtherMagicBytes(String resource) throws IOException {
 		assertThatRefusalOf(HexFormat.of().parseHex(hexIn(resource)))
-			.withMessageStartingWith("The backup was taken by a development build from before the first release");
+			.withMessageStartingWith("The file is not a backup");
 	}
 
 	private String hexIn(String resource) throws IOException {

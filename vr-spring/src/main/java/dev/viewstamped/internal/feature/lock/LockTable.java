@@ -356,7 +356,7 @@ public final class LockTable {
 			.forEach((entry) -> {
 				LockLease lease = Objects.requireNonNull(this.leases.get(entry.getKey()));
 				LockRequest request = entry.getValue();
-				// An earlier build did not record when it extended a lease
+				// Format 1 may lack the time at which a lease was extended
 				boolean undated = request.renewals() > 0 && request.leaseMillis() == lease.millis();
 				context.schedule(undated ? context.time().plusMillis(lease.millis()) : request.leaseEnd(),
 						new EndLease(entry.getKey(), lease.renewed()));

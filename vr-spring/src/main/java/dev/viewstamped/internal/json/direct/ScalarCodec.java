@@ -9,7 +9,6 @@ import java.util.UUID;
 import java.util.function.Function;
 
 import dev.viewstamped.internal.json.mapper.NotDirectException;
-import dev.viewstamped.internal.json.mapper.StableText;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -137,7 +136,7 @@ enum ScalarCodec implements DirectCodec {
 	}
 
 	static byte[] ascii(Object value) {
-		return StableText.of(value).getBytes(StandardCharsets.ISO_8859_1);
+		return value.toString().getBytes(StandardCharsets.ISO_8859_1);
 	}
 
 	/**
@@ -146,7 +145,7 @@ enum ScalarCodec implements DirectCodec {
 	static <T> T readLiteral(JsonInput in, Function<String, T> parser) throws NotDirectException {
 		String text = in.readLiteral();
 		T value = parser.apply(text);
-		NotDirectException.require(text.equals(StableText.of(value)));
+		NotDirectException.require(text.equals(value.toString()));
 		return value;
 	}
 

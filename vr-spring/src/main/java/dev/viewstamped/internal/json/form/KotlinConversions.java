@@ -52,11 +52,11 @@ final class KotlinConversions {
 		Object companion = kotlin.time.Duration.Companion;
 		Method print = ValueClass.function(type, "toIsoString");
 		Method parse = ValueClass.function(companion.getClass(), "parseIsoString");
-		return Conversion.of(Object.class, Duration.class,
-				(value) -> Duration.parse((String) ReflectionUtils.invokeMethod(print, null, duration.unbox(value))),
-				// Kotlin 2.2 would read "PT-1.5S" as -0.5 seconds
-				(stored) -> duration.box(ReflectionUtils.invokeMethod(parse, companion,
-						(stored.isNegative() ? "-" : "") + stored.abs())))
+		return Conversion
+			.of(Object.class, Duration.class,
+					(value) -> Duration
+						.parse((String) ReflectionUtils.invokeMethod(print, null, duration.unbox(value))),
+					(stored) -> duration.box(ReflectionUtils.invokeMethod(parse, companion, stored.toString())))
 			.exact();
 	}
 

@@ -30,7 +30,6 @@ import tools.jackson.databind.introspect.AnnotatedClass;
 import tools.jackson.databind.introspect.AnnotatedMember;
 import tools.jackson.databind.introspect.JacksonAnnotationIntrospector;
 import tools.jackson.databind.introspect.PotentialCreator;
-import tools.jackson.databind.ser.std.ToStringSerializer;
 
 import org.springframework.core.KotlinDetector;
 import org.springframework.util.ReflectionUtils;
@@ -71,15 +70,11 @@ public final class ExactAnnotations extends JacksonAnnotationIntrospector {
 	}
 
 	/**
-	 * Write a property that Kotlin has unboxed like its value class, and a number in
-	 * quotes with the same digits on every JDK.
+	 * Write a property that Kotlin has unboxed like its value class.
 	 */
 	@Override
 	public @Nullable Object findSerializer(MapperConfig<?> config, Annotated annotated) {
 		Object declared = super.findSerializer(config, annotated);
-		if (declared == ToStringSerializer.class && StableText.isFloatingPoint(annotated.getRawType())) {
-			return StableText.AS_STRING;
-		}
 		ConvertedType unboxed = (declared == null) ? ConvertedType.ofUnboxed(config, annotated) : null;
 		return (unboxed != null) ? unboxed.serializer() : declared;
 	}
@@ -157,7 +152,7 @@ public final class ExactAnnotations extends JacksonAnnotationIntrospector {
 			return null;
 		}
 		if (constructors.size() == 1 && withoutParameters.isEmpty()) {
-			PotentialCreator only = constructors.get(0).introspectParamNames(config);
+			PotentialCreator only = constructors.getFirst().introspectParamNames(config);
 			return only.hasNameOrInjectForAllParams(config) ? only : null;
 		}
 		if (type.getRawType().isRecord() || RoundTripCheck.isJdkClass(type.getRawType())
@@ -170,7 +165,7 @@ public final class ExactAnnotations extends JacksonAnnotationIntrospector {
 			.toList();
 		boolean ambiguous = longestFirst.size() > 1
 				&& longestFirst.get(0).paramCount() == longestFirst.get(1).paramCount();
-		return (longestFirst.isEmpty() || ambiguous) ? null : longestFirst.get(0);
+		return (longestFirst.isEmpty() || ambiguous) ? null : longestFirst.getFirst();
 	}
 
 	/**
@@ -188,7 +183,8 @@ public final class ExactAnnotations extends JacksonAnnotationIntrospector {
 	}
 
 	/**
-	 * Also find the annotations that Kotlin has moved to a synthetic constructor.
+	 * Also find the annotations that Kotlin puts only on a synthetic constructor, as it
+	 * does for {@code @param:JsonProperty} beside a parameter of a value class.
 	 */
 	@Override
 	protected <A extends Annotation> @Nullable A _findAnnotation(Annotated annotated, Class<A> type) {

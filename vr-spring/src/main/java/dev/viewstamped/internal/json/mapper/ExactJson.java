@@ -21,7 +21,6 @@ import dev.viewstamped.internal.support.FrameworkClasses;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.StreamReadConstraints;
 import tools.jackson.core.StreamWriteConstraints;
-import tools.jackson.core.StreamWriteFeature;
 import tools.jackson.core.TokenStreamFactory;
 import tools.jackson.core.TokenStreamLocation;
 import tools.jackson.core.exc.StreamConstraintsException;
@@ -140,8 +139,6 @@ public final class ExactJson {
 				.maxStringLength(Integer.MAX_VALUE)
 				.build())
 			.streamWriteConstraints(StreamWriteConstraints.builder().maxNestingDepth(MAX_DEPTH).build())
-			// The same digits on every JDK
-			.enable(StreamWriteFeature.USE_FAST_DOUBLE_WRITER)
 			// Many hash collisions among the keys of a map must not cause a failure
 			.disable(TokenStreamFactory.Feature.FAIL_ON_SYMBOL_HASH_OVERFLOW)
 			// Thread-local buffers are cheaper than a shared pool

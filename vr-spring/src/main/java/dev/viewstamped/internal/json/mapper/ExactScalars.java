@@ -205,7 +205,10 @@ final class ExactScalars extends ValueDeserializerModifier {
 					.equals(FRACTION_PADDING.matcher(stored).replaceAll("$1"));
 	}
 
-	/** Java 19 has changed the last digits of some very large and small numbers. */
+	/**
+	 * Format 1 may have other last digits for some very large and small numbers, as the
+	 * {@code toString} of Java 17 printed them.
+	 */
 	private static boolean isPrintedByAnotherJdk(Object value, String text) {
 		if (!(value instanceof Double || value instanceof Float) || !SCIENTIFIC.matcher(text).matches()) {
 			return false;

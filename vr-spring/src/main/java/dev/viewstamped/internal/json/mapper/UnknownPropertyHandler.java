@@ -1,15 +1,9 @@
 package dev.viewstamped.internal.json.mapper;
 
-import java.util.List;
-
-import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
-import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import tools.jackson.core.JsonParser;
 import tools.jackson.databind.DeserializationContext;
 import tools.jackson.databind.ValueDeserializer;
 import tools.jackson.databind.deser.DeserializationProblemHandler;
-
-import org.springframework.core.annotation.AnnotationUtils;
 
 /**
  * Receives the properties that a class does not know, and skips their values.
@@ -26,21 +20,9 @@ public abstract class UnknownPropertyHandler extends DeserializationProblemHandl
 	@Override
 	public final boolean handleUnknownProperty(DeserializationContext context, JsonParser parser,
 			ValueDeserializer<?> deserializer, Object object, String name) {
-		if (!isIgnored(name, (object instanceof Class<?> type) ? type : object.getClass())) {
-			onUnknown(name, parser, deserializer, context);
-		}
+		onUnknown(name, parser, deserializer, context);
 		parser.skipChildren();
 		return true;
-	}
-
-	/** Jackson 3.1.0 also reports the ignored properties of a record. */
-	private static boolean isIgnored(String name, Class<?> type) {
-		JsonIgnoreProperties ignored = AnnotationUtils.findAnnotation(type, JsonIgnoreProperties.class);
-		JsonTypeInfo typeId = AnnotationUtils.findAnnotation(type, JsonTypeInfo.class);
-		return (ignored != null && !ignored.allowGetters() && !ignored.allowSetters()
-				&& List.of(ignored.value()).contains(name))
-				|| (typeId != null && name
-					.equals(typeId.property().isEmpty() ? typeId.use().getDefaultPropertyName() : typeId.property()));
 	}
 
 }

@@ -276,7 +276,7 @@ class LockTableTests {
 	@Test
 	void extensionWhoseTimeIsUnknownCountsFromTheEndOfTheSession() {
 		requestForHours(JOB, 6);
-		// An earlier build stored every extension like this one, which follows its grant
+		// Format 1 may have any extension like this one, which follows its grant
 		// at once
 		run(new RenewLock(new LockRequestId(SHOP, 1), 1, TimeUnit.HOURS.toMillis(6), false, false));
 		passHours(7);

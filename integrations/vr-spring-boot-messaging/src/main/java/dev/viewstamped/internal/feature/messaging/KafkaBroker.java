@@ -123,7 +123,8 @@ public final class KafkaBroker implements Broker {
 		public void install(Object listener, WaitingListener advice) {
 			new KafkaRedelivery(advice).install(this.container);
 			if (isAsynchronous()) {
-				// A proxy would hide the listener's class, which Spring Kafka 4.0 tests
+				// Its message is acknowledged before its outcome is known, so it cannot
+				// wait
 				return;
 			}
 			ProxyFactory factory = advice.proxyFactory(listener);
@@ -189,11 +190,7 @@ public final class KafkaBroker implements Broker {
 
 		@Override
 		public boolean isAsynchronous() {
-			Object target = listener();
-			while (target instanceof DelegatingMessageListener<?> delegating) {
-				target = delegating.getDelegate();
-			}
-			return target instanceof AsyncRepliesAware aware && aware.isAsyncReplies();
+			return listener() instanceof AsyncRepliesAware aware && aware.isAsyncReplies();
 		}
 
 	}
