@@ -20,6 +20,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.PriorityQueue;
 import java.util.Properties;
+import java.util.SequencedMap;
+import java.util.SequencedSet;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -88,27 +90,23 @@ public record CollectionTraits(String behaviour, @Nullable Comparator<?> compara
 		if (container.getClass() == LinkedHashMap.class && !isInAccessOrder((LinkedHashMap<?, ?>) container)) {
 			return ORDERED;
 		}
-		if (container instanceof SortedMap<?, ?> map) {
-			return sorted(map.comparator());
-		}
-		if (container instanceof SortedSet<?> set) {
-			return sorted(set.comparator());
-		}
-		if (container instanceof PriorityQueue<?> queue) {
-			return sorted(queue.comparator());
-		}
-		if (container instanceof PriorityBlockingQueue<?> queue) {
-			return sorted(queue.comparator());
-		}
-		if (container instanceof EnumSet || container instanceof EnumMap) {
-			return ENUMS;
-		}
+		return switch (container) {
+case SortedMap<?, ?> map -> sorted(map.comparator());
+case SortedSet<?> set -> sorted(set.comparator());
+case PriorityQueue<?> queue -> sorted(queue.comparator());
+case PriorityBlockingQueue<?> queue -> sorted(queue.comparator());
+case EnumSet<?> _, EnumMap<?, ?> _ -> ENUMS;
+default -> unsorted(container);
+};
+	}
+
+	private static CollectionTraits unsorted(Object container) {
 		Object wrapped = (container instanceof List) ? null : wrappedBy(container);
 		if (wrapped != null) {
 			return of(wrapped);
 		}
 		String behaviour = behaviourOf(container);
-		boolean ordered = container instanceof LinkedHashMap || container instanceof LinkedHashSet
+		boolean ordered = container instanceof SequencedMap || container instanceof SequencedSet
 				|| container instanceof CopyOnWriteArraySet || !(container instanceof Set || container instanceof Map);
 		return !behaviour.isEmpty() ? new CollectionTraits(behaviour, null, ordered) : ordered ? ORDERED : UNORDERED;
 	}
@@ -145,19 +143,18 @@ public record CollectionTraits(String behaviour, @Nullable Comparator<?> compara
 		if (isCustom(container)) {
 			return "is a " + container.getClass().getName();
 		}
-		if (container instanceof IdentityHashMap || container instanceof WeakHashMap) {
-			return "depends on the identity of its keys";
-		}
-		if (container instanceof BlockingQueue<?> queue
-				&& (long) queue.remainingCapacity() + queue.size() < Integer.MAX_VALUE) {
-			return "has a capacity of " + (queue.remainingCapacity() + queue.size());
-		}
-		if (container instanceof Properties properties) {
-			Properties defaults = (Properties) properties.clone();
-			defaults.clear();
-			return defaults.stringPropertyNames().isEmpty() ? "" : "has defaults";
-		}
-		return (container instanceof LinkedHashMap<?, ?> map && isInAccessOrder(map)) ? "is in access order" : "";
+		return switch (container) {
+			case IdentityHashMap<?, ?> _, WeakHashMap<?, ?> _ -> "depends on the identity of its keys";
+			case BlockingQueue<?> queue when (long) queue.remainingCapacity() + queue.size() < Integer.MAX_VALUE -> "has a capacity of " + (queue.remainingCapacity() + queue.size());
+			case Properties properties -> {
+				Properties defaults = (Properties) properties.clone();
+				defaults.clear();
+				yield defaults.stringPropertyNames().isEmpty() ? "" : "has defaults";
+			}
+			case LinkedHashMap<?, ?> map -> isInAccessOrder(map) ? "is in access order" : "";
+case SequencedMap<?, ?> view when view.reversed() instanceof LinkedHashMap<?, ?> map -> behaviourOf(map);
+			default -> "";
+		};
 	}
 
 	/**

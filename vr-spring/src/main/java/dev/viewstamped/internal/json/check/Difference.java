@@ -1,5 +1,11 @@
 package dev.viewstamped.internal.json.check;
 
+import java.lang.reflect.Modifier;
+import java.util.Collection;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedSet;
+
 import dev.viewstamped.internal.json.form.ValueClass;
 import org.jspecify.annotations.Nullable;
 
@@ -13,18 +19,34 @@ public record Difference(String path, String problem, String remedy) {
 
 	private static final int MAX_VALUE_LENGTH = 50;
 
-	static Difference ofClass(Class<?> written, Class<?> read) {
-		String name = written.getSimpleName();
-		return new Difference("",
-				"is a %s but would be read back as a %s".formatted(written.getTypeName(), read.getTypeName()),
-				read.isAssignableFrom(written)
-						? "Declare it with its actual type, or add @JsonTypeInfo to the declared type"
-						: "Declare it as a %s, for example in a record or in a Map<String, %s>".formatted(name, name));
+	static Difference ofClass(Object written, Object read) {
+		return new Difference("", "is a %s but would be read back as a %s".formatted(written.getClass().getTypeName(),
+				read.getClass().getTypeName()), remedyOfClass(written, read));
+	}
+
+	private static String remedyOfClass(Object written, Object read) {
+		Class<?> type = written.getClass();
+		// The class of a view cannot be declared, and no class brings a comparator back
+		if (isContainer(written) && isContainer(read) && RoundTripCheck.isJdkClass(type)
+				&& (!Modifier.isPublic(type.getModifiers()) || CollectionTraits.of(written).comparator() != null)) {
+			boolean plainSet = written instanceof Set && !(written instanceof SortedSet);
+			return (plainSet ? "Declare it as a Set, or copy" : "Copy") + " it into a new "
+					+ read.getClass().getSimpleName();
+		}
+		return read.getClass().isAssignableFrom(type)
+				? "Declare it with its actual type, or add @JsonTypeInfo to the declared type"
+				: "Declare it as a %s, for example in a record or in a Map<String, %1$s>"
+					.formatted(type.getSimpleName());
+	}
+
+	private static boolean isContainer(Object object) {
+		return object instanceof Collection || object instanceof Map;
 	}
 
 	static Difference ofBehaviour(String behaviour) {
-		return new Difference("", behaviour + ", which would be lost", "Declare it with its actual type, create it "
-				+ "in the field's initializer, or copy it into a plain list, set or map");
+		return new Difference("", behaviour + ", which would be lost",
+				"Copy it into a plain list, set or map, and declare it as one. "
+						+ "To keep that behaviour, declare its actual type, and create it in the field's initializer");
 	}
 
 	static Difference ofKey(Object written, Object read) {

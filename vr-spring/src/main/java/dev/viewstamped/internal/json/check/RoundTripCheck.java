@@ -150,7 +150,7 @@ public final class RoundTripCheck {
 			return compareTrusted(written, read);
 		}
 		if (type != read.getClass() && !KIND.get(type).isInstance(read) && !isEquivalentForReading(written, read)) {
-			return Difference.ofClass(type, read.getClass());
+			return Difference.ofClass(written, read);
 		}
 		Optional<List<Field>> fields = FIELDS.get(type);
 		if (fields.isEmpty()) {
@@ -190,7 +190,7 @@ public final class RoundTripCheck {
 		Class<?> type = written.getClass();
 		// The application cannot declare a class that is not public
 		if (type != read.getClass() && (Modifier.isPublic(type.getModifiers()) || !written.equals(read))) {
-			return Difference.ofClass(type, read.getClass());
+			return Difference.ofClass(written, read);
 		}
 		if (BeanUtils.isSimpleValueType(type) && written.equals(read)) {
 			return null;
@@ -361,7 +361,7 @@ public final class RoundTripCheck {
 			@Nullable Difference inOrder) {
 		Map<Integer, List<Object>> unmatched = new HashMap<>();
 		for (Object copy : read) {
-			unmatched.computeIfAbsent(fingerprint(copy, FINGERPRINT_DEPTH), (key) -> new ArrayList<>()).add(copy);
+			unmatched.computeIfAbsent(fingerprint(copy, FINGERPRINT_DEPTH), (_) -> new ArrayList<>()).add(copy);
 		}
 		int index = 0;
 		for (Object element : written) {
