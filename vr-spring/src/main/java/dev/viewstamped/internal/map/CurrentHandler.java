@@ -1,36 +1,31 @@
 package dev.viewstamped.internal.map;
 
+import java.lang.ScopedValue.CallableOp;
+
 import dev.viewstamped.CallerContext;
 import dev.viewstamped.CommandContext;
+import dev.viewstamped.internal.thread.ThreadScopedValue;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Thread-local holder for the view of the replicated state that the running handler or
- * read uses. Access from any other thread is rejected, because it would not belong to any
- * command, query or read.
+ * Holds the view of the replicated state that the running handler or read uses. Access
+ * from any other thread is rejected, because it would not belong to any command, query or
+ * read.
  */
 public final class CurrentHandler {
 
 	private static final String HOW_TO_CALL = "If the method is a handler, call it from another bean, because "
 			+ "a call on 'this' bypasses the proxy. If it takes a record, send the record with VrOperations";
 
-	@SuppressWarnings("ThreadLocalUsage") // One JVM may run several replicas
-	private final ThreadLocal<@Nullable StateView> current = new ThreadLocal<>();
+	private final ThreadScopedValue<StateView> current = new ThreadScopedValue<>();
 
-	public <T extends @Nullable Object> T run(StateView view, Call<T> handler) throws Throwable {
+	public <T extends @Nullable Object> T run(StateView view, CallableOp<T, Throwable> handler) throws Throwable {
 		if (isRunning()) {
 			throw new IllegalStateException(
 					"A handler is already running on thread '%s'. Call the other handler's method directly"
 						.formatted(Thread.currentThread().getName()));
 		}
-		this.current.set(view);
-		try {
-			return handler.call();
-		}
-		finally {
-			// Set null, because ThreadLocal.remove() takes longer than a fast query
-			this.current.set(null);
-		}
+		return this.current.call(view, handler);
 	}
 
 	/**
@@ -44,15 +39,9 @@ public final class CurrentHandler {
 	 * Run a read on the calling thread. Reads may nest: the outer view is restored
 	 * afterwards.
 	 */
-	public <T extends @Nullable Object, E extends Throwable> T read(StateView view, Read<T, E> read) throws E {
-		StateView outer = this.current.get();
-		this.current.set(view);
-		try {
-			return read.call();
-		}
-		finally {
-			this.current.set(outer);
-		}
+	public <T extends @Nullable Object, E extends Throwable> T read(StateView view, CallableOp<T, E> read) throws E {
+
+		return this.current.call(view, read);
 	}
 
 	/**
@@ -147,26 +136,6 @@ public final class CurrentHandler {
 					+ "requested them, on its own thread and before it returns. Collect them there, for example with toList()")
 				.formatted(map));
 		}
-	}
-
-	/**
-	 * Callback that invokes a handler.
-	 */
-	@FunctionalInterface
-	public interface Call<T extends @Nullable Object> {
-
-		T call() throws Throwable;
-
-	}
-
-	/**
-	 * Callback that reads the state.
-	 */
-	@FunctionalInterface
-	public interface Read<T extends @Nullable Object, E extends Throwable> {
-
-		T call() throws E;
-
 	}
 
 }

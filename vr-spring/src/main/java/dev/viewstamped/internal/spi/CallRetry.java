@@ -1,5 +1,6 @@
 package dev.viewstamped.internal.spi;
 
+import java.lang.ScopedValue.CallableOp;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -12,6 +13,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 import dev.viewstamped.VrException;
+import dev.viewstamped.internal.thread.ThreadScopedValue;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  */
 public abstract class CallRetry {
 
-	private static final ThreadLocal<@Nullable CallRetry> BOUND = new ThreadLocal<>();
+	private static final ThreadScopedValue<CallRetry> BOUND = new ThreadScopedValue<>();
 
 	private boolean calling;
 
@@ -38,13 +40,10 @@ public abstract class CallRetry {
 	protected abstract <T extends @Nullable Object> T retry(VrException failure, Supplier<T> call);
 
 	/**
-	 * Set the retry of the calling thread.
-	 * @return the previous one, which the caller must restore
+	 * Run an operation whose blocking calls on this thread use this retry.
 	 */
-	public static @Nullable CallRetry bind(@Nullable CallRetry retry) {
-		CallRetry previous = BOUND.get();
-		BOUND.set(retry);
-		return previous;
+	public final <T extends @Nullable Object, X extends Throwable> T during(CallableOp<T, X> operation) throws X {
+		return BOUND.call(this, operation);
 	}
 
 	public static @Nullable CallRetry current() {
@@ -88,13 +87,13 @@ public abstract class CallRetry {
 		try {
 			reply.get(timeout.toNanos(), TimeUnit.NANOSECONDS);
 		}
-		catch (TimeoutException ex) {
+		catch (TimeoutException _) {
 			retry.awaitReply(reply);
 		}
-		catch (ExecutionException ex) {
+		catch (ExecutionException _) {
 			// The caller gets the failure from the reply
 		}
-		catch (InterruptedException ex) {
+		catch (InterruptedException _) {
 			Thread.currentThread().interrupt();
 		}
 		finally {

@@ -17,6 +17,7 @@ import dev.viewstamped.internal.handler.execution.LocalSnapshots.Answer;
 import dev.viewstamped.internal.protocol.message.QueryReply;
 import dev.viewstamped.internal.protocol.state.SnapshotTooOldException;
 import dev.viewstamped.internal.spi.CallRetry;
+import dev.viewstamped.internal.thread.ThreadScopedValue;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,8 +38,7 @@ final class LocalReads {
 	private final Duration timeout;
 
 	/** The snapshot of the {@code VrOperations.read} that this thread is running. */
-	@SuppressWarnings("ThreadLocalUsage") // One JVM may run several replicas
-	private final ThreadLocal<@Nullable LocalSnapshot> open = new ThreadLocal<>();
+	private final ThreadScopedValue<LocalSnapshot> open = new ThreadScopedValue<>();
 
 	LocalReads(LocalSnapshots snapshots, Queries queries, Duration timeout) {
 		this.snapshots = snapshots;
@@ -62,13 +62,7 @@ final class LocalReads {
 			return result.apply(read.get(), outer.token());
 		}
 		LocalSnapshot snapshot = CallRetry.call(() -> awaitSnapshot(consistency, after));
-		this.open.set(snapshot);
-		try {
-			return result.apply(this.snapshots.read(snapshot, read::get), snapshot.token());
-		}
-		finally {
-			this.open.set(null);
-		}
+		return this.open.call(snapshot, () -> result.apply(this.snapshots.read(snapshot, read::get), snapshot.token()));
 	}
 
 	/**

@@ -30,8 +30,8 @@ public final class ContextPropagation {
 
 	private static final Log logger = NonBlockingLog.of(ContextPropagation.class);
 
-	/** Set while this thread captures its user and headers, to prevent recursion. */
-	private final ThreadLocal<Boolean> capturing = ThreadLocal.withInitial(() -> false);
+	/** Bound while this thread captures its user and headers, to prevent recursion. */
+	private final ScopedValue<Boolean> capturing = ScopedValue.newInstance();
 
 	private final ThrottledLog throttled = new ThrottledLog(logger, System::nanoTime);
 
@@ -73,17 +73,12 @@ public final class ContextPropagation {
 	public CallEnvelope caller() {
 		PrincipalHolder principals = this.sources.principals();
 		List<CallInterceptor> interceptors = this.sources.interceptors();
-		if ((principals == null && interceptors.isEmpty()) || this.capturing.get()) {
+		if ((principals == null && interceptors.isEmpty()) || this.capturing.isBound()) {
 			return CallEnvelope.EMPTY;
 		}
-		this.capturing.set(true);
-		try {
-			return CallEnvelope.of((principals != null) ? principals.get() : CallerPrincipal.NONE,
-					headersFrom(interceptors), Map.of());
-		}
-		finally {
-			this.capturing.set(false);
-		}
+		return ScopedValue.where(this.capturing, true)
+			.call(() -> CallEnvelope.of((principals != null) ? principals.get() : CallerPrincipal.NONE,
+					headersFrom(interceptors), Map.of()));
 	}
 
 	private static Map<String, String> headersFrom(List<CallInterceptor> interceptors) {

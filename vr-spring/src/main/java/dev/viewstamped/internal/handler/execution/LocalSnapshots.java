@@ -1,5 +1,6 @@
 package dev.viewstamped.internal.handler.execution;
 
+import java.lang.ScopedValue.CallableOp;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
@@ -76,8 +77,8 @@ public final class LocalSnapshots {
 	/**
 	 * Let the calling thread read a snapshot through the replicated maps.
 	 */
-	public <T extends @Nullable Object, E extends Throwable> T read(LocalSnapshot snapshot,
-			CurrentHandler.Read<T, E> read) throws E {
+	public <T extends @Nullable Object, E extends Throwable> T read(LocalSnapshot snapshot, CallableOp<T, E> read)
+			throws E {
 		Runnable close = snapshot.view().open();
 		try {
 			return this.handlers.read(snapshot.view(), read);

@@ -1,5 +1,6 @@
 package dev.viewstamped.internal.handler.execution;
 
+import java.lang.ScopedValue.CallableOp;
 import java.util.Objects;
 import java.util.function.Supplier;
 
@@ -8,7 +9,6 @@ import dev.viewstamped.internal.handler.FailedCall;
 import dev.viewstamped.internal.handler.Handler;
 import dev.viewstamped.internal.handler.HandlerKind;
 import dev.viewstamped.internal.handler.context.CallScope;
-import dev.viewstamped.internal.map.CurrentHandler;
 import dev.viewstamped.internal.map.StateView;
 import dev.viewstamped.internal.protocol.state.ChangeSignal;
 import dev.viewstamped.internal.protocol.state.HandlerResult;
@@ -74,7 +74,7 @@ final class ServiceReader {
 		}
 	}
 
-	private <T extends @Nullable Object> T call(Handler handler, CurrentHandler.Call<T> call) throws Throwable {
+	private <T extends @Nullable Object> T call(Handler handler, CallableOp<T, Throwable> call) throws Throwable {
 		long startNanos = this.environment.nanoTime().getAsLong();
 		try {
 			this.state.calledBy(this.envelope, handler.name());

@@ -46,7 +46,7 @@ public final class BeanCallValidator implements CallValidator {
 	/** Cached constraints, keyed by handler method or by command or query class. */
 	private final Map<Object, Constraints> constraints = new ConcurrentHashMap<>();
 
-	private final ThreadLocal<Boolean> validating = ThreadLocal.withInitial(() -> false);
+	private final ScopedValue<Boolean> validating = ScopedValue.newInstance();
 
 	/**
 	 * Create a validator, and inspect the constraints of the local handlers.
@@ -101,31 +101,24 @@ public final class BeanCallValidator implements CallValidator {
 
 	@Override
 	public boolean isValidating() {
-		return this.validating.get();
+		return this.validating.orElse(false);
 	}
 
 	private @Nullable RuntimeException run(Supplier<Set<ConstraintViolation<Object>>> validation) {
-		boolean sending = !this.handlers.isRunning();
-		if (sending) {
-			this.validating.set(true);
-		}
+		boolean sending = isValidating() || !this.handlers.isRunning();
 		try {
-			Set<ConstraintViolation<Object>> violations = this.handlers.read(NO_STATE, validation::get);
+			Set<ConstraintViolation<Object>> violations = ScopedValue.where(this.validating, sending)
+				.call(() -> this.handlers.read(NO_STATE, validation::get));
 			return violations.isEmpty() ? null : new InvalidCallException(violations);
 		}
 		catch (ValidationException ex) {
 			throw (NestedExceptionUtils.getRootCause(ex) instanceof StateAccessException access) ? access : ex;
 		}
-		finally {
-			if (sending) {
-				this.validating.remove();
-			}
-		}
 	}
 
 	private Constraints constraintsOf(Class<?> messageClass) {
 		Constraints known = this.constraints.get(messageClass);
-		return (known != null) ? known : this.constraints.computeIfAbsent(messageClass, (key) -> {
+		return (known != null) ? known : this.constraints.computeIfAbsent(messageClass, (_) -> {
 			Handler handler = this.registry.commandOf(messageClass);
 			handler = (handler != null) ? handler : this.registry.queryOf(messageClass);
 			return new Constraints(this.validator.get().getConstraintsForClass(messageClass).isBeanConstrained(),
@@ -135,7 +128,7 @@ public final class BeanCallValidator implements CallValidator {
 
 	private Constraints constraintsOf(Method method, Class<?> beanType) {
 		Constraints known = this.constraints.get(method);
-		return (known != null) ? known : this.constraints.computeIfAbsent(method, (key) -> {
+		return (known != null) ? known : this.constraints.computeIfAbsent(method, (_) -> {
 			MethodDescriptor descriptor = this.validator.get()
 				.getConstraintsForClass(beanType)
 				.getConstraintsForMethod(method.getName(), method.getParameterTypes());

@@ -48,7 +48,7 @@ public final class WaitingListener implements MethodInterceptor {
 
 	/** The schedules by message. They outlive a delivery, so a limit spans several. */
 	private final ConcurrentLruCache<Object, RetrySchedule> schedules = new ConcurrentLruCache<>(1024,
-			(key) -> new RetrySchedule());
+			(_) -> new RetrySchedule());
 
 	private final ListenerContainer container;
 
@@ -88,13 +88,13 @@ public final class WaitingListener implements MethodInterceptor {
 			return invocation.proceed();
 		}
 		Delivery delivery = new Delivery(Objects.requireNonNull(invocation.getArguments()[0]));
-		CallRetry outer = CallRetry.bind(delivery);
 		try {
-			delivery.run((ProxyMethodInvocation) invocation);
-			return null;
+			return delivery.during(() -> {
+				delivery.run((ProxyMethodInvocation) invocation);
+				return null;
+			});
 		}
 		finally {
-			CallRetry.bind(outer);
 			delivery.endWait();
 		}
 	}
@@ -316,7 +316,7 @@ public final class WaitingListener implements MethodInterceptor {
 					}
 				}
 			}
-			catch (InterruptedException ex) {
+			catch (InterruptedException _) {
 				Thread.currentThread().interrupt();
 			}
 			return false;

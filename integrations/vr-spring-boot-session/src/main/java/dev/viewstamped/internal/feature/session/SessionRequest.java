@@ -30,11 +30,8 @@ public final class SessionRequest implements SessionFailures {
 
 	private static final ThreadLocal<SessionRequest> CURRENT = new ThreadLocal<>();
 
-	/**
-	 * Which kind of framework code is looking up HTTP sessions on this thread, or
-	 * {@code null} while application code runs.
-	 */
-	private static final ThreadLocal<@Nullable Caller> CALLER = new ThreadLocal<>();
+	/** Which kind of code is looking up HTTP sessions on this thread. */
+	private static final ScopedValue<Caller> CALLER = ScopedValue.newInstance();
 
 	private volatile @Nullable HttpServletRequest request;
 
@@ -83,28 +80,25 @@ public final class SessionRequest implements SessionFailures {
 	 */
 	<T extends @Nullable Object> T resolve(Supplier<T> call) {
 		Runnable unbind = bind();
-		Caller previous = enter(Caller.SPRING_SESSION);
 		try {
-			T result = call.get();
+			T result = as(Caller.SPRING_SESSION).call(call::get);
 			if (result instanceof HttpSession) {
 				this.sessionUsed = true;
 			}
 			return result;
 		}
 		finally {
-			enter(previous);
 			unbind.run();
 		}
 	}
 
-	/**
-	 * Set the kind of code that this thread is running ({@code null} for application
-	 * code), and return the previous kind.
-	 */
-	static @Nullable Caller enter(@Nullable Caller caller) {
-		Caller previous = CALLER.get();
-		CALLER.set(caller);
-		return previous;
+	/** Return a binding under which code runs as the given kind. */
+	static ScopedValue.Carrier as(Caller caller) {
+		return ScopedValue.where(CALLER, caller);
+	}
+
+	private static Caller caller() {
+		return CALLER.orElse(Caller.APPLICATION);
 	}
 
 	/**
@@ -112,13 +106,7 @@ public final class SessionRequest implements SessionFailures {
 	 * from the group.
 	 */
 	public static <T extends @Nullable Object> T usingOwnSession(Supplier<T> lookup) {
-		Caller previous = enter(Caller.LOOKUP);
-		try {
-			return lookup.get();
-		}
-		finally {
-			enter(previous);
-		}
+		return as(Caller.LOOKUP).call(lookup::get);
 	}
 
 	public @Nullable ReplicatedSession own(String id) {
@@ -131,7 +119,7 @@ public final class SessionRequest implements SessionFailures {
 	}
 
 	public void onCreated(ReplicatedSession created) {
-		if (CALLER.get() == Caller.SPRING_SESSION) {
+		if (caller() == Caller.SPRING_SESSION) {
 			this.session = created;
 		}
 	}
@@ -144,14 +132,14 @@ public final class SessionRequest implements SessionFailures {
 	 */
 	public @Nullable ReplicatedSession find(String id, Function<String, @Nullable ReplicatedSession> loader) {
 		ReplicatedSession own = own(id);
-		if (own != null && CALLER.get() != null) {
+		if (own != null && caller() != Caller.APPLICATION) {
 			return own;
 		}
 		if (this.invalidIds.contains(id)) {
 			return null;
 		}
 		ReplicatedSession found = loader.apply(id);
-		if (CALLER.get() == Caller.SPRING_SESSION) {
+		if (caller() == Caller.SPRING_SESSION) {
 			if (found == null) {
 				this.invalidIds.add(id);
 			}
@@ -252,8 +240,11 @@ public final class SessionRequest implements SessionFailures {
 		this.servletReached = true;
 	}
 
-	/** The kinds of framework code that look up sessions. */
+	/** The kinds of code that look up sessions. */
 	enum Caller {
+
+		/** Application code, which gets each session from the group. */
+		APPLICATION,
 
 		/** Spring Session's filter, which finds or creates the request's own session. */
 		SPRING_SESSION,

@@ -86,13 +86,7 @@ public final class SessionRequestFilter implements Filter {
 			if (errorPage) {
 				// Do not call Spring Session's filter here, because the servlet container
 				// itself runs that filter for an error dispatch
-				Caller outer = SessionRequest.enter(Caller.LOOKUP);
-				try {
-					chain.doFilter(request, response);
-				}
-				finally {
-					SessionRequest.enter(outer);
-				}
+				doFilterAs(Caller.LOOKUP, chain, request, response);
 			}
 			else {
 				filterWithSession(state, request, response, chain);
@@ -118,27 +112,33 @@ public final class SessionRequestFilter implements Filter {
 
 	private void filterWithSession(SessionRequest state, HttpServletRequest request, HttpServletResponse response,
 			FilterChain chain) throws IOException, ServletException {
-		Caller outer = SessionRequest.enter(Caller.SPRING_SESSION);
+		FilterChain application = (wrapped, wrappedResponse) -> {
+			if (state.hasOwnSession()) {
+				// Make Spring Session cache whether the session ID is valid. Otherwise it
+				// would look the ID up again if application code commits the response
+				// after an asynchronous dispatch
+				((HttpServletRequest) wrapped).isRequestedSessionIdValid();
+			}
+			doFilterAs(Caller.APPLICATION, chain, new SessionRequestWrapper((HttpServletRequest) wrapped, state),
+					new SessionResponseWrapper((HttpServletResponse) wrappedResponse, state::isSessionUsed));
+		};
+		doFilterAs(Caller.SPRING_SESSION, (in, out) -> this.sessionFilter.get().doFilter(in, out, application), request,
+				response);
+	}
+
+	private static void doFilterAs(Caller caller, FilterChain chain, ServletRequest request, ServletResponse response)
+			throws IOException, ServletException {
 		try {
-			this.sessionFilter.get().doFilter(request, response, (wrapped, wrappedResponse) -> {
-				if (state.hasOwnSession()) {
-					// Make Spring Session cache whether the session ID is valid.
-					// Otherwise it would look the ID up again if application code commits
-					// the response after an asynchronous dispatch
-					((HttpServletRequest) wrapped).isRequestedSessionIdValid();
-				}
-				SessionRequest.enter(null);
-				try {
-					chain.doFilter(new SessionRequestWrapper((HttpServletRequest) wrapped, state),
-							new SessionResponseWrapper((HttpServletResponse) wrappedResponse, state::isSessionUsed));
-				}
-				finally {
-					SessionRequest.enter(Caller.SPRING_SESSION);
-				}
+			SessionRequest.as(caller).call(() -> {
+				chain.doFilter(request, response);
+				return null;
 			});
 		}
-		finally {
-			SessionRequest.enter(outer);
+		catch (IOException | ServletException | RuntimeException ex) {
+			throw ex;
+		}
+		catch (Exception ex) {
+			throw new ServletException(ex);
 		}
 	}
 
@@ -164,7 +164,7 @@ public final class SessionRequestFilter implements Filter {
 		@Override
 		public void onComplete(AsyncEvent event) throws IOException {
 			try {
-				filter(this.state, this.request, this.response, (request, response) -> {
+				filter(this.state, this.request, this.response, (_, _) -> {
 				});
 			}
 			catch (ServletException ex) {
