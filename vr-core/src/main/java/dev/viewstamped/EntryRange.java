@@ -54,7 +54,7 @@ public interface EntryRange<K, V> {
 	 * @throws InvalidCursorException if the string is not a cursor
 	 */
 	default CursorPage<V> page(@Nullable String cursor, int size) {
-		return page(cursor, size, (key, value) -> value);
+		return page(cursor, size, (_, value) -> value);
 	}
 
 	/**

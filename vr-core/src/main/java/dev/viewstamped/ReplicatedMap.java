@@ -142,7 +142,7 @@ public interface ReplicatedMap<K, V> {
 	 */
 	default @Nullable V merge(K key, V value, BiFunction<? super V, ? super V, ? extends @Nullable V> function) {
 		Objects.requireNonNull(value, "'value' must not be null");
-		return compute(key, (same, current) -> (current != null) ? function.apply(current, value) : value);
+		return compute(key, (_, current) -> (current != null) ? function.apply(current, value) : value);
 	}
 
 	/**

@@ -82,7 +82,7 @@ class VrManagementContextConfiguration {
 		@Bean
 		static ServletContextInitializer vrDemoCrashTrigger(ObjectProvider<Demo> demo) {
 			return (servletContext) -> demo
-				.ifAvailable((it) -> servletContext.addListener(new DemoHandler.CrashTrigger()));
+				.ifAvailable((_) -> servletContext.addListener(new DemoHandler.CrashTrigger()));
 		}
 
 		@Configuration(proxyBeanMethods = false)

@@ -181,7 +181,7 @@ public final class EmbeddedVrGroup {
 	private void takeBackup(int memberId, Path file, boolean stale) {
 		ReplicaGroup member = replica(memberId).getBean(ReplicaGroup.class);
 		try {
-			member.extension(BackupExtension.class).orElseThrow().backups().take(stale, (header, content) -> {
+			member.extension(BackupExtension.class).orElseThrow().backups().take(stale, (_, content) -> {
 				try (OutputStream out = Files.newOutputStream(file)) {
 					content.writeTo(out);
 				}

@@ -30,7 +30,7 @@ class VrTestContextBootstrapper extends TestSliceTestContextBootstrapper<VrTest>
 	@Override
 	protected List<ContextCustomizerFactory> getContextCustomizerFactories() {
 		List<ContextCustomizerFactory> factories = new ArrayList<>(super.getContextCustomizerFactories());
-		factories.add((testClass, attributes) -> SliceBeans.of(testClass));
+		factories.add((testClass, _) -> SliceBeans.of(testClass));
 		return factories;
 	}
 

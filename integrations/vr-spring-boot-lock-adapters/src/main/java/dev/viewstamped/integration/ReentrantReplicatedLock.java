@@ -66,7 +66,7 @@ final class ReentrantReplicatedLock implements DistributedLock {
 				try {
 					return acquisition.succeeds();
 				}
-				catch (InterruptedException ex) {
+				catch (InterruptedException _) {
 					interrupted = true;
 				}
 			}

@@ -65,7 +65,7 @@ public final class ReplicatedLockProvider implements ExtensibleLockProvider {
 			}
 			return Optional.ofNullable(lock).map((held) -> new RunLock(configuration, held));
 		}
-		catch (InterruptedException ex) {
+		catch (InterruptedException _) {
 			Thread.currentThread().interrupt();
 			return Optional.empty();
 		}

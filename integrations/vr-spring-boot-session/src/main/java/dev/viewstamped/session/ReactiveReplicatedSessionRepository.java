@@ -44,7 +44,7 @@ public final class ReactiveReplicatedSessionRepository implements ReactiveSessio
 
 	private final SessionFactory sessions;
 
-	private ApplicationEventPublisher publisher = (event) -> {
+	private ApplicationEventPublisher publisher = (_) -> {
 	};
 
 	/**
@@ -69,7 +69,7 @@ public final class ReactiveReplicatedSessionRepository implements ReactiveSessio
 	public ReactiveReplicatedSessionRepository(VrOperations vr, ConversionService serializer,
 			SessionIdGenerator idGenerator, Clock clock) {
 		this.vr = vr;
-		this.sessions = new SessionFactory(serializer, idGenerator, clock, (session, storedIdChanged) -> {
+		this.sessions = new SessionFactory(serializer, idGenerator, clock, (_, _) -> {
 		});
 	}
 
@@ -115,7 +115,7 @@ public final class ReactiveReplicatedSessionRepository implements ReactiveSessio
 			return request
 				.write(WebSessionRequest.call(
 						() -> session.saveLater((command) -> this.vr.submit(command).thenApply(CommandResult::value))))
-				.doOnSuccess((saved) -> request.onSaved(Objects.requireNonNull(session.savedId())));
+				.doOnSuccess((_) -> request.onSaved(Objects.requireNonNull(session.savedId())));
 		});
 	}
 

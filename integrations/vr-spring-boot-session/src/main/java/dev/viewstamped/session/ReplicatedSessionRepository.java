@@ -52,7 +52,7 @@ public final class ReplicatedSessionRepository
 
 	private FlushMode flushMode = FlushMode.ON_SAVE;
 
-	private ApplicationEventPublisher publisher = (event) -> {
+	private ApplicationEventPublisher publisher = (_) -> {
 	};
 
 	/**

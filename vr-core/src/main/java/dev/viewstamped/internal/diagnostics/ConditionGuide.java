@@ -1,5 +1,7 @@
 package dev.viewstamped.internal.diagnostics;
 
+import java.util.Objects;
+
 import dev.viewstamped.GroupCondition.Code;
 import dev.viewstamped.internal.protocol.replica.report.Condition;
 import dev.viewstamped.internal.protocol.replica.report.GroupFacts;
@@ -24,45 +26,47 @@ public final class ConditionGuide {
 	 * @param replica the local replica, or {@code null} in client mode
 	 */
 	public static String of(Condition condition, boolean durable, @Nullable ReplicaReport replica) {
-		boolean oneSided = condition instanceof Condition.OtherGroup || condition instanceof Condition.Succeeded
-				|| condition instanceof Condition.Superseded || condition instanceof Condition.LogMismatch;
+		boolean oneSided = switch (condition) {
+			case Condition.OtherGroup _, Condition.Succeeded _, Condition.Superseded _, Condition.LogMismatch _ -> true;
+			default -> false;
+		};
 		return ((oneSided && replica != null) ? ConflictText.describe(GroupFacts.of(replica)) + ". " : "")
 				+ risk(condition, durable, replica) + ". See docs/" + page(condition, durable) + ".md";
 	}
 
 	private static String risk(Condition condition, boolean durable, @Nullable ReplicaReport replica) {
 		// A failed connection is reported in place of the lost quorum that it causes
-		boolean hidesNoQuorum = replica != null && !replica.quorum().hasQuorum()
-				&& (condition instanceof Condition.PrimaryUnreachable
-						|| (condition instanceof Condition.ConnectionRefused && replica.status().hasLog()));
-		if (condition instanceof Condition.NoQuorum || hidesNoQuorum) {
-			return durable ? "The data is safe while the members' directories are intact"
-					: "Do not restart this instance, because its memory may have the only copy of the data";
-		}
-		if (condition instanceof Condition.NoPrimary it && it.primary() < 0) {
-			return "Only the replicas can tell whether data is at risk";
-		}
-		if (condition instanceof Condition.ConnectionRefused) {
+		boolean lacksQuorum = replica != null && !replica.quorum().hasQuorum();
+		Condition own = (replica != null) ? replica.condition() : null;
+		return switch (condition) {
+			case Condition.NoQuorum _ -> riskWithoutQuorum(durable);
+			case Condition.PrimaryUnreachable _ when lacksQuorum -> riskWithoutQuorum(durable);
+			case Condition.ConnectionRefused _ when lacksQuorum && Objects.requireNonNull(replica).status().hasLog() ->
+				riskWithoutQuorum(durable);
 			// A refusal hides the replica's own condition, but not the risk to its data
-			Condition hidden = (replica != null) ? replica.condition() : null;
-			return (hidden == null || hidden instanceof Condition.ConnectionRefused) ? NO_RISK
-					: risk(hidden, durable, replica);
-		}
-		if (condition instanceof Condition.RestoreBlocked || condition instanceof Condition.HeapTooSmall) {
-			return NO_RISK;
-		}
-		if (condition instanceof Condition.LogMismatch) {
-			return AT_RISK;
-		}
+			case Condition.ConnectionRefused _ ->
+				(own == null || own instanceof Condition.ConnectionRefused) ? NO_RISK : risk(own, durable, replica);
+			case Condition.NoPrimary it when it.primary() < 0 -> "Only the replicas can tell whether data is at risk";
+			case Condition.RestoreBlocked _, Condition.HeapTooSmall _ -> NO_RISK;
+			case Condition.LogMismatch _, Condition.SeveralWitnesses _ -> AT_RISK;
+			default -> risk(condition.code(), durable, replica);
+		};
+	}
+
+	private static String riskWithoutQuorum(boolean durable) {
+		return durable ? "The data is safe while the members' directories are intact"
+				: "Do not restart this instance, because its memory may have the only copy of the data";
+	}
+
+	private static String risk(Code code, boolean durable, @Nullable ReplicaReport replica) {
 		boolean onlyMember = replica != null && replica.configuration().size() == 1
 				&& replica.configuration().contains(replica.memberId());
-		return switch (condition.code()) {
+		return switch (code) {
 			case NO_QUORUM, STATE_TRANSFER, BACKPRESSURE, SLOW_PROCESS, UNAUTHORIZED -> NO_RISK;
 			case RECOVERING -> "This instance does not protect the data yet"
 					+ (durable ? ". Keep its directory, which the group may need" : "");
 			case STATE_LOST, UNDER_REPLICATED, MISSING_ENTRIES, GROUP_REPLACED -> AT_RISK;
-			case MEMBER_MISMATCH -> (condition instanceof Condition.SeveralWitnesses) ? AT_RISK
-					: "Keep this directory, which may have the only copy of the data";
+			case MEMBER_MISMATCH -> "Keep this directory, which may have the only copy of the data";
 			case GROUP_MISMATCH -> "Writes that only this instance has are lost if you "
 					+ (durable ? "delete its directory" : "restart or repair it");
 			case RETIRED -> "The data is safe once the new members have it";
@@ -73,19 +77,20 @@ public final class ConditionGuide {
 	}
 
 	private static String page(Condition condition, boolean durable) {
-		if (condition instanceof Condition.Yielded || condition instanceof Condition.Fenced
-				|| (condition instanceof Condition.Discovering && condition.code() == Code.GROUP_MISMATCH)) {
-			return durable ? "reference/volume-rules" : "reference/discovery-rules";
-		}
-		if (condition instanceof Condition.HeapTooSmall) {
-			return "operations/quota";
-		}
-		if (condition instanceof Condition.CannotRecover || condition instanceof Condition.SeveralWitnesses) {
-			return "operations/witnesses";
-		}
-		return switch (condition.code()) {
-			case STATE_LOST ->
-				(condition instanceof Condition.RestoreBlocked) ? "operations/backups" : "operations/lost-majority";
+		String rules = durable ? "reference/volume-rules" : "reference/discovery-rules";
+		return switch (condition) {
+			case Condition.Yielded _, Condition.Fenced _ -> rules;
+			case Condition.Discovering it when it.code() == Code.GROUP_MISMATCH -> rules;
+			case Condition.HeapTooSmall _ -> "operations/quota";
+			case Condition.CannotRecover _, Condition.SeveralWitnesses _ -> "operations/witnesses";
+			case Condition.RestoreBlocked _ -> "operations/backups";
+			default -> page(condition.code());
+		};
+	}
+
+	private static String page(Code code) {
+		return switch (code) {
+			case STATE_LOST -> "operations/lost-majority";
 			case MEMBER_MISMATCH, RETIRED -> "operations/members";
 			case DIVERGED, STORAGE_ERROR, SLOW_DISK, FILES_LOST -> "operations/storage";
 			case UNDER_REPLICATED, MISSING_ENTRIES -> "operations/witnesses";

@@ -36,59 +36,122 @@ public final class ConditionText {
 	}
 
 	public String of(Condition condition) {
-		if (condition instanceof Condition.Discovering it) {
-			return discovering(it);
-		}
-		return switch (condition.code()) {
-			case NO_QUORUM, RECOVERING, STATE_TRANSFER -> waiting(condition);
-			case STATE_LOST, RETIRED -> outOfService(condition);
-			case UNDER_REPLICATED -> underReplicated((Condition.UnderReplicated) condition);
-			case SLOW_PROCESS -> slowProcess((Condition.SlowProcess) condition);
-			case BACKPRESSURE -> WriteLimitText.of("This replica", ((Condition.AwaitingMemory) condition).awaited());
-			case STUCK_LOOP -> "The event loop is stuck at " + ((Condition.StuckLoop) condition).where()
-					+ ". Check what it waits for. This replica resumes by itself when the wait ends. After five minutes, its liveness check fails, unless it is the only member in memory mode";
-			case MISSING_ENTRIES -> missingEntries((Condition.MissingEntries) condition);
-			case GROUP_REPLACED -> ((Condition.GroupReplaced) condition).reason();
-			default -> fault(condition);
-		};
-	}
-
-	private String waiting(Condition condition) {
-		if (condition instanceof Condition.NoQuorum it) {
-			return (it.size() == 1) ? "Waiting for the only member"
+		return switch (condition) {
+			case Condition.Discovering it -> discovering(it);
+			case Condition.NoQuorum it -> (it.size() == 1) ? "Waiting for the only member"
 					: "Waiting for %s more of %s members".formatted(it.missing(), it.size());
-		}
-		if (condition instanceof Condition.NoPrimary it) {
-			return (it.primary() < 0) ? "Waiting for a primary" : "Waiting for the primary, member " + it.primary()
-					+ ", to connect to this member. Until then, commands cannot be forwarded to it";
-		}
-		if (condition instanceof Condition.PrimaryUnreachable it) {
-			return "This replica cannot exchange messages with the primary, member " + it.primary()
-					+ ". Check the network between the two, in both directions";
-		}
-		if (condition instanceof Condition.Recovering it) {
-			return ((it.diskProblem() != null) ? it.diskProblem() + ". " : "") + phase(it);
-		}
-		if (condition instanceof Condition.Joining it) {
-			return ("Waiting for the group (epoch %s, members %s) to accept %s as a standby. This requires a quorum. "
-					+ "If most members are gone, the condition of a surviving member says how to continue")
-				.formatted(it.configuration().epoch(), addresses(it.configuration(), ", "), it.address());
-		}
-		if (condition instanceof Condition.GroupFull it) {
-			return ("The group has %s members and its limit of %s standbys. This instance joins when another one leaves. "
-					+ "Run further instances with vr.mode=client")
-				.formatted(it.members(), it.standbys());
-		}
-		if (condition instanceof Condition.EnteringEpoch it) {
-			return "The group advanced to epoch " + it.epoch() + ". " + progress(it.progress());
-		}
-		if (condition instanceof Condition.Standby it) {
-			return ("This replica is standby %s in epoch %s and does not vote. %s. To make it a member, include its "
-					+ "address in POST /actuator/vr/reconfiguration")
-				.formatted(it.memberId(), it.epoch(),
-						(it.progress() != null) ? progress(it.progress()) : "It is " + it.lag() + " operations behind");
-		}
-		return progress((Condition.Fetching) condition);
+			case Condition.NoPrimary it ->
+				(it.primary() < 0) ? "Waiting for a primary" : "Waiting for the primary, member " + it.primary()
+						+ ", to connect to this member. Until then, commands cannot be forwarded to it";
+			case Condition.PrimaryUnreachable it -> "This replica cannot exchange messages with the primary, member "
+					+ it.primary() + ". Check the network between the two, in both directions";
+			case Condition.Recovering it -> ((it.diskProblem() != null) ? it.diskProblem() + ". " : "") + phase(it);
+			case Condition.Joining it ->
+				("Waiting for the group (epoch %s, members %s) to accept %s as a standby. This requires a quorum. "
+						+ "If most members are gone, the condition of a surviving member says how to continue")
+					.formatted(it.configuration().epoch(), addresses(it.configuration(), ", "), it.address());
+			case Condition.GroupFull it ->
+				("The group has %s members and its limit of %s standbys. This instance joins when another one leaves. "
+						+ "Run further instances with vr.mode=client")
+					.formatted(it.members(), it.standbys());
+			case Condition.EnteringEpoch it ->
+				"The group advanced to epoch " + it.epoch() + ". " + progress(it.progress());
+			case Condition.Standby it ->
+				("This replica is standby %s in epoch %s and does not vote. %s. To make it a member, include its "
+						+ "address in POST /actuator/vr/reconfiguration")
+					.formatted(it.memberId(), it.epoch(), (it.progress() != null) ? progress(it.progress())
+							: "It is " + it.lag() + " operations behind");
+			case Condition.Fetching it -> progress(it);
+			case Condition.StateLost it ->
+				"Members %s restarted without state, and the group needs %s members with state. "
+					.formatted(it.withoutState(), it.needed()) + volumeAdvice() + "Acknowledged commands may be lost. "
+						+ afterStateLoss(it);
+			case Condition.CannotRecover it -> volumeAdvice()
+					+ ("This replica cannot recover, because that needs %s members with state and only %s have it. If "
+							+ "one of them is still the primary, no command is lost: reconfigure the group to those members and "
+							+ "this one, and then add the others again. Otherwise, follow the condition that those members report")
+						.formatted(it.needed(), it.withState());
+			case Condition.BootstrapRefused it -> bootstrapRefused(it);
+			case Condition.RestoreBlocked it -> volumeAdvice() + restoreBlocked(it);
+			case Condition.Retired it -> "This replica is not a member in epoch %s. The members are %s. %s".formatted(
+					it.configuration().epoch(), addresses(it.configuration(), ", "),
+					it.safeToStop() ? "They have the state, so this process can be stopped"
+							: "Do not stop it until they have the state (" + it.started() + " of " + it.needed()
+									+ " confirmed) and have committed an entry in the new epoch");
+			case Condition.NotAMember it ->
+				("%s is no longer a member of the group. The members in epoch %s are %s. Stop this process. To rejoin, "
+						+ "start it with vr.join=%s instead of vr.members")
+					.formatted(it.address(), it.configuration().epoch(), addresses(it.configuration(), ", "),
+							addresses(it.configuration(), ","));
+			case Condition.UnderReplicated it -> underReplicated(it);
+			case Condition.MissingEntries it -> missingEntries(it);
+			case Condition.SlowProcess it -> slowProcess(it);
+			case Condition.AwaitingMemory it -> WriteLimitText.of("This replica", it.awaited());
+			case Condition.StuckLoop it -> "The event loop is stuck at " + it.where()
+					+ ". Check what it waits for. This replica resumes by itself when the wait ends. After five minutes, its liveness check fails, unless it is the only member in memory mode";
+			case Condition.GroupReplaced it -> it.reason();
+			case Condition.ConnectionRefused it -> it.reason();
+			case Condition.Superseded it ->
+				"This replica stopped because a newer process is running as member " + it.memberId()
+						+ ". Stop one of the two processes. To keep this one, stop the other first. " + discardState();
+			case Condition.OtherGroup it ->
+				"This replica stopped because it belongs to group %s, but member %s belongs to the other group %s. %s. Its last write and its size are in /actuator/vr at that member. %s"
+					.formatted(Header.format(it.ownGroupId()), it.memberId(), Header.format(it.otherGroupId()),
+							ConflictText.age(it.ownGroupId(), it.otherGroupId()),
+							(this.durable
+									? "If this directory has the data that you want, first take a backup at that member. Then stop all members, mount their volumes, and start them again. "
+											+ SAVE_DIRECTORY + ". " + ConflictText.repair(this.commands)
+									: discardState()));
+			case Condition.Succeeded it -> ConflictText.whySucceeded(it) + saveAndJoin("new group");
+			case Condition.Yielded it -> this.durable ? ConflictText.fenced(ConflictText.whyYielded(it), this.commands)
+					: ConflictText.whyYielded(it) + saveAndJoin("other group");
+			case Condition.Fenced it -> ConflictText.fenced(it.reason(), this.commands);
+			case Condition.OtherMembers it ->
+				("The disk holds the state of a group with members %s, but the configured members are %s. Correct "
+						+ "vr.members or vr.storage.directory. The data in this replica's directory is intact. To add members and keep it, restart this replica with its former settings, "
+						+ "start the new ones with vr.join set to its address, and list all of them in POST /actuator/vr/reconfiguration")
+					.formatted(it.stored(), it.configured()) + saveDirectory();
+			case Condition.SeveralWitnesses it ->
+				("Members %s are witnesses, but a group can have only one. With more, a single failure can lose "
+						+ "acknowledged commands. Restart all but one of them as full members, one at a time, each with a "
+						+ "new vr.storage.directory")
+					.formatted(it.witnesses()) + saveDirectory();
+			case Condition.HeapTooSmall it -> it.reason();
+			case Condition.OtherKind it ->
+				("This replica stopped because vr.storage.directory holds %s. Correct vr.mode and vr.witness.keep. To "
+						+ "convert this member, restart it with a new directory while all other members are running")
+					.formatted(it.hasState() ? "the whole state, which a witness with vr.witness.keep=log would discard"
+							: "only the log of a witness with vr.witness.keep=log, and no state")
+						+ (it.hasState() ? saveDirectory() : "");
+			case Condition.DigestMismatch it ->
+				("This replica stopped because its state after op %s has digest %s, but a quorum (members %s) has "
+						+ "digest %s. Application code cannot cause this. Call POST /actuator/vr/repair on this replica to "
+						+ "recover the state from the other members. If it happens again, test the memory and disk of this "
+						+ "machine, and report a bug if they are healthy")
+					.formatted(it.own().opNumber(), it.own().digest(), it.quorum(), it.quorumDigest())
+						+ saveDirectory();
+			case Condition.LogMismatch it ->
+				("This replica stopped because its log conflicts with the log of view %s at op %s. The other members may have lost acknowledged writes, "
+						+ "for example because they were started from old snapshots, and this replica may have the only copy. %s")
+					.formatted(it.view(), it.opNumber(),
+							this.durable
+									? "First stop this instance, and read its directory. " + SAVE_DIRECTORY + ". "
+											+ ConflictText.repair(this.commands)
+									: "A stopped replica's memory cannot be read. " + discardState());
+			case Condition.Outdated it ->
+				("This replica stopped because the group uses %s, but this process supports only %s. Deploy the "
+						+ "release that the other members run")
+					.formatted(it.agreed(), it.supported());
+			case Condition.SlowDisk it ->
+				("The disk of vr.storage.directory has taken more than %s ms to %s. This member counts as unavailable, "
+						+ "and resumes by itself when the disk keeps up. Check the disk, and do not stop another member")
+					.formatted(it.millis(), it.wholeState() ? "write the state" : "answer");
+			case Condition.FilesLost it ->
+				it.problem() + ". This member acknowledges nothing until it has written its state again. Do not stop "
+						+ "it, because its state is only in memory";
+			case Condition.DiskFailed it -> it.problem();
+			case Condition.Failed it -> failure(it);
+		};
 	}
 
 	private String discovering(Condition.Discovering condition) {
@@ -175,39 +238,6 @@ public final class ConditionText {
 				checkpoint.bytes() / 1e6);
 	}
 
-	private String outOfService(Condition condition) {
-		if (condition instanceof Condition.StateLost it) {
-			return "Members %s restarted without state, and the group needs %s members with state. "
-				.formatted(it.withoutState(), it.needed()) + volumeAdvice() + "Acknowledged commands may be lost. "
-					+ afterStateLoss(it);
-		}
-		if (condition instanceof Condition.CannotRecover it) {
-			return volumeAdvice()
-					+ ("This replica cannot recover, because that needs %s members with state and only %s have it. If "
-							+ "one of them is still the primary, no command is lost: reconfigure the group to those members and "
-							+ "this one, and then add the others again. Otherwise, follow the condition that those members report")
-						.formatted(it.needed(), it.withState());
-		}
-		if (condition instanceof Condition.BootstrapRefused it) {
-			return bootstrapRefused(it);
-		}
-		if (condition instanceof Condition.RestoreBlocked it) {
-			return volumeAdvice() + restoreBlocked(it);
-		}
-		if (condition instanceof Condition.Retired it) {
-			return "This replica is not a member in epoch %s. The members are %s. %s".formatted(
-					it.configuration().epoch(), addresses(it.configuration(), ", "),
-					it.safeToStop() ? "They have the state, so this process can be stopped"
-							: "Do not stop it until they have the state (" + it.started() + " of " + it.needed()
-									+ " confirmed) and have committed an entry in the new epoch");
-		}
-		Condition.NotAMember it = (Condition.NotAMember) condition;
-		return ("%s is no longer a member of the group. The members in epoch %s are %s. Stop this process. To rejoin, "
-				+ "start it with vr.join=%s instead of vr.members")
-			.formatted(it.address(), it.configuration().epoch(), addresses(it.configuration(), ", "),
-					addresses(it.configuration(), ","));
-	}
-
 	private String afterStateLoss(Condition.StateLost condition) {
 		if (condition.ownCommitNumber() < 0) {
 			return "This replica has no state either. If possible, bring back a member that has it. Otherwise, run the "
@@ -277,7 +307,7 @@ public final class ConditionText {
 							+ NEVER_RESTORES;
 		}
 		List<Integer> ids = condition.refusing();
-		String refusing = (ids.size() == 1) ? "member " + ids.get(0) : "members " + ids;
+		String refusing = (ids.size() == 1) ? "member " + ids.getFirst() : "members " + ids;
 		String problem = " has the state, and a new group is refused by " + refusing + ". ";
 		if (condition.diskProblem() != null) {
 			return condition.diskProblem() + ". No other member" + problem + volumeAdvice()
@@ -316,89 +346,6 @@ public final class ConditionText {
 			sentences.add("A file that is replaced is read again without a restart");
 		}
 		return String.join(". ", sentences);
-	}
-
-	private String fault(Condition condition) {
-		if (condition instanceof Condition.ConnectionRefused it) {
-			return it.reason();
-		}
-		if (condition instanceof Condition.Superseded it) {
-			return "This replica stopped because a newer process is running as member " + it.memberId()
-					+ ". Stop one of the two processes. To keep this one, stop the other first. " + discardState();
-		}
-		if (condition instanceof Condition.OtherGroup it) {
-			return "This replica stopped because it belongs to group %s, but member %s belongs to the other group %s. %s. Its last write and its size are in /actuator/vr at that member. %s"
-				.formatted(Header.format(it.ownGroupId()), it.memberId(), Header.format(it.otherGroupId()),
-						ConflictText.age(it.ownGroupId(), it.otherGroupId()),
-						(this.durable
-								? "If this directory has the data that you want, first take a backup at that member. Then stop all members, mount their volumes, and start them again. "
-										+ SAVE_DIRECTORY + ". " + ConflictText.repair(this.commands)
-								: discardState()));
-		}
-		if (condition instanceof Condition.Succeeded it) {
-			return ConflictText.whySucceeded(it) + saveAndJoin("new group");
-		}
-		if (condition instanceof Condition.Yielded it) {
-			return this.durable ? ConflictText.fenced(ConflictText.whyYielded(it), this.commands)
-					: ConflictText.whyYielded(it) + saveAndJoin("other group");
-		}
-		if (condition instanceof Condition.Fenced it) {
-			return ConflictText.fenced(it.reason(), this.commands);
-		}
-		if (condition instanceof Condition.OtherMembers it) {
-			return ("The disk holds the state of a group with members %s, but the configured members are %s. Correct "
-					+ "vr.members or vr.storage.directory. The data in this replica's directory is intact. To add members and keep it, restart this replica with its former settings, "
-					+ "start the new ones with vr.join set to its address, and list all of them in POST /actuator/vr/reconfiguration")
-				.formatted(it.stored(), it.configured()) + saveDirectory();
-		}
-		if (condition instanceof Condition.SeveralWitnesses it) {
-			return ("Members %s are witnesses, but a group can have only one. With more, a single failure can lose "
-					+ "acknowledged commands. Restart all but one of them as full members, one at a time, each with a "
-					+ "new vr.storage.directory")
-				.formatted(it.witnesses()) + saveDirectory();
-		}
-		if (condition instanceof Condition.HeapTooSmall it) {
-			return it.reason();
-		}
-		if (condition instanceof Condition.OtherKind it) {
-			return ("This replica stopped because vr.storage.directory holds %s. Correct vr.mode and vr.witness.keep. To "
-					+ "convert this member, restart it with a new directory while all other members are running")
-				.formatted(it.hasState() ? "the whole state, which a witness with vr.witness.keep=log would discard"
-						: "only the log of a witness with vr.witness.keep=log, and no state")
-					+ (it.hasState() ? saveDirectory() : "");
-		}
-		if (condition instanceof Condition.DigestMismatch it) {
-			return ("This replica stopped because its state after op %s has digest %s, but a quorum (members %s) has "
-					+ "digest %s. Application code cannot cause this. Call POST /actuator/vr/repair on this replica to "
-					+ "recover the state from the other members. If it happens again, test the memory and disk of this "
-					+ "machine, and report a bug if they are healthy")
-				.formatted(it.own().opNumber(), it.own().digest(), it.quorum(), it.quorumDigest()) + saveDirectory();
-		}
-		if (condition instanceof Condition.LogMismatch it) {
-			return ("This replica stopped because its log conflicts with the log of view %s at op %s. The other members may have lost acknowledged writes, "
-					+ "for example because they were started from old snapshots, and this replica may have the only copy. %s")
-				.formatted(it.view(), it.opNumber(),
-						this.durable
-								? "First stop this instance, and read its directory. " + SAVE_DIRECTORY + ". "
-										+ ConflictText.repair(this.commands)
-								: "A stopped replica's memory cannot be read. " + discardState());
-		}
-		if (condition instanceof Condition.Outdated it) {
-			return ("This replica stopped because the group uses %s, but this process supports only %s. Deploy the "
-					+ "release that the other members run")
-				.formatted(it.agreed(), it.supported());
-		}
-		if (condition instanceof Condition.SlowDisk it) {
-			return ("The disk of vr.storage.directory has taken more than %s ms to %s. This member counts as unavailable, "
-					+ "and resumes by itself when the disk keeps up. Check the disk, and do not stop another member")
-				.formatted(it.millis(), it.wholeState() ? "write the state" : "answer");
-		}
-		if (condition instanceof Condition.FilesLost it) {
-			return it.problem()
-					+ ". This member acknowledges nothing until it has written its state again. Do not stop "
-					+ "it, because its state is only in memory";
-		}
-		return (condition instanceof Condition.DiskFailed it) ? it.problem() : failure((Condition.Failed) condition);
 	}
 
 	private static String failure(Condition.Failed failure) {

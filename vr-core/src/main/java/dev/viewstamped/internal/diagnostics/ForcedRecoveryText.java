@@ -22,8 +22,10 @@ public final class ForcedRecoveryText {
 	}
 
 	public static String of(ForcedRecoveryOutcome outcome) {
-		return (outcome instanceof ForcedRecoveryOutcome.Recovered recovered) ? recovered(recovered)
-				: refused((ForcedRecoveryOutcome.Refused) outcome);
+		return switch (outcome) {
+			case ForcedRecoveryOutcome.Recovered it -> recovered(it);
+			case ForcedRecoveryOutcome.Refused it -> refused(it);
+		};
 	}
 
 	private static String kind(ForcedRecoveryOutcome.Recovered it) {

@@ -18,7 +18,7 @@ public final class StackText {
 		String caller = Stream.of(stack)
 			.takeWhile((frame) -> !frame.getClassName().startsWith("dev.viewstamped.internal."))
 			.filter((frame) -> !frame.getClassName().matches("(java|jdk|sun|org\\.springframework)\\..*"))
-			.reduce((inner, outer) -> outer)
+			.reduce((_, outer) -> outer)
 			.map((frame) -> " within " + frame)
 			.orElse("");
 		return (stack.length > 0) ? stack[0] + caller : "an unknown place";

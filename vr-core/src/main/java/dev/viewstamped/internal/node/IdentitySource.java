@@ -470,11 +470,11 @@ public abstract sealed class IdentitySource {
 
 		@Override
 		void onAwaitingRepair(@Nullable Condition cause) {
-			if (cause instanceof Condition.Yielded it) {
-				this.storage.fenceFile().write(ConflictText.whyYielded(it));
-			}
-			else if (cause instanceof Condition.Succeeded it) {
-				this.storage.fenceFile().write(ConflictText.whySucceeded(it));
+			switch (cause) {
+				case Condition.Yielded it -> this.storage.fenceFile().write(ConflictText.whyYielded(it));
+				case Condition.Succeeded it -> this.storage.fenceFile().write(ConflictText.whySucceeded(it));
+				case null, default -> {
+				}
 			}
 		}
 

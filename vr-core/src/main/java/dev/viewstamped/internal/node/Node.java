@@ -16,6 +16,7 @@ import dev.viewstamped.internal.node.NodeState.Created;
 import dev.viewstamped.internal.node.NodeState.Discovering;
 import dev.viewstamped.internal.node.NodeState.Fenced;
 import dev.viewstamped.internal.node.NodeState.Joining;
+import dev.viewstamped.internal.node.NodeState.Outside;
 import dev.viewstamped.internal.node.NodeState.Removed;
 import dev.viewstamped.internal.node.NodeState.Resuming;
 import dev.viewstamped.internal.node.NodeState.Running;
@@ -189,28 +190,22 @@ public final class Node {
 	}
 
 	public void follow(Action action) {
-		if (action instanceof Action.StopLast) {
-			this.incarnations.announce(Lifecycle.STOPPING_LAST);
-		}
-		else if (action instanceof Action.Yield it) {
-			yieldTo(it.condition());
-		}
-		else if (action instanceof Action.Resume) {
-			resume();
-		}
-		else if (action instanceof Action.Wait it) {
-			waitFor(it.condition());
-		}
-		else if (action instanceof Action.Join it) {
-			leave(IncarnationEnd.REDIRECTED);
-			enter(joining(it.seeds()));
-		}
-		else if (action instanceof Action.Form it) {
-			leave(IncarnationEnd.REDIRECTED);
-			enter(new Running(this.incarnations.startFounder(it)));
-		}
-		else if (action instanceof Action.Continue) {
-			continueFromCopy(true, (outcome) -> {
+		switch (action) {
+			case Action.CarryOn _, Action.Defer _ -> {
+			}
+			case Action.StopLast _ -> this.incarnations.announce(Lifecycle.STOPPING_LAST);
+			case Action.Yield(var condition) -> yieldTo(condition);
+			case Action.Resume _ -> resume();
+			case Action.Wait(var condition) -> waitFor(condition);
+			case Action.Join join -> {
+				leave(IncarnationEnd.REDIRECTED);
+				enter(joining(join.seeds()));
+			}
+			case Action.Form form -> {
+				leave(IncarnationEnd.REDIRECTED);
+				enter(new Running(this.incarnations.startFounder(form)));
+			}
+			case Action.Continue _ -> continueFromCopy(true, (_) -> {
 			});
 		}
 	}
@@ -324,15 +319,15 @@ public final class Node {
 	 * still {@link #repair()} it.
 	 */
 	public void stop(Condition condition) {
-		if (this.state instanceof Active it) {
-			it.replica().stop(condition);
-		}
-		else if (this.state instanceof Suspended it) {
-			it.replica().stop(condition);
-			onStopped(it.replica());
-		}
-		else if (this.state instanceof AwaitingRepair it) {
-			enter(new Stopped(it.replica(), condition));
+		switch (this.state) {
+			case Active it -> it.replica().stop(condition);
+			case Suspended(var replica) -> {
+				replica.stop(condition);
+				onStopped(replica);
+			}
+			case AwaitingRepair(var replica) -> enter(new Stopped(replica, condition));
+			case Outside _, Stopped _ -> {
+			}
 		}
 	}
 
@@ -406,24 +401,23 @@ public final class Node {
 		if (current.status() == Status.NORMAL) {
 			this.source.onNormal();
 		}
-		Ending ending = current.ending();
-		if (ending instanceof Ending.Recovered it) {
-			leave(IncarnationEnd.RECOVERED);
-			enter(new Running(this.incarnations.startSuccessor(it.successor())));
-		}
-		else if (ending != null && !this.source.addressConfersId()) {
-			rejoin();
-		}
-		else if (ending instanceof Ending.Readmitted it) {
-			restartIn(it.location(), this.incarnations.memberId(), IncarnationEnd.READMITTED);
-		}
-		else if (ending instanceof Ending.Relocated it) {
-			relocate(current, it.location());
-		}
-		else if (current.status() == Status.RETIRED && this.source.mayJoin() && !this.hasServed) {
-			// The replica learned that it had been removed before it ever served. Such a
-			// process was started in order to be a member, so ask for admission again
-			rejoin();
+		switch (current.ending()) {
+			case null -> {
+				if (current.status() == Status.RETIRED && this.source.mayJoin() && !this.hasServed) {
+					// The replica learned that it had been removed before it ever served.
+					// Such a process was started in order to be a member, so ask for
+					// admission again
+					rejoin();
+				}
+			}
+			case Ending.Recovered(var successor) -> {
+				leave(IncarnationEnd.RECOVERED);
+				enter(new Running(this.incarnations.startSuccessor(successor)));
+			}
+			case Ending.Readmitted _, Ending.Relocated _ when !this.source.addressConfersId() -> rejoin();
+			case Ending.Readmitted(var location) ->
+				restartIn(location, this.incarnations.memberId(), IncarnationEnd.READMITTED);
+			case Ending.Relocated(var location) -> relocate(current, location);
 		}
 		if (replica() == current && current.status() == Status.STOPPED) {
 			onStopped(current);
@@ -482,21 +476,21 @@ public final class Node {
 	 * End the attempt to join or the incarnation. The caller then enters the next state.
 	 */
 	private void leave(IncarnationEnd transition) {
-		if (this.state instanceof Joining) {
-			this.host.disconnect();
-		}
-		else if (this.state instanceof Resuming || this.state instanceof Fenced) {
-			this.incarnations.end(transition, this.source::releaseStorage);
-		}
-		else if (this.state instanceof WithReplica it) {
-			this.host.onLeaving(transition);
-			this.source.onLeaving(it.replica(), transition, this.time.monotonicNanos());
-			if (!(it instanceof AwaitingRepair)) {
-				it.replica().stop(new Condition.Recovering(Condition.Recovering.Phase.NEW_INCARNATION));
-				this.host.closeReplica();
+		switch (this.state) {
+			case Created _, Discovering _ -> {
 			}
-			this.hasServed = false;
-			this.incarnations.end(transition, this.source::releaseStorage);
+			case Joining _ -> this.host.disconnect();
+			case Resuming _, Fenced _ -> this.incarnations.end(transition, this.source::releaseStorage);
+			case WithReplica it -> {
+				this.host.onLeaving(transition);
+				this.source.onLeaving(it.replica(), transition, this.time.monotonicNanos());
+				if (!(it instanceof AwaitingRepair)) {
+					it.replica().stop(new Condition.Recovering(Condition.Recovering.Phase.NEW_INCARNATION));
+					this.host.closeReplica();
+				}
+				this.hasServed = false;
+				this.incarnations.end(transition, this.source::releaseStorage);
+			}
 		}
 	}
 

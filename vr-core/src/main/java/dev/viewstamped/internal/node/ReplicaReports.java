@@ -46,14 +46,13 @@ public final class ReplicaReports {
 	 * running group, so that fetching that group's state would fix it.
 	 */
 	public static boolean isRepairable(ReplicaReport report) {
-		Condition condition = report.condition();
-		if (condition instanceof Condition.Discovering) {
-			return condition.code() == Code.GROUP_MISMATCH;
-		}
-		return report.status() == Status.STOPPED && condition != null
-				&& (condition.code() == Code.DIVERGED || condition instanceof Condition.Succeeded
-						|| condition instanceof Condition.Yielded || condition instanceof Condition.Fenced
-						|| condition instanceof Condition.OtherGroup);
+		return switch (report.condition()) {
+			case null -> false;
+			case Condition.Discovering it -> it.code() == Code.GROUP_MISMATCH;
+			case Condition.Succeeded _, Condition.Yielded _, Condition.Fenced _, Condition.OtherGroup _ ->
+				report.status() == Status.STOPPED;
+			case Condition other -> report.status() == Status.STOPPED && other.code() == Code.DIVERGED;
+		};
 	}
 
 	/**

@@ -37,7 +37,7 @@ final class CheckpointWrite {
 		try {
 			return this.permit.tryAcquire(timeoutNanos, TimeUnit.NANOSECONDS);
 		}
-		catch (InterruptedException ex) {
+		catch (InterruptedException _) {
 			Thread.currentThread().interrupt();
 			return false;
 		}

@@ -62,7 +62,7 @@ public record DirectoryContents(StorageIdentity owner, StoredState state, @Nulla
 			return damaged(directory, Superblock.empty(new StorageIdentity("", 0)),
 					"The superblock is missing or unreadable", salvage, loadLimitBytes);
 		}
-		check.accept(found.checkpoints().isEmpty() ? 0 : found.checkpoints().get(0).bytes());
+		check.accept(found.checkpoints().isEmpty() ? 0 : found.checkpoints().getFirst().bytes());
 		if (found.state() == Superblock.State.LOST) {
 			return damaged(directory, found, "Its replica has discarded the state, or has found it damaged", salvage,
 					loadLimitBytes);

@@ -370,7 +370,7 @@ public final class DurableStorage implements Storage, AutoCloseable {
 		JournalMeter meter = this.context.meter();
 		StorageWorker current = this.worker;
 		List<CheckpointFile> files = (current != null) ? current.superblock().checkpoints() : List.of();
-		CheckpointFile latest = files.isEmpty() ? null : files.get(0);
+		CheckpointFile latest = files.isEmpty() ? null : files.getFirst();
 		return new StorageReport(this.directory.location(), this.failed.get(), meter.bytes(), meter.segments(),
 				meter.syncCount(), meter.totalSyncNanos(), meter.lastSyncNanos(),
 				(latest != null) ? latest.opNumber() : 0, (latest != null) ? latest.bytes() : 0,

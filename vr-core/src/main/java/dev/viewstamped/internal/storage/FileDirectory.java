@@ -146,7 +146,7 @@ public final class FileDirectory implements StorageDirectory {
 			FileLock lock = channel.tryLock();
 			return lock != null;
 		}
-		catch (OverlappingFileLockException ex) {
+		catch (OverlappingFileLockException _) {
 			return false;
 		}
 	}
@@ -198,7 +198,7 @@ public final class FileDirectory implements StorageDirectory {
 		try {
 			return Files.size(this.path.resolve(name));
 		}
-		catch (NoSuchFileException ex) {
+		catch (NoSuchFileException _) {
 			return -1;
 		}
 	}
@@ -325,7 +325,7 @@ public final class FileDirectory implements StorageDirectory {
 		try {
 			return key(this.path.resolve(name)).equals(this.keys.get(name));
 		}
-		catch (NoSuchFileException ex) {
+		catch (NoSuchFileException _) {
 			return false;
 		}
 	}
@@ -375,7 +375,7 @@ public final class FileDirectory implements StorageDirectory {
 		try {
 			return this.use.tryWriteLock() != 0 || this.use.tryWriteLock(TIMEOUT_NANOS, TimeUnit.NANOSECONDS) != 0;
 		}
-		catch (InterruptedException ex) {
+		catch (InterruptedException _) {
 			Thread.currentThread().interrupt();
 			return false;
 		}

@@ -67,7 +67,7 @@ final class JournalScan {
 	}
 
 	Segment last() {
-		return this.segments.get(this.segments.size() - 1);
+		return this.segments.getLast();
 	}
 
 	LogReplay replay() {
@@ -165,7 +165,7 @@ final class JournalScan {
 		try {
 			return this.replay.apply(record, position);
 		}
-		catch (MalformedDataException ex) {
+		catch (MalformedDataException _) {
 			gap(segment, position);
 			return 0;
 		}

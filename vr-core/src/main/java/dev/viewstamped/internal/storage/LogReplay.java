@@ -225,7 +225,7 @@ final class LogReplay {
 	}
 
 	private void applyCommitted() {
-		int count = (int) Math.min(this.entries.size(), Math.max(0, this.commitNumber - this.checkpointOpNumber));
+		int count = Math.clamp(this.commitNumber - this.checkpointOpNumber, 0, this.entries.size());
 		if (count == 0) {
 			return;
 		}
@@ -250,13 +250,13 @@ final class LogReplay {
 	}
 
 	private boolean continuesView(Entry entry) {
-		Entry previous = this.entries.get(this.entries.size() - 1);
+		Entry previous = this.entries.getLast();
 		return previous.epoch() == entry.epoch() && previous.view() == entry.view();
 	}
 
 	private void truncate(long keepUpTo) {
 		while (!this.entries.isEmpty() && heldOpNumber() > keepUpTo) {
-			this.entries.remove(this.entries.size() - 1);
+			this.entries.removeLast();
 		}
 		this.lastOpNumber = keepUpTo;
 		this.logKnown = keepUpTo <= this.checkpointOpNumber || (this.logKnown && keepUpTo <= heldOpNumber());

@@ -82,7 +82,7 @@ public final class OverflowFile implements PageOverflow {
 
 	@Override
 	public synchronized List<Supplier<byte[]>> store(List<byte[]> pages, boolean forRead) {
-		int blockCount = (pages.stream().mapToInt((page) -> page.length).sum() + BLOCK_BYTES - 1) / BLOCK_BYTES;
+		int blockCount = Math.ceilDiv(pages.stream().mapToInt((page) -> page.length).sum(), BLOCK_BYTES);
 		if (this.usedBytes + (long) blockCount * BLOCK_BYTES > (forRead ? this.maxBytes / 4 * 3 : this.maxBytes)) {
 			if (!forRead) {
 				warnOnce("the file has reached its bound of %s MB".formatted(this.maxBytes >> 20),

@@ -32,7 +32,7 @@ record ReadOnlyDirectory(Path path) implements StorageDirectory {
 		try {
 			return Files.size(this.path.resolve(name));
 		}
-		catch (NoSuchFileException ex) {
+		catch (NoSuchFileException _) {
 			return -1;
 		}
 	}

@@ -34,7 +34,7 @@ final class RecordFrame {
 	 * Return the total length of a journal record in bytes, including padding.
 	 */
 	static int lengthOf(int bodyBytes) {
-		return (BYTES + bodyBytes + ALIGNMENT - 1) / ALIGNMENT * ALIGNMENT;
+		return Math.ceilDiv(BYTES + bodyBytes, ALIGNMENT) * ALIGNMENT;
 	}
 
 	/**

@@ -89,7 +89,7 @@ final class Salvage {
 					.read(CheckpointFile.fileName(opNumbers[i], generation), null);
 				return new LogReplay(newest.opNumber(), newest, loadLimitBytes);
 			}
-			catch (MalformedDataException ex) {
+			catch (MalformedDataException _) {
 				// Try an earlier checkpoint. The damage was already reported at startup
 			}
 		}

@@ -157,7 +157,7 @@ final class StateFiles {
 		}
 		garbage.addAll(current.dropThrough(base));
 		write(before.withCheckpoints(retained, base, current.firstSegment()));
-		return garbage;
+		return List.copyOf(garbage);
 	}
 
 	/**

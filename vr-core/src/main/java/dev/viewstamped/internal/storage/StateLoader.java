@@ -149,9 +149,8 @@ final class StateLoader {
 		budget.measure(journal, budget.neededBytes(
 				new StorageQueue.Replace(0, state.checkpoint(), state.entries(), state.persistentState()), false));
 		if (budget.hasRoom()) {
-			List<String> obsolete = files.install(state.checkpoint(), state.entries(), state.persistentState(),
-					(bytes) -> {
-					});
+			List<String> obsolete = files.install(state.checkpoint(), state.entries(), state.persistentState(), (_) -> {
+			});
 			for (String name : obsolete) {
 				this.context.spare().recycle(name, Housekeeping.atFullSpeed(this.context));
 			}

@@ -66,17 +66,21 @@ final class StorageQueue {
 		 * @return {@code false} for a task that only the storage itself needs
 		 */
 		default boolean isAwaited() {
-			return !(this instanceof Offer || this instanceof Commit);
+			return switch (this) {
+				case Append _, Persist _, Replace _, Rewrite _ -> true;
+				case Offer _, Commit _ -> false;
+			};
 		}
 
 		/**
 		 * Return the state with which this task replaces all files, if it does.
 		 */
 		default @Nullable Replace wholeState() {
-			if (this instanceof Rewrite rewrite) {
-				return rewrite.state();
-			}
-			return (this instanceof Replace replace && replace.checkpoint() != null) ? replace : null;
+			return switch (this) {
+				case Rewrite(var state) -> state;
+				case Replace replace -> (replace.checkpoint() != null) ? replace : null;
+				case Append _, Persist _, Offer _, Commit _ -> null;
+			};
 		}
 
 	}
@@ -173,7 +177,7 @@ final class StorageQueue {
 		 * task is alone in its batch.
 		 */
 		@Nullable Replace wholeState() {
-			return this.tasks.isEmpty() ? null : this.tasks.get(0).wholeState();
+			return this.tasks.isEmpty() ? null : this.tasks.getFirst().wholeState();
 		}
 
 	}
@@ -261,7 +265,7 @@ final class StorageQueue {
 		long bytes = 0;
 		Task next = this.tasks.peek();
 		while (next != null && (batch.isEmpty() || (bytes + next.bytes() <= maxBytes && next.wholeState() == null
-				&& batch.get(0).wholeState() == null))) {
+				&& batch.getFirst().wholeState() == null))) {
 			batch.add(next);
 			bytes += next.bytes();
 			this.backlogBytes -= backlogBytes(next);

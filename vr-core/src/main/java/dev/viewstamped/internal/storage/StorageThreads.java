@@ -62,7 +62,7 @@ public final class StorageThreads implements StorageLanes {
 				return;
 			}
 		}
-		catch (InterruptedException ex) {
+		catch (InterruptedException _) {
 			Thread.currentThread().interrupt();
 		}
 	}
@@ -96,7 +96,7 @@ public final class StorageThreads implements StorageLanes {
 				throw new StorageException("Timed out waiting for a disk write to complete", "Check the disk", null);
 			}
 		}
-		catch (InterruptedException ex) {
+		catch (InterruptedException _) {
 			Thread.currentThread().interrupt();
 		}
 	}

@@ -189,7 +189,7 @@ final class StorageWorker {
 		}
 		this.budget.measure(journal, neededBytes);
 		if (this.budget.shouldDropFallback() && !this.droppingFallback && this.obsolete.isEmpty()) {
-			verifyAndDropFallback(superblock().checkpoints().get(0));
+			verifyAndDropFallback(superblock().checkpoints().getFirst());
 		}
 		if (this.budget.hasRoom()) {
 			return Step.WRITE;
@@ -283,36 +283,31 @@ final class StorageWorker {
 
 	private void perform(StorageQueue.Task task) throws IOException {
 		Journal journal = this.files.journal();
-		if (task instanceof StorageQueue.Append append) {
-			if (journal == null) {
-				throw new IllegalStateException("The journal is not open");
+		switch (task) {
+			case StorageQueue.Append(var entry) -> {
+				if (journal == null) {
+					throw new IllegalStateException("The journal is not open");
+				}
+				journal.append(entry);
 			}
-			journal.append(append.entry());
-		}
-		else if (task instanceof StorageQueue.Persist persist) {
-			if (journal != null) {
-				this.files.prepare(persist.persistentState());
-				journal.persist(persist.persistentState());
+			case StorageQueue.Persist(var persistentState) when journal != null -> {
+				this.files.prepare(persistentState);
+				journal.persist(persistentState);
 			}
-			else {
-				startGeneration(new StorageQueue.Replace(0, null, List.of(), persist.persistentState()));
-			}
-		}
-		else if (task instanceof StorageQueue.Replace replace) {
-			if (journal != null && replace.checkpoint() == null) {
+			case StorageQueue.Persist(var persistentState) ->
+				startGeneration(new StorageQueue.Replace(0, null, List.of(), persistentState));
+			case StorageQueue.Replace replace when journal != null && replace.checkpoint() == null -> {
 				this.files.prepare(replace.persistentState());
 				journal.replace(replace.keep(), replace.suffix(), replace.persistentState());
 			}
-			else {
-				startGeneration(replace);
+			case StorageQueue.Replace replace -> startGeneration(replace);
+			case StorageQueue.Rewrite(var state) -> rewrite(state);
+			case StorageQueue.Offer offer -> {
+				Objects.requireNonNull(journal).repeatStateRecord();
+				this.offered = offer.checkpoint();
 			}
-		}
-		else if (task instanceof StorageQueue.Rewrite rewrite) {
-			rewrite(rewrite.state());
-		}
-		else if (task instanceof StorageQueue.Offer offer) {
-			Objects.requireNonNull(journal).repeatStateRecord();
-			this.offered = offer.checkpoint();
+			case StorageQueue.Commit _ -> {
+			}
 		}
 	}
 
@@ -332,7 +327,7 @@ final class StorageWorker {
 	private void startGeneration(StorageQueue.Replace state) throws IOException {
 		cancelOffer();
 		checkVolumeHolds(state.checkpoint());
-		remove(this.files.install(state.checkpoint(), state.suffix(), state.persistentState(), (bytes) -> checkOpen()));
+		remove(this.files.install(state.checkpoint(), state.suffix(), state.persistentState(), (_) -> checkOpen()));
 	}
 
 	/**

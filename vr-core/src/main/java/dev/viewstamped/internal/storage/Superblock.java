@@ -81,11 +81,11 @@ record Superblock(DirectoryFormat format, StorageIdentity identity, State state,
 	}
 
 	long latestOpNumber() {
-		return this.checkpoints.isEmpty() ? 0 : this.checkpoints.get(0).opNumber();
+		return this.checkpoints.isEmpty() ? 0 : this.checkpoints.getFirst().opNumber();
 	}
 
 	long latestFileBytes() {
-		return this.checkpoints.isEmpty() ? 0 : this.checkpoints.get(0).bytes();
+		return this.checkpoints.isEmpty() ? 0 : this.checkpoints.getFirst().bytes();
 	}
 
 	void write(ByteWriter out) {

@@ -41,7 +41,7 @@ public final class GroupThreads implements AutoCloseable {
 
 	private final Scheduler scheduler = new Scheduler((task) -> newThread("scheduler", task));
 
-	private volatile Consumer<Throwable> fatalErrorListener = (failure) -> {
+	private volatile Consumer<Throwable> fatalErrorListener = (_) -> {
 	};
 
 	/**
@@ -62,7 +62,7 @@ public final class GroupThreads implements AutoCloseable {
 				this.fatalErrorListener.accept(failure);
 				return;
 			}
-			catch (OutOfMemoryError ex) {
+			catch (OutOfMemoryError _) {
 				LockSupport.parkNanos(RESUME_NANOS / 10);
 			}
 		}
@@ -75,7 +75,7 @@ public final class GroupThreads implements AutoCloseable {
 	 * @param task the task to run
 	 */
 	public Thread newThread(String name, Runnable task) {
-		Thread thread = newReplaceableThread(name, task);
+		Thread thread = newReplaceableThread(name, Thread.NORM_PRIORITY, task);
 		thread.setUncaughtExceptionHandler((failed, failure) -> {
 			reportFatalError(failure);
 			uncaught(failed, failure);
@@ -85,12 +85,15 @@ public final class GroupThreads implements AutoCloseable {
 
 	// Set the priority, which a new thread would otherwise inherit from its creator
 	@SuppressWarnings("ThreadPriorityCheck")
-	private Thread newReplaceableThread(String name, Runnable task) {
-		Thread thread = new Thread(null, task, PREFIX + name, 0, false);
-		thread.setDaemon(true);
-		thread.setPriority(Thread.NORM_PRIORITY);
+	private Thread newReplaceableThread(String name, int priority, Runnable task) {
+		Thread thread = Thread.ofPlatform()
+			.name(PREFIX + name)
+			.daemon()
+			.priority(priority)
+			.inheritInheritableThreadLocals(false)
+			.uncaughtExceptionHandler(GroupThreads::uncaught)
+			.unstarted(task);
 		thread.setContextClassLoader(this.classLoader);
-		thread.setUncaughtExceptionHandler(GroupThreads::uncaught);
 		return thread;
 	}
 
@@ -117,7 +120,7 @@ public final class GroupThreads implements AutoCloseable {
 		try {
 			logger.error(message, failure);
 		}
-		catch (OutOfMemoryError ex) {
+		catch (OutOfMemoryError _) {
 			// There is no memory to log the message, so drop it and let the caller
 			// continue
 		}
@@ -141,7 +144,7 @@ public final class GroupThreads implements AutoCloseable {
 	 */
 	public ThreadFactory numbered(String name) {
 		AtomicInteger number = new AtomicInteger();
-		return (task) -> newReplaceableThread(name + "-" + number.incrementAndGet(), task);
+		return (task) -> newReplaceableThread(name + "-" + number.incrementAndGet(), Thread.NORM_PRIORITY, task);
 	}
 
 	/**
@@ -150,13 +153,8 @@ public final class GroupThreads implements AutoCloseable {
 	 * @param priority the thread's priority
 	 * @return the executor, whose queue is unbounded
 	 */
-	@SuppressWarnings("ThreadPriorityCheck")
 	public ThreadPoolExecutor singleThread(String name, int priority) {
-		return queuing(1, (task) -> {
-			Thread thread = newReplaceableThread(name, task);
-			thread.setPriority(priority);
-			return thread;
-		});
+		return queuing(1, (task) -> newReplaceableThread(name, priority, task));
 	}
 
 	/**
@@ -250,7 +248,7 @@ public final class GroupThreads implements AutoCloseable {
 				catch (OutOfMemoryError ex) {
 					reportFatalError(ex);
 				}
-				catch (InterruptedException ex) {
+				catch (InterruptedException _) {
 					Thread.currentThread().interrupt();
 				}
 			}

@@ -92,7 +92,7 @@ public final class Partitioning implements SeveralGroups {
 		this.topology = new Topology(this.links, System::nanoTime);
 		this.retries = this.threads.fixedPool("retry", RETRY_THREADS);
 		// After shutdown, run a retry inline, so that its call fails instead of hanging
-		this.retries.setRejectedExecutionHandler((task, executor) -> task.run());
+		this.retries.setRejectedExecutionHandler((task, _) -> task.run());
 		this.router = new Router(this.topology, this.links, this::retry, System::nanoTime, new Random(), this::follow);
 		ShardCodec.Mac mac = new GroupMac(this.settings.transport().secret());
 		this.admin = new ShardAdmin(this.topology, this.links, mac);
@@ -188,7 +188,7 @@ public final class Partitioning implements SeveralGroups {
 
 	@Override
 	public void addListener(Runnable listener) {
-		this.topology.addListener((groups) -> listener.run());
+		this.topology.addListener((_) -> listener.run());
 	}
 
 	@Override

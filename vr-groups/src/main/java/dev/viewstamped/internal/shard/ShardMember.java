@@ -41,14 +41,20 @@ import dev.viewstamped.internal.shard.model.ShardMessage;
 import dev.viewstamped.internal.shard.model.ShardMessage.Advance;
 import dev.viewstamped.internal.shard.model.ShardMessage.Commit;
 import dev.viewstamped.internal.shard.model.ShardMessage.Describe;
+import dev.viewstamped.internal.shard.model.ShardMessage.Drain;
 import dev.viewstamped.internal.shard.model.ShardMessage.FeatureQuery;
 import dev.viewstamped.internal.shard.model.ShardMessage.Fetch;
 import dev.viewstamped.internal.shard.model.ShardMessage.Forget;
+import dev.viewstamped.internal.shard.model.ShardMessage.Leave;
 import dev.viewstamped.internal.shard.model.ShardMessage.Lock;
 import dev.viewstamped.internal.shard.model.ShardMessage.Measure;
+import dev.viewstamped.internal.shard.model.ShardMessage.Pause;
 import dev.viewstamped.internal.shard.model.ShardMessage.Register;
 import dev.viewstamped.internal.shard.model.ShardMessage.Release;
 import dev.viewstamped.internal.shard.model.ShardMessage.Resolve;
+import dev.viewstamped.internal.shard.model.ShardMessage.Resume;
+import dev.viewstamped.internal.shard.model.ShardMessage.Retire;
+import dev.viewstamped.internal.shard.model.ShardMessage.Store;
 import dev.viewstamped.internal.shard.model.ShardMessage.Sweep;
 import dev.viewstamped.internal.shard.model.ShardState;
 import dev.viewstamped.internal.shard.move.Mover;
@@ -110,7 +116,7 @@ public final class ShardMember implements Transactions {
 	/** Whether the slots or the directory have changed since the last tick. */
 	private boolean changed = true;
 
-	private volatile BiFunction<byte[], ShardState, Object> featureQueries = (query, state) -> Deferral
+	private volatile BiFunction<byte[], ShardState, Object> featureQueries = (_, _) -> Deferral
 		.busy("no feature of its replica answers the query");
 
 	private byte @Nullable [] cachedBytes;
@@ -138,8 +144,8 @@ public final class ShardMember implements Transactions {
 		this.mover = new Mover(this.context, this.sweeper);
 		this.directory = new DirectoryCommands(this.context);
 		this.registrar = new Registrar(this.context, this.directory);
-		service.changes().watch(Ownership.SLOTS, (key) -> this.changed = true);
-		service.changes().watch(GroupDirectory.TREE, (key) -> this.changed = true);
+		service.changes().watch(Ownership.SLOTS, (_) -> this.changed = true);
+		service.changes().watch(GroupDirectory.TREE, (_) -> this.changed = true);
 		service.plugins().setTransactions(this);
 	}
 
@@ -309,28 +315,24 @@ public final class ShardMember implements Transactions {
 	}
 
 	private HandlerResult execute(ShardMessage<?> message, ShardCommand command) {
-		if (message instanceof Lock lock) {
-			return this.participant.lock(lock, command);
-		}
-		if (message instanceof Commit commit) {
-			return this.participant.commit(commit, command);
-		}
-		if (message instanceof Release release) {
-			return this.participant.release(release, command);
-		}
-		if (message instanceof Resolve resolve) {
-			return command.reply(mayRelease(resolve, command.head()));
-		}
-		if (message instanceof Forget forget) {
-			return CommitSender.forget(forget, command);
-		}
-		if (message instanceof Advance advance) {
-			return this.mover.advance(advance, command);
-		}
-		if (message instanceof Sweep) {
-			return this.sweeper.sweep(this.mover.importing(), command);
-		}
-		return this.directory.execute(message, command);
+		return switch (message) {
+			case Lock lock -> this.participant.lock(lock, command);
+			case Commit commit -> this.participant.commit(commit, command);
+			case Release release -> this.participant.release(release, command);
+			case Resolve resolve -> command.reply(mayRelease(resolve, command.head()));
+			case Forget forget -> CommitSender.forget(forget, command);
+			case Advance advance -> this.mover.advance(advance, command);
+			case Sweep _ -> this.sweeper.sweep(this.mover.importing(), command);
+			case Register register -> this.directory.register(register, command);
+			case Store(var directory) -> this.directory.store(directory, command);
+			case Drain(var number) -> this.directory.drain(number, command);
+			case Leave leave -> this.directory.leave(leave, command);
+			case Pause pause -> this.directory.pause(pause, command);
+			case Resume(var cut) -> this.directory.resume(cut, command);
+			case Retire _ -> this.directory.retire(command);
+			case Fetch _, Measure _, Describe _, FeatureQuery _ ->
+				throw new IllegalArgumentException("it is not a command");
+		};
 	}
 
 	/**
@@ -358,20 +360,16 @@ public final class ShardMember implements Transactions {
 				return misdirected;
 			}
 			LockedEntries entries = new LockedEntries(state, this.context.service().plugins());
-			if (addressed.message() instanceof Fetch fetch) {
-				return entries.fetch(fetch);
-			}
-			if (addressed.message() instanceof Measure measure) {
-				return entries.measure(measure.slots());
-			}
-			if (addressed.message() instanceof Describe) {
-				return ShardDescription.of(state, this.context.local().number(),
+			return switch (addressed.message()) {
+				case Fetch fetch -> entries.fetch(fetch);
+				case Measure(var slots) -> entries.measure(slots);
+				case Describe _ -> ShardDescription.of(state, this.context.local().number(),
 						this.context.service().plugins().backlogSize(state::tree));
-			}
-			if (addressed.message() instanceof FeatureQuery query) {
-				return this.featureQueries.apply(query.query(), state);
-			}
-			throw new IllegalArgumentException("it is not a query");
+				case FeatureQuery(var query) -> this.featureQueries.apply(query, state);
+				case Lock _, Commit _, Release _, Resolve _, Forget _, Advance _, Sweep _, Register _, Store _, Drain _,
+						Leave _, Pause _, Resume _, Retire _ ->
+					throw new IllegalArgumentException("it is not a query");
+			};
 		}
 		catch (MalformedDataException | RuntimeException ex) {
 			return unserved(name, ex);

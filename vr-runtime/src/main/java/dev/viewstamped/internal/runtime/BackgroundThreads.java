@@ -100,7 +100,7 @@ final class BackgroundThreads implements BackgroundExecutor, AutoCloseable {
 			try {
 				deliver(() -> failed.accept(ex));
 			}
-			catch (OutOfMemoryError undelivered) {
+			catch (OutOfMemoryError _) {
 				// Treat this as fatal, because the replica would wait forever for the
 				// result
 				this.threads.reportFatalError(ex);
@@ -109,7 +109,7 @@ final class BackgroundThreads implements BackgroundExecutor, AutoCloseable {
 	}
 
 	private void deliver(Runnable callback) {
-		this.mailbox.put((LoopEvent.ForReplica) (replica) -> {
+		this.mailbox.put((LoopEvent.ForReplica) (_) -> {
 			if (!this.closed) {
 				callback.run();
 			}

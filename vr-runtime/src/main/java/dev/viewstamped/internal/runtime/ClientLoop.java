@@ -71,18 +71,14 @@ final class ClientLoop implements EventLoop.Handler {
 
 	@Override
 	public void handle(LoopEvent event) {
-		if (event instanceof LoopEvent.FromMember member) {
-			this.sessions.onMessage(member.target(), member.message());
-		}
-		else if (event instanceof LoopEvent.Call call) {
-			call.dispatch(this.sessions);
-		}
-		else if (event instanceof LoopEvent.Members members) {
-			this.transport.updateTargets(members.members());
-		}
-		else if (event instanceof LoopEvent.ThreadFailed failed) {
-			throw new IllegalStateException("A thread that the client needs has failed: " + failed.failure(),
-					failed.failure());
+		switch (event) {
+			case LoopEvent.FromMember(var target, var message) -> this.sessions.onMessage(target, message);
+			case LoopEvent.Call call -> call.dispatch(this.sessions);
+			case LoopEvent.Members(var members) -> this.transport.updateTargets(members);
+			case LoopEvent.ThreadFailed(var failure) ->
+				throw new IllegalStateException("A thread that the client needs has failed: " + failure, failure);
+			case LoopEvent.ForReplica _, LoopEvent.ForNode _, LoopEvent.Task _ -> {
+			}
 		}
 	}
 

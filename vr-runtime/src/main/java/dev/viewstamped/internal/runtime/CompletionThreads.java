@@ -113,7 +113,7 @@ final class CompletionThreads {
 			this.executor.execute(this::run);
 		}
 
-		catch (OutOfMemoryError ex) {
+		catch (OutOfMemoryError _) {
 			// No thread can be created right now. The next tick retries
 			this.runners.decrementAndGet();
 		}

@@ -245,7 +245,7 @@ final class Discovery {
 			targets.forEach((target) -> pending.put(target,
 					this.probers.submit(() -> this.probes.ask(target, request, timeout))));
 		}
-		catch (RejectedExecutionException ex) {
+		catch (RejectedExecutionException _) {
 			throw new InterruptedException("Discovery is closed");
 		}
 		Map<String, ProbeResult> results = new HashMap<>();

@@ -97,7 +97,7 @@ final class Drain {
 			TimeUnit.NANOSECONDS.sleep(time.toNanos());
 			return false;
 		}
-		catch (InterruptedException ex) {
+		catch (InterruptedException _) {
 			Thread.currentThread().interrupt();
 			return true;
 		}

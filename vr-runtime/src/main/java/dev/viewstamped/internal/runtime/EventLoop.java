@@ -145,7 +145,7 @@ final class EventLoop {
 		try {
 			this.thread.join(Math.max(1, timeout.toMillis()));
 		}
-		catch (InterruptedException ex) {
+		catch (InterruptedException _) {
 			Thread.currentThread().interrupt();
 		}
 		return !this.thread.isAlive();

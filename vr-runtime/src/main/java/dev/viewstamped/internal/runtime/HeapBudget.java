@@ -135,7 +135,7 @@ public record HeapBudget(long bytes) {
 	 */
 	private long pageBytes() {
 		long roomBytes = libraryBytes() - (long) Math.ceil(HEAP_PER_LOG_BYTE * logBytes()) - bufferBytes();
-		return Math.max(this.bytes / 4, Math.min(this.bytes / 2, roomBytes));
+		return Math.clamp(roomBytes, this.bytes / 4, this.bytes / 2);
 	}
 
 	/**

@@ -65,28 +65,17 @@ sealed interface LoopEvent {
 	 * entries count, because the rest of a message is small.
 	 */
 	private static long bytesOf(Message message) {
-		if (message instanceof Prepare prepare) {
-			return bytesOf(prepare.entries());
-		}
-		if (message instanceof NewState state) {
-			return bytesOf(state.entries());
-		}
-		if (message instanceof NewPages pages) {
-			return pages.bytes();
-		}
-		if (message instanceof Forward forward) {
-			return bytesOf(forward.message());
-		}
-		if (message instanceof Request request) {
-			return HeapSize.ofArray(request.payload().length);
-		}
-		if (message instanceof Reply reply) {
-			return HeapSize.ofArray(reply.result().length);
-		}
-		if (message instanceof QueryRequest request) {
-			return HeapSize.ofArray(request.payload().length);
-		}
-		return (message instanceof QueryReply reply) ? HeapSize.ofArray(reply.result().length) : 0;
+		return switch (message) {
+			case Prepare prepare -> bytesOf(prepare.entries());
+			case NewState state -> bytesOf(state.entries());
+			case NewPages pages -> pages.bytes();
+			case Forward forward -> bytesOf(forward.message());
+			case Request request -> HeapSize.ofArray(request.payload().length);
+			case Reply reply -> HeapSize.ofArray(reply.result().length);
+			case QueryRequest request -> HeapSize.ofArray(request.payload().length);
+			case QueryReply reply -> HeapSize.ofArray(reply.result().length);
+			default -> 0;
+		};
 	}
 
 	private static long bytesOf(List<Entry> entries) {

@@ -48,13 +48,12 @@ public final class Outage implements Consumer<NodeReport> {
 	 * it waits for responses, not while it loads or fetches its state.
 	 */
 	private static boolean lacksQuorum(ReplicaReport replica) {
-		Condition condition = replica.condition();
-		if (condition instanceof Condition.Recovering it) {
-			return it.phase() == Phase.PROBING || it.phase() == Phase.AWAITING_RESPONSES;
-		}
-		boolean lost = condition instanceof Condition.NoQuorum
-				|| (condition != null && condition.code() == Code.STATE_LOST);
-		return lost || (replica.status().hasLog() && !replica.quorum().hasQuorum());
+		return switch (replica.condition()) {
+			case Condition.Recovering it -> it.phase() == Phase.PROBING || it.phase() == Phase.AWAITING_RESPONSES;
+			case Condition.NoQuorum _ -> true;
+			case Condition it when it.code() == Code.STATE_LOST -> true;
+			case null, default -> replica.status().hasLog() && !replica.quorum().hasQuorum();
+		};
 	}
 
 	/**

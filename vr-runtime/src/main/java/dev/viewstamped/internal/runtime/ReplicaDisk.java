@@ -231,7 +231,7 @@ final class ReplicaDisk implements NodeDisk {
 	 */
 	void unlock() {
 		// A failure to read matters only to a replica that starts
-		this.reading.exceptionally((ex) -> null).join();
+		this.reading.exceptionally((_) -> null).join();
 		DurableStorage current = this.durable;
 		if (current != null) {
 			current.close();

@@ -110,23 +110,14 @@ final class ReplicaLoop implements EventLoop.Handler, NodeHost {
 	@Override
 	public void handle(LoopEvent event) {
 		Replica replica = this.node.replica();
-		if (event instanceof LoopEvent.ForReplica forReplica && replica != null) {
-			forReplica.handle(replica);
-		}
-		else if (event instanceof LoopEvent.Call call && isRunning()) {
-			call.dispatch(running().sessions());
-		}
-		else if (event instanceof LoopEvent.Task task && isRunning()) {
-			task.task().run();
-		}
-		else if (event instanceof LoopEvent.ForNode forNode) {
-			forNode.handle(this.node);
-		}
-		else if (event instanceof LoopEvent.FromMember member) {
-			this.node.onReply(member.target(), member.message());
-		}
-		else {
-			event.reject(whyUnavailable());
+		switch (event) {
+			case LoopEvent.ForReplica forReplica when replica != null -> forReplica.handle(replica);
+			case LoopEvent.Call call when isRunning() -> call.dispatch(running().sessions());
+			case LoopEvent.Task(var task) when isRunning() -> task.run();
+			case LoopEvent.ForNode forNode -> forNode.handle(this.node);
+			case LoopEvent.FromMember(var target, var message) -> this.node.onReply(target, message);
+			case LoopEvent.ForReplica _, LoopEvent.Call _, LoopEvent.Task _, LoopEvent.Members _ ->
+				event.reject(whyUnavailable());
 		}
 		proceed();
 	}
@@ -368,14 +359,12 @@ final class ReplicaLoop implements EventLoop.Handler, NodeHost {
 	public void onEntered(NodeState.Edge edge) {
 		NodeState state = this.node.state();
 		publish();
-		if (state instanceof NodeState.Stopped) {
-			this.context.stopRequest().run();
-		}
-		else if (state instanceof NodeState.Repairable) {
-			this.stateMachine.stopped();
-		}
-		else if (state instanceof NodeState.Discovering && this.discovery != null) {
-			this.discovery.startRoundSoon();
+		switch (state) {
+			case NodeState.Stopped _ -> this.context.stopRequest().run();
+			case NodeState.Repairable _ -> this.stateMachine.stopped();
+			case NodeState.Discovering _ when this.discovery != null -> this.discovery.startRoundSoon();
+			case NodeState.Outside _, NodeState.Active _ -> {
+			}
 		}
 	}
 

@@ -503,7 +503,7 @@ public final class ReplicaRuntime implements NodeRuntime, AutoCloseable {
 	public NodeReport currentReport() {
 		if (this.loop.isRunning()) {
 			CompletableFuture<Boolean> published = new CompletableFuture<>();
-			this.mailbox.put((LoopEvent.ForNode) (node) -> {
+			this.mailbox.put((LoopEvent.ForNode) (_) -> {
 				this.handler.publish();
 				published.complete(true);
 			});

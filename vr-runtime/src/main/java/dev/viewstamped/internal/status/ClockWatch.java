@@ -75,7 +75,7 @@ final class ClockWatch {
 
 	private void watchOffset(String node, MemberClock clock, long now) {
 		long aheadNanos = clock.aheadNanos();
-		Problem problem = this.offsets.computeIfAbsent(clock.memberId(), (memberId) -> new Problem());
+		Problem problem = this.offsets.computeIfAbsent(clock.memberId(), (_) -> new Problem());
 		if (aheadNanos == 0 && problem.end()) {
 			this.log.info(subject(node, clock) + " is back in sync");
 		}

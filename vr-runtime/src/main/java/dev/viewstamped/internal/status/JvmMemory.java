@@ -52,7 +52,7 @@ public record JvmMemory(long heapBytes, long containerBytes) {
 							? Math.min(system.getTotalMemorySize(), Long.parseLong(limit.getValue()))
 							: system.getTotalMemorySize();
 		}
-		catch (IllegalArgumentException ex) {
+		catch (IllegalArgumentException _) {
 			// This JVM has no such option
 			return system.getTotalMemorySize();
 		}

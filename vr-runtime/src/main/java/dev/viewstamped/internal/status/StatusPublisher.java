@@ -94,7 +94,7 @@ public final class StatusPublisher implements GroupMonitor {
 				TimeUnit.NANOSECONDS.timedWait(this, deadlineNanos - System.nanoTime());
 			}
 		}
-		catch (InterruptedException ex) {
+		catch (InterruptedException _) {
 			Thread.currentThread().interrupt();
 		}
 	}

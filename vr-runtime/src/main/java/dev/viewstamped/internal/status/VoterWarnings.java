@@ -58,7 +58,7 @@ public final class VoterWarnings {
 		GroupAncestry ancestry = replica.membership().recovery().ancestry();
 		Succession succession = ancestry.succession();
 		return (succession == null) ? null
-				: "The group has replaced group " + Header.format(ancestry.predecessors().get(0))
+				: "The group has replaced group " + Header.format(ancestry.predecessors().getFirst())
 						+ " in a recovery after a lost majority. "
 						+ (succession.complete() ? "No acknowledged command was lost"
 								: "If there were commands that no survivor held, they are lost. "

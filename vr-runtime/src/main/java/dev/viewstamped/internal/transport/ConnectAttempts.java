@@ -96,7 +96,7 @@ final class ConnectAttempts implements AutoCloseable {
 
 	private static void awaitAny(Duration timeout, CompletableFuture<?>... futures) throws InterruptedException {
 		CountDownLatch done = new CountDownLatch(1);
-		CompletableFuture.anyOf(futures).whenComplete((result, failure) -> done.countDown());
+		CompletableFuture.anyOf(futures).whenComplete((_, _) -> done.countDown());
 		done.await(timeout.toNanos(), TimeUnit.NANOSECONDS);
 	}
 

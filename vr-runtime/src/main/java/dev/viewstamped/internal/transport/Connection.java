@@ -134,7 +134,7 @@ abstract class Connection {
 		try {
 			onOpen();
 		}
-		catch (IOException ex) {
+		catch (IOException _) {
 			cut(CloseStatus.SERVER_ERROR, "sending failed");
 		}
 	}
@@ -166,7 +166,7 @@ abstract class Connection {
 		catch (MalformedDataException ex) {
 			malformed(ex.getMessage());
 		}
-		catch (IOException ex) {
+		catch (IOException _) {
 			cut(CloseStatus.SERVER_ERROR, "sending failed");
 		}
 	}
@@ -192,7 +192,7 @@ abstract class Connection {
 				frameSocket().send(new byte[0]);
 			}
 		}
-		catch (IOException ex) {
+		catch (IOException _) {
 			cut(CloseStatus.SERVER_ERROR, "sending failed");
 		}
 	}

@@ -180,7 +180,7 @@ final class Connector {
 				backoff = expedited ? INITIAL_BACKOFF_NANOS : 2 * backoff;
 			}
 		}
-		catch (InterruptedException ex) {
+		catch (InterruptedException _) {
 			logger.debug("Stopped connecting to member " + this.memberId);
 		}
 		finally {

@@ -211,10 +211,10 @@ final class DirectFrameSocket implements FrameSocket, WebSocketInput.Receiver {
 		catch (MalformedDataException ex) {
 			this.connection.malformed(ex.getMessage());
 		}
-		catch (EOFException ex) {
+		catch (EOFException _) {
 			this.connection.onRemoteClose(CloseStatus.NORMAL, ConnectionHandler.describe(CloseStatus.NO_CLOSE_FRAME));
 		}
-		catch (IOException | CancelledKeyException ex) {
+		catch (IOException | CancelledKeyException _) {
 			this.connection.onRemoteClose(CloseStatus.SERVER_ERROR, "connection lost");
 		}
 		catch (RuntimeException | OutOfMemoryError ex) {

@@ -75,7 +75,7 @@ public final class DnsLookup {
 		try {
 			return List.of(InetAddress.getAllByName(name));
 		}
-		catch (UnknownHostException ex) {
+		catch (UnknownHostException _) {
 			throw new IOException("'" + name + "' does not resolve (" + ((failure instanceof CommunicationException)
 					? "no name server answers" : failure.getExplanation()) + ")", failure);
 		}
@@ -92,7 +92,7 @@ public final class DnsLookup {
 		int minDots = 1;
 		for (String line : Files.readAllLines(this.resolverConfiguration, StandardCharsets.ISO_8859_1)) {
 			List<String> words = List.of(line.replaceFirst("[#;].*", "").strip().split("\\s+"));
-			if (words.get(0).equals("search") || words.get(0).equals("domain")) {
+			if (words.getFirst().equals("search") || words.getFirst().equals("domain")) {
 				domains = words.subList(1, words.size());
 			}
 			for (String word : words) {
@@ -104,12 +104,12 @@ public final class DnsLookup {
 		List<String> names = new ArrayList<>();
 		domains.stream().filter((domain) -> !domain.equals(".")).forEach((domain) -> names.add(name + "." + domain));
 		names.add((StringUtils.countOccurrencesOf(name, ".") >= minDots) ? 0 : names.size(), name);
-		return names;
+		return List.copyOf(names);
 	}
 
 	// The DNS provider takes a Hashtable
 	@SuppressWarnings("JdkObsolete")
-	private Answer query(List<String> names, boolean prefersIpv6) throws NamingException, UnknownHostException {
+	private Answer query(List<String> names, boolean prefersIpv6) throws NamingException {
 		DirContext context = new InitialDirContext(new Hashtable<>(Map.of(Context.INITIAL_CONTEXT_FACTORY,
 				"com.sun.jndi.dns.DnsContextFactory", "com.sun.jndi.dns.timeout.retries", "2")));
 		try {
@@ -137,12 +137,11 @@ public final class DnsLookup {
 
 	// JNDI is safe here: its DNS provider returns only text, and deserializes no objects
 	@SuppressWarnings("BanJNDI")
-	private static List<InetAddress> records(DirContext context, String name, String type)
-			throws NamingException, UnknownHostException {
+	private static List<InetAddress> records(DirContext context, String name, String type) throws NamingException {
 		Attribute records = context.getAttributes(name, new String[] { type }).get(type);
 		List<InetAddress> addresses = new ArrayList<>();
 		for (int i = 0; records != null && i < records.size(); i++) {
-			addresses.add(InetAddress.getByName(records.get(i).toString()));
+			addresses.add(InetAddress.ofLiteral(records.get(i).toString()));
 		}
 		return addresses;
 	}

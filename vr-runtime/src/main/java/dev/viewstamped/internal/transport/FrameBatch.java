@@ -83,7 +83,7 @@ final class FrameBatch<M extends Message> {
 	}
 
 	private boolean addToLastFrame(M message) {
-		ByteWriter last = this.frames.isEmpty() ? null : this.frames.get(this.frames.size() - 1);
+		ByteWriter last = this.frames.isEmpty() ? null : this.frames.getLast();
 		if (last == null || last.position() >= FULL_FRAME_BYTES) {
 			return false;
 		}
@@ -91,7 +91,7 @@ final class FrameBatch<M extends Message> {
 			write(last, message);
 			return true;
 		}
-		catch (SizeLimitException ex) {
+		catch (SizeLimitException _) {
 			// The last frame is too full, but the message may fit into a new frame
 			return false;
 		}

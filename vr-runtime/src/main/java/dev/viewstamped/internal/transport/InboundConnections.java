@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.SequencedSet;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -69,7 +70,7 @@ final class InboundConnections {
 			typesFrom(ConnectionRole.JOINING));
 
 	/** Unauthenticated connections, oldest first. */
-	private final Set<Connection> unauthenticated = new LinkedHashSet<>();
+	private final SequencedSet<Connection> unauthenticated = new LinkedHashSet<>();
 
 	private final Consumer<Member> onPeer;
 
@@ -114,8 +115,7 @@ final class InboundConnections {
 	private @Nullable Connection add(InboundConnection connection) {
 		synchronized (this.unauthenticated) {
 			Connection oldest = (this.unauthenticated.size() >= MAX_UNAUTHENTICATED)
-					? this.unauthenticated.iterator().next() : null;
-			this.unauthenticated.remove(oldest);
+					? this.unauthenticated.removeFirst() : null;
 			this.unauthenticated.add(connection);
 			return oldest;
 		}
@@ -209,7 +209,7 @@ final class InboundConnections {
 	}
 
 	private void probe(InboundConnection connection, KnownPeers known, Identity other) {
-		this.prober.apply(other.memberId()).whenComplete((responder, failure) -> {
+		this.prober.apply(other.memberId()).whenComplete((responder, _) -> {
 			Refusal refusal = Handshake.afterProbe(known, other, responder).refusal();
 			try {
 				if (refusal != null) {
@@ -219,7 +219,7 @@ final class InboundConnections {
 					acceptPeer(connection, other);
 				}
 			}
-			catch (IOException sendFailure) {
+			catch (IOException _) {
 				connection.cut(CloseStatus.SERVER_ERROR, "sending failed");
 			}
 		});

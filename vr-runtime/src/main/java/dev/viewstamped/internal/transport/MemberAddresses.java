@@ -46,7 +46,7 @@ public interface MemberAddresses {
 			return URI.create(address);
 		}
 		List<URI> peers = peers();
-		URI template = peers.isEmpty() ? URI.create("ws://localhost/vr") : peers.get(0);
+		URI template = peers.isEmpty() ? URI.create("ws://localhost/vr") : peers.getFirst();
 		return URI.create(template.getScheme() + "://" + address + template.getRawPath());
 	}
 

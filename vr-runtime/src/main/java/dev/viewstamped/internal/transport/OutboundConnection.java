@@ -94,7 +94,7 @@ final class OutboundConnection extends Connection {
 		catch (IllegalArgumentException | IOException ex) {
 			fail(ConnectFailedException.of("cannot connect: " + ex.getMessage()));
 		}
-		catch (InterruptedException ex) {
+		catch (InterruptedException _) {
 			fail(ConnectFailedException.of("interrupted"));
 			Thread.currentThread().interrupt();
 		}

@@ -121,16 +121,15 @@ final class OutboundSocket implements AutoCloseable {
 			return ConnectFailedException
 				.of("TLS failed: its certificate is not valid yet (" + cause.getMessage() + ")", ". Check the clocks");
 		}
-		if (failure instanceof SSLException tls) {
-			return ConnectFailedException.of("TLS failed: " + failure.getMessage(), ConnectHints.ofTls(tls));
-		}
-		if (failure instanceof EOFException) {
-			return ConnectFailedException.of("connection closed by the remote side");
-		}
-		if (failure instanceof ConnectException) {
-			return ConnectFailedException.connectionRefused(lowerCase(failure.getMessage(), "connection refused"));
-		}
-		return ConnectFailedException.of(activity + " failed: " + lowerCase(failure.getMessage(), failure.toString()));
+		return switch (failure) {
+			case SSLException tls ->
+				ConnectFailedException.of("TLS failed: " + failure.getMessage(), ConnectHints.ofTls(tls));
+			case EOFException _ -> ConnectFailedException.of("connection closed by the remote side");
+			case ConnectException _ ->
+				ConnectFailedException.connectionRefused(lowerCase(failure.getMessage(), "connection refused"));
+			default ->
+				ConnectFailedException.of(activity + " failed: " + lowerCase(failure.getMessage(), failure.toString()));
+		};
 	}
 
 	private static String lowerCase(@Nullable String message, String fallback) {

@@ -38,45 +38,48 @@ final class ProbeCodec {
 	}
 
 	static void write(ByteWriter out, ProbeResult result) {
-		if (result instanceof ProbeResult.OtherInstallation it) {
-			out.writeNumber(OTHER_INSTALLATION);
-			out.writeString(it.name());
-		}
-		else if (result instanceof ProbeResult.InGroup it) {
-			out.writeNumber(IN_GROUP);
-			GroupSummary group = it.group();
-			out.writeString(it.address());
-			out.writeNumber(it.memberId());
-			out.writeUuid(group.id());
-			out.writeLong(group.facts().lastWriteNanos());
-			out.writeNumber(group.facts().sizeBytes());
-			ModelCodec.write(out, group.ancestry());
-			out.writeNumber(group.epoch());
-			out.writeBoolean(group.checked());
-			out.writeList(group.replicas(), (writer, replica) -> {
-				writer.writeNumber(replica.memberId());
-				writer.writeString(replica.address());
-			});
-			out.writeNumber(group.voters());
-			out.writeBoolean(group.hasQuorum());
-			ACTIVITIES.write(out, group.activity());
-			ModelCodec.write(out, group.logPosition());
-			out.writeList(List.copyOf(group.lifecycles().entrySet()), (writer, stage) -> {
-				writer.writeNumber(stage.getKey());
-				LIFECYCLES.write(writer, stage.getValue());
-			});
-		}
-		else {
-			ProbeResult.NoGroup it = (ProbeResult.NoGroup) result;
-			out.writeNumber(NO_GROUP);
-			out.writeString(it.address());
-			out.writeUuid(it.processId());
-			out.writeBoolean(it.hasMemberId());
-			out.writeBoolean(it.fetching());
-			out.writeBoolean(it.refuses());
-			out.writeOptional(it.plan(), ByteWriter::writeUuid);
-			out.writeString(it.location());
-			out.writeOptional(it.retained(), ModelCodec::write);
+		switch (result) {
+			case ProbeResult.OtherInstallation it -> {
+				out.writeNumber(OTHER_INSTALLATION);
+				out.writeString(it.name());
+			}
+			case ProbeResult.InGroup it -> {
+				out.writeNumber(IN_GROUP);
+				GroupSummary group = it.group();
+				out.writeString(it.address());
+				out.writeNumber(it.memberId());
+				out.writeUuid(group.id());
+				out.writeLong(group.facts().lastWriteNanos());
+				out.writeNumber(group.facts().sizeBytes());
+				ModelCodec.write(out, group.ancestry());
+				out.writeNumber(group.epoch());
+				out.writeBoolean(group.checked());
+				out.writeList(group.replicas(), (writer, replica) -> {
+					writer.writeNumber(replica.memberId());
+					writer.writeString(replica.address());
+				});
+				out.writeNumber(group.voters());
+				out.writeBoolean(group.hasQuorum());
+				ACTIVITIES.write(out, group.activity());
+				ModelCodec.write(out, group.logPosition());
+				out.writeList(List.copyOf(group.lifecycles().entrySet()), (writer, stage) -> {
+					writer.writeNumber(stage.getKey());
+					LIFECYCLES.write(writer, stage.getValue());
+				});
+			}
+			case ProbeResult.NoGroup it -> {
+				out.writeNumber(NO_GROUP);
+				out.writeString(it.address());
+				out.writeUuid(it.processId());
+				out.writeBoolean(it.hasMemberId());
+				out.writeBoolean(it.fetching());
+				out.writeBoolean(it.refuses());
+				out.writeOptional(it.plan(), ByteWriter::writeUuid);
+				out.writeString(it.location());
+				out.writeOptional(it.retained(), ModelCodec::write);
+			}
+			case ProbeResult.Unmarked _, ProbeResult.Unknown _ ->
+				throw new IllegalArgumentException("Only the caller of a probe can find " + result);
 		}
 	}
 

@@ -168,7 +168,7 @@ public final class Probes {
 			byte[] answer = out.toByteArray();
 			return new Response(Response.OK, signed(answer, secret.sign(ANSWER, request, answer)));
 		}
-		catch (MalformedDataException | IllegalArgumentException ex) {
+		catch (MalformedDataException | IllegalArgumentException _) {
 			return new Response(Response.MALFORMED);
 		}
 	}
@@ -239,7 +239,8 @@ public final class Probes {
 		}
 
 		ProbeResult withoutCause() {
-			return new ProbeResult.Unknown(((ProbeResult.Unknown) this.result).problem());
+			return (this.result instanceof ProbeResult.Unknown it) ? new ProbeResult.Unknown(it.problem())
+					: this.result;
 		}
 
 	}

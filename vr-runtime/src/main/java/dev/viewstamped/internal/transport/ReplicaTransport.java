@@ -311,13 +311,13 @@ public final class ReplicaTransport implements AutoCloseable {
 			return CompletableFuture.failedFuture(ConnectFailedException.of("address not known yet"));
 		}
 		OutboundConnection connection = new OutboundConnection(this.context, ConnectionRole.PROBE, memberId,
-				MemberAddresses.hostAndPort(base), (self, other) -> self.cut(CloseStatus.NORMAL, "probe"));
+				MemberAddresses.hostAndPort(base), (self, _) -> self.cut(CloseStatus.NORMAL, "probe"));
 		Duration timeout = this.context.settings().connectTimeout().dividedBy(2);
 		this.context.thread("probe-" + memberId, () -> {
 			try (ConnectAttempts attempts = new ConnectAttempts(this.context, ConnectionRole.PROBE)) {
 				connection.connect(base, timeout, attempts);
 			}
-			catch (OutOfMemoryError ex) {
+			catch (OutOfMemoryError _) {
 				connection.fail(ConnectFailedException.of("out of memory"));
 			}
 		}).start();

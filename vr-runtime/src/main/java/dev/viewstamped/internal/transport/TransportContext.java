@@ -225,7 +225,7 @@ final class TransportContext {
 				this.selector.pause(POLL_INTERVAL);
 			}
 		}
-		catch (InterruptedException ex) {
+		catch (InterruptedException _) {
 			Thread.currentThread().interrupt();
 		}
 		finally {

@@ -92,7 +92,7 @@ final class EmbeddedLaunch {
 		addMissing(this.application.getInitializers(), sibling.getInitializers(), sibling::addInitializers);
 		addMissing(this.application.getListeners(), sibling.getListeners(), sibling::addListeners);
 		sibling.addInitializers(initializer);
-		int size = this.groups.get(0).size();
+		int size = this.groups.getFirst().size();
 		EmbeddedGroup group = this.groups.get(position / size);
 		int memberId = position % size;
 		return new EmbeddedMember(group, memberId, properties(group, memberId, position), this.propertySources)

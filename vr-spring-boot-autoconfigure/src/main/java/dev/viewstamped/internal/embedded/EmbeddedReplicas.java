@@ -151,7 +151,7 @@ public final class EmbeddedReplicas
 			// Wait for restarts in progress, so that their contexts are closed too
 			this.executor.awaitTermination(RESTART_TIMEOUT.toSeconds(), TimeUnit.SECONDS);
 		}
-		catch (InterruptedException ex) {
+		catch (InterruptedException _) {
 			Thread.currentThread().interrupt();
 		}
 		this.contexts.close();
@@ -176,7 +176,7 @@ public final class EmbeddedReplicas
 
 	@Override
 	public int size() {
-		return this.launch.groups().get(0).size();
+		return this.launch.groups().getFirst().size();
 	}
 
 	@Override
@@ -225,7 +225,7 @@ public final class EmbeddedReplicas
 	public List<ConfigurableApplicationContext> members() {
 		List<ConfigurableApplicationContext> members = new ArrayList<>(this.contexts.running());
 		if (!this.firstCrashed) {
-			members.add(0, this.first);
+			members.addFirst(this.first);
 		}
 		return members;
 	}

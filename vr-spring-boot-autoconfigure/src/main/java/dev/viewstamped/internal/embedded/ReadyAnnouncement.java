@@ -31,11 +31,8 @@ final class ReadyAnnouncement implements ApplicationListener<ApplicationReadyEve
 
 	private final List<EmbeddedGroup> groups;
 
-	private final ScheduledExecutorService executor = Executors.newSingleThreadScheduledExecutor((task) -> {
-		Thread thread = new Thread(task, "vr-embedded-ready");
-		thread.setDaemon(true);
-		return thread;
-	});
+	private final ScheduledExecutorService executor = Executors
+		.newSingleThreadScheduledExecutor(Thread.ofPlatform().name("vr-embedded-ready").daemon().factory());
 
 	ReadyAnnouncement(EmbeddedReplicas replicas, List<EmbeddedGroup> groups) {
 		this.replicas = replicas;
@@ -82,7 +79,8 @@ final class ReadyAnnouncement implements ApplicationListener<ApplicationReadyEve
 	}
 
 	private static String message(EmbeddedGroup group, List<ConfigurableApplicationContext> contexts, GroupView view) {
-		StringBuilder message = new StringBuilder("Replicated group '" + view.reports().get(0).group() + "' is ready:");
+		StringBuilder message = new StringBuilder(
+				"Replicated group '" + view.reports().getFirst().group() + "' is ready:");
 		for (NodeReport report : view.reports()) {
 			ReplicaReport replica = report.replica();
 			if (replica != null) {
@@ -91,8 +89,8 @@ final class ReadyAnnouncement implements ApplicationListener<ApplicationReadyEve
 						group.baseUrl(replica.memberId(), contexts.get(replica.memberId()).getEnvironment())));
 			}
 		}
-		ConsoleUrls consoles = contexts.get(0).getBeanProvider(ConsoleUrls.class).getIfAvailable();
-		String console = (consoles != null) ? consoles.of(0, group.getMembers().get(0), group.getMembers()) : null;
+		ConsoleUrls consoles = contexts.getFirst().getBeanProvider(ConsoleUrls.class).getIfAvailable();
+		String console = (consoles != null) ? consoles.of(0, group.getMembers().getFirst(), group.getMembers()) : null;
 		if (console != null) {
 			message.append(String.format("%n  console: %s", console));
 		}

@@ -4,7 +4,6 @@ import java.security.SecureRandom;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -132,7 +131,7 @@ public final class ReplicaGroup implements GroupContext, AutoCloseable {
 		this.service = new ServiceStateMachine(this.handlers, mapper, this.maps, settings.links().number(),
 				settings.transport().maxCommandBytes(), new StateMaps(settings.layout(), createOldPages()),
 				replica != null && replica.inlineHandlers(), settings.heap().commandBytes(), System::nanoTime);
-		this.threads.onFatalError((failure) -> onFatalError.run());
+		this.threads.onFatalError((_) -> onFatalError.run());
 		this.runtime = (replica != null)
 				? createReplica(replica, bootstrapPolicy.apply(replica.options()), onFatalError) : createClient();
 		this.threads.onFatalError((failure) -> {
@@ -246,7 +245,7 @@ public final class ReplicaGroup implements GroupContext, AutoCloseable {
 	}
 
 	public void stop() {
-		reversed(List.of(Stage.values())).forEach(this::stop);
+		List.of(Stage.values()).reversed().forEach(this::stop);
 	}
 
 	/**
@@ -257,7 +256,7 @@ public final class ReplicaGroup implements GroupContext, AutoCloseable {
 		if (!this.running.remove(stage)) {
 			return;
 		}
-		reversed(extensionsOf(stage)).forEach(ReplicaGroup::stopExtension);
+		extensionsOf(stage).reversed().forEach(ReplicaGroup::stopExtension);
 		LocalReplica replica = this.settings.replica();
 		if (stage == Stage.TRAFFIC && replica != null) {
 			replica().drain(replica.drainTimeout(), this.departure);
@@ -282,7 +281,7 @@ public final class ReplicaGroup implements GroupContext, AutoCloseable {
 			this.runtime.stop(STOP_TIMEOUT);
 		}
 		this.groups.stop(STOP_TIMEOUT);
-		reversed(this.extensions).forEach(GroupExtension::kill);
+		this.extensions.reversed().forEach(GroupExtension::kill);
 		stop();
 	}
 
@@ -329,12 +328,6 @@ public final class ReplicaGroup implements GroupContext, AutoCloseable {
 
 	private List<GroupExtension> extensionsOf(Stage stage) {
 		return this.extensions.stream().filter((extension) -> extension.stage() == stage).toList();
-	}
-
-	private static <T> List<T> reversed(List<T> list) {
-		List<T> reversed = new ArrayList<>(list);
-		Collections.reverse(reversed);
-		return reversed;
 	}
 
 	public boolean isRunning(Stage stage) {

@@ -34,17 +34,17 @@ public final class ReplicaGroupBuilder {
 
 	private List<BootstrapGuard> guards = List.of();
 
-	private CommandObserver observer = (command, outcome, nanos) -> {
+	private CommandObserver observer = (_, _, _) -> {
 	};
 
-	private CallValidator.Factory validator = (registry, handlers) -> CallValidator.NONE;
+	private CallValidator.Factory validator = (_, _) -> CallValidator.NONE;
 
 	private Departure departure = () -> false;
 
 	private Runnable onFatalError = () -> {
 	};
 
-	private Consumer<Boolean> onStuckLoop = (needsRestart) -> {
+	private Consumer<Boolean> onStuckLoop = (_) -> {
 	};
 
 	private TimeShift timeShift = TimeShift.NONE;

@@ -68,7 +68,7 @@ public record BeanMethod(CandidateBean owner, Method method, String role) {
 	}
 
 	public static Set<Method> annotatedMethods(Class<?> beanType, Class<? extends Annotation> annotation) {
-		return SEARCHES.computeIfAbsent(List.of(beanType, annotation), (key) -> search(beanType, annotation));
+		return SEARCHES.computeIfAbsent(List.of(beanType, annotation), (_) -> search(beanType, annotation));
 	}
 
 	private static Set<Method> search(Class<?> beanType, Class<? extends Annotation> annotation) {

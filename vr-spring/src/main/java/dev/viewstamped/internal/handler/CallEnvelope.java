@@ -150,7 +150,7 @@ public final class CallEnvelope implements CallerContext {
 		try {
 			return isEmpty(payload) ? EMPTY : read(payload);
 		}
-		catch (MalformedDataException | DateTimeException ex) {
+		catch (MalformedDataException | DateTimeException _) {
 			return null;
 		}
 	}
@@ -168,7 +168,7 @@ public final class CallEnvelope implements CallerContext {
 			int length = fields.readNumber(payload.length);
 			return fields.skip(length) + length;
 		}
-		catch (MalformedDataException ex) {
+		catch (MalformedDataException _) {
 			return payload.length;
 		}
 	}
@@ -207,7 +207,7 @@ public final class CallEnvelope implements CallerContext {
 			}
 			return failure;
 		}
-		catch (RuntimeException | Error ex) {
+		catch (RuntimeException | Error _) {
 			// An exception of the application may itself throw from getCause()
 			return failure;
 		}

@@ -57,7 +57,7 @@ public final class HandlerFailures {
 
 	/** Return the result for a failed call that has no span. */
 	public byte[] of(FailedCall call, Throwable failure) {
-		return of(call, failure, (error) -> {
+		return of(call, failure, (_) -> {
 		});
 	}
 
@@ -109,7 +109,7 @@ public final class HandlerFailures {
 					null);
 			return encode(call, Objects.requireNonNull(Failure.in(this.unknown)));
 		}
-		catch (RuntimeException | Error ignored) {
+		catch (RuntimeException | Error _) {
 			// There is not even enough memory to log, so the process needs a restart
 			reportFatalError();
 			return this.unknown;
@@ -121,24 +121,18 @@ public final class HandlerFailures {
 	 * @return the failure, or {@code null} if the handler has thrown it
 	 */
 	private static @Nullable Failure describeOwn(FailedCall call, Throwable failure) {
-		if (failure instanceof OutOfMemoryError) {
-			return new Failure("out-of-memory", "The %s ran out of memory".formatted(call));
-		}
-		if (failure instanceof StackOverflowError) {
-			return new Failure("stack-overflow", "The %s overflowed the stack".formatted(call));
-		}
-		if (failure instanceof UnreadableJsonException) {
-			return new Failure("unreadable-" + call.handler().type().kind(),
+		return switch (failure) {
+			case OutOfMemoryError _ -> new Failure("out-of-memory", "The %s ran out of memory".formatted(call));
+			case StackOverflowError _ -> new Failure("stack-overflow", "The %s overflowed the stack".formatted(call));
+			case UnreadableJsonException _ -> new Failure("unreadable-" + call.handler().type().kind(),
 					"The %s cannot be read: %s".formatted(call, failure.getMessage()));
-		}
-		if (failure instanceof OversizedChangesException) {
-			return new Failure("changes-too-large", "The %s was not applied: %s".formatted(call, failure.getMessage()));
-		}
-		if (failure instanceof UnwritableResultException) {
-			return new Failure("unwritable-result", "The result of the %s cannot be written as JSON: %s".formatted(call,
-					FailureCode.of(failure).message()));
-		}
-		return null;
+			case OversizedChangesException _ ->
+				new Failure("changes-too-large", "The %s was not applied: %s".formatted(call, failure.getMessage()));
+			case UnwritableResultException _ ->
+				new Failure("unwritable-result", "The result of the %s cannot be written as JSON: %s".formatted(call,
+						FailureCode.of(failure).message()));
+			default -> null;
+		};
 	}
 
 	public byte[] tooLarge(FailedCall call, int changes, int bytes) {

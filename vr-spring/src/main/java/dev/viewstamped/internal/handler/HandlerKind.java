@@ -64,7 +64,7 @@ public enum HandlerKind {
 			.stream(this.annotation)
 			.filter((declared) -> declared.getString(MergedAnnotation.VALUE).equals(name))
 			.map((declared) -> (Method) Objects.requireNonNull(declared.getSource()))
-			.reduce(method, (lower, upper) -> upper);
+			.reduce(method, (_, upper) -> upper);
 	}
 
 	@Override

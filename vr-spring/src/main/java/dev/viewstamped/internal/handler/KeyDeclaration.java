@@ -101,7 +101,7 @@ public record KeyDeclaration(String name, Class<?> type, boolean nullable, List<
 	 * @throws MisplacedKeyException if one of its parameters is annotated
 	 */
 	static void checkNoneOn(List<Method> declarations) {
-		for (int i = 0; i < declarations.get(0).getParameterCount(); i++) {
+		for (int i = 0; i < declarations.getFirst().getParameterCount(); i++) {
 			if (!KeyAnnotations.onParameter(declarations, i, IdempotencyKey.class).isEmpty()) {
 				throw new MisplacedKeyException("@IdempotencyKey is on a parameter that is not a String or a UUID",
 						"Move the annotation to a component of the command");
@@ -113,7 +113,7 @@ public record KeyDeclaration(String name, Class<?> type, boolean nullable, List<
 		if (keys.isEmpty()) {
 			return null;
 		}
-		KeyDeclaration key = keys.get(0);
+		KeyDeclaration key = keys.getFirst();
 		if (kind == HandlerKind.QUERY) {
 			throw new MisplacedKeyException(
 					"'%s' is an @IdempotencyKey, but a query changes nothing".formatted(key.name()),

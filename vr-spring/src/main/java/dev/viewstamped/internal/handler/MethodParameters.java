@@ -96,7 +96,7 @@ final class MethodParameters {
 	}
 
 	private String compiledName(int index) {
-		Method declaration = this.declarations.get(0);
+		Method declaration = this.declarations.getFirst();
 		@Nullable String[] names = NAMES.getParameterNames(declaration);
 		String name = (names != null) ? names[index] : null;
 		if (name == null) {

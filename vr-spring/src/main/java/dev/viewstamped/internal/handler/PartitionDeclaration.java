@@ -51,12 +51,12 @@ public record PartitionDeclaration(List<Source> sources, boolean usesGlobalState
 			source.addTo(declared, name, message);
 		}
 		if (declared.size() == 1) {
-			return new Footprint(Set.of(declared.get(0)), this.usesGlobalState);
+			return new Footprint(Set.of(declared.getFirst()), this.usesGlobalState);
 		}
 		Set<Partition> partitions = new LinkedHashSet<>(declared);
 		Assert.isTrue(!partitions.isEmpty(),
 				() -> "'%s' has no partition key, because '%s' is empty. Pass at least one key".formatted(name,
-						this.sources.get(0).name()));
+						this.sources.getFirst().name()));
 		Assert.isTrue(partitions.size() <= PartitionKey.MAX_KEYS,
 				() -> "'%s' has %s partition keys, but at most %s are allowed. Split it into several calls"
 					.formatted(name, partitions.size(), PartitionKey.MAX_KEYS));
@@ -122,7 +122,7 @@ public record PartitionDeclaration(List<Source> sources, boolean usesGlobalState
 			Partition.checkType(keyType);
 			return new Source(name, accessor);
 		}
-		catch (IllegalArgumentException ex) {
+		catch (IllegalArgumentException _) {
 			throw new MisplacedKeyException(
 					"the @PartitionKey '%s' has the type %s".formatted(name, keyType.getTypeName()),
 					"Declare it as the key type of a partitioned map, as the type of that key's first component, "

@@ -205,7 +205,7 @@ public final class PayloadMapper implements ValueMappers {
 			decode(payload, type);
 			return true;
 		}
-		catch (UnreadableJsonException ex) {
+		catch (UnreadableJsonException _) {
 			return false;
 		}
 	}
@@ -217,7 +217,7 @@ public final class PayloadMapper implements ValueMappers {
 		try {
 			return type.message().unknownProperties(payload, startOfJson(payload)).isEmpty();
 		}
-		catch (JacksonException | UnreadableJsonException ex) {
+		catch (JacksonException | UnreadableJsonException _) {
 			return false;
 		}
 	}

@@ -75,7 +75,7 @@ public final class JsonArguments implements PayloadCodec {
 	}
 
 	private void addName(String name, int index) {
-		Assert.isTrue(this.indexes.computeIfAbsent(name, (key) -> index) == index,
+		Assert.isTrue(this.indexes.computeIfAbsent(name, (_) -> index) == index,
 				() -> "two parameters have the name or alias '%s'".formatted(name));
 	}
 
@@ -119,7 +119,7 @@ public final class JsonArguments implements PayloadCodec {
 		try {
 			return readDirect(new JsonInput(bytes, start, bytes.length));
 		}
-		catch (Exception | StackOverflowError ex) {
+		catch (Exception | StackOverflowError _) {
 			return readWithJackson(bytes, start, null);
 		}
 	}

@@ -174,7 +174,7 @@ public final class JsonType implements PayloadCodec {
 		try {
 			return (compare(value, direct.write(value, out), purpose) == null) ? out.finish() : null;
 		}
-		catch (Exception | StackOverflowError ex) {
+		catch (Exception | StackOverflowError _) {
 			return null;
 		}
 	}
@@ -195,7 +195,7 @@ public final class JsonType implements PayloadCodec {
 			direct.write(value, out);
 			return out.finish();
 		}
-		catch (Exception | StackOverflowError ex) {
+		catch (Exception | StackOverflowError _) {
 			return null;
 		}
 	}
@@ -230,7 +230,7 @@ public final class JsonType implements PayloadCodec {
 			in.expectEnd();
 			return value;
 		}
-		catch (Exception | StackOverflowError ex) {
+		catch (Exception | StackOverflowError _) {
 			return null;
 		}
 	}
@@ -267,7 +267,7 @@ public final class JsonType implements PayloadCodec {
 		try {
 			return unknownProperties(codecs().writer().writeValueAsBytes(value), 0);
 		}
-		catch (RuntimeException | StackOverflowError ex) {
+		catch (RuntimeException | StackOverflowError _) {
 			// The value cannot be serialized, so assume it has no write-only properties
 			return Set.of();
 		}

@@ -229,7 +229,7 @@ final class JsonValueCodec<V> implements ValueCodec<V> {
 		try {
 			return this.type.read(json, 0);
 		}
-		catch (JacksonException lacksRequiredProperty) {
+		catch (JacksonException _) {
 			return null;
 		}
 	}

@@ -58,7 +58,7 @@ public final class RenamedProperties {
 				.filter(declared::containsKey)
 				.map(declared::get)
 				.forEach(names::remove);
-			this.absent.computeIfAbsent(unread, (key) -> new TreeSet<>()).addAll(names);
+			this.absent.computeIfAbsent(unread, (_) -> new TreeSet<>()).addAll(names);
 		}
 	}
 

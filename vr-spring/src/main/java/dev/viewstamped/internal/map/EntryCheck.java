@@ -129,7 +129,7 @@ public final class EntryCheck<V> {
 		try {
 			return Arrays.deepEquals(stored.toArray(), index.indexKeys(key, value).toArray());
 		}
-		catch (RuntimeException ex) {
+		catch (RuntimeException _) {
 			// The function that has built the index did not fail for this entry
 			return false;
 		}

@@ -30,7 +30,7 @@ public record ExpiryTimes(Tree tree, long nowNanos, ToLongFunction<byte[]> locke
 	private static final KeyRange POSITIONS = IndexTree.between(KeyRange.MIN_KEY, null);
 
 	ExpiryTimes(Tree tree, long nowNanos) {
-		this(tree, nowNanos, (key) -> NEVER);
+		this(tree, nowNanos, (_) -> NEVER);
 	}
 
 	public static String treeName(String map) {
@@ -57,7 +57,7 @@ public record ExpiryTimes(Tree tree, long nowNanos, ToLongFunction<byte[]> locke
 	 * @param targetNanos the time of the new owner
 	 */
 	public static byte[] afterMove(byte[] record, long sourceNanos, long targetNanos) {
-		long timeNanos = ByteBuffer.wrap(IndexTree.decode(record).get(0)).getLong();
+		long timeNanos = ByteBuffer.wrap(IndexTree.decode(record).getFirst()).getLong();
 		return (timeNanos <= sourceNanos) ? IndexTree.encode(indexKeys(Math.min(timeNanos, targetNanos))) : record;
 	}
 
@@ -71,7 +71,7 @@ public record ExpiryTimes(Tree tree, long nowNanos, ToLongFunction<byte[]> locke
 
 	public long timeOf(byte[] key) {
 		List<byte[]> times = (this.tree.size() > 0) ? IndexTree.indexKeys(this.tree, key) : List.of();
-		return times.isEmpty() ? NEVER : ByteBuffer.wrap(times.get(0)).getLong();
+		return times.isEmpty() ? NEVER : ByteBuffer.wrap(times.getFirst()).getLong();
 	}
 
 	/**
@@ -96,7 +96,7 @@ public record ExpiryTimes(Tree tree, long nowNanos, ToLongFunction<byte[]> locke
 	 * Return the earliest expiry time that has not been reached.
 	 */
 	long nextNanos() {
-		Cursor cursor = IndexTree.between(indexKeys(this.nowNanos + 1).get(0), null).cursor(this.tree);
+		Cursor cursor = IndexTree.between(indexKeys(this.nowNanos + 1).getFirst(), null).cursor(this.tree);
 		return cursor.next() ? timeAt(cursor.key()) : NEVER;
 	}
 

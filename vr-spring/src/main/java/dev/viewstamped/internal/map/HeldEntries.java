@@ -98,7 +98,7 @@ public final class HeldEntries {
 	 */
 	<V> void addValue(V value, ValueCodec<V> codec, boolean replaces) {
 		long unsampled = ++this.values - this.sampledValues;
-		if (unsampled >= Math.min(Math.max(FIRST_SAMPLE, this.sampledValues), MAX_VALUES_PER_SAMPLE)) {
+		if (unsampled >= Math.clamp(this.sampledValues, FIRST_SAMPLE, MAX_VALUES_PER_SAMPLE)) {
 			int before = this.sampleBytes;
 			this.sampledValues = this.values;
 			this.sampleBytes = Math.max(0, encodedBytes(value, codec) - (replaces ? this.lastReadBytes : 0));
@@ -112,7 +112,7 @@ public final class HeldEntries {
 		try {
 			return codec.encode(value).length;
 		}
-		catch (RuntimeException ex) {
+		catch (RuntimeException _) {
 			// The handler may yet complete the value, or the command fails at its end
 			return 0;
 		}

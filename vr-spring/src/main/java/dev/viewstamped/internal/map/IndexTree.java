@@ -3,6 +3,7 @@ package dev.viewstamped.internal.map;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
@@ -149,7 +150,7 @@ final class IndexTree {
 			in.get(indexKey);
 			indexKeys.add(indexKey);
 		}
-		return indexKeys;
+		return Collections.unmodifiableList(indexKeys);
 	}
 
 }

@@ -141,7 +141,7 @@ final class ManagedMap<V> {
 	 * entry
 	 */
 	private ManagedValue<V> detach(byte[] key, Supplier<byte @Nullable []> oldValue) {
-		ManagedValue<V> value = this.values.computeIfAbsent(key, (absent) -> {
+		ManagedValue<V> value = this.values.computeIfAbsent(key, (_) -> {
 			byte[] before = oldValue.get();
 			this.view.held().add((long) key.length + ((before != null) ? before.length : 0));
 			return ManagedValue.unread(before);
@@ -170,7 +170,7 @@ final class ManagedMap<V> {
 	 * Start a scan over a snapshot of a range of a fully built index.
 	 */
 	EntryScan<V> scan(MapIndex<?, ?, V> index, KeyRange range) {
-		IndexOverlay<V> overlay = this.overlays.computeIfAbsent(index.treeName(), (key) -> {
+		IndexOverlay<V> overlay = this.overlays.computeIfAbsent(index.treeName(), (_) -> {
 			IndexOverlay<V> created = new IndexOverlay<>(index, this.view.tree(index.treeName()));
 			this.values.forEach(created::accessed);
 			return created;

@@ -59,7 +59,7 @@ public record MapStatus(Map<String, IndexStatus> indexes, Map<String, MigrationS
 	 */
 	public MapStatus withIndex(String tree, @Nullable IndexStatus status) {
 		Map<String, IndexStatus> changed = new TreeMap<>(this.indexes);
-		changed.compute(tree, (name, before) -> status);
+		changed.compute(tree, (_, _) -> status);
 		return new MapStatus(changed, this.migrations, this.keys);
 	}
 

@@ -31,7 +31,7 @@ public final class PendingTrees {
 	}
 
 	public PendingTree tree(String name) {
-		return this.trees.computeIfAbsent(name, (key) -> new PendingTree(name, this.view.tree(name), this.view.held()));
+		return this.trees.computeIfAbsent(name, (_) -> new PendingTree(name, this.view.tree(name), this.view.held()));
 	}
 
 	public void updateStatus(String map, UnaryOperator<MapStatus> update) {

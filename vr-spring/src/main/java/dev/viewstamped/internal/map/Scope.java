@@ -17,7 +17,7 @@ public final class Scope {
 	/**
 	 * Allows only the global state: for calls without partition keys, and local reads.
 	 */
-	public static final Scope GLOBAL = of(Footprint.GLOBAL, (partition) -> null);
+	public static final Scope GLOBAL = of(Footprint.GLOBAL, (_) -> null);
 
 	/** The scope of a read in a group that does not have the global state. */
 	public static final Scope NONE = of(Footprint.NONE);
@@ -41,7 +41,7 @@ public final class Scope {
 	}
 
 	public static Scope of(Footprint footprint) {
-		return (footprint == Footprint.GLOBAL) ? GLOBAL : of(footprint, (partition) -> null);
+		return (footprint == Footprint.GLOBAL) ? GLOBAL : of(footprint, (_) -> null);
 	}
 
 	/**
@@ -60,7 +60,7 @@ public final class Scope {
 	 * @param page whether the slots are one page of {@code queryAllInPages}
 	 */
 	public static Scope ofSlots(BitSet slots, boolean page) {
-		return new Scope(Footprint.NONE, slots, page, (partition) -> null);
+		return new Scope(Footprint.NONE, slots, page, (_) -> null);
 	}
 
 	boolean isPage() {

@@ -83,7 +83,7 @@ public class StateView {
 	 * Return a view without entries that belongs to the same call.
 	 */
 	final StateView empty() {
-		StateView empty = new StateView((name) -> PageTree.EMPTY, this.timeNanos, this.versions);
+		StateView empty = new StateView((_) -> PageTree.EMPTY, this.timeNanos, this.versions);
 		empty.joinCallOf(this);
 		return empty;
 	}

@@ -68,7 +68,7 @@ public final class HandlerAdvisor extends StaticMethodMatcherPointcutAdvisor imp
 			}
 		}
 		else if (!AopUtils.isAopProxy(instance) && !isMock(instance)) {
-			throw new BeanMethod(bean, methods.get(0), "a handler").invalid(
+			throw new BeanMethod(bean, methods.getFirst(), "a handler").invalid(
 					"its bean has no proxy, so a call would not be sent to the group",
 					"Let Spring create the bean, and do not inject it into a BeanPostProcessor or an advisor, "
 							+ "except through an ObjectProvider");

@@ -61,7 +61,7 @@ final class SendingInterceptor implements MethodInterceptor {
 	private HandlerSignature signatureOf(Method method, Object target) {
 		MethodClassKey key = new MethodClassKey(method, target.getClass());
 		HandlerSignature known = this.signatures.get(key);
-		return (known != null) ? known : this.signatures.computeIfAbsent(key, (absent) -> inspect(method, target));
+		return (known != null) ? known : this.signatures.computeIfAbsent(key, (_) -> inspect(method, target));
 	}
 
 	private HandlerSignature inspect(Method method, Object target) {

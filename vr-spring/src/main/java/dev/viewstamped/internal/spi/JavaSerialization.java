@@ -77,7 +77,7 @@ public final class JavaSerialization extends GenericConversionService {
 		catch (IOException ex) {
 			throw new SerializationFailedException("Failed to serialize a value", ex);
 		}
-		catch (StackOverflowError ex) {
+		catch (StackOverflowError _) {
 			throw new SerializationFailedException(TOO_DEEP);
 		}
 	}
@@ -89,7 +89,7 @@ public final class JavaSerialization extends GenericConversionService {
 		catch (IOException | ClassNotFoundException ex) {
 			throw new SerializationFailedException("Failed to deserialize a value", ex);
 		}
-		catch (StackOverflowError ex) {
+		catch (StackOverflowError _) {
 			throw new SerializationFailedException(TOO_DEEP);
 		}
 	}

@@ -91,7 +91,7 @@ final class GroupClient {
 
 	private CompletableFuture<QueryReply> send(byte[] query, long afterOpNumber, Duration timeout) {
 		return this.client.query(query, Consistency.CAUSAL, afterOpNumber, timeout)
-			.whenComplete((response, failure) -> this.knownGroup = (response != null) ? response.groupId() : null);
+			.whenComplete((response, _) -> this.knownGroup = (response != null) ? response.groupId() : null);
 	}
 
 	private static boolean isComparable(QueryReply response, ReadToken token) {

@@ -191,7 +191,7 @@ public class VrTemplate implements VrOperations {
 				return true;
 			}
 
-			/** Never split, or a parallel stream would read all pages into memory. */
+			// Never split, or a parallel stream would read all pages into memory
 			@Override
 			public @Nullable Spliterator<R> trySplit() {
 				return null;
@@ -206,7 +206,7 @@ public class VrTemplate implements VrOperations {
 	private <R extends @Nullable Object> R nextPage(Call call, BitSet unread) {
 		NonBlockingThreads.refuse(call.kind(), call.name());
 		return this.<PartialResult, R>start(call,
-				(payload, footprint) -> this.router.queryPage(payload, unread, this.requestTimeout), (page) -> {
+				(payload, _) -> this.router.queryPage(payload, unread, this.requestTimeout), (page) -> {
 					R value = this.<R>queryValue(call.name(), call.type(), page.result());
 					unread.andNot(page.slots());
 					return value;
@@ -227,7 +227,7 @@ public class VrTemplate implements VrOperations {
 		Call call = callOnAllPartitions(query);
 		NonBlockingThreads.refuse(call.kind(), call.name());
 		return this.<List<byte[]>, List<R>>start(call,
-				(payload, footprint) -> this.router.queryAll(payload, this.requestTimeout),
+				(payload, _) -> this.router.queryAll(payload, this.requestTimeout),
 				(results) -> results.stream().<R>map((result) -> queryValue(call.name(), call.type(), result)).toList())
 			.await(this.threads, this.requestTimeout.plus(MARGIN));
 	}
@@ -236,7 +236,7 @@ public class VrTemplate implements VrOperations {
 	public <T extends @Nullable Object> T read(ReadOptions options, Supplier<T> read) {
 		ReadToken after = tokenOf(options);
 		return this.insideHandler.getAsBoolean() ? read.get()
-				: reads().read(options.consistency(), after, read, (value, token) -> value);
+				: reads().read(options.consistency(), after, read, (value, _) -> value);
 	}
 
 	@Override
@@ -364,7 +364,7 @@ public class VrTemplate implements VrOperations {
 
 	private <A, T> PendingCall<A, T> refused(Call call, RuntimeException reason) {
 		return new PendingCall<>(call.kind(), call.name(), this.observer, CallScope.NONE,
-				() -> CompletableFuture.<A>failedFuture(reason), (reply) -> {
+				() -> CompletableFuture.<A>failedFuture(reason), (_) -> {
 					throw reason;
 				});
 	}

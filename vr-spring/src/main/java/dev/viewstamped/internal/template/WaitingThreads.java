@@ -23,6 +23,7 @@ final class WaitingThreads {
 	private static final long LONG_PERIOD_NANOS = TimeUnit.SECONDS.toNanos(1);
 
 	/** The deadline of each awaited future. */
+	@SuppressWarnings("UndefinedEquals") // Futures are compared by identity
 	private final Map<CompletableFuture<?>, Long> deadlines = new ConcurrentHashMap<>();
 
 	private final AtomicBoolean checkScheduled = new AtomicBoolean();

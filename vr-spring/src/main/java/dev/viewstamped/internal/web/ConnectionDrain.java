@@ -78,7 +78,7 @@ public final class ConnectionDrain {
 				TimeUnit.MILLISECONDS.sleep(POLL_MILLIS);
 			}
 		}
-		catch (InterruptedException ex) {
+		catch (InterruptedException _) {
 			Thread.currentThread().interrupt();
 		}
 	}

@@ -23,7 +23,7 @@ public final class DrainWebFilter implements WebFilter, Ordered {
 		return Mono.using(
 				() -> this.drain.onRequest(exchange.getRequest().getHeaders().getUpgrade() != null,
 						() -> exchange.getResponse().getHeaders().setConnection("close")),
-				(end) -> chain.filter(exchange), Runnable::run);
+				(_) -> chain.filter(exchange), Runnable::run);
 	}
 
 	@Override

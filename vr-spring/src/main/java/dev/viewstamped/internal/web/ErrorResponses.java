@@ -38,26 +38,20 @@ final class ErrorResponses {
 	static @Nullable ErrorResponse of(Throwable failure) {
 		Throwable thrown = (failure instanceof CommandFailedException && failure.getCause() != null)
 				? failure.getCause() : failure;
-		if (thrown instanceof RemoteStatusException remote) {
-			return remote;
-		}
-		if (thrown instanceof InvalidCursorException) {
-			return Problem.INVALID_CURSOR.toResponse(thrown);
-		}
-		if (thrown instanceof UniqueIndexViolationException) {
-			return Problem.DUPLICATE.toResponse(thrown);
-		}
-		if (thrown instanceof InvalidIdempotencyKeyException) {
-			return Problem.INVALID_KEY.toResponse(thrown);
-		}
-		if (thrown instanceof IdempotencyKeyReusedException) {
-			return Problem.REUSED_KEY.toResponse(thrown);
-		}
-		Violations violations = Violations.ofCall(thrown);
-		if (violations != null) {
-			return violations.toResponse(thrown);
-		}
-		return (failure instanceof VrException own) ? Problem.of(own).toResponse(own) : null;
+		return switch (thrown) {
+			case RemoteStatusException remote -> remote;
+			case InvalidCursorException _ -> Problem.INVALID_CURSOR.toResponse(thrown);
+			case UniqueIndexViolationException _ -> Problem.DUPLICATE.toResponse(thrown);
+			case InvalidIdempotencyKeyException _ -> Problem.INVALID_KEY.toResponse(thrown);
+			case IdempotencyKeyReusedException _ -> Problem.REUSED_KEY.toResponse(thrown);
+			default -> {
+				Violations violations = Violations.ofCall(thrown);
+				if (violations != null) {
+					yield violations.toResponse(thrown);
+				}
+				yield (failure instanceof VrException own) ? Problem.of(own).toResponse(own) : null;
+			}
+		};
 	}
 
 	static ThrottledLog newLog() {

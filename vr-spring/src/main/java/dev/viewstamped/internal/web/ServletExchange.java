@@ -80,7 +80,7 @@ public record ServletExchange(HttpServletRequest request, HttpServletResponse re
 		try {
 			return !isForwarded() || InetAddress.getByName(received().getLocalAddr()).isLoopbackAddress();
 		}
-		catch (UnknownHostException ex) {
+		catch (UnknownHostException _) {
 			return false;
 		}
 	}

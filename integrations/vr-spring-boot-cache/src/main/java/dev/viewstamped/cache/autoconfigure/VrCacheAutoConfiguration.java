@@ -121,7 +121,7 @@ public final class VrCacheAutoConfiguration {
 		@Bean
 		MeterContributor vrCacheMeters(GroupContext group, VrCacheProperties properties) {
 			return (meters) -> group.extension(CacheExtension.class)
-				.filter((caches) -> !group.isWitness())
+				.filter((_) -> !group.isWitness())
 				.ifPresent((caches) -> {
 					bindCaches(meters, caches);
 					if (group.hasFullReplica()) {

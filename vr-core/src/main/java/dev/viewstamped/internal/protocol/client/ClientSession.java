@@ -11,6 +11,9 @@ import dev.viewstamped.internal.protocol.message.ClientMessage;
 import dev.viewstamped.internal.protocol.message.Evicted;
 import dev.viewstamped.internal.protocol.message.GroupFound;
 import dev.viewstamped.internal.protocol.message.Header;
+import dev.viewstamped.internal.protocol.message.Join;
+import dev.viewstamped.internal.protocol.message.LocateGroup;
+import dev.viewstamped.internal.protocol.message.LocatePrimary;
 import dev.viewstamped.internal.protocol.message.OperatorCommand;
 import dev.viewstamped.internal.protocol.message.OperatorReply;
 import dev.viewstamped.internal.protocol.message.OperatorRequest;
@@ -18,9 +21,11 @@ import dev.viewstamped.internal.protocol.message.PrimaryLocation;
 import dev.viewstamped.internal.protocol.message.QueryInProgress;
 import dev.viewstamped.internal.protocol.message.QueryRefused;
 import dev.viewstamped.internal.protocol.message.QueryReply;
+import dev.viewstamped.internal.protocol.message.QueryRequest;
 import dev.viewstamped.internal.protocol.message.Refused;
 import dev.viewstamped.internal.protocol.message.Refused.Reason;
 import dev.viewstamped.internal.protocol.message.Reply;
+import dev.viewstamped.internal.protocol.message.Request;
 import dev.viewstamped.internal.protocol.replica.port.Time;
 import org.jspecify.annotations.Nullable;
 
@@ -190,33 +195,28 @@ public final class ClientSession {
 		if (isNoPrimary(message)) {
 			this.routing.onRefusal(target, now);
 		}
-		if (message instanceof Reply reply) {
-			onReply(target, reply, now);
-		}
-		else if (message instanceof QueryReply reply) {
-			onQueryReply(target, reply, now);
-		}
-		else if (message instanceof Refused refused) {
-			onRefused(refused, now);
-		}
-		else if (message instanceof QueryRefused refused) {
-			this.queries.onRefused(refused, now);
-		}
-		else if (message instanceof QueryInProgress inProgress) {
-			this.queries.onInProgress(inProgress, now);
-		}
-		else if (message instanceof PrimaryLocation location) {
-			onPrimaryLocation(target, location, now);
-		}
-		else if (message instanceof GroupFound found) {
-			if (this.routing.onGroup(found.location(), now)) {
-				retransmit(now);
+		switch (message) {
+			case Reply reply -> onReply(target, reply, now);
+			case QueryReply reply -> onQueryReply(target, reply, now);
+			case Refused refused -> onRefused(refused, now);
+			case QueryRefused refused -> this.queries.onRefused(refused, now);
+			case QueryInProgress inProgress -> this.queries.onInProgress(inProgress, now);
+			case PrimaryLocation location -> onPrimaryLocation(target, location, now);
+			case GroupFound found -> {
+				if (this.routing.onGroup(found.location(), now)) {
+					retransmit(now);
+				}
 			}
-		}
-		else if (message instanceof Evicted evicted && this.registration.isOpen()
-				&& evicted.session() == this.registration.session()) {
-			this.commands.onEvicted(now);
-			renewSession(now);
+			case Evicted evicted -> {
+				if (this.registration.isOpen() && evicted.session() == this.registration.session()) {
+					this.commands.onEvicted(now);
+					renewSession(now);
+				}
+			}
+			case Request _, QueryRequest _, LocatePrimary _, LocateGroup _, Join _, OperatorRequest _,
+					OperatorReply _ ->
+				{
+				}
 		}
 	}
 

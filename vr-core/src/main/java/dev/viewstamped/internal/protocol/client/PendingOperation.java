@@ -29,7 +29,7 @@ abstract class PendingOperation<R> extends RetransmittedMessage {
 	PendingOperation(long timeoutNanos, long now, Completion<R> completion) {
 		super(now);
 		this.submittedNanos = now;
-		this.deadlineNanos = now + Math.max(0, Math.min(timeoutNanos, MAX_TIMEOUT_NANOS));
+		this.deadlineNanos = now + Math.clamp(timeoutNanos, 0, MAX_TIMEOUT_NANOS);
 		this.completion = completion;
 	}
 

@@ -121,7 +121,7 @@ public final class ModelCodec {
 		try {
 			return new History(begin, runs);
 		}
-		catch (IllegalArgumentException ex) {
+		catch (IllegalArgumentException _) {
 			throw new MalformedDataException("The runs of a history are not in ascending order");
 		}
 	}
@@ -138,7 +138,7 @@ public final class ModelCodec {
 		try {
 			return new Configuration(epoch, members).withReplicationQuorumMax(in.readNumber(Integer.MAX_VALUE));
 		}
-		catch (IllegalArgumentException ex) {
+		catch (IllegalArgumentException _) {
 			throw new MalformedDataException(
 					"The members of a configuration are not in ascending order, or its replication quorum is too small");
 		}

@@ -39,8 +39,11 @@ public record DiscoveryMemory(ProcessHistory history, Contacts contacts, KnownRe
 	 * Remember what a round has decided.
 	 */
 	public DiscoveryMemory afterAction(Action action, long nowNanos) {
-		boolean starts = action instanceof Action.Join || action instanceof Action.Form
-				|| action instanceof Action.Continue;
+		boolean starts = switch (action) {
+			case Action.Join _, Action.Form _, Action.Continue _ -> true;
+			case Action.CarryOn _, Action.Defer _, Action.StopLast _, Action.Wait _, Action.Yield _, Action.Resume _ ->
+				false;
+		};
 		boolean abandonsFounding = this.attempt instanceof Action.Form && action instanceof Action.Wait;
 		return new DiscoveryMemory(this.history, this.contacts, this.known, this.findings,
 				abandonsFounding ? this.formation.withoutFounders() : this.formation, this.standoff,

@@ -160,22 +160,19 @@ final class FirstGroup {
 		List<String> unmarked = new ArrayList<>();
 		List<String> blocking = new ArrayList<>();
 		for (String address : this.round.answer()) {
-			ProbeResult result = this.round.result(address);
-			if (result instanceof ProbeResult.Unmarked it && !this.settings.isFirstRollout()) {
-				unmarked.add(address + " (HTTP status " + it.status() + ")");
-			}
-			else if (result instanceof ProbeResult.Unknown it && !vacant.contains(address)) {
-				blocking.add(address + " (" + it.problem() + ")");
-			}
-			else if (result instanceof ProbeResult.OtherInstallation it) {
-				blocking.add("%s (belongs to the installation '%s', but this instance to '%s')".formatted(address,
-						it.name(), this.memory.history().installation()));
-			}
-			else if (result instanceof ProbeResult.InGroup) {
-				blocking.add(address + " (has stopped with the state of a group)");
-			}
-			else if (result instanceof ProbeResult.NoGroup it && it.address().isEmpty()) {
-				blocking.add(address + " (has not found its own address)");
+			switch (this.round.result(address)) {
+				case ProbeResult.Unmarked it when !this.settings.isFirstRollout() ->
+					unmarked.add(address + " (HTTP status " + it.status() + ")");
+				case ProbeResult.Unknown it when !vacant.contains(address) ->
+					blocking.add(address + " (" + it.problem() + ")");
+				case ProbeResult.OtherInstallation it ->
+					blocking.add("%s (belongs to the installation '%s', but this instance to '%s')".formatted(address,
+							it.name(), this.memory.history().installation()));
+				case ProbeResult.InGroup _ -> blocking.add(address + " (has stopped with the state of a group)");
+				case ProbeResult.NoGroup it when it.address().isEmpty() ->
+					blocking.add(address + " (has not found its own address)");
+				case ProbeResult.Unmarked _, ProbeResult.Unknown _, ProbeResult.NoGroup _ -> {
+				}
 			}
 		}
 		if (!unmarked.isEmpty()) {

@@ -92,9 +92,12 @@ record KnownReplicas(@Nullable GroupSummary group, List<Member> replicas, Map<Me
 	}
 
 	private boolean lacksState(Member replica, Round round) {
-		ProbeResult result = round.result(replica.address());
-		return result instanceof ProbeResult.NoGroup
-				|| (this.stateless.contains(replica) && !(result instanceof ProbeResult.InGroup));
+		return switch (round.result(replica.address())) {
+			case ProbeResult.NoGroup _ -> true;
+			case ProbeResult.InGroup _ -> false;
+			case ProbeResult.OtherInstallation _, ProbeResult.Unmarked _, ProbeResult.Unknown _ ->
+				this.stateless.contains(replica);
+		};
 	}
 
 	/**
@@ -143,15 +146,16 @@ record KnownReplicas(@Nullable GroupSummary group, List<Member> replicas, Map<Me
 	}
 
 	private boolean hasVanished(Member replica, Observations seen) {
+		return switch (seen.round().result(replica.address())) {
+			case ProbeResult.InGroup it -> !it.group().id().equals(groupId()) || it.memberId() != replica.memberId();
+			case ProbeResult.NoGroup _, ProbeResult.OtherInstallation _ -> true;
+			case ProbeResult.Unmarked _, ProbeResult.Unknown _ ->
+				PlatformRules.provesGone(seen, replica.address()) || hasExited(replica, seen);
+		};
+	}
+
+	private boolean hasExited(Member replica, Observations seen) {
 		Round round = seen.round();
-		ProbeResult result = round.result(replica.address());
-		if (result instanceof ProbeResult.InGroup it) {
-			return !it.group().id().equals(groupId()) || it.memberId() != replica.memberId();
-		}
-		if (result instanceof ProbeResult.NoGroup || result instanceof ProbeResult.OtherInstallation
-				|| PlatformRules.provesGone(seen, replica.address())) {
-			return true;
-		}
 		boolean stopped = hasBeenStopping(replica, seen.autopilot().drainTimeoutNanos() + PolicyTiming.EXIT_NANOS,
 				seen);
 		return (stopped || this.stateless.contains(replica)) && (round.hasDropped(replica.address())

@@ -44,7 +44,7 @@ public final class PlatformRules {
 		Map<String, ProbeResult> results = new HashMap<>(further);
 		results.putAll(round.results());
 		if (recordsGroup) {
-			results.replaceAll((address, result) -> blockIfMayHoldRecordedGroup(result, settings));
+			results.replaceAll((_, result) -> blockIfMayHoldRecordedGroup(result, settings));
 		}
 		return new Round(round.startedNanos(), instances, null, round.ownAddress(), results);
 	}

@@ -50,16 +50,15 @@ final class RulesWithoutState {
 		if (this.seen.local().waiting()) {
 			return wanted();
 		}
-		Action attempt = this.memory.attempt();
-		if (this.found == null && attempt instanceof Action.Form form) {
-			return asFounder(form);
-		}
-		if (this.found == null && attempt instanceof Action.Continue) {
-			return Decision.carryOn(Rule.KEEP_CONTINUING);
-		}
-		Decision wanted = wanted();
-		return canSucceed(wanted) ? Decision.carryOn(Rule.KEEP_JOINING)
-				: this.memory.onceLasted(Setback.CANNOT_JOIN, PolicyTiming.PATIENCE_NANOS, this.seen, wanted);
+		return switch (this.memory.attempt()) {
+			case Action.Form form when this.found == null -> asFounder(form);
+			case Action.Continue _ when this.found == null -> Decision.carryOn(Rule.KEEP_CONTINUING);
+			case null, default -> {
+				Decision wanted = wanted();
+				yield canSucceed(wanted) ? Decision.carryOn(Rule.KEEP_JOINING)
+						: this.memory.onceLasted(Setback.CANNOT_JOIN, PolicyTiming.PATIENCE_NANOS, this.seen, wanted);
+			}
+		};
 	}
 
 	/**

@@ -122,7 +122,7 @@ public record Configuration(long epoch, List<Member> members, int replicationQuo
 	}
 
 	public int maxMemberId() {
-		return this.members.get(this.members.size() - 1).memberId();
+		return this.members.getLast().memberId();
 	}
 
 }

@@ -22,7 +22,7 @@ public final class HeapSize {
 	 */
 	public static long ofArray(int length) {
 		long bytes = (long) ARRAY_HEADER_BYTES + length;
-		return (bytes > REGION_BYTES / 2) ? (bytes + REGION_BYTES - 1) / REGION_BYTES * REGION_BYTES : length;
+		return (bytes > REGION_BYTES / 2) ? Math.ceilDiv(bytes, REGION_BYTES) * REGION_BYTES : length;
 	}
 
 }

@@ -69,7 +69,7 @@ public record History(Viewstamp begin, List<Run> runs) {
 	}
 
 	public long opNumber() {
-		return this.runs.isEmpty() ? this.begin.opNumber() : this.runs.get(this.runs.size() - 1).lastOpNumber();
+		return this.runs.isEmpty() ? this.begin.opNumber() : this.runs.getLast().lastOpNumber();
 	}
 
 	/**

@@ -44,8 +44,8 @@ public record Membership(Configuration configuration, List<Long> incarnations, @
 	}
 
 	public static Membership first(Configuration first) {
-		return new Membership(first, first.members().stream().map((member) -> 0L).toList(), null, Viewstamp.ZERO,
-				List.of(), first.maxMemberId() + 1, 0, Versions.FIRST, GroupAncestry.NONE);
+		return new Membership(first, first.members().stream().map((_) -> 0L).toList(), null, Viewstamp.ZERO, List.of(),
+				first.maxMemberId() + 1, 0, Versions.FIRST, GroupAncestry.NONE);
 	}
 
 	public Membership withVersions(Versions agreed) {

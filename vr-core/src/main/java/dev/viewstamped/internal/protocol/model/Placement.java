@@ -1,7 +1,6 @@
 package dev.viewstamped.internal.protocol.model;
 
 import java.net.InetAddress;
-import java.net.UnknownHostException;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -43,10 +42,9 @@ public record Placement(String location, String address) {
 	byte[] ip() {
 		Matcher matcher = IP_ADDRESS.matcher(this.address);
 		try {
-			// An IP literal causes no DNS lookup, so this call does not block
-			return matcher.matches() ? InetAddress.getByName(matcher.group(1)).getAddress() : new byte[0];
+			return matcher.matches() ? InetAddress.ofLiteral(matcher.group(1)).getAddress() : new byte[0];
 		}
-		catch (UnknownHostException ex) {
+		catch (IllegalArgumentException _) {
 			return new byte[0];
 		}
 	}

@@ -27,7 +27,7 @@ public final class CheckpointReplay {
 
 	private final StateMaps maps = new StateMaps();
 
-	private final ClientTable clients = new ClientTable((session) -> {
+	private final ClientTable clients = new ClientTable((_) -> {
 	});
 
 	/** Tracks the history and the time. It keeps few entries. */

@@ -5,22 +5,30 @@ import java.util.function.Function;
 
 import dev.viewstamped.internal.protocol.message.ClientMessage;
 import dev.viewstamped.internal.protocol.message.EpochStarted;
+import dev.viewstamped.internal.protocol.message.Evicted;
 import dev.viewstamped.internal.protocol.message.Forward;
 import dev.viewstamped.internal.protocol.message.GetEpoch;
 import dev.viewstamped.internal.protocol.message.GetPages;
 import dev.viewstamped.internal.protocol.message.GetState;
+import dev.viewstamped.internal.protocol.message.GroupFound;
 import dev.viewstamped.internal.protocol.message.Header;
 import dev.viewstamped.internal.protocol.message.IncarnationResponse;
 import dev.viewstamped.internal.protocol.message.Join;
 import dev.viewstamped.internal.protocol.message.LocateGroup;
 import dev.viewstamped.internal.protocol.message.LocatePrimary;
+import dev.viewstamped.internal.protocol.message.OperatorReply;
 import dev.viewstamped.internal.protocol.message.OperatorRequest;
 import dev.viewstamped.internal.protocol.message.PeerMessage;
 import dev.viewstamped.internal.protocol.message.PeerMessage.Kind;
 import dev.viewstamped.internal.protocol.message.Ping;
 import dev.viewstamped.internal.protocol.message.PrimaryLocation;
+import dev.viewstamped.internal.protocol.message.QueryInProgress;
+import dev.viewstamped.internal.protocol.message.QueryRefused;
+import dev.viewstamped.internal.protocol.message.QueryReply;
 import dev.viewstamped.internal.protocol.message.QueryRequest;
 import dev.viewstamped.internal.protocol.message.Recovery;
+import dev.viewstamped.internal.protocol.message.Refused;
+import dev.viewstamped.internal.protocol.message.Reply;
 import dev.viewstamped.internal.protocol.message.Request;
 import dev.viewstamped.internal.protocol.message.StartEpoch;
 import dev.viewstamped.internal.protocol.model.CrashVector;
@@ -269,24 +277,21 @@ final class Dispatch {
 	 * Handle a message from a client that is connected to this replica.
 	 */
 	void on(long origin, ClientMessage message) {
-		if (message instanceof Request request) {
-			this.protocols.requests.on(origin, request);
-		}
-		else if (message instanceof LocateGroup locate) {
-			this.protocols.joinRequests.on(origin, locate);
-		}
-		else if (message instanceof LocatePrimary) {
-			// Name the primary only if it and a quorum are in contact. Otherwise there
-			// may be a later view, or no primary at all, and the client would be misled
-			boolean known = this.state.isNormal() && this.protocols.failureDetector.quorum().hasQuorum()
-					&& !this.protocols.primaryLink.isBroken();
-			int primary = known ? this.state.primary() : -1;
-			this.state.network()
-				.reply(origin, new PrimaryLocation(this.state.groupId(), message.client(), this.state.epoch(),
-						this.state.view(), primary));
-		}
-		else {
-			onForwardable(this.protocols, origin, message);
+		switch (message) {
+			case Request request -> this.protocols.requests.on(origin, request);
+			case LocateGroup locate -> this.protocols.joinRequests.on(origin, locate);
+			case LocatePrimary _ -> {
+				// Name the primary only if it and a quorum are in contact. Otherwise
+				// there may be a later view, or no primary at all, and the client would
+				// be misled
+				boolean known = this.state.isNormal() && this.protocols.failureDetector.quorum().hasQuorum()
+						&& !this.protocols.primaryLink.isBroken();
+				int primary = known ? this.state.primary() : -1;
+				this.state.network()
+					.reply(origin, new PrimaryLocation(this.state.groupId(), message.client(), this.state.epoch(),
+							this.state.view(), primary));
+			}
+			default -> onForwardable(this.protocols, origin, message);
 		}
 	}
 
@@ -306,18 +311,17 @@ final class Dispatch {
 	}
 
 	private static boolean onForwardable(SubProtocols protocols, long origin, ClientMessage message) {
-		if (message instanceof QueryRequest query) {
-			protocols.clientReads.on(origin, query);
-		}
-		else if (message instanceof Join join) {
-			protocols.forcedRecovery.on(join);
-			protocols.joinRequests.on(origin, join);
-		}
-		else if (message instanceof OperatorRequest operatorRequest) {
-			protocols.operators.on(origin, operatorRequest);
-		}
-		else {
-			return false;
+		switch (message) {
+			case QueryRequest query -> protocols.clientReads.on(origin, query);
+			case Join join -> {
+				protocols.forcedRecovery.on(join);
+				protocols.joinRequests.on(origin, join);
+			}
+			case OperatorRequest operatorRequest -> protocols.operators.on(origin, operatorRequest);
+			case Request _, LocateGroup _, LocatePrimary _, Reply _, Refused _, Evicted _, QueryReply _, QueryRefused _,
+					QueryInProgress _, PrimaryLocation _, GroupFound _, OperatorReply _ -> {
+				return false;
+			}
 		}
 		return true;
 	}

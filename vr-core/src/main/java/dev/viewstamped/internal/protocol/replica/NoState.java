@@ -14,7 +14,7 @@ final class NoState implements StateMachine {
 
 	@Override
 	public CallClassifier calls() {
-		return (command) -> false;
+		return (_) -> false;
 	}
 
 	@Override

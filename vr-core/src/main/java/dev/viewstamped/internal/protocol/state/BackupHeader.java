@@ -33,7 +33,7 @@ public record BackupHeader(String group, UUID groupId, Viewstamp viewstamp, long
 	 * @param takenAt the current time
 	 */
 	public static BackupHeader combining(List<BackupHeader> parts, Instant takenAt) {
-		BackupHeader first = parts.get(0);
+		BackupHeader first = parts.getFirst();
 		return new BackupHeader(first.group, first.groupId, first.viewstamp, first.timestampNanos, first.versions,
 				Instant.ofEpochMilli(takenAt.toEpochMilli()), first.digest,
 				parts.stream().mapToLong(BackupFile::sizeBytes).sum(), parts.size());

@@ -26,7 +26,7 @@ final class ChunkedBytes {
 
 	ChunkedBytes(byte[] bytes) {
 		this.length = bytes.length;
-		this.chunks = new byte[(bytes.length + CHUNK_BYTES - 1) / CHUNK_BYTES][];
+		this.chunks = new byte[Math.ceilDiv(bytes.length, CHUNK_BYTES)][];
 		Arrays.setAll(this.chunks,
 				(i) -> Arrays.copyOfRange(bytes, i * CHUNK_BYTES, Math.min(bytes.length, (i + 1) * CHUNK_BYTES)));
 	}

@@ -19,7 +19,7 @@ final class Digester {
 	private final IntConsumer onPage;
 
 	Digester() {
-		this((length) -> {
+		this((_) -> {
 		});
 	}
 

@@ -178,7 +178,7 @@ public final class OldPages {
 		StateMaps state = Objects.requireNonNull(this.sweptState);
 		state.releaseSnapshots();
 		this.executor.execute(this.overflow::collectGarbage);
-		sweep(state, (sweep) -> {
+		sweep(state, (_) -> {
 		});
 	}
 
@@ -279,7 +279,7 @@ public final class OldPages {
 		this.reads.removeIf((read) -> read.refersTo(null));
 		long targetBytes = targetBytes(state);
 		if (maxResidentBytes() > targetBytes && (this.assembly != null || heldBytes() > targetBytes)) {
-			sweep(state, (sweep) -> {
+			sweep(state, (_) -> {
 			});
 		}
 	}

@@ -78,7 +78,7 @@ final class OverlayTree implements Tree {
 		this.addedEntries += entries;
 		this.addedBytes += bytes;
 		return () -> {
-			this.changes.computeIfPresent(hashed, (same, last) -> (last.sequence != sequence) ? last : null);
+			this.changes.computeIfPresent(hashed, (_, last) -> (last.sequence != sequence) ? last : null);
 			this.addedEntries -= entries;
 			this.addedBytes -= bytes;
 		};

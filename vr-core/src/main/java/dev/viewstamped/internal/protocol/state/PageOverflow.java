@@ -10,7 +10,7 @@ import java.util.function.Supplier;
 public interface PageOverflow {
 
 	/** An overflow that accepts nothing. */
-	PageOverflow NONE = (pages, forRead) -> List.of();
+	PageOverflow NONE = (_, _) -> List.of();
 
 	/**
 	 * Store pages that are likely to become garbage together. Called on one thread at a

@@ -27,7 +27,7 @@ public interface StateMachine {
 	 * handles every call.
 	 */
 	default CallClassifier calls() {
-		return (command) -> true;
+		return (_) -> true;
 	}
 
 	/**

@@ -25,7 +25,7 @@ public final class StateMap {
 	private final LongConsumer onGrowth;
 
 	StateMap() {
-		this((bytes) -> {
+		this((_) -> {
 		});
 	}
 

@@ -133,7 +133,7 @@ public final class WriteSet {
 
 	private List<Change> unresolvedChanges() {
 		try {
-			return read(null, (change) -> {
+			return read(null, (_) -> {
 			});
 		}
 		catch (MalformedDataException ex) {

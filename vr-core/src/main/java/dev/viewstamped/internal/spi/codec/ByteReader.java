@@ -164,7 +164,7 @@ public final class ByteReader {
 		try {
 			return StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(readBytes(maxBytes))).toString();
 		}
-		catch (CharacterCodingException ex) {
+		catch (CharacterCodingException _) {
 			throw new MalformedDataException("A string is not valid UTF-8");
 		}
 	}

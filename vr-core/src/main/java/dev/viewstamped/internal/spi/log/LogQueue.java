@@ -84,7 +84,7 @@ public final class LogQueue {
 			thread.start();
 			this.hasThread = true;
 		}
-		catch (OutOfMemoryError ex) {
+		catch (OutOfMemoryError _) {
 			// The process has too many threads. The line stays queued, and the next one
 			// tries again
 		}
@@ -95,7 +95,7 @@ public final class LogQueue {
 			try {
 				write(line);
 			}
-			catch (RuntimeException | Error ex) {
+			catch (RuntimeException | Error _) {
 				// Count the line as dropped, because a logging failure cannot be logged
 				countDropped();
 			}
@@ -171,7 +171,7 @@ public final class LogQueue {
 		try {
 			TimeUnit.NANOSECONDS.timedWait(this, nanos);
 		}
-		catch (InterruptedException ex) {
+		catch (InterruptedException _) {
 			Thread.currentThread().interrupt();
 		}
 	}

@@ -22,7 +22,7 @@ final class Mdc {
 		try {
 			return Class.forName("org.slf4j.MDC").getMethod(name, parameters);
 		}
-		catch (ReflectiveOperationException ex) {
+		catch (ReflectiveOperationException _) {
 			return null;
 		}
 	}

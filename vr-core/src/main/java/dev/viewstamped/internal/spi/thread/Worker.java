@@ -59,7 +59,7 @@ public final class Worker {
 		try {
 			task.run();
 		}
-		catch (InterruptedException ex) {
+		catch (InterruptedException _) {
 			logger.debug("The thread " + Thread.currentThread().getName() + " stops with its group");
 		}
 	}
@@ -106,7 +106,7 @@ public final class Worker {
 			try {
 				TimeUnit.NANOSECONDS.timedJoin(current, timeout.toNanos());
 			}
-			catch (InterruptedException ex) {
+			catch (InterruptedException _) {
 				Thread.currentThread().interrupt();
 			}
 		}

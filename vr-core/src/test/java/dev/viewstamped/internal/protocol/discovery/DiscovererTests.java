@@ -217,19 +217,15 @@ class DiscovererTests {
 	}
 
 	private static String describe(Action action) {
-		if (action instanceof Action.Wait it) {
-			return "wait " + it.condition().reason() + " " + it.condition().subjects()
-					+ (it.condition().noGroup() ? ", no group" : "");
-		}
-		if (action instanceof Action.Form it) {
-			return "form " + it.founders().members().stream().map(Member::address).toList()
+		return switch (action) {
+			case Action.Wait(var condition) ->
+				"wait " + condition.reason() + " " + condition.subjects() + (condition.noGroup() ? ", no group" : "");
+			case Action.Form it -> "form " + it.founders().members().stream().map(Member::address).toList()
 					+ (it.provisional() ? ", provisional" : "");
-		}
-		if (action instanceof Action.Join it) {
-			return "join " + it.seeds();
-		}
-		return (action instanceof Action.Yield it) ? "yield " + it.condition().reason()
-				: action.getClass().getSimpleName().replaceAll("(?<=.)(?=[A-Z])", " ").toLowerCase(Locale.ROOT);
+			case Action.Join it -> "join " + it.seeds();
+			case Action.Yield(var condition) -> "yield " + condition.reason();
+			default -> action.getClass().getSimpleName().replaceAll("(?<=.)(?=[A-Z])", " ").toLowerCase(Locale.ROOT);
+		};
 	}
 
 	private static Rounds with(Bootstrap bootstrap) {

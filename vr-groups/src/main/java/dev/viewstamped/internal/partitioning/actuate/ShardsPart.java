@@ -79,7 +79,7 @@ public final class ShardsPart implements EndpointPart {
 			Assert.notNull(key, "The key is null");
 			slot = Partition.of(key).slot();
 		}
-		catch (IllegalArgumentException | JacksonException ex) {
+		catch (IllegalArgumentException | JacksonException _) {
 			return EndpointPart.messageResponse(WebEndpointResponse.STATUS_BAD_REQUEST,
 					"'%s' is not a %s that can be a partition key".formatted(GroupOperations.truncate(mapAndKey[1]),
 							type.getSimpleName()));

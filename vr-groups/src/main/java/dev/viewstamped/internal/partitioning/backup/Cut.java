@@ -143,7 +143,8 @@ final class Cut {
 			unconfirmed = end(paused, (group) -> this.admin.resume(group, this.id));
 		}
 		if (!unconfirmed.isEmpty()) {
-			throw failure(unconfirmed.get(0), "its pause may have ended before all groups had captured their state");
+			throw failure(unconfirmed.getFirst(),
+					"its pause may have ended before all groups had captured their state");
 		}
 	}
 
@@ -228,7 +229,7 @@ final class Cut {
 		try {
 			return reply.get();
 		}
-		catch (InterruptedException ex) {
+		catch (InterruptedException _) {
 			throw interrupted();
 		}
 		catch (ExecutionException ex) {
@@ -240,7 +241,7 @@ final class Cut {
 		try {
 			Thread.sleep(POLL_MILLIS);
 		}
-		catch (InterruptedException ex) {
+		catch (InterruptedException _) {
 			throw interrupted();
 		}
 	}

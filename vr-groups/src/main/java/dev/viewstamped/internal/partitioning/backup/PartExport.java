@@ -150,7 +150,7 @@ final class PartExport {
 				reservation.opNumber = state.viewstamp().opNumber();
 			}
 			this.backups.write(state, () -> checkWanted(reservation),
-					(header, content) -> content.writeTo(new BufferedOutputStream(reservation, CHUNK_BYTES)));
+					(_, content) -> content.writeTo(new BufferedOutputStream(reservation, CHUNK_BYTES)));
 		}
 		catch (IOException | RuntimeException | Error ex) {
 			boolean expected = ex instanceof VrException;
@@ -178,7 +178,7 @@ final class PartExport {
 			}
 			reservation.next = chunk;
 		}
-		catch (InterruptedException ex) {
+		catch (InterruptedException _) {
 			Thread.currentThread().interrupt();
 			throw new InterruptedIOException();
 		}

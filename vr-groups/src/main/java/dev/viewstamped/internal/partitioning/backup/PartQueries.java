@@ -40,7 +40,7 @@ record PartQueries(ShardAdmin admin, UUID cut) {
 	}
 
 	CompletableFuture<Boolean> discard(ShardEntry group) {
-		return ask(group, Action.DISCARD, 0, 0).thenApply((reply) -> true);
+		return ask(group, Action.DISCARD, 0, 0).thenApply((_) -> true);
 	}
 
 	private CompletableFuture<byte[]> ask(ShardEntry group, Action action, long opNumber, long offset) {

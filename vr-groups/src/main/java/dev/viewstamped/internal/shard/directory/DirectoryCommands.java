@@ -15,18 +15,12 @@ import dev.viewstamped.internal.shard.member.ShardContext;
 import dev.viewstamped.internal.shard.model.GroupDirectory;
 import dev.viewstamped.internal.shard.model.ShardEntry;
 import dev.viewstamped.internal.shard.model.ShardJson;
-import dev.viewstamped.internal.shard.model.ShardMessage;
 import dev.viewstamped.internal.shard.model.ShardMessage.Drain;
 import dev.viewstamped.internal.shard.model.ShardMessage.Leave;
 import dev.viewstamped.internal.shard.model.ShardMessage.Pause;
 import dev.viewstamped.internal.shard.model.ShardMessage.Register;
-import dev.viewstamped.internal.shard.model.ShardMessage.Resume;
-import dev.viewstamped.internal.shard.model.ShardMessage.Retire;
-import dev.viewstamped.internal.shard.model.ShardMessage.Store;
 import dev.viewstamped.internal.shard.model.ShardState;
 import org.jspecify.annotations.Nullable;
-
-import org.springframework.util.Assert;
 
 /**
  * Executes the commands that change the {@link GroupDirectory}, a group's copy of it, or
@@ -40,30 +34,7 @@ public final class DirectoryCommands {
 		this.context = context;
 	}
 
-	public HandlerResult execute(ShardMessage<?> message, ShardCommand command) {
-		if (message instanceof Register register) {
-			return register(register, command);
-		}
-		if (message instanceof Store store) {
-			return store(store.directory(), command);
-		}
-		if (message instanceof Drain drain) {
-			return drain(drain.number(), command);
-		}
-		if (message instanceof Leave leave) {
-			return leave(leave, command);
-		}
-		if (message instanceof Pause pause) {
-			return pause(pause, command);
-		}
-		if (message instanceof Resume resume) {
-			return resume(resume.cut(), command);
-		}
-		Assert.isTrue(message instanceof Retire, "it is not a command");
-		return retire(command);
-	}
-
-	private HandlerResult register(Register register, ShardCommand command) {
+	public HandlerResult register(Register register, ShardCommand command) {
 		Deferral obstacle = obstacleToRegistration(command);
 		if (obstacle != null) {
 			return command.defer(obstacle);
@@ -156,7 +127,7 @@ public final class DirectoryCommands {
 		return new Deferral(Deferral.Kind.REPLACED, reason, null);
 	}
 
-	private HandlerResult store(GroupDirectory directory, ShardCommand command) {
+	public HandlerResult store(GroupDirectory directory, ShardCommand command) {
 		ShardState head = command.head();
 		int number = this.context.local().number();
 		UUID id = this.context.local().id();
@@ -171,7 +142,7 @@ public final class DirectoryCommands {
 		return command.reply(true);
 	}
 
-	private HandlerResult drain(int number, ShardCommand command) {
+	public HandlerResult drain(int number, ShardCommand command) {
 		GroupDirectory directory = command.head().directory();
 		ShardEntry group = (directory != null) ? directory.entry(number) : null;
 		if (directory == null || group == null || this.context.local().number() != 0) {
@@ -202,7 +173,7 @@ public final class DirectoryCommands {
 				&& state.ownership().owned().isEmpty();
 	}
 
-	private HandlerResult retire(ShardCommand command) {
+	public HandlerResult retire(ShardCommand command) {
 		boolean retires = mayRetire(command.head());
 		if (retires) {
 			command.set(ShardState.RETIRED, KeyRange.MIN_KEY, ShardJson.write(true));
@@ -214,7 +185,7 @@ public final class DirectoryCommands {
 	 * Remove a retired group from the directory. This is refused during a pause for a
 	 * backup, because the backup must contain every listed group.
 	 */
-	private HandlerResult leave(Leave leave, ShardCommand command) {
+	public HandlerResult leave(Leave leave, ShardCommand command) {
 		ShardState head = command.head();
 		boolean leaves = head.obstacleToTransactions() == null && head.listing().lists(leave.number(), leave.id())
 				&& leave.number() == head.listing().groups().size() - 1;
@@ -224,7 +195,7 @@ public final class DirectoryCommands {
 		return command.reply(leaves);
 	}
 
-	private HandlerResult pause(Pause pause, ShardCommand command) {
+	public HandlerResult pause(Pause pause, ShardCommand command) {
 		ShardState head = command.head();
 		if (!head.isListed() || head.pause() != null) {
 			return command.defer(Objects.requireNonNull(head.obstacleToTransactions()));
@@ -238,7 +209,7 @@ public final class DirectoryCommands {
 	 * paused, and stays so until it has registered with group 0, because it needs the
 	 * backup's ID from the pause record to register.
 	 */
-	private HandlerResult resume(UUID cut, ShardCommand command) {
+	public HandlerResult resume(UUID cut, ShardCommand command) {
 		Pause pause = command.head().pause();
 		boolean resumes = command.head().isListed() && pause != null && pause.cut().equals(cut);
 		if (resumes) {

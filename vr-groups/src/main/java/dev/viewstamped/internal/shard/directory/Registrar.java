@@ -129,7 +129,7 @@ public final class Registrar {
 			store(latest);
 		}
 		else if (listed.draining() && this.commands.mayRetire(applied)) {
-			send(this.context.links().local(), null, new Retire(), (retired) -> this.context.topology().refresh());
+			send(this.context.links().local(), null, new Retire(), (_) -> this.context.topology().refresh());
 		}
 		else if (!listed.addresses().equals(own.addresses()) || listed.level() < own.level()
 				|| (answering != null && !answering.equals(stored.firstId()))) {
@@ -152,10 +152,10 @@ public final class Registrar {
 		if (this.announced[number] < directory.version() && !this.announcing.get(number)
 				&& this.context.links().to(group).hasPrimary()) {
 			this.announcing.set(number);
-			this.context.messenger().send(group, new Store(directory), (stored) -> {
+			this.context.messenger().send(group, new Store(directory), (_) -> {
 				this.announcing.clear(number);
 				this.announced[number] = directory.version();
-			}, (failure) -> this.announcing.clear(number));
+			}, (_) -> this.announcing.clear(number));
 		}
 	}
 
@@ -182,7 +182,7 @@ public final class Registrar {
 	}
 
 	private void store(GroupDirectory directory) {
-		send(this.context.links().local(), null, new Store(directory), (stored) -> this.context.topology().refresh());
+		send(this.context.links().local(), null, new Store(directory), (_) -> this.context.topology().refresh());
 	}
 
 	private <R> void send(ShardLink link, @Nullable UUID to, ShardMessage<R> message, Consumer<R> onReply) {
@@ -229,8 +229,7 @@ public final class Registrar {
 				|| this.context.nowNanos() - this.pausedNanos > TimeUnit.MILLISECONDS.toNanos(current.maxMillis())) {
 			this.resuming = true;
 			this.context.messenger()
-				.sendToOwnGroup(new Resume(current.cut()), (resumed) -> this.resuming = false,
-						(failure) -> this.resuming = false);
+				.sendToOwnGroup(new Resume(current.cut()), (_) -> this.resuming = false, (_) -> this.resuming = false);
 		}
 	}
 

@@ -67,8 +67,8 @@ public final class Messenger {
 	 * Send {@link Release} once. If it is lost, the participant sends {@link Resolve}.
 	 */
 	public void release(ShardEntry group, Release release) {
-		send(group, release, (released) -> {
-		}, (failure) -> {
+		send(group, release, (_) -> {
+		}, (_) -> {
 		});
 	}
 

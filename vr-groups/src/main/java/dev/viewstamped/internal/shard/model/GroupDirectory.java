@@ -51,7 +51,7 @@ public record GroupDirectory(long version, List<ShardEntry> groups, @Nullable UU
 	 * this ID is the same in both.
 	 */
 	public UUID firstId() {
-		return Objects.requireNonNull(this.groups.get(0).id());
+		return Objects.requireNonNull(this.groups.getFirst().id());
 	}
 
 	/**
@@ -75,7 +75,7 @@ public record GroupDirectory(long version, List<ShardEntry> groups, @Nullable UU
 	 * Veach, 2014) moves slots only to a group that joins, or from the one that drains.
 	 */
 	public int homeOf(int slot) {
-		int active = this.groups.size() - (this.groups.get(this.groups.size() - 1).draining() ? 1 : 0);
+		int active = this.groups.size() - (this.groups.getLast().draining() ? 1 : 0);
 		long key = slot;
 		long home = 0;
 		for (long next = 0; next < active;) {

@@ -47,7 +47,7 @@ public final class ShardCodec {
 	};
 
 	/** Encodes the messages that need no MAC. */
-	public static final ShardCodec UNSIGNED = new ShardCodec((bytes) -> new byte[0]);
+	public static final ShardCodec UNSIGNED = new ShardCodec((_) -> new byte[0]);
 
 	private final Mac mac;
 
@@ -100,20 +100,18 @@ public final class ShardCodec {
 	}
 
 	public static byte[] encodeReply(Object reply) {
-		if (reply instanceof Deferral deferral) {
-			return deferral.encode();
-		}
-		if (reply instanceof byte[] bytes) {
-			return KeyRange.concat(new byte[] { SUCCEEDED }, bytes);
-		}
-		if (!(reply instanceof Chunk chunk)) {
-			return KeyRange.concat(new byte[] { SUCCEEDED }, ShardJson.write(reply));
-		}
-		ByteWriter out = new ByteWriter(chunk.entries().length + 256);
-		out.writeByte(SUCCEEDED);
-		out.writeBytes(chunk.entries());
-		out.writeOptional(chunk.resumeAfter(), ByteWriter::writeBytes);
-		return out.toByteArray();
+		return switch (reply) {
+			case Deferral deferral -> deferral.encode();
+			case byte[] bytes -> KeyRange.concat(new byte[] { SUCCEEDED }, bytes);
+			case Chunk chunk -> {
+				ByteWriter out = new ByteWriter(chunk.entries().length + 256);
+				out.writeByte(SUCCEEDED);
+				out.writeBytes(chunk.entries());
+				out.writeOptional(chunk.resumeAfter(), ByteWriter::writeBytes);
+				yield out.toByteArray();
+			}
+			default -> KeyRange.concat(new byte[] { SUCCEEDED }, ShardJson.write(reply));
+		};
 	}
 
 	/**

@@ -37,7 +37,7 @@ public sealed interface ShardMessage<R> {
 			long ageNanos, @Nullable Need need) implements ShardMessage<Grant> {
 
 		public boolean locksSlots() {
-			return Partition.isSlot(this.prefixes.get(0));
+			return Partition.isSlot(this.prefixes.getFirst());
 		}
 
 	}

@@ -156,7 +156,7 @@ final class Move {
 	private void copyNextTree() {
 		PartitionTree tree = this.trees.peek();
 		if (tree == null) {
-			append(this::decide, (done) -> this.onEnd.accept(null));
+			append(this::decide, (_) -> this.onEnd.accept(null));
 			return;
 		}
 		this.ranges = this.slots.stream()
@@ -175,7 +175,7 @@ final class Move {
 						}
 						else {
 							append((command) -> importChunk(tree, chunk, command),
-									(done) -> copyAfter(tree, chunk.resumeAfter()));
+									(_) -> copyAfter(tree, chunk.resumeAfter()));
 						}
 					}, this::abort);
 	}

@@ -38,7 +38,7 @@ final class MoveSize {
 	 */
 	void onMoved(int moved, long lockedNanos) {
 		long fitting = moved * TARGET_NANOS / Math.max(lockedNanos, MILLISECOND);
-		this.slots = (int) Math.min(2L * this.slots, Math.max(MIN_SLOTS, Math.min(MAX_SLOTS, fitting)));
+		this.slots = (int) Math.min(2L * this.slots, Math.clamp(fitting, MIN_SLOTS, MAX_SLOTS));
 	}
 
 }

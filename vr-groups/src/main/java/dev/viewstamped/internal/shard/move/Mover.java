@@ -129,7 +129,7 @@ public final class Mover {
 			this.sweeper.schedule();
 		}
 		this.context.topology().refresh();
-		this.backoffNanos = Math.min(MAX_BACKOFF_NANOS, Math.max(MIN_BACKOFF_NANOS, 2 * this.backoffNanos));
+		this.backoffNanos = Math.clamp(2 * this.backoffNanos, MIN_BACKOFF_NANOS, MAX_BACKOFF_NANOS);
 		if (this.backoffNanos == MAX_BACKOFF_NANOS && !failure.reason().equals(this.problem)) {
 			this.problem = failure.reason();
 			logger.warn("Moving slots to group %s is delayed, because %s".formatted(this.context.local().number(),

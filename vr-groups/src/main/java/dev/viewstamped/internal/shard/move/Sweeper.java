@@ -44,7 +44,7 @@ public final class Sweeper {
 		if (this.due && !this.sweeping) {
 			this.due = false;
 			this.sweeping = true;
-			this.context.messenger().sendToOwnGroup(new Sweep(), this::swept, (failure) -> swept(true));
+			this.context.messenger().sendToOwnGroup(new Sweep(), this::swept, (_) -> swept(true));
 		}
 	}
 

@@ -125,7 +125,7 @@ public final class Router implements PartitionRouter {
 		if (directory == null) {
 			return new Target(0, this.links.first(), null);
 		}
-		ShardEntry group = Objects.requireNonNullElse(directory.entry(number), directory.groups().get(0));
+		ShardEntry group = Objects.requireNonNullElse(directory.entry(number), directory.groups().getFirst());
 		return new Target(group.number(), this.links.to(group), group.id());
 	}
 
@@ -420,7 +420,7 @@ public final class Router implements PartitionRouter {
 		void send() {
 			Map<Integer, BitSet> byOwner = new TreeMap<>();
 			this.unread.stream()
-				.forEach((slot) -> byOwner.computeIfAbsent(Router.this.topology.ownerOf(slot), (owner) -> new BitSet())
+				.forEach((slot) -> byOwner.computeIfAbsent(Router.this.topology.ownerOf(slot), (_) -> new BitSet())
 					.set(slot));
 			for (int owner : byOwner.keySet()) {
 				if (postponeIfUnreachable(target(owner))) {
@@ -431,7 +431,7 @@ public final class Router implements PartitionRouter {
 			byOwner.forEach(
 					(owner, slots) -> parts.add(target(owner).querySlots(this.payload, slots, false, remaining())));
 			when(CompletableFuture.allOf(parts.toArray(CompletableFuture<?>[]::new)),
-					(all) -> gather(parts.stream().map((part) -> part.join().result()).toList()));
+					(_) -> gather(parts.stream().map((part) -> part.join().result()).toList()));
 		}
 
 		private void gather(List<byte[]> replies) {

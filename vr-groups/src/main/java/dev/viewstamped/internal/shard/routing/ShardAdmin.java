@@ -43,8 +43,7 @@ public final class ShardAdmin {
 	 * Start to move all slots away from the highest group, which then retires.
 	 */
 	public CompletableFuture<GroupDirectory> drain(int number) {
-		return send(this.links.first(), null, new Drain(number))
-			.whenComplete((directory, failure) -> this.topology.refresh());
+		return send(this.links.first(), null, new Drain(number)).whenComplete((_, _) -> this.topology.refresh());
 	}
 
 	/**

@@ -52,11 +52,11 @@ public interface ShardLink {
 				.query(query, Consistency.CAUSAL, afterOpNumber, timeout)
 				.get(2 * timeout.toNanos(), TimeUnit.NANOSECONDS);
 		}
-		catch (InterruptedException ex) {
+		catch (InterruptedException _) {
 			Thread.currentThread().interrupt();
 			throw new ReplicaUnavailableException("The thread was interrupted");
 		}
-		catch (TimeoutException ex) {
+		catch (TimeoutException _) {
 			throw new ReplicaUnavailableException("No response within %s ms".formatted(timeout.toMillis()));
 		}
 		catch (ExecutionException ex) {

@@ -33,7 +33,7 @@ final class CommitOrder {
 	HandlerResult parkUntil(UUID attempt, int commits, ShardCommand command) {
 		long now = this.context.nowNanos();
 		Waiter waiter = this.waiters.computeIfAbsent(new Position(attempt, commits),
-				(absent) -> new Waiter(now, new Wakeup()));
+				(_) -> new Waiter(now, new Wakeup()));
 		return (now - waiter.arrivedNanos() < MAX_WAIT_NANOS) ? HandlerResult.parked(waiter.wakeup())
 				: command.defer(Deferral.busy("an earlier Commit under its lock is missing"));
 	}

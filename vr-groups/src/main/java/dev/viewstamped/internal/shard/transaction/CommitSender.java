@@ -66,7 +66,7 @@ public final class CommitSender {
 		if (directory.lists(decision.participant(), decision.participantId())) {
 			this.context.messenger()
 				.send(Objects.requireNonNull(directory.entry(decision.participant())), decision.commit(),
-						(wasLocked) -> this.acknowledged.add(key), (failure) -> retry(key));
+						(_) -> this.acknowledged.add(key), (_) -> retry(key));
 		}
 		else {
 			// Count the decision as acknowledged, because a group is removed from the
@@ -93,8 +93,7 @@ public final class CommitSender {
 				.limit(Math.min(MAX_DELETE_BATCH, this.acknowledged.size()))
 				.toList();
 			this.forgetting = true;
-			this.context.messenger()
-				.sendToOwnGroup(new Forget(keys), (done) -> forgotten(keys), (failure) -> forgotten(keys));
+			this.context.messenger().sendToOwnGroup(new Forget(keys), (_) -> forgotten(keys), (_) -> forgotten(keys));
 		}
 	}
 

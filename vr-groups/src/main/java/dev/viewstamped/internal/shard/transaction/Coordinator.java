@@ -9,6 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.SequencedMap;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
@@ -64,7 +65,7 @@ public final class Coordinator {
 	 * The quota that a deferred call must reserve in each group at its next attempt. It
 	 * is only a hint, so the oldest entries may be dropped.
 	 */
-	private final Map<CallKey, Map<Integer, Need>> needs = new LinkedHashMap<>();
+	private final SequencedMap<CallKey, Map<Integer, Need>> needs = new LinkedHashMap<>();
 
 	public Coordinator(ShardContext context, LockQueue queue, CommitSender commits) {
 		this.context = context;
@@ -129,13 +130,12 @@ public final class Coordinator {
 			if (foreign && !this.context.links().to(owner).hasPrimary()) {
 				return Admission.of(Attempt.withoutPrimary(owner));
 			}
-			steps.computeIfAbsent(owner.number(), (number) -> new Step(owner, new LinkedHashSet<>()))
+			steps.computeIfAbsent(owner.number(), (_) -> new Step(owner, new LinkedHashSet<>()))
 				.partitions()
 				.add(partition);
 		}
 		List<Step> locks = new ArrayList<>(steps.values());
-		List<byte[]> unlocked = (locks.get(locks.size() - 1).group().number() == own)
-				? locks.remove(locks.size() - 1).prefixes() : List.of();
+		List<byte[]> unlocked = (locks.getLast().group().number() == own) ? locks.removeLast().prefixes() : List.of();
 		return Admission.after(join(claim, locks, unlocked, dismissed).signal());
 	}
 
@@ -212,7 +212,7 @@ public final class Coordinator {
 		if (!turn.unmetNeeds().isEmpty()) {
 			this.needs.put(call, turn.unmetNeeds());
 			if (this.needs.size() > MAX_PENDING) {
-				this.needs.remove(this.needs.keySet().iterator().next());
+				this.needs.pollFirstEntry();
 			}
 		}
 	}

@@ -87,7 +87,8 @@ public final class LockQueue {
 	void delayedByMove(List<byte[]> prefixes, long sinceNanos, long nowNanos) {
 		long ageNanos = nowNanos - sinceNanos;
 		long untilNanos = this.context.nowNanos() + Math.min(2 * ageNanos, MAX_HOLD_BACK_NANOS);
-		if (!Partition.isSlot(prefixes.get(0)) && ageNanos > STARVING_NANOS && untilNanos - this.movesFromNanos > 0) {
+		if (!Partition.isSlot(prefixes.getFirst()) && ageNanos > STARVING_NANOS
+				&& untilNanos - this.movesFromNanos > 0) {
 			this.movesFromNanos = untilNanos;
 		}
 	}
@@ -111,9 +112,8 @@ public final class LockQueue {
 			leave(key);
 			known = null;
 		}
-		Waiter waiter = (known != null) ? known
-				: new Waiter(prefixes, sinceNanos, this.sequence++, this.context.nowNanos(),
-						Math.max(MIN_WAIT_NANOS, Math.min(MAX_WAIT_NANOS, 2 * (nowNanos - sinceNanos))));
+		Waiter waiter = (known != null) ? known : new Waiter(prefixes, sinceNanos, this.sequence++,
+				this.context.nowNanos(), Math.clamp(2 * (nowNanos - sinceNanos), MIN_WAIT_NANOS, MAX_WAIT_NANOS));
 		long lockedSinceNanos = Long.MAX_VALUE;
 		boolean overtakes = false;
 		for (byte[] prefix : prefixes) {
@@ -152,8 +152,8 @@ public final class LockQueue {
 	private void enqueue(Object key, Waiter waiter) {
 		this.context.statistics().waits.incrementAndGet();
 		this.waiters.put(key, waiter);
-		waiter.prefixes.forEach(
-				(prefix) -> this.queues.computeIfAbsent(prefix, (absent) -> new TreeSet<>(OLDEST_FIRST)).add(waiter));
+		waiter.prefixes
+			.forEach((prefix) -> this.queues.computeIfAbsent(prefix, (_) -> new TreeSet<>(OLDEST_FIRST)).add(waiter));
 	}
 
 	public void leave(Object key) {
@@ -166,7 +166,7 @@ public final class LockQueue {
 	private void dequeue(Waiter waiter) {
 		waiter.expired = true;
 		waiter.prefixes.forEach((prefix) -> this.queues.computeIfPresent(prefix,
-				(key, queue) -> (queue.remove(waiter) && queue.isEmpty()) ? null : queue));
+				(_, queue) -> (queue.remove(waiter) && queue.isEmpty()) ? null : queue));
 		waiter.wakeup.fire();
 		wakeNext(waiter.prefixes);
 	}

@@ -63,13 +63,12 @@ public final class LockResolver {
 						else {
 							askLater(watch);
 						}
-					}, (failure) -> askLater(watch));
+					}, (_) -> askLater(watch));
 	}
 
 	private void release(Lock lock, Watch watch) {
 		this.context.messenger()
-			.sendToOwnGroup(new Release(lock.attempt(), 0), (released) -> askLater(watch),
-					(failure) -> askLater(watch));
+			.sendToOwnGroup(new Release(lock.attempt(), 0), (_) -> askLater(watch), (_) -> askLater(watch));
 	}
 
 	private void askLater(Watch watch) {

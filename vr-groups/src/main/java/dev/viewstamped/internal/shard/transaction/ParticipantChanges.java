@@ -86,7 +86,7 @@ final class ParticipantChanges implements ChangeObserver {
 		Map<String, NavigableMap<byte[], byte @Nullable []>> all = new HashMap<>();
 		earlier.forEach((tree, entries) -> all.put(tree, new TreeMap<>(entries)));
 		this.changes
-			.forEach((change) -> all.computeIfAbsent(change.tree(), (tree) -> new TreeMap<>(Arrays::compareUnsigned))
+			.forEach((change) -> all.computeIfAbsent(change.tree(), (_) -> new TreeMap<>(Arrays::compareUnsigned))
 				.put(change.key(), change.after()));
 		return all;
 	}

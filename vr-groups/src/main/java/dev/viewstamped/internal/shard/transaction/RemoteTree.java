@@ -67,7 +67,7 @@ final class RemoteTree implements Tree {
 		}
 		return this.fetched
 			.computeIfAbsent(ByteBuffer.wrap(key),
-					(absent) -> Optional.ofNullable(
+					(_) -> Optional.ofNullable(
 							entriesOf(this.fetch.apply(new KeyRange(key, KeyRange.successor(key), false), 0)).get(key)))
 			.orElse(null);
 	}

@@ -38,12 +38,12 @@ public final class PodAddresses {
 		if (first.isEmpty()) {
 			return null;
 		}
-		int end = endOfPodName(first.get(0));
-		PodName pod = PodName.parse(first.get(0).substring(0, end));
+		int end = endOfPodName(first.getFirst());
+		PodName pod = PodName.parse(first.getFirst().substring(0, end));
 		if (pod == null) {
 			return null;
 		}
-		PodAddresses addresses = new PodAddresses(pod.set(), first.get(0).substring(end), null);
+		PodAddresses addresses = new PodAddresses(pod.set(), first.getFirst().substring(end), null);
 		int last = first.size() - 1;
 		if (last >= MIN_PODS_BESIDE_WITNESS && addresses.ordinal(first.get(last)) < 0) {
 			return addresses.first(last).equals(first.subList(0, last))

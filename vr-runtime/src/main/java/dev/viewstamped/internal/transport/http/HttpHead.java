@@ -50,7 +50,7 @@ public record HttpHead(String methodOrStatus, String target, HttpHeaders headers
 		if (values.size() > 1 || !values.stream().allMatch((value) -> value.matches("\\d{1,9}"))) {
 			throw new ProtocolException("the Content-Length is not valid");
 		}
-		return values.isEmpty() ? -1 : Integer.parseInt(values.get(0));
+		return values.isEmpty() ? -1 : Integer.parseInt(values.getFirst());
 	}
 
 	/**

@@ -8,7 +8,7 @@ import java.nio.channels.SocketChannel;
 import java.time.Duration;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Set;
+import java.util.SequencedSet;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
@@ -53,7 +53,7 @@ public final class PortListener implements AutoCloseable {
 	private final ExecutorService requests;
 
 	/** The connections that occupy a thread and are not authenticated, oldest first. */
-	private final Set<AcceptedConnection> anonymous = new LinkedHashSet<>();
+	private final SequencedSet<AcceptedConnection> anonymous = new LinkedHashSet<>();
 
 	/**
 	 * Open the port.
@@ -122,8 +122,7 @@ public final class PortListener implements AutoCloseable {
 		while (this.anonymous.size() == MAX_ANONYMOUS) {
 			// Evict the oldest connection. It stays in the set until its thread exits, so
 			// move it to the end, and the next iteration evicts a different one
-			AcceptedConnection oldest = this.anonymous.iterator().next();
-			this.anonymous.remove(oldest);
+			AcceptedConnection oldest = this.anonymous.removeFirst();
 			this.anonymous.add(oldest);
 			oldest.close();
 			wait(EVICTION_MILLIS);

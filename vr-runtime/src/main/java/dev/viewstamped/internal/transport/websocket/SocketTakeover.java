@@ -11,7 +11,7 @@ import jakarta.servlet.http.HttpServletRequest;
 public interface SocketTakeover {
 
 	/** Leaves every socket with the web server. */
-	SocketTakeover NONE = (request, onSocket, onFailure) -> false;
+	SocketTakeover NONE = (_, _, _) -> false;
 
 	/**
 	 * Arrange to take the socket over after the upgrade response has been sent.

@@ -56,7 +56,7 @@ public final class ActionBody {
 		try {
 			return withStrings(body);
 		}
-		catch (JacksonException ex) {
+		catch (JacksonException _) {
 			throw new RefusedException(WebEndpointResponse.STATUS_BAD_REQUEST,
 					"The body is not valid JSON. Check its syntax, and send it with the header 'Content-Type: application/json'");
 		}

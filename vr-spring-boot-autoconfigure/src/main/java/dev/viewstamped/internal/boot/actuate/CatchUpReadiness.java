@@ -78,14 +78,17 @@ public final class CatchUpReadiness extends ReadinessStateHealthIndicator {
 		if (replica == null || this.group.replica().outage().duration().compareTo(responseTime) < 0) {
 			return false;
 		}
-		if (condition instanceof Condition.Recovering it && it.phase() == Condition.Recovering.Phase.PROBING) {
+		return switch (condition) {
 			// Conclude that there is no state to fetch only once every member that may be
 			// running has answered
-			return it.done() >= report.connections().stream().filter(CatchUpReadiness::mayRunReplica).count();
-		}
-		boolean restartedFromDisk = condition instanceof Condition.NoQuorum && report.storage() != null
-				&& replica.configuration().contains(replica.memberId());
-		return restartedFromDisk || condition instanceof Condition.BootstrapRefused;
+			case Condition.Recovering it when it.phase() == Condition.Recovering.Phase.PROBING ->
+				it.done() >= report.connections().stream().filter(CatchUpReadiness::mayRunReplica).count();
+			// A member that has restarted from its disk
+			case Condition.NoQuorum _ ->
+				report.storage() != null && replica.configuration().contains(replica.memberId());
+			case Condition.BootstrapRefused _ -> true;
+			case null, default -> false;
+		};
 	}
 
 	private static boolean mayRunReplica(ConnectionReport connection) {

@@ -239,12 +239,12 @@ public final class GroupOperations {
 			return this.node.operate(command, expectedEpoch, members, replicationQuorumMax, timeout)
 				.get(timeout.plus(GRACE).toNanos(), TimeUnit.NANOSECONDS);
 		}
-		catch (InterruptedException ex) {
+		catch (InterruptedException _) {
 			Thread.currentThread().interrupt();
 			throw new ReplicaUnavailableException(
 					"This application is shutting down and stopped waiting for the response");
 		}
-		catch (TimeoutException | CancellationException ex) {
+		catch (TimeoutException | CancellationException _) {
 			throw new ReplicaUnavailableException("No primary responded within " + timeout.toSeconds() + " s");
 		}
 		catch (ExecutionException ex) {

@@ -60,7 +60,7 @@ final class IndexWait {
 		if (this.over) {
 			return null;
 		}
-		return current.isEmpty() ? "The indexes have not been checked yet" : MapWarnings.describe(current.get(0));
+		return current.isEmpty() ? "The indexes have not been checked yet" : MapWarnings.describe(current.getFirst());
 	}
 
 }

@@ -119,7 +119,7 @@ public final class NodeDescription {
 			.with("lastWriteAt", withState,
 					(it) -> GroupFacts.of(it).hasWrites()
 							? Instant.ofEpochSecond(0, it.statistics().lastWriteNanos()).toString() : null)
-			.with("storage", replica, (it) -> (storage != null) ? "durable" : "memory")
+			.with("storage", replica, (_) -> (storage != null) ? "durable" : "memory")
 			.with("build", member, (it) -> build(it.membership().upgrade().build()))
 			.with("versions", member, (it) -> versions(it.membership().versions()))
 			.with("upgrade", member, (it) -> upgrade(it.membership().upgrade()))

@@ -67,11 +67,11 @@ final class RecoveryOperation {
 			return await(this.node
 				.forceRecovery(gone.stream().map(String::strip).map(Integer::valueOf).collect(Collectors.toSet())));
 		}
-		catch (InterruptedException ex) {
+		catch (InterruptedException _) {
 			Thread.currentThread().interrupt();
 			return unconfirmed();
 		}
-		catch (ExecutionException | TimeoutException ex) {
+		catch (ExecutionException | TimeoutException _) {
 			return unconfirmed();
 		}
 	}
@@ -113,26 +113,26 @@ final class RecoveryOperation {
 		List<UUID> predecessors = report.ancestry().predecessors();
 		return (predecessors.isEmpty() && report.latest() == null) ? null
 				: new JsonObject()
-					.with("predecessor", predecessors.isEmpty() ? null : Header.format(predecessors.get(0)))
+					.with("predecessor", predecessors.isEmpty() ? null : Header.format(predecessors.getFirst()))
 					.with("absent", predecessors.isEmpty() ? null : members(report.ancestry().absent()))
 					.with("latest", report.latest(), RecoveryOperation::describe);
 	}
 
 	private static JsonObject describe(ForcedRecoveryOutcome outcome) {
 		JsonObject described = new JsonObject().with("message", ForcedRecoveryText.of(outcome));
-		if (outcome instanceof ForcedRecoveryOutcome.Refused it) {
-			return described.with("reason", NodeDescription.label(it.reason()).replace('_', '-'))
-				.with("members", members(it.replicas()));
-		}
-		ForcedRecoveryOutcome.Recovered it = (ForcedRecoveryOutcome.Recovered) outcome;
-		return described.with("groupId", Header.format(it.groupId()))
-			.with("predecessor", Header.format(it.predecessor()))
-			.with("lastOpNumber", it.lastOpNumber())
-			.with("opNumber", it.foundingOpNumber())
-			.with("lostMembers", it.lost())
-			.with("mayHaveLostCommands", !it.complete())
-			.with("outOfContactMillis", TimeUnit.NANOSECONDS.toMillis(it.succession().outOfContactNanos()))
-			.with("sessionsEnded", it.succession().sessionsEnded());
+		return switch (outcome) {
+			case ForcedRecoveryOutcome.Refused it ->
+				described.with("reason", NodeDescription.label(it.reason()).replace('_', '-'))
+					.with("members", members(it.replicas()));
+			case ForcedRecoveryOutcome.Recovered it -> described.with("groupId", Header.format(it.groupId()))
+				.with("predecessor", Header.format(it.predecessor()))
+				.with("lastOpNumber", it.lastOpNumber())
+				.with("opNumber", it.foundingOpNumber())
+				.with("lostMembers", it.lost())
+				.with("mayHaveLostCommands", !it.complete())
+				.with("outOfContactMillis", TimeUnit.NANOSECONDS.toMillis(it.succession().outOfContactNanos()))
+				.with("sessionsEnded", it.succession().sessionsEnded());
+		};
 	}
 
 	private static List<JsonObject> members(List<Member> members) {

@@ -60,14 +60,14 @@ public final class SampledQuery<R> {
 			long leftNanos = INTERVAL_NANOS - (System.nanoTime() - this.sentNanos);
 			this.latest = this.call.get(leftNanos, TimeUnit.NANOSECONDS).value();
 		}
-		catch (TimeoutException ex) {
+		catch (TimeoutException _) {
 			logger.debug("Using the previous result of " + this.query + ", because the replica has not responded yet");
 		}
 		catch (ExecutionException | VrException ex) {
 			logger.debug("Failed to sample " + this.query, ex);
 			this.latest = null;
 		}
-		catch (InterruptedException ex) {
+		catch (InterruptedException _) {
 			Thread.currentThread().interrupt();
 		}
 		return this.latest;

@@ -209,7 +209,7 @@ public class VrEndpoint {
 	public WebEndpointResponse<OperationResponseBody> forceRelease(@Selector String part, @Nullable String name,
 			long fencingToken) {
 		return (this.parts.get(part) instanceof LockRelease locks)
-				? call(part, (named) -> locks.forceRelease(name, fencingToken)) : EndpointPart.notFound();
+				? call(part, (_) -> locks.forceRelease(name, fencingToken)) : EndpointPart.notFound();
 	}
 
 	/**

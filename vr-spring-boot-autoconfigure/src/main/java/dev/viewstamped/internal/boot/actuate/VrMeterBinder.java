@@ -140,7 +140,7 @@ public class VrMeterBinder implements MeterBinder {
 	}
 
 	private void bindWitnesses(Meters meters, MemberKind kind) {
-		gauge(meters, "vr.witness", "Whether this replica is a witness", (replica) -> kind.isWitness() ? 1 : 0);
+		gauge(meters, "vr.witness", "Whether this replica is a witness", (_) -> kind.isWitness() ? 1 : 0);
 		gauge(meters, "vr.witnesses", "Members that are known to be witnesses",
 				(replica) -> new WitnessDescription(replica).count());
 		gauge(meters, "vr.under.replicated", "Whether a witness has dropped entries that a full member lacks",

@@ -153,7 +153,7 @@ final class DiscoverySource {
 			InetAddress bound = boundAddress();
 			return (bound != null && !bound.isAnyLocalAddress()) ? bound.equals(host) : LocalHosts.isLocal(host);
 		}
-		catch (UnknownHostException ex) {
+		catch (UnknownHostException _) {
 			return false;
 		}
 	}

@@ -36,7 +36,7 @@ record JoinAddress(@Nullable String address, List<MemberEntry> seeds, Environmen
 
 	private String host() {
 		boolean loopback = !this.seeds.isEmpty() && this.seeds.stream().allMatch(MemberEntry::isLoopback);
-		return loopback ? this.seeds.get(0).uriHost() : this.hostName.get();
+		return loopback ? this.seeds.getFirst().uriHost() : this.hostName.get();
 	}
 
 }

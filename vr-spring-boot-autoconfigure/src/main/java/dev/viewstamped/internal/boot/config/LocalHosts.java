@@ -56,7 +56,7 @@ public final class LocalHosts {
 		try {
 			return Stream.of(InetAddress.getAllByName(host)).allMatch(LocalHosts::isLocal);
 		}
-		catch (UnknownHostException ex) {
+		catch (UnknownHostException _) {
 			return false;
 		}
 	}
@@ -80,7 +80,7 @@ public final class LocalHosts {
 			String name = InetAddress.getLocalHost().getHostName().toLowerCase(Locale.ROOT);
 			return isUsable(name) ? name : LOCALHOST;
 		}
-		catch (UnknownHostException ex) {
+		catch (UnknownHostException _) {
 			return LOCALHOST;
 		}
 	}

@@ -36,7 +36,7 @@ record MemberIdResolver(Environment environment, Set<String> localHosts) {
 		}
 		List<Integer> local = findLocal(members);
 		if (local.size() == 1) {
-			return local.get(0);
+			return local.getFirst();
 		}
 		Integer ordinal = podOrdinal();
 		if (ordinal != null) {

@@ -41,7 +41,7 @@ public final class TrainingRunPostProcessor implements EnvironmentPostProcessor 
 				"vr.backup.directory", "", "vr.restore.from", ""));
 		Binder binder = Binder.get(environment);
 		for (String name : List.of("vr.client.secret", "vr.client.accepted-secret", "vr.transport.accepted-secret")) {
-			binder.bind(name, String.class).ifBound((unused) -> overrides.put(name, UUID.randomUUID().toString()));
+			binder.bind(name, String.class).ifBound((_) -> overrides.put(name, UUID.randomUUID().toString()));
 		}
 		if (binder.bind("vr.discovery.voters", String.class).orElse("").equals("1")) {
 			// Only durable mode allows a single voter

@@ -242,7 +242,7 @@ public final class VrPropertiesCheck {
 		try {
 			nanos = NodeSettings.soakNanos(upgrade);
 		}
-		catch (IllegalArgumentException | ArithmeticException ex) {
+		catch (IllegalArgumentException | ArithmeticException _) {
 			throw StartupException.ofProperty("vr.upgrade.soak", upgrade.soak(), "the value is not a duration", action);
 		}
 		if (nanos != UpgradeOptions.NEVER) {

@@ -92,7 +92,7 @@ public final class EligibilityReporter
 						"This instance becomes eligible for a vote and the leadership once the health indicators of its readiness group are up");
 			}
 		}
-		catch (InterruptedException ex) {
+		catch (InterruptedException _) {
 			Thread.currentThread().interrupt();
 		}
 	}

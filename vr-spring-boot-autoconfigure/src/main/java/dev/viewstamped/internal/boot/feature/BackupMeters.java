@@ -33,7 +33,7 @@ final class BackupMeters {
 		meters.timeGauge("vr.backup.interval", "Configured time between scheduled backups",
 				() -> (schedule != null) ? schedule.interval().toMillis() : Double.NaN, TimeUnit.MILLISECONDS);
 		meters.counter("vr.backup.failures", "Scheduled backups that failed on this replica", backups,
-				(source) -> (schedule != null) ? schedule.failures() : 0);
+				(_) -> (schedule != null) ? schedule.failures() : 0);
 	}
 
 	private static double sizeBytes(BackupExtension backups) {

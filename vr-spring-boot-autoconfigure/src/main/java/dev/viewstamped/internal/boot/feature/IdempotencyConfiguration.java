@@ -34,7 +34,7 @@ public final class IdempotencyConfiguration {
 	@Bean
 	MeterContributor vrIdempotencyMeters(ReplicaGroup group) {
 		return (meters) -> group.extension(IdempotencyExtension.class)
-			.filter((extension) -> group.hasReplica())
+			.filter((_) -> group.hasReplica())
 			.ifPresent((extension) -> bindIdempotency(meters, extension.store()));
 	}
 

@@ -42,7 +42,7 @@ final class MapMeters implements MeterContributor {
 			map.indexes().forEach((index) -> bindIndex(meters, map.name(), index.name()));
 		}
 		meters.gauge("vr.maps.undeclared", "Maps that this release does not declare",
-				sum(Inventory::undeclaredMaps, (map) -> 1));
+				sum(Inventory::undeclaredMaps, (_) -> 1));
 		meters.in(BaseUnits.BYTES)
 			.gauge("vr.maps.undeclared.size", "Size of the undeclared maps, with their indexes and expiry times",
 					sum(Inventory::undeclaredMaps, MapSummary::totalBytes));

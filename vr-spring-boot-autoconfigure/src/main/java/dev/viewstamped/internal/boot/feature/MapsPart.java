@@ -102,7 +102,7 @@ final class MapsPart implements EndpointPart {
 		try {
 			return list(new ListEntries(map, null, 1, true, encode(key, known.keyCodec().underlying())), request);
 		}
-		catch (JacksonException | IllegalArgumentException ex) {
+		catch (JacksonException | IllegalArgumentException _) {
 			return EndpointPart.messageResponse(WebEndpointResponse.STATUS_BAD_REQUEST,
 					"'%s' is not a key of the type %s. Pass a record as JSON with all components, and any other key without quotes"
 						.formatted(key, known.keyCodec().schema().type()));

@@ -104,7 +104,7 @@ abstract class WorkPart<K> implements EndpointPart {
 		try {
 			return parse(key);
 		}
-		catch (IllegalArgumentException ex) {
+		catch (IllegalArgumentException _) {
 			return null;
 		}
 	}

@@ -52,7 +52,7 @@ public final class LocalConnections {
 					&& exchange.isAddressTrusted()
 					&& LocalHosts.isLocal(InetAddress.getByName(exchange.remoteAddress()));
 		}
-		catch (UnknownHostException ex) {
+		catch (UnknownHostException _) {
 			return false;
 		}
 	}

@@ -86,7 +86,7 @@ public final class OperatorEndpoint implements OwnPort.Route {
 			return (body.length > MAX_BODY_BYTES) ? null
 					: JsonMapper.shared().readerForMapOf(Object.class).readValue(body);
 		}
-		catch (JacksonException ex) {
+		catch (JacksonException _) {
 			return null;
 		}
 	}

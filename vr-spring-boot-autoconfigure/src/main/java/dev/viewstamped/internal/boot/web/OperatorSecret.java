@@ -66,7 +66,7 @@ public final class OperatorSecret implements AutoCloseable {
 		try {
 			// A temporary file is accessible only to its owner
 			Path draft = Files.createTempFile(this.file.getParent(), "vr-operator-", null);
-			Files.move(Files.writeString(draft, HEADER + ":" + this.accepted.get(0)), this.file);
+			Files.move(Files.writeString(draft, HEADER + ":" + this.accepted.getFirst()), this.file);
 		}
 		catch (IOException ex) {
 			logger.warn("Cannot write " + this.file + " (" + ex + "), so an operator on this machine can take a backup "

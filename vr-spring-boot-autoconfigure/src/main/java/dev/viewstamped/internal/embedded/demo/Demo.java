@@ -105,7 +105,7 @@ public final class Demo {
 		}
 		this.restarting.add(memberId);
 		crash.thenRunAsync(() -> this.replicas.restart(memberId), this.executor)
-			.whenComplete((done, failure) -> restarted(memberId, crash, failure));
+			.whenComplete((_, failure) -> restarted(memberId, crash, failure));
 		return null;
 	}
 
@@ -139,7 +139,7 @@ public final class Demo {
 		// because the crashed replica recovers from them
 		int needed = configuration().map(Configuration::viewChangeQuorum).orElse(members.size());
 		long withState = others.stream().filter(Demo::hasState).count();
-		if (others.get(0).storage() == null && withState < needed) {
+		if (others.getFirst().storage() == null && withState < needed) {
 			return ("The state is kept in memory only, and would be lost: %s of the other members must have it, but only %s can confirm that. "
 					+ "Restart the crashed replicas and wait until they have recovered, or set vr.storage.mode=durable.")
 				.formatted(needed, withState);

@@ -85,7 +85,7 @@ public final class DemoLoad {
 			long number = this.writes++;
 			running.get((int) (number % running.size()))
 				.submit(new DemoWrites.Write(number))
-				.whenComplete((result, failure) -> {
+				.whenComplete((_, failure) -> {
 					this.inFlight.release();
 					if (failure != null) {
 						logger.debug("A write of the demo load failed, as is expected while replicas crash", failure);

@@ -144,9 +144,9 @@ public final class BackupDirectory {
 		List<Path> files = new ArrayList<>();
 		try (DirectoryStream<Path> entries = Files.newDirectoryStream(this.path, glob)) {
 			entries.forEach(files::add);
-			return files;
+			return List.copyOf(files);
 		}
-		catch (NoSuchFileException ex) {
+		catch (NoSuchFileException _) {
 			// The directory is missing, and the next backup creates it again
 			return List.of();
 		}
@@ -176,7 +176,7 @@ public final class BackupDirectory {
 					found.add(file);
 				}
 			}
-			catch (NoSuchFileException ex) {
+			catch (NoSuchFileException _) {
 				logger.debug("The draft " + file + " was completed or withdrawn in the meantime");
 			}
 		}
@@ -279,7 +279,7 @@ public final class BackupDirectory {
 		 * @throws IOException if a step fails
 		 */
 		public void publish(BackupHeader header, Content content) throws IOException {
-			content.writeTo(new Backups.ProgressStream(Channels.newOutputStream(this.channel), (bytes) -> {
+			content.writeTo(new Backups.ProgressStream(Channels.newOutputStream(this.channel), (_) -> {
 			}));
 			this.channel.force(true);
 			this.channel.close();

@@ -126,7 +126,7 @@ public final class BackupSchedule {
 			return tryBackup(replica) ? SHORT_WAIT
 					: SHORT_WAIT.multipliedBy(1 + Math.floorMod(replica.memberId(), TURNS));
 		}
-		catch (BackupBusyException ex) {
+		catch (BackupBusyException _) {
 			return min(this.interval, Duration.ofSeconds(1));
 		}
 		catch (IOException | RuntimeException | OutOfMemoryError ex) {

@@ -46,7 +46,7 @@ final class BackupThrottle {
 	void processed(int length) {
 		for (this.bytes += length; this.bytes >= SLICE_BYTES; this.bytes -= SLICE_BYTES) {
 			long applied = this.appliedNumber.getAsLong();
-			long entries = Math.max(0, Math.min(applied - this.lastAppliedNumber, Integer.MAX_VALUE));
+			long entries = Math.clamp(applied - this.lastAppliedNumber, 0, Integer.MAX_VALUE);
 			this.lastAppliedNumber = applied;
 			this.owedNanos = Math.min(MAX_OWED_NANOS, this.owedNanos + entries * PAUSE_NANOS_PER_ENTRY);
 			long nanos = Math.min(this.owedNanos, MAX_PAUSE_NANOS);

@@ -170,10 +170,10 @@ public final class Backups {
 				Thread.sleep(POLL_MILLIS);
 			}
 		}
-		catch (TimeoutException ex) {
+		catch (TimeoutException _) {
 			throw notCaughtUp();
 		}
-		catch (InterruptedException ex) {
+		catch (InterruptedException _) {
 			Thread.currentThread().interrupt();
 			throw new ReplicaUnavailableException("The backup was interrupted");
 		}
@@ -185,17 +185,21 @@ public final class Backups {
 	private ReplicaReport replicaWithState() {
 		NodeReport report = this.runtime.report();
 		ReplicaReport replica = Objects.requireNonNull(report.replica());
-		if ((replica.status() != Status.STOPPED && replica.status() != Status.RECOVERING)
-				|| replica.condition() instanceof Condition.Succeeded
-				|| replica.condition() instanceof Condition.Yielded) {
+		boolean intact = switch (replica.condition()) {
+			case Condition.Succeeded _, Condition.Yielded _ -> true;
+			case null, default -> replica.status() != Status.STOPPED && replica.status() != Status.RECOVERING;
+		};
+		if (intact) {
 			return replica;
 		}
 		GroupCondition condition = report.condition();
 		String problem = (replica.status() == Status.STOPPED)
 				? "This replica has stopped, and its state cannot be trusted" : "This replica has no state to back up";
-		boolean onDisk = replica.condition() instanceof Condition.Fenced
-				|| (replica.condition() instanceof Condition.Discovering it
-						&& it.reason() == Condition.Discovering.Reason.OTHER_GROUP);
+		boolean onDisk = switch (replica.condition()) {
+			case Condition.Fenced _ -> true;
+			case Condition.Discovering it -> it.reason() == Condition.Discovering.Reason.OTHER_GROUP;
+			case null, default -> false;
+		};
 		throw new ReplicaUnavailableException(
 				(onDisk ? "This instance has not resumed from its directory" : problem + ". Ask another replica")
 						+ ((condition != null)
@@ -215,11 +219,11 @@ public final class Backups {
 				.get(2 * timeout.toNanos(), TimeUnit.NANOSECONDS);
 			return new ReadToken(reply.groupId(), reply.epoch(), reply.opNumber());
 		}
-		catch (InterruptedException ex) {
+		catch (InterruptedException _) {
 			Thread.currentThread().interrupt();
 			throw new ReplicaUnavailableException("The backup was interrupted");
 		}
-		catch (TimeoutException ex) {
+		catch (TimeoutException _) {
 			throw notCaughtUp();
 		}
 		catch (ExecutionException ex) {
@@ -259,7 +263,7 @@ public final class Backups {
 	public interface AllGroups {
 
 		/** Refuses, because one group's state may hold half of a transaction. */
-		AllGroups UNSUPPORTED = (state, onProgress) -> {
+		AllGroups UNSUPPORTED = (_, _) -> {
 			throw new BackupRefusedException("The state belongs to an application with several groups. "
 					+ "A backup of those needs the module 'dev.viewstamped:vr-groups'");
 		};

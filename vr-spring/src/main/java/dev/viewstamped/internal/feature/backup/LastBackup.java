@@ -106,11 +106,11 @@ final class LastBackup {
 		catch (ExecutionException ex) {
 			logger.error("The last backup to " + this.directory.path() + " failed", ex.getCause());
 		}
-		catch (TimeoutException ex) {
+		catch (TimeoutException _) {
 			logger.error("The last backup to " + this.directory.path() + " took more than " + TIMEOUT.toSeconds()
 					+ " s, and is abandoned. Set 'vr.storage.directory' to keep a state of this size");
 		}
-		catch (InterruptedException ex) {
+		catch (InterruptedException _) {
 			Thread.currentThread().interrupt();
 			logger.error("The last backup to " + this.directory.path() + " was interrupted");
 		}
@@ -178,11 +178,11 @@ final class LastBackup {
 					file.takenAt()))
 			.toList();
 		if (!earlier.isEmpty() && Objects.requireNonNull(this.group.replica()).storage() != null) {
-			logger.warn("This group has formed empty, although the backup " + earlier.get(0)
+			logger.warn("This group has formed empty, although the backup " + earlier.getFirst()
 					+ " shows that there was an earlier one. " + ConditionText.CHECK_MOUNT);
 		}
 		else if (!earlier.isEmpty()) {
-			logger.warn("This group has formed empty, but the previous one has left the backup " + earlier.get(0)
+			logger.warn("This group has formed empty, but the previous one has left the backup " + earlier.getFirst()
 					+ ". Later writes may be missing from it. "
 					+ "To continue with its data, stop all instances, and start them without state, with 'vr.bootstrap=auto' and with 'vr.restore.from' set to that file"
 					+ ((earlier.size() > 1) ? ". If that group had formed empty too, use the backup of an earlier one: "

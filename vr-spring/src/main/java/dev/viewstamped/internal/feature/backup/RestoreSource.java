@@ -97,7 +97,7 @@ public final class RestoreSource implements BackupSource {
 					"The directory belongs to a witness that keeps only the log. Use the directory of a full member"));
 		BackupFile backup = log
 			.toBackup(contents.owner().groupName(), log.time(), this.layout, this.layout::grantsAccess)
-			.filter((it) -> this.path.number() == 0)
+			.filter((_) -> this.path.number() == 0)
 			.orElseThrow(() -> new IOException(
 					"The application has several groups, and the directory of one may hold half of a transaction. Start the groups from their directories, or use a backup file"));
 		this.path.check(backup.header());

@@ -349,7 +349,7 @@ final class EventListeners {
 		try {
 			thread.join(Math.max(1, timeout.toMillis()));
 		}
-		catch (InterruptedException ex) {
+		catch (InterruptedException _) {
 			Thread.currentThread().interrupt();
 		}
 		thread.interrupt();

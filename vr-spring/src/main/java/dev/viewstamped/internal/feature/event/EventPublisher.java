@@ -42,7 +42,7 @@ public final class EventPublisher implements Publisher {
 
 	private final EventTypes types = new EventTypes();
 
-	private volatile Observer observer = (command, published, index) -> {
+	private volatile Observer observer = (_, _, _) -> {
 	};
 
 	private EventPublisher(ReplicatedMaps maps, PayloadMapper mapper) {

@@ -103,8 +103,8 @@ final class EventTypes {
 			return (known != null && key.name().equals(TypeNames.explicit(published))) ? known : published;
 		}
 		List<Class<?>> candidates = (known != null) ? List.of(known) : withSimpleName(key.name());
-		if (candidates.size() == 1 && !isNestedElsewhere(className, candidates.get(0))) {
-			return candidates.get(0);
+		if (candidates.size() == 1 && !isNestedElsewhere(className, candidates.getFirst())) {
+			return candidates.getFirst();
 		}
 		if (!candidates.isEmpty() || !this.openTypes.isEmpty()) {
 			logger.warn(("Events named '%s' (%s) do not match exactly one class in this release, so listeners of %s "

@@ -131,7 +131,7 @@ final class ListenerThreads {
 			this.executor.shutdown();
 			this.executor.awaitTermination(timeout.toMillis(), TimeUnit.MILLISECONDS);
 		}
-		catch (InterruptedException ex) {
+		catch (InterruptedException _) {
 			interrupted = true;
 		}
 		this.executor.shutdownNow();

@@ -81,7 +81,7 @@ final class RecentChanges {
 	}
 
 	private <K, V> Observation observation(ReplicatedMap<K, V> map) {
-		return this.observed.computeIfAbsent(map.name(), (name) -> {
+		return this.observed.computeIfAbsent(map.name(), (_) -> {
 			Observation observation = new Observation(this.nanoTime.getAsLong() + SUBSCRIPTION_NANOS);
 			observation.skippedUpTo(this.feed.listen(map, new ChangeListener<>() {
 

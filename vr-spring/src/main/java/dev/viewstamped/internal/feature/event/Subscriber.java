@@ -84,7 +84,7 @@ final class Subscriber implements Runnable {
 	Subscriber(String beanName, ChangeRings rings, EventPublisher publisher, LongAdder missed, LongSupplier nanoTime) {
 		this.beanName = beanName;
 		this.rings = rings;
-		Arrays.setAll(this.progress, (group) -> new Progress());
+		Arrays.setAll(this.progress, (_) -> new Progress());
 		this.moveReportedNanos = nanoTime.getAsLong() - MOVE_INTERVAL_NANOS;
 		this.publisher = publisher;
 		this.missed = missed;
@@ -94,7 +94,7 @@ final class Subscriber implements Runnable {
 
 	void add(ListenerMethod method) {
 		if (!method.map().isEmpty()) {
-			this.byMap.computeIfAbsent(method.map(), (map) -> new ArrayList<>()).add(method);
+			this.byMap.computeIfAbsent(method.map(), (_) -> new ArrayList<>()).add(method);
 		}
 		else if (method.eventClass() == EventsMissed.class) {
 			this.missedListeners.add(method);

@@ -179,7 +179,7 @@ final class Fingerprints {
 			byte[] json = this.plainMapper.writeValueAsBytes(value);
 			return (json[0] != '{') ? json : this.applicationMapper.writeValueAsBytes(value);
 		}
-		catch (JacksonException ex) {
+		catch (JacksonException _) {
 			return this.applicationMapper.writeValueAsBytes(value);
 		}
 	}
@@ -273,33 +273,28 @@ final class Fingerprints {
 				return converted(value, conversion, declared, place);
 			}
 			JavaType content = orUnknown(declared.getContentType());
-			if (value instanceof Optional<?> optional) {
-				return form(optional.orElse(null), content, place);
-			}
-			if (value instanceof AtomicReference<?> reference) {
-				return form(reference.get(), content, place);
-			}
-			if (value instanceof Map<?, ?> map) {
-				List<byte[]> entries = entries(map.entrySet(), orUnknown(declared.getKeyType()), content, place);
-				return declared.isTypeOrSubTypeOf(LinkedHashMap.class) ? ordered('m', entries)
-						: unordered('m', entries);
-			}
-			if (value instanceof Map.Entry<?, ?> entry) {
-				return ordered('l', elements(Arrays.asList(entry.getKey(), entry.getValue()), UNKNOWN, place));
-			}
-			if (value instanceof Set<?> set && !declared.isTypeOrSubTypeOf(LinkedHashSet.class)) {
-				return unordered('u', elements(set, content, place));
-			}
-			if (value instanceof Collection<?> collection) {
-				return ordered('l', elements(collection, content, place));
-			}
-			if (value instanceof Object[] array) {
-				return ordered('l', elements(Arrays.asList(array), content, place));
-			}
-			if (value instanceof JsonNode node && node.isContainer()) {
-				return node.isObject() ? unordered('m', entries(node.properties(), UNKNOWN, UNKNOWN, place))
-						: ordered('l', elements(node, UNKNOWN, place));
-			}
+			return switch (value) {
+				case Optional<?> optional -> form(optional.orElse(null), content, place);
+				case AtomicReference<?> reference -> form(reference.get(), content, place);
+				case Map<?, ?> map -> {
+					List<byte[]> entries = entries(map.entrySet(), orUnknown(declared.getKeyType()), content, place);
+					yield declared.isTypeOrSubTypeOf(LinkedHashMap.class) ? ordered('m', entries)
+							: unordered('m', entries);
+				}
+				case Map.Entry<?, ?> entry ->
+					ordered('l', elements(Arrays.asList(entry.getKey(), entry.getValue()), UNKNOWN, place));
+				case Set<?> set when !declared.isTypeOrSubTypeOf(LinkedHashSet.class) ->
+					unordered('u', elements(set, content, place));
+				case Collection<?> collection -> ordered('l', elements(collection, content, place));
+				case Object[] array -> ordered('l', elements(Arrays.asList(array), content, place));
+				case JsonNode node when node.isObject() ->
+					unordered('m', entries(node.properties(), UNKNOWN, UNKNOWN, place));
+				case JsonNode node when node.isContainer() -> ordered('l', elements(node, UNKNOWN, place));
+				default -> single(value, declared, place);
+			};
+		}
+
+		private byte[] single(Object value, JavaType declared, int place) {
 			Class<?> type = value.getClass();
 			if (RoundTripCheck.isJdkClass(type) || value instanceof JsonNode) {
 				return tagged('v', jsonOf(value));
@@ -390,10 +385,10 @@ final class Fingerprints {
 				.map(this.earlierLabels::get)
 				.filter(Objects::nonNull)
 				.findFirst()
-				.orElse(hashes.get(0));
+				.orElse(hashes.getFirst());
 			// If one property's name is also another property's alias, the name wins
 			hashes.forEach((hash) -> this.labels.putIfAbsent(hash, label));
-			this.labels.put(hashes.get(0), label);
+			this.labels.put(hashes.getFirst(), label);
 			return label;
 		}
 

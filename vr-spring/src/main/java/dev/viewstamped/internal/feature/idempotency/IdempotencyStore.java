@@ -222,8 +222,8 @@ public final class IdempotencyStore implements Deduplicator {
 			this.keys = applied.apply(MAP).size() + applied.apply(PARTITIONED_MAP).size();
 			this.sizeBytes = sizeBytes(applied);
 		};
-		changes.watch(MAP, (key) -> update.run());
-		changes.watch(PARTITIONED_MAP, (key) -> update.run());
+		changes.watch(MAP, (_) -> update.run());
+		changes.watch(PARTITIONED_MAP, (_) -> update.run());
 		changes.onReplaced(update);
 	}
 

@@ -118,7 +118,7 @@ final class Candidate implements Runnable {
 					Thread.sleep(RETRY_DELAY.toMillis());
 				}
 			}
-			catch (InterruptedException ex) {
+			catch (InterruptedException _) {
 				logger.debug("Interrupted while holding or waiting for role '" + this.role + "'");
 			}
 		}
@@ -192,7 +192,7 @@ final class Candidate implements Runnable {
 	private boolean leadsUntil(CompletableFuture<?> event, CompletableFuture<?> ended, HeldLock leadership)
 			throws InterruptedException, ExecutionException {
 		Semaphore wakeUp = new Semaphore(0);
-		CompletableFuture.anyOf(event, ended).whenComplete((result, failure) -> wakeUp.release());
+		CompletableFuture.anyOf(event, ended).whenComplete((_, _) -> wakeUp.release());
 		while (!ended.isDone() && !this.stopped) {
 			long usableNanos = leadership.remaining().minus(this.stopMargin).toNanos();
 			if (usableNanos <= 0) {

@@ -74,8 +74,7 @@ public final class LeaderElection implements GroupExtension {
 	public void start() {
 		Map<String, List<LeaderLifecycle>> roles = new LinkedHashMap<>();
 		for (LeaderLifecycle bean : this.beans.get()) {
-			roles.computeIfAbsent(bean.role(), (role) -> new ArrayList<>())
-				.add(new DetachableLeader(bean, this.killed));
+			roles.computeIfAbsent(bean.role(), (_) -> new ArrayList<>()).add(new DetachableLeader(bean, this.killed));
 		}
 		this.candidates = roles.entrySet()
 			.stream()
@@ -91,12 +90,12 @@ public final class LeaderElection implements GroupExtension {
 		try {
 			resign().get(this.stopTimeout.toNanos(), TimeUnit.NANOSECONDS);
 		}
-		catch (TimeoutException | ExecutionException ex) {
+		catch (TimeoutException | ExecutionException _) {
 			logger.warn("The leader beans did not stop within " + this.stopTimeout.toMillis()
 					+ " ms. The shutdown continues without them");
 			stopping.forEach(Candidate::abandon);
 		}
-		catch (InterruptedException ex) {
+		catch (InterruptedException _) {
 			Thread.currentThread().interrupt();
 		}
 	}

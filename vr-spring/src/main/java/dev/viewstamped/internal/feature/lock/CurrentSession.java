@@ -91,7 +91,7 @@ final class CurrentSession {
 		if (session != null && !session.isOpen()) {
 			this.latest = null;
 			// Unless the process is stopping, its jobs may still be using their locks
-			endInGroup(this.stopped ? session.endCommand() : session.lossCommand()).whenComplete((ended, failure) -> {
+			endInGroup(this.stopped ? session.endCommand() : session.lossCommand()).whenComplete((_, failure) -> {
 				if (failure != null) {
 					logger.debug("Failed to close this instance's lock session; it will end when its lease expires",
 							failure);
@@ -173,7 +173,7 @@ final class CurrentSession {
 			logger.info("The group did not confirm the release of this instance's locks (" + ex
 					+ "). They are released when their lease expires");
 		}
-		catch (InterruptedException ex) {
+		catch (InterruptedException _) {
 			Thread.currentThread().interrupt();
 		}
 	}

@@ -93,7 +93,7 @@ final class Deadline {
 		try {
 			return this.bounded ? call.get(remainingNanos(), TimeUnit.NANOSECONDS) : call.get();
 		}
-		catch (TimeoutException ex) {
+		catch (TimeoutException _) {
 			this.timedOut = true;
 			throw new ReplicaUnavailableException("The replica group did not respond within the timeout");
 		}

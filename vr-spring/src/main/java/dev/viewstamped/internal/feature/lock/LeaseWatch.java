@@ -173,7 +173,7 @@ public final class LeaseWatch implements ChangeListener<LockRequestId, LockLease
 			}
 			else {
 				// Stop tracking the lease unless it was renewed in the meantime
-				this.leases.computeIfPresent(id, (key, watched) -> (watched.renewed() == renewed) ? null : watched);
+				this.leases.computeIfPresent(id, (_, watched) -> (watched.renewed() == renewed) ? null : watched);
 			}
 		});
 	}

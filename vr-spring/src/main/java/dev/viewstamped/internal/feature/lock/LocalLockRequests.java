@@ -255,7 +255,7 @@ final class LocalLockRequests {
 		// retry of the release
 		return CompletableFuture.completedFuture(new ReleaseLocks(batch.stream().map(LocalLockRequest::id).toList()))
 			.thenCompose(this.operations::submit)
-			.whenComplete((released, failure) -> batch.forEach((request) -> onReleaseCompleted(request, failure)));
+			.whenComplete((_, failure) -> batch.forEach((request) -> onReleaseCompleted(request, failure)));
 	}
 
 	private void onReleaseCompleted(LocalLockRequest request, @Nullable Throwable failure) {

@@ -78,7 +78,7 @@ final class LockCache {
 				this.oldestFirst.add(oldest);
 			}
 		}
-		return evicted;
+		return List.copyOf(evicted);
 	}
 
 	/**

@@ -58,7 +58,7 @@ public final class LockExtension implements GroupExtension {
 		this.locks = (calls.local() != calls.routed()) ? create.apply(calls.routed()) : this.groupLocks;
 		this.stopTimeout = settings.stopTimeout();
 		if (replica != null) {
-			this.requests.get(0).listen(service.changes(), this.table);
+			this.requests.getFirst().listen(service.changes(), this.table);
 			new LeaseWatch(calls.local(), () -> replica.monitor().status().isPrimary(), time,
 					() -> replica.report().clock().lead(), scheduler)
 				.listen(service.changes(), this.table);

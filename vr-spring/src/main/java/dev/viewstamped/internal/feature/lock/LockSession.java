@@ -63,7 +63,7 @@ final class LockSession {
 			Time time) {
 		LeaseDeadline leaseDeadline = LeaseDeadline.startingNow(lease, time);
 		return operations.submit(new RenewSession(id, process, lease.toMillis(), true))
-			.thenApply((opened) -> new LockSession(id, process, lease, operations, time, leaseDeadline));
+			.thenApply((_) -> new LockSession(id, process, lease, operations, time, leaseDeadline));
 	}
 
 	UUID id() {

@@ -1,7 +1,7 @@
 package dev.viewstamped.internal.feature.lock;
 
 import java.util.LinkedHashMap;
-import java.util.Map;
+import java.util.SequencedMap;
 import java.util.UUID;
 
 /**
@@ -19,7 +19,7 @@ final class RecentHolders {
 	private static final int GRANTS_IF_SHARED = 5;
 
 	/** The latest holder of each lock, keyed by the hash of the lock name. */
-	private final Map<Integer, Holder> holders = new LinkedHashMap<>();
+	private final SequencedMap<Integer, Holder> holders = new LinkedHashMap<>();
 
 	/** Record a grant, and return whether the session's process should cache the lock. */
 	boolean granted(String lock, UUID session) {
@@ -28,7 +28,7 @@ final class RecentHolders {
 				: before.session().equals(session) ? before.grantsLeft() : GRANTS_IF_SHARED;
 		this.holders.put(lock.hashCode(), new Holder(session, Math.max(0, needed - 1)));
 		if (this.holders.size() > LockCache.CAPACITY) {
-			this.holders.remove(this.holders.keySet().iterator().next());
+			this.holders.pollFirstEntry();
 		}
 		return needed <= 1;
 	}

@@ -33,7 +33,7 @@ final class ReleaseQueue {
 		synchronized (this) {
 			this.queued.add(request);
 		}
-		sendIfDue((other) -> false);
+		sendIfDue((_) -> false);
 	}
 
 	/**
@@ -47,13 +47,13 @@ final class ReleaseQueue {
 	 * Send all queued releases now, so that one late response does not hold them up.
 	 */
 	void flush() {
-		sendIfDue((request) -> true);
+		sendIfDue((_) -> true);
 	}
 
 	private void sendIfDue(Predicate<LocalLockRequest> urgent) {
 		List<LocalLockRequest> batch = takeIfDue(urgent);
 		if (!batch.isEmpty()) {
-			this.sender.apply(batch).whenComplete((released, failure) -> onCompleted());
+			this.sender.apply(batch).whenComplete((_, _) -> onCompleted());
 		}
 	}
 
@@ -74,7 +74,7 @@ final class ReleaseQueue {
 		synchronized (this) {
 			this.inFlight--;
 		}
-		sendIfDue((other) -> false);
+		sendIfDue((_) -> false);
 	}
 
 }

@@ -66,7 +66,7 @@ public final class DropCommands {
 				return DropOutcome.UNFINISHED;
 			}
 		}
-		work.trees().updateStatus(map, (before) -> MapStatus.NONE);
+		work.trees().updateStatus(map, (_) -> MapStatus.NONE);
 		PartitionedMaps.update(work.trees(), map, -1);
 		return DropOutcome.DROPPED;
 	}

@@ -120,7 +120,7 @@ final class JobRunner {
 		boolean any = false;
 		for (PendingJob pending : jobs) {
 			if (dueNanos(pending) <= this.wallClockNanos.getAsLong()) {
-				run(pending, this.attempts.computeIfAbsent(pending.job(), (job) -> new Attempts()));
+				run(pending, this.attempts.computeIfAbsent(pending.job(), (_) -> new Attempts()));
 				any = true;
 			}
 		}
@@ -169,7 +169,7 @@ final class JobRunner {
 			// A migration that timed out may only have waited for something
 			known.stopped = job.kind() == Job.Kind.MIGRATION && !FailureTranslator.CALLER_TIMEOUT.equals(ex.getCode());
 			// Back off, because each attempt is logged and may hold up other commands
-			known.backoffNanos = Math.min(MAX_RETRY_NANOS, Math.max(RETRY_NANOS, 2 * known.backoffNanos));
+			known.backoffNanos = Math.clamp(2 * known.backoffNanos, RETRY_NANOS, MAX_RETRY_NANOS);
 			return known.stopped ? RETRY_NANOS : known.backoffNanos;
 		}
 		catch (CommandRejectedException ex) {
@@ -197,7 +197,7 @@ final class JobRunner {
 		List<CompletableFuture<Integer>> extra = Stream.generate(() -> this.operations.submit(batch))
 			.limit(behind ? Math.min(MAX_EXTRA_BATCHES, Math.round((double) added / known.removed)) : 0)
 			// The last batch stands for all if they fail
-			.map((result) -> result.thenApply(CommandResult::value).exceptionally((failure) -> 0))
+			.map((result) -> result.thenApply(CommandResult::value).exceptionally((_) -> 0))
 			.toList();
 		this.extraBatches = Math.max(this.extraBatches, extra.size());
 		// If the batch throws, this 0 keeps the next round from sending extra batches

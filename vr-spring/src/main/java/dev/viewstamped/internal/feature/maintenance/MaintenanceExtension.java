@@ -105,8 +105,8 @@ public final class MaintenanceExtension implements GroupExtension {
 				.formatted(migration, level, migration.level())));
 		ChangeFeed changes = this.service.changes();
 		changes.onReplaced(this::wake);
-		changes.watch(MapStatus.MAP, (key) -> wake());
-		changes.watch(PartitionedMaps.LEVEL, (key) -> wake());
+		changes.watch(MapStatus.MAP, (_) -> wake());
+		changes.watch(PartitionedMaps.LEVEL, (_) -> wake());
 		for (TypedMap<?, ?> map : this.service.maps().all()) {
 			changes.watch(ExpiryTimes.treeName(map.name()), (key) -> {
 				if (ExpiryTimes.timeAt(key) < this.expiryNanos) {
@@ -128,7 +128,7 @@ public final class MaintenanceExtension implements GroupExtension {
 		if (this.replica != null) {
 			this.worker.startRepeating(this::maintain);
 			// Wake up on status changes, so that a new primary starts the jobs at once
-			this.monitor.addListener((event) -> this.worker.unpark());
+			this.monitor.addListener((_) -> this.worker.unpark());
 		}
 	}
 

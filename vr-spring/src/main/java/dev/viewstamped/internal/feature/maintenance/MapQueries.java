@@ -126,7 +126,7 @@ public final class MapQueries {
 			return (map != null && map.keyCodec().finds(key))
 					? JsonMapper.shared().writeValueAsString(map.keyCodec().underlying().decode(key)) : null;
 		}
-		catch (IllegalArgumentException | JacksonException ex) {
+		catch (IllegalArgumentException | JacksonException _) {
 			// This release cannot decode the key, so it is listed as raw bytes instead
 			return null;
 		}

@@ -157,7 +157,7 @@ public final class ReleaseCheck implements GroupExtension {
 			return all;
 		});
 		for (EntryCheck<?> check : checks) {
-			this.unreadableKeys.compute(check.mapName(), (map, earlier) -> check.unreadableKey());
+			this.unreadableKeys.compute(check.mapName(), (_, _) -> check.unreadableKey());
 			if (check.warnings().findAny().isPresent() && this.loggedMaps.add(check.mapName())) {
 				warningsOf(check).forEach(logger::warn);
 			}

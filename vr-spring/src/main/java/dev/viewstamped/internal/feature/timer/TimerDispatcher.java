@@ -159,7 +159,7 @@ public final class TimerDispatcher implements LongConsumer {
 		this.exhausted = false;
 		this.batch = CompletableFuture
 			.allOf(Stream.generate(this::submit).limit(this.size).toArray(CompletableFuture<?>[]::new));
-		this.batch.whenComplete((done, failure) -> {
+		this.batch.whenComplete((_, failure) -> {
 			if (failure != null) {
 				logger.debug("Failed to execute the timers that are due; retrying", failure);
 			}
@@ -175,7 +175,7 @@ public final class TimerDispatcher implements LongConsumer {
 	 */
 	private long backoffNanos() {
 		return this.batch.isCompletedExceptionally() ? MAX_WAIT_NANOS
-				: Math.max(MIN_BACKOFF_NANOS, Math.min(this.sentNanos - this.dueNanos, MAX_WAIT_NANOS));
+				: Math.clamp(this.sentNanos - this.dueNanos, MIN_BACKOFF_NANOS, MAX_WAIT_NANOS);
 	}
 
 	/**

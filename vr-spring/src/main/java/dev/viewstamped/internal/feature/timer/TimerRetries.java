@@ -61,7 +61,7 @@ record TimerRetries(int attempts, Duration backoff) {
 		try {
 			return DurationFormatterUtils.detectAndParse(duration);
 		}
-		catch (IllegalArgumentException ex) {
+		catch (IllegalArgumentException _) {
 			return null;
 		}
 	}

@@ -84,15 +84,15 @@ final class WaitingTimers {
 		waiting.untilNanos = untilNanos;
 		partitions.forEach((partition) -> {
 			waiting.partitions.add(partition);
-			this.turns.computeIfAbsent(partition, (key) -> new Turns()).asking.add(position);
+			this.turns.computeIfAbsent(partition, (_) -> new Turns()).asking.add(position);
 		});
 	}
 
 	private Waiting waiting(UUID position, @Nullable Partition owner) {
 		if (owner != null) {
-			this.byOwner.computeIfAbsent(owner, (key) -> new TreeSet<>()).add(position);
+			this.byOwner.computeIfAbsent(owner, (_) -> new TreeSet<>()).add(position);
 		}
-		return this.byPosition.computeIfAbsent(position, (key) -> new Waiting(owner));
+		return this.byPosition.computeIfAbsent(position, (_) -> new Waiting(owner));
 	}
 
 	/**
@@ -158,7 +158,7 @@ final class WaitingTimers {
 		}
 		this.ready.remove(position);
 		leaveTurns(position, waiting);
-		this.byOwner.computeIfPresent(waiting.owner, (owner, positions) -> {
+		this.byOwner.computeIfPresent(waiting.owner, (_, positions) -> {
 			positions.remove(position);
 			if (positions.isEmpty()) {
 				return null;

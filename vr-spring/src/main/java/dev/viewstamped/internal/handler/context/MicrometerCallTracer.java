@@ -45,7 +45,7 @@ public final class MicrometerCallTracer implements CallTracer {
 
 	@Override
 	public CallScope send(HandlerKind kind, String name, Map<String, String> trace) {
-		SenderContext<Map<String, String>> context = new SenderContext<>((carrier, key, value) -> {
+		SenderContext<Map<String, String>> context = new SenderContext<>((_, key, value) -> {
 			if (value != null) {
 				trace.put(key, value);
 			}

@@ -65,16 +65,16 @@ final class AwaitedChanges {
 
 		@Override
 		public void subscribe(Runnable listener) {
-			this.maps.forEach((map) -> AwaitedChanges.this.listeners.computeIfAbsent(map, (name) -> new HashMap<>())
-				.computeIfAbsent(this.key, (bytes) -> new LinkedHashSet<>())
+			this.maps.forEach((map) -> AwaitedChanges.this.listeners.computeIfAbsent(map, (_) -> new HashMap<>())
+				.computeIfAbsent(this.key, (_) -> new LinkedHashSet<>())
 				.add(listener));
 		}
 
 		@Override
 		public void unsubscribe(Runnable listener) {
-			this.maps.forEach((map) -> AwaitedChanges.this.listeners.computeIfPresent(map, (name, byKey) -> {
+			this.maps.forEach((map) -> AwaitedChanges.this.listeners.computeIfPresent(map, (_, byKey) -> {
 				byKey.computeIfPresent(this.key,
-						(bytes, keyListeners) -> (keyListeners.remove(listener) && keyListeners.isEmpty()) ? null
+						(_, keyListeners) -> (keyListeners.remove(listener) && keyListeners.isEmpty()) ? null
 								: keyListeners);
 				return byKey.isEmpty() ? null : byKey;
 			}));

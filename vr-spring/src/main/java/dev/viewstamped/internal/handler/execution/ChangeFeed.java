@@ -83,7 +83,7 @@ public final class ChangeFeed implements ChangeObserver {
 	 */
 	public <K, V> long listen(ReplicatedMap<K, V> map, ChangeListener<K, V> listener) {
 		TypedMap<K, V> typed = typed(map);
-		this.subscriptions.computeIfAbsent(map.name(), (name) -> new CopyOnWriteArrayList<>())
+		this.subscriptions.computeIfAbsent(map.name(), (_) -> new CopyOnWriteArrayList<>())
 			.add(new Subscription<>(typed, listener));
 		return this.opNumber;
 	}

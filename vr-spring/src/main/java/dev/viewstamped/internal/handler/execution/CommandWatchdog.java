@@ -26,7 +26,7 @@ public final class CommandWatchdog {
 
 	private final AtomicBoolean scheduled = new AtomicBoolean();
 
-	private volatile Consumer<Runnable> timer = (check) -> {
+	private volatile Consumer<Runnable> timer = (_) -> {
 	};
 
 	byte[] runOnLoop(CommandExecution execution) {

@@ -122,7 +122,7 @@ record QueryDispatcher(HandlerRegistry registry, ReplicatedMaps maps, ChangeFeed
 			LongPoll<Object> poll = (LongPoll<Object>) this.environment.mapper().decode(query, handler.type());
 			return (poll.waitMillis() > 0) ? poll : null;
 		}
-		catch (UnreadableJsonException ex) {
+		catch (UnreadableJsonException _) {
 			// Run it as an ordinary query instead, which reports the decoding error
 			return null;
 		}
@@ -131,7 +131,7 @@ record QueryDispatcher(HandlerRegistry registry, ReplicatedMaps maps, ChangeFeed
 	private ChangeSignal signalFor(LongPoll<?> poll) {
 		Object key = poll.key();
 		return this.changes.awaited()
-			.of(poll.maps(), (key != null) ? this.maps.encodeKey(poll.maps().get(0), key) : null);
+			.of(poll.maps(), (key != null) ? this.maps.encodeKey(poll.maps().getFirst(), key) : null);
 	}
 
 	private byte[] unknown(@Nullable String name) {

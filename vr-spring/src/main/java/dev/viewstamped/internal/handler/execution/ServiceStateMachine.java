@@ -123,8 +123,8 @@ public final class ServiceStateMachine implements StateMachine {
 		this.snapshots = new LocalSnapshots(this::view, maps.handlers());
 		this.queries = new QueryDispatcher(registry, maps, this.changes, this.snapshots, this::view, this.environment);
 		this.calls = new HandlerClassifier(registry, mapper, this.plugins, this.queries);
-		this.changes.watch(MapStatus.MAP, (key) -> maps.keyWatch().onStatusChanged());
-		this.changes.watch(PartitionedMaps.TREE, (key) -> maps.keyWatch().onStatusChanged());
+		this.changes.watch(MapStatus.MAP, (_) -> maps.keyWatch().onStatusChanged());
+		this.changes.watch(PartitionedMaps.TREE, (_) -> maps.keyWatch().onStatusChanged());
 	}
 
 	/**

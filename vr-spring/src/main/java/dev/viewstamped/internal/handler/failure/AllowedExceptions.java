@@ -192,7 +192,7 @@ public final class AllowedExceptions implements ExceptionTypes {
 			Class<?> type = Class.forName(name, false, classLoader);
 			return wanted.test(type) ? type : null;
 		}
-		catch (ClassNotFoundException | LinkageError ex) {
+		catch (ClassNotFoundException | LinkageError _) {
 			// The type belongs to another release, or to a library that is absent here
 			return null;
 		}

@@ -171,7 +171,7 @@ final class ExceptionClass {
 		try {
 			exception.getMessage();
 		}
-		catch (RuntimeException ex) {
+		catch (RuntimeException _) {
 			fillMissingFields(exception);
 		}
 		return exception;

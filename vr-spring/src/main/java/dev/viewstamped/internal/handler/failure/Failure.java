@@ -71,7 +71,7 @@ public record Failure(String code, int status, String message, @Nullable Details
 			Failure failure = in(result);
 			return failure != null && failure.code().equals(code);
 		}
-		catch (UnreadableJsonException ex) {
+		catch (UnreadableJsonException _) {
 			// The malformed result is reported later, when the caller decodes it
 			return false;
 		}

@@ -60,7 +60,7 @@ record FieldCodec(Function<Object, byte[]> writer, Function<byte[], @Nullable Ob
 		JavaType type = mapper.constructType(declared);
 		Map<Integer, JsonType> codecs = new ConcurrentHashMap<>();
 		IntFunction<JsonType> codecOf = (tag) -> codecs.computeIfAbsent(tag,
-				(key) -> new JsonType(mapper, (tag < 0) ? type : mapper.constructType(SCALARS.get(tag))));
+				(_) -> new JsonType(mapper, (tag < 0) ? type : mapper.constructType(SCALARS.get(tag))));
 		return new FieldCodec((value) -> {
 			int tag = type.isFinal() ? -1 : SCALARS.indexOf(value.getClass());
 			JsonType json = codecOf.apply(tag);

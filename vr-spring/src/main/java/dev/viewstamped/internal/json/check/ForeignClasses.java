@@ -70,7 +70,7 @@ public final class ForeignClasses {
 
 	boolean isForeign(Class<?> type) {
 		return this.foreign.computeIfAbsent(type,
-				(key) -> !this.frameworks.isApplication(type) || isProtobufMessage(type));
+				(_) -> !this.frameworks.isApplication(type) || isProtobufMessage(type));
 	}
 
 	static boolean isProtobufMessage(Class<?> type) {
@@ -109,7 +109,7 @@ public final class ForeignClasses {
 		try {
 			return lookup.get().getClass();
 		}
-		catch (JacksonException | IllegalArgumentException unsupportedType) {
+		catch (JacksonException | IllegalArgumentException _) {
 			return null;
 		}
 	}

@@ -109,7 +109,7 @@ public final class DirectCodecs {
 		try {
 			return ExactJson.isCustomized(mapper) ? null : new DirectCodecs(mapper).of(type);
 		}
-		catch (Exception ex) {
+		catch (Exception _) {
 			// Jackson handles the type, or reports what is wrong with it
 			return null;
 		}

@@ -51,7 +51,7 @@ public final class ConversionModule extends SimpleModule {
 			}
 
 		});
-		context.addKeyDeserializers((type, config, description) -> {
+		context.addKeyDeserializers((type, config, _) -> {
 			ConvertedType converted = ConvertedType.of(config, type);
 			return (converted != null) ? new KeyReader(converted, null) : null;
 		});

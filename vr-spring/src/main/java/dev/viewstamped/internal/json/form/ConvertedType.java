@@ -68,17 +68,20 @@ public record ConvertedType(Class<?> raw, Conversion conversion, JavaType stored
 				|| !KotlinDetector.isKotlinType(declared.getDeclaringClass())) {
 			return null;
 		}
-		if (member instanceof AnnotatedParameter parameter) {
-			Executable creator = (Executable) parameter.getMember();
-			return ReflectionUtils.findField(creator.getDeclaringClass(),
-					creator.getParameters()[parameter.getIndex()].getName(), parameter.getRawType());
-		}
-		if (member instanceof AnnotatedMethod method && method.getName().matches("[gs]et.+")) {
-			String name = method.getName().substring("get".length()).split("-")[0];
-			return ReflectionUtils.findField(method.getDeclaringClass(), StringUtils.uncapitalize(name),
-					(method.getParameterCount() == 1) ? method.getRawParameterType(0) : method.getRawType());
-		}
-		return (member instanceof AnnotatedField field) ? field.getAnnotated() : null;
+		return switch (declared) {
+			case AnnotatedParameter parameter -> {
+				Executable creator = (Executable) parameter.getMember();
+				yield ReflectionUtils.findField(creator.getDeclaringClass(),
+						creator.getParameters()[parameter.getIndex()].getName(), parameter.getRawType());
+			}
+			case AnnotatedMethod method when method.getName().matches("[gs]et.+") -> {
+				String name = method.getName().substring("get".length()).split("-")[0];
+				yield ReflectionUtils.findField(method.getDeclaringClass(), StringUtils.uncapitalize(name),
+						(method.getParameterCount() == 1) ? method.getRawParameterType(0) : method.getRawType());
+			}
+			case AnnotatedField field -> field.getAnnotated();
+			default -> null;
+		};
 	}
 
 }

@@ -51,7 +51,7 @@ public final class KotlinConstructors {
 	 */
 	public static @Nullable Constructor<?> withDefaults(Constructor<?> declared) {
 		int count = declared.getParameterCount();
-		return (count > 0) ? find(declared, (count + Integer.SIZE - 1) / Integer.SIZE) : null;
+		return (count > 0) ? find(declared, Math.ceilDiv(count, Integer.SIZE)) : null;
 	}
 
 	private static @Nullable Constructor<?> find(Constructor<?> declared, int masks) {

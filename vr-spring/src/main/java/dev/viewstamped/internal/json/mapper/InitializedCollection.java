@@ -179,7 +179,7 @@ public final class InitializedCollection extends SettableBeanProperty.Delegating
 				((Collection<Object>) converted).addAll((Collection<?>) read);
 			}
 		}
-		catch (ClassCastException | NullPointerException unsortable) {
+		catch (ClassCastException | NullPointerException _) {
 			return;
 		}
 		List<?> elements = new ArrayList<>(elementsOf(converted));

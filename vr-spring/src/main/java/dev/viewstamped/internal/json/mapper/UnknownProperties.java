@@ -120,7 +120,7 @@ public record UnknownProperties(Set<String> names, MultiValueMap<String, String>
 	/** Return the only object or list that a value can have been read from, if any. */
 	private static JsonNode underAlias(JsonNode value, List<JsonNode> aliased) {
 		List<JsonNode> alike = aliased.stream().filter((other) -> other.getNodeType() == value.getNodeType()).toList();
-		return (alike.size() == 1) ? alike.get(0) : MissingNode.getInstance();
+		return (alike.size() == 1) ? alike.getFirst() : MissingNode.getInstance();
 	}
 
 	/**
@@ -150,7 +150,7 @@ public record UnknownProperties(Set<String> names, MultiValueMap<String, String>
 		}
 		Map<List<JsonNode>, Deque<JsonNode>> byScalars = new HashMap<>();
 		for (JsonNode element : stored) {
-			byScalars.computeIfAbsent(shared.stream().map(element::path).toList(), (key) -> new ArrayDeque<>())
+			byScalars.computeIfAbsent(shared.stream().map(element::path).toList(), (_) -> new ArrayDeque<>())
 				.add(element);
 		}
 		ArrayNode arranged = JsonNodeFactory.instance.arrayNode(known.size());
@@ -181,7 +181,7 @@ public record UnknownProperties(Set<String> names, MultiValueMap<String, String>
 	private static int[] origins(JsonNode known, JsonNode changed) {
 		Map<JsonNode, Deque<Integer>> indexes = new HashMap<>();
 		for (int i = 0; i < known.size(); i++) {
-			indexes.computeIfAbsent(known.get(i), (element) -> new ArrayDeque<>()).add(i);
+			indexes.computeIfAbsent(known.get(i), (_) -> new ArrayDeque<>()).add(i);
 		}
 		BitSet unmatched = new BitSet();
 		unmatched.set(0, known.size());

@@ -63,7 +63,7 @@ public final class KeyCodec<K> implements RangeDecoder<K> {
 
 	/** Create the codec for the map behind a replicated value, whose one key is empty. */
 	public static KeyCodec<String> ofValue() {
-		return new KeyCodec<>(String.class, null, (type) -> KeySchema.VALUE);
+		return new KeyCodec<>(String.class, null, (_) -> KeySchema.VALUE);
 	}
 
 	/**
@@ -104,7 +104,7 @@ public final class KeyCodec<K> implements RangeDecoder<K> {
 	/** Return the codec for the same bytes whose keys are not Kotlin value classes. */
 	public KeyCodec<?> underlying() {
 		return (this.underlying == this.type) ? this
-				: new KeyCodec<>(this.underlying, this.partitioned, (type) -> this.schema);
+				: new KeyCodec<>(this.underlying, this.partitioned, (_) -> this.schema);
 	}
 
 	public KeySchema schema() {
@@ -116,7 +116,7 @@ public final class KeyCodec<K> implements RangeDecoder<K> {
 		try {
 			return Arrays.equals(stored, encode(decode(stored)));
 		}
-		catch (IllegalArgumentException ex) {
+		catch (IllegalArgumentException _) {
 			return false;
 		}
 	}

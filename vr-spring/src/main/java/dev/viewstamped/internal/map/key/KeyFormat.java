@@ -37,7 +37,7 @@ interface KeyFormat<T> {
 		String reason = recursive ? "which contains itself" : "which is neither a record nor a supported scalar";
 		String keys = "keys of " + type.getTypeName();
 		if (!path.isEmpty()) {
-			keys = "keys of %s: '%s' has the type %s".formatted(path.get(0).getDeclaringRecord().getName(),
+			keys = "keys of %s: '%s' has the type %s".formatted(path.getFirst().getDeclaringRecord().getName(),
 					path.stream().map(RecordComponent::getName).collect(Collectors.joining(".")), type.getTypeName());
 		}
 		throw new IllegalArgumentException(("A replicated map cannot have %s, %s. Use strings, numbers, booleans, "

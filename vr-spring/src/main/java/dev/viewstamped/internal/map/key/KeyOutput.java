@@ -98,14 +98,14 @@ final class KeyOutput {
 	 * Write a number as its length in bytes, followed by those bytes.
 	 */
 	void writeNumber(long value) {
-		int size = (Long.SIZE - Long.numberOfLeadingZeros((value < 0) ? ~value : value) + 7) / Byte.SIZE;
+		int size = Math.ceilDiv(Long.SIZE - Long.numberOfLeadingZeros((value < 0) ? ~value : value), Byte.SIZE);
 		writeByte((value < 0) ? ZERO - 1 - size : ZERO + size);
 		writeLowest(size, value);
 	}
 
 	void writeNumber(BigInteger value) {
 		boolean negative = value.signum() < 0;
-		int size = (value.bitLength() + 7) / Byte.SIZE;
+		int size = Math.ceilDiv(value.bitLength(), Byte.SIZE);
 		int shortSize = Math.min(size, LONG_NUMBER);
 		writeByte(negative ? ZERO - 1 - shortSize : ZERO + shortSize);
 		if (shortSize == LONG_NUMBER) {

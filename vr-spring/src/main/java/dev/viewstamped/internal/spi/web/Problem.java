@@ -53,17 +53,14 @@ public record Problem(HttpStatus status, String code, String detail) {
 			"The idempotency key was already used for a different request.");
 
 	public static Problem of(VrException failure) {
-		if (failure instanceof CommandRejectedException rejected) {
-			return of(rejected.getReason());
-		}
-		if (failure instanceof ReplicaUnavailableException) {
-			return unavailable("unavailable");
-		}
-		if (failure instanceof CommandOutcomeUnknownException) {
-			return new Problem(HttpStatus.GATEWAY_TIMEOUT, "outcome-unknown",
+		return switch (failure) {
+			case CommandRejectedException rejected -> of(rejected.getReason());
+			case ReplicaUnavailableException _ -> unavailable("unavailable");
+			case CommandOutcomeUnknownException _ -> new Problem(HttpStatus.GATEWAY_TIMEOUT, "outcome-unknown",
 					"The request may or may not have taken effect.");
-		}
-		return failed((failure instanceof CommandFailedException failed) ? failed.getCode() : "failure");
+			case CommandFailedException failed -> failed(failed.getCode());
+			default -> failed("failure");
+		};
 	}
 
 	private static Problem of(CommandRejectedException.Reason reason) {

@@ -161,7 +161,7 @@ final class CacheHandle extends CaffeineCache {
 			if (!other.isDone()) {
 				NonBlockingThreads.refuse("cache", getName());
 			}
-			if (other.handle((value, failure) -> failure == null).join()) {
+			if (other.handle((_, failure) -> failure == null).join()) {
 				return other.join();
 			}
 		}
@@ -176,10 +176,10 @@ final class CacheHandle extends CaffeineCache {
 		}
 		Key hashed = new Key(key);
 		CompletableFuture<@Nullable Void> start = new CompletableFuture<>();
-		CompletableFuture<ValueWrapper> own = start.thenCompose((started) -> loader.get()).thenApply(this::wrap);
+		CompletableFuture<ValueWrapper> own = start.thenCompose((_) -> loader.get()).thenApply(this::wrap);
 		CompletableFuture<ValueWrapper> result = this.local.addIfAbsent(hashed, own);
 		if (result == null) {
-			result = own.whenComplete((loaded, failure) -> this.local.loaded(hashed, own, loaded));
+			result = own.whenComplete((loaded, _) -> this.local.loaded(hashed, own, loaded));
 			start.complete(null);
 		}
 		return result.thenApply(CacheHandle::unwrap);
@@ -265,7 +265,7 @@ final class CacheHandle extends CaffeineCache {
 	private boolean invalidate(@Nullable Key key, BiConsumer<CacheErrorHandler, RuntimeException> method) {
 		startOperation();
 		Consumer<Throwable> onFailure = this.lateFailures.of(getName(), method);
-		this.afterTransaction.run(getName(), (committed) -> evictEverywhere(key, onFailure), onFailure);
+		this.afterTransaction.run(getName(), (_) -> evictEverywhere(key, onFailure), onFailure);
 		return evictEverywhere(key, onFailure);
 	}
 

@@ -186,7 +186,7 @@ public final class CacheStore implements GroupExtension {
 			long bytes = bytesOf(key, entry);
 			this.entries.remove(key);
 			this.sizes.compute(new Period(key.cache(), entry.period()),
-					(period, size) -> (size != null && size > bytes) ? size - bytes : null);
+					(_, size) -> (size != null && size > bytes) ? size - bytes : null);
 		}
 		return entry != null;
 	}

@@ -112,7 +112,7 @@ final class Invalidations {
 				&& cache.length() <= InvalidationLog.MAX_NAME_LENGTH) {
 			CompletableFuture.completedFuture(new Announce(cache))
 				.thenCompose(this.operations::submit)
-				.whenComplete((result, failure) -> {
+				.whenComplete((_, failure) -> {
 					if (failure != null) {
 						logger.debug("Failed to announce the cache '" + cache + "'", failure);
 					}

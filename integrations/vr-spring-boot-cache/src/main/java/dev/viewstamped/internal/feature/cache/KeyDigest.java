@@ -42,7 +42,7 @@ final class KeyDigest {
 		try {
 			return of(key);
 		}
-		catch (RuntimeException | StackOverflowError ex) {
+		catch (RuntimeException | StackOverflowError _) {
 			return null;
 		}
 	}

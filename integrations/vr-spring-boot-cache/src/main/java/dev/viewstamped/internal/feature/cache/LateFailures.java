@@ -46,7 +46,7 @@ record LateFailures(Supplier<CacheErrorHandler> errorHandler, ThrottledLog log) 
 	/** Pass the failure of a write to its reporter, off the library's threads. */
 	static void watch(CompletableFuture<?> write, Consumer<Throwable> reporter) {
 		Executor executor = NonBlockingThreads.executorLikeCurrent();
-		write.whenComplete((result, failure) -> {
+		write.whenComplete((_, failure) -> {
 			if (failure != null) {
 				executor.execute(() -> reporter.accept(failure));
 			}

@@ -54,7 +54,7 @@ final class NativeCacheView implements Cache<Object, Object> {
 
 	@Override
 	public Object get(Object key, Function<? super Object, ?> loader) {
-		return getAll(List.of(key), (missing) -> Collections.singletonMap(key, loader.apply(key))).get(key);
+		return getAll(List.of(key), (_) -> Collections.singletonMap(key, loader.apply(key))).get(key);
 	}
 
 	@Override

@@ -46,8 +46,8 @@ final class PendingWrites {
 		if (!this.room.tryAcquire(bytes)) {
 			throw new CommandRejectedException("Too many writes to a shared cache are in progress", Reason.BUSY);
 		}
-		CompletableFuture<?> outcome = before(key).thenCompose((ended) -> write.get());
-		CompletableFuture<?> end = outcome.handle((result, failure) -> true);
+		CompletableFuture<?> outcome = before(key).thenCompose((_) -> write.get());
+		CompletableFuture<?> end = outcome.handle((_, _) -> true);
 		Object slot = (key != null) ? key : ALL;
 		this.latest.put(slot, end);
 		if (key == null) {

@@ -24,7 +24,7 @@ public final class ReactiveTransactions implements TransactionExecutionListener 
 	public void listenTo(String name, ReactiveTransactionManager manager) {
 		if (manager instanceof ConfigurableTransactionManager configurable) {
 			List<TransactionExecutionListener> all = new ArrayList<>(configurable.getTransactionExecutionListeners());
-			all.add(0, this);
+			all.addFirst(this);
 			configurable.setTransactionExecutionListeners(all);
 			return;
 		}

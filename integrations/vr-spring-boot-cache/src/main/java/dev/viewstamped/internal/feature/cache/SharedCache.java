@@ -277,7 +277,7 @@ public final class SharedCache extends AbstractValueAdaptingCache {
 
 	/** Send a call after the pending writes, and complete off the library's threads. */
 	private <T> CompletableFuture<T> after(UUID key, Supplier<CompletableFuture<T>> call) {
-		return this.pending.before(key).thenCompose((ended) -> call.get()).whenCompleteAsync((result, failure) -> {
+		return this.pending.before(key).thenCompose((_) -> call.get()).whenCompleteAsync((_, _) -> {
 		}, NonBlockingThreads.executorLikeCurrent());
 	}
 

@@ -63,7 +63,7 @@ public final class BucketClient implements MeterContributor {
 	public BucketClient(VrOperations vr, Duration timeout, int maxCommandBytes, LongSupplier nanoTime) {
 		this.vr = vr;
 		this.timeout = timeout;
-		this.maxWaiting = Math.max(1, Math.min(MAX_WAITING, maxCommandBytes / MAX_REQUEST_BYTES));
+		this.maxWaiting = Math.clamp(maxCommandBytes / MAX_REQUEST_BYTES, 1, MAX_WAITING);
 		this.nanoTime = nanoTime;
 		this.nextWarningNanos = nanoTime.getAsLong();
 	}

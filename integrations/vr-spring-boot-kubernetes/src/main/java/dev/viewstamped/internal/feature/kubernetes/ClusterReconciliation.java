@@ -126,21 +126,20 @@ final class ClusterReconciliation implements GroupControllers {
 	 * @return {@code false} if there is currently nothing to do
 	 */
 	private boolean perform(ReconcilerAction step, @Nullable ObservedStatefulSet set, ReconcilerStatus status) {
-		if (step instanceof ReconcilerAction.Reconfigure change) {
-			reconfigure(status, change,
+		switch (step) {
+			case ReconcilerAction.Reconfigure change -> reconfigure(status, change,
 					"start epoch " + (change.expectedEpoch() + 1) + " with the members " + change.members());
-		}
-		else if (step instanceof ReconcilerAction.Scale scale && set != null) {
-			this.cluster.scale(set, scale.replicas());
-			status.recordAction(
-					"scaled the StatefulSet from " + set.replicas() + " to " + scale.replicas() + " replicas");
-		}
-		else if (step instanceof ReconcilerAction.Evict eviction) {
-			evict(eviction.pod(), status);
-		}
-		else {
-			status.recordDecision(step);
-			return false;
+			case ReconcilerAction.Scale scale when set != null -> {
+				this.cluster.scale(set, scale.replicas());
+				status.recordAction(
+						"scaled the StatefulSet from " + set.replicas() + " to " + scale.replicas() + " replicas");
+			}
+			case ReconcilerAction.Evict(var pod) -> evict(pod, status);
+			case ReconcilerAction.None _, ReconcilerAction.Rest _, ReconcilerAction.Wait _,
+					ReconcilerAction.Scale _ -> {
+				status.recordDecision(step);
+				return false;
+			}
 		}
 		return true;
 	}

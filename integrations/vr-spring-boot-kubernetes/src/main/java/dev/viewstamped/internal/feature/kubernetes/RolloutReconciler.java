@@ -100,9 +100,9 @@ record RolloutReconciler(PodAddresses addresses) {
 				unhealthy.add(pod);
 			}
 		}
-		if (unhealthy.size() == 1 && view.absent() <= 1 && outdated.contains(unhealthy.get(0))
-				&& !unhealthy.get(0).equals(own)) {
-			return new ReconcilerAction.Evict(unhealthy.get(0));
+		if (unhealthy.size() == 1 && view.absent() <= 1 && outdated.contains(unhealthy.getFirst())
+				&& !unhealthy.getFirst().equals(own)) {
+			return new ReconcilerAction.Evict(unhealthy.getFirst());
 		}
 		if (!unhealthy.isEmpty() || view.absent() > 0) {
 			return new ReconcilerAction.Wait("member-not-normal",
@@ -123,7 +123,7 @@ record RolloutReconciler(PodAddresses addresses) {
 				return new ReconcilerAction.Evict(outdated.get(i));
 			}
 		}
-		return new ReconcilerAction.Evict(outdated.get(0));
+		return new ReconcilerAction.Evict(outdated.getFirst());
 	}
 
 	private static String names(List<ObservedPod> pods) {

@@ -25,7 +25,7 @@ record TargetSize(int members, ReconcilerAction.@Nullable Wait problem) {
 		try {
 			members = Integer.parseInt(target.strip());
 		}
-		catch (NumberFormatException ex) {
+		catch (NumberFormatException _) {
 			return new TargetSize(0,
 					new ReconcilerAction.Wait("size-invalid",
 							"The annotation " + ObservedStatefulSet.TARGET_ANNOTATION + " has the value '" + target

@@ -131,7 +131,7 @@ final class KafkaRedelivery {
 						: this.delegate.handleBatchAndReturnRemaining(thrown, batch, consumer, container,
 								escaping(retry, batch));
 			}
-			catch (Escape escape) {
+			catch (Escape _) {
 				return (ConsumerRecords<K, V>) batch;
 			}
 		}

@@ -46,10 +46,12 @@ final class RetrySchedule {
 	 * message. That includes a full quota, which would refuse the next messages too.
 	 */
 	static boolean isTransient(VrException failure) {
-		if (failure instanceof CommandRejectedException rejection) {
-			return rejection.isRetryable() || rejection.getReason() == Reason.STATE_FULL;
-		}
-		return failure instanceof ReplicaUnavailableException || failure instanceof CommandOutcomeUnknownException;
+		return switch (failure) {
+			case CommandRejectedException rejection ->
+				rejection.isRetryable() || rejection.getReason() == Reason.STATE_FULL;
+			case ReplicaUnavailableException _, CommandOutcomeUnknownException _ -> true;
+			default -> false;
+		};
 	}
 
 	/**
@@ -71,7 +73,7 @@ final class RetrySchedule {
 		if (!status.available()) {
 			return Duration.ofMillis(OUTAGE_DELAY_MILLIS);
 		}
-		this.delayMillis = Math.min(Math.max(FIRST_DELAY_MILLIS, 2 * this.delayMillis),
+		this.delayMillis = Math.clamp(2 * this.delayMillis, FIRST_DELAY_MILLIS,
 				mayBeApplied ? MAX_UNKNOWN_DELAY_MILLIS : MAX_DELAY_MILLIS);
 		return Duration.ofMillis(this.delayMillis);
 	}

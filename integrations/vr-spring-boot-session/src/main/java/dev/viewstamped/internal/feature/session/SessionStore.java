@@ -361,7 +361,7 @@ public final class SessionStore implements GroupExtension {
 	IssuedToken issue(IssueOneTimeToken command, CommandContext context) {
 		InternalCommandContext internal = InternalCommandContext.of(context);
 		IssuedToken token = this.oneTimeTokens.issue(command, context.time(), internal.shareBytes(SESSIONS));
-		fitIntoQuota("", (bytes) -> false, internal);
+		fitIntoQuota("", (_) -> false, internal);
 		// A one-time token must not evict HTTP sessions to make room, so let it use the
 		// part of the state quota that is held in reserve
 		internal.useQuotaReserve();

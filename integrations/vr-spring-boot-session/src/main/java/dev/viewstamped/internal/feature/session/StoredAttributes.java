@@ -34,7 +34,7 @@ record StoredAttributes(Map<String, byte[]> packed) implements BinaryValue {
 	 */
 	StoredAttributes with(Map<String, byte @Nullable []> changes) {
 		Map<String, byte[]> changed = new LinkedHashMap<>(this.packed);
-		changes.forEach((name, value) -> changed.compute(name, (same, before) -> value));
+		changes.forEach((name, value) -> changed.compute(name, (_, _) -> value));
 		return new StoredAttributes(changed);
 	}
 

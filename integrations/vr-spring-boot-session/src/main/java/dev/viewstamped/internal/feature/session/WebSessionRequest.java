@@ -47,8 +47,7 @@ public final class WebSessionRequest implements SessionFailures {
 	private volatile boolean handlerReached;
 
 	static WebSessionRequest of(ServerWebExchange exchange) {
-		return (WebSessionRequest) exchange.getAttributes()
-			.computeIfAbsent(ATTRIBUTE, (name) -> new WebSessionRequest());
+		return (WebSessionRequest) exchange.getAttributes().computeIfAbsent(ATTRIBUTE, (_) -> new WebSessionRequest());
 	}
 
 	/**
@@ -79,7 +78,7 @@ public final class WebSessionRequest implements SessionFailures {
 	}
 
 	public Mono<Void> write(Mono<Void> call) {
-		return send(call).doOnError((ex) -> this.writeFailed = true);
+		return send(call).doOnError((_) -> this.writeFailed = true);
 	}
 
 	public static <R> Mono<R> execute(VrOperations vr, Command<R> command) {

@@ -1,7 +1,6 @@
 package dev.viewstamped.internal.protocol.replica.autopilot;
 
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -162,8 +161,7 @@ record MembershipPolicy(AutopilotOptions options, ReplicaTiming timing, boolean 
 		if (!spreadCounts && this.members.stream().allMatch(Observed::isEligible) && hasNewestRelease(this.members)) {
 			return Optional.empty();
 		}
-		List<Observed> latestMembers = new ArrayList<>(this.members);
-		Collections.reverse(latestMembers);
+		List<Observed> latestMembers = this.members.reversed();
 		Stream<Move> moves = candidates(Observed::isEligible).flatMap(
 				(standby) -> latestMembers.stream().flatMap((member) -> move(member, standby, spreadCounts).stream()));
 		return first(moves, (move) -> after(move.member(), List.of(move.standby())))

@@ -84,7 +84,7 @@ final class DivergenceDetector {
 		for (Member member : this.state.configuration().members()) {
 			CheckpointId theirs = find(member.memberId(), own.viewstamp());
 			if (theirs != null && !theirs.equals(own)) {
-				others.computeIfAbsent(theirs.digest(), (digest) -> new ArrayList<>()).add(member.memberId());
+				others.computeIfAbsent(theirs.digest(), (_) -> new ArrayList<>()).add(member.memberId());
 			}
 		}
 		others.forEach((digest, members) -> {
@@ -100,7 +100,7 @@ final class DivergenceDetector {
 
 	private void remember(int memberId, CheckpointId id) {
 		this.checkpoints.keySet().removeIf(this.state.knownMembership()::hasDeparted);
-		Deque<CheckpointId> latest = this.checkpoints.computeIfAbsent(memberId, (member) -> new ArrayDeque<>());
+		Deque<CheckpointId> latest = this.checkpoints.computeIfAbsent(memberId, (_) -> new ArrayDeque<>());
 		latest.removeIf((known) -> known.viewstamp().equals(id.viewstamp()));
 		latest.addLast(id);
 		if (latest.size() > HISTORY_SIZE) {

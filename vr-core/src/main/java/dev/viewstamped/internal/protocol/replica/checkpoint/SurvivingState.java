@@ -65,7 +65,7 @@ public record SurvivingState(UUID groupId, Snapshot state, Membership membership
 			// A checkpoint of the first epoch has no addresses
 			membership = membership.withConfiguration(firstConfiguration(stored));
 		}
-		Entry last = entries.isEmpty() ? null : entries.get(entries.size() - 1);
+		Entry last = entries.isEmpty() ? null : entries.getLast();
 		return new SurvivingState(persistent.groupId(), (checkpoint != null) ? checkpoint.snapshot() : Snapshot.EMPTY,
 				membership, entries, (last != null) ? last.viewstamp() : section.base().viewstamp(),
 				(last != null) ? last.timestampNanos() : section.timestampNanos(), persistent.commitNumber());

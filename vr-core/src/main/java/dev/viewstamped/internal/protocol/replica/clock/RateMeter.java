@@ -88,7 +88,7 @@ public final class RateMeter {
 		}
 		else if (exchange.receivedNanos() - this.periodStartNanos >= this.periodNanos) {
 			if (this.history.size() == RETAINED_PERIODS) {
-				this.history.remove(0);
+				this.history.removeFirst();
 			}
 			this.history.add(before);
 			measure(before);

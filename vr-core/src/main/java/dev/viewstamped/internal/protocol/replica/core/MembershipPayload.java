@@ -70,7 +70,7 @@ public final class MembershipPayload {
 			else {
 				standbys.removeIf((standby) -> standby.memberId() == this.displaced);
 				if (standbys.size() >= Membership.MAX_STANDBYS) {
-					standbys.remove(0);
+					standbys.removeFirst();
 				}
 				int memberId = (this.absent >= 0) ? this.absent : nextMemberId++;
 				standbys.add(new Standby(memberId, this.address, this.processId, 0));

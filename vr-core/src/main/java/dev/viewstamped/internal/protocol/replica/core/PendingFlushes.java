@@ -152,7 +152,7 @@ final class PendingFlushes {
 	private boolean isObsolete(Held held, List<Held> after) {
 		return held.message() instanceof PrepareOk prepareOk
 				&& (prepareOk.header().view() != this.state.view() || prepareOk.header().epoch() != this.state.epoch()
-						|| (!after.isEmpty() && held.isSuperseded(after.get(0))));
+						|| (!after.isEmpty() && held.isSuperseded(after.getFirst())));
 	}
 
 	void viewStored() {

@@ -1,7 +1,7 @@
 package dev.viewstamped.internal.protocol.replica.core;
 
 import java.util.LinkedHashMap;
-import java.util.Map;
+import java.util.SequencedMap;
 import java.util.UUID;
 
 import dev.viewstamped.internal.protocol.message.ClientMessage;
@@ -20,7 +20,7 @@ public final class ReplyRoutes {
 
 	private final int capacity;
 
-	private final Map<UUID, Long> origins = new LinkedHashMap<>();
+	private final SequencedMap<UUID, Long> origins = new LinkedHashMap<>();
 
 	private @Nullable UUID lastClient;
 
@@ -57,8 +57,7 @@ public final class ReplyRoutes {
 			return;
 		}
 		if (this.origins.put(client, origin) == null && this.origins.size() > this.capacity) {
-			UUID oldest = this.origins.keySet().iterator().next();
-			this.origins.remove(oldest);
+			this.origins.pollFirstEntry();
 		}
 		this.lastClient = client;
 		this.lastOrigin = origin;

@@ -49,7 +49,7 @@ public final class OperatorReplies {
 	void add(List<PendingRequest> waiting, PendingRequest pending) {
 		waiting.removeIf(pending::isSame);
 		if (waiting.size() >= MAX_WAITING) {
-			waiting.remove(0);
+			waiting.removeFirst();
 		}
 		waiting.add(pending);
 	}

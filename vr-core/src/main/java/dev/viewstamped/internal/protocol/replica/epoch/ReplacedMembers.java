@@ -50,7 +50,7 @@ final class ReplacedMembers {
 			if (!settled || this.failureDetector.isInContact(id)) {
 				this.neededNanos.remove(id);
 			}
-			long silentNanos = now - this.neededNanos.computeIfAbsent(id, (key) -> now);
+			long silentNanos = now - this.neededNanos.computeIfAbsent(id, (_) -> now);
 			long timeouts = knowsCurrentMember(id) ? SILENT_TIMEOUTS : STRANDED_TIMEOUTS;
 			if (silentNanos > timeouts * this.state.timing().viewChangeTimeoutNanos()) {
 				gone.add(id);

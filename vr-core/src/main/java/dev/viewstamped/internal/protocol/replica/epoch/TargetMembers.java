@@ -139,12 +139,12 @@ public final class TargetMembers {
 			return "A group can have only one witness, but the request lists " + witnesses.size() + ": "
 					+ list(witnesses) + ". List only one of them, or restart the others as full members.";
 		}
-		if (witnesses.isEmpty() || membership.configuration().contains(idOf(witnesses.get(0)))) {
+		if (witnesses.isEmpty() || membership.configuration().contains(idOf(witnesses.getFirst()))) {
 			return null;
 		}
 		List<String> silent = select((id) -> membership.configuration().contains(id) && !known.isKindKnown(id));
 		return silent.isEmpty() ? null
-				: "The replica at " + witnesses.get(0) + " is a witness, and the primary cannot tell whether "
+				: "The replica at " + witnesses.getFirst() + " is a witness, and the primary cannot tell whether "
 						+ list(silent) + " is one too, because it has had no contact with it. Start that member, "
 						+ "or leave it out of the request.";
 	}

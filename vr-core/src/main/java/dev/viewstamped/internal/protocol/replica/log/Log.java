@@ -77,8 +77,7 @@ public final class Log {
 		if (this.lastViewstamp.epoch() != epoch || this.lastViewstamp.view() != view) {
 			return this.opNumber;
 		}
-		return this.finishedRuns.isEmpty() ? originOpNumber()
-				: this.finishedRuns.get(this.finishedRuns.size() - 1).lastOpNumber();
+		return this.finishedRuns.isEmpty() ? originOpNumber() : this.finishedRuns.getLast().lastOpNumber();
 	}
 
 	public long lastTimestampNanos() {
@@ -187,9 +186,8 @@ public final class Log {
 			this.opNumber--;
 		}
 		this.lastViewstamp = viewstamp(this.opNumber);
-		while (!this.finishedRuns.isEmpty()
-				&& this.finishedRuns.get(this.finishedRuns.size() - 1).lastOpNumber() >= this.opNumber) {
-			this.finishedRuns.remove(this.finishedRuns.size() - 1);
+		while (!this.finishedRuns.isEmpty() && this.finishedRuns.getLast().lastOpNumber() >= this.opNumber) {
+			this.finishedRuns.removeLast();
 		}
 		suffix.forEach(this::append);
 	}

@@ -69,7 +69,7 @@ final class LogChunks {
 		this.bytes -= bytesOf(opNumber);
 		chunk(opNumber).remove(slot(opNumber));
 		if (slot(opNumber) == 0) {
-			this.chunks.remove(this.chunks.size() - 1);
+			this.chunks.removeLast();
 		}
 	}
 

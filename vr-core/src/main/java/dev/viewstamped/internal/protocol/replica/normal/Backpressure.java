@@ -134,7 +134,7 @@ public final class Backpressure {
 	 * @param retry processes the request again when its turn comes
 	 */
 	public void enqueue(Object key, Runnable retry) {
-		this.queue.add(new QueuedRequest(key, 0, JOIN, 0, 0, retry, (reason) -> {
+		this.queue.add(new QueuedRequest(key, 0, JOIN, 0, 0, retry, (_) -> {
 		}), this.state.nowNanos());
 	}
 

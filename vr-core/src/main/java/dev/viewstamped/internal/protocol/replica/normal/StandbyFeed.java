@@ -84,7 +84,7 @@ final class StandbyFeed {
 	 * Record that a standby is waiting to apply an op.
 	 */
 	void recordWaiting(int standby, long opNumber) {
-		Waiter waiter = this.waiters.computeIfAbsent(standby, (id) -> new Waiter());
+		Waiter waiter = this.waiters.computeIfAbsent(standby, (_) -> new Waiter());
 		waiter.first = Math.min(waiter.first, opNumber);
 		waiter.last = Math.max(waiter.last, opNumber);
 	}
@@ -113,7 +113,7 @@ final class StandbyFeed {
 		if (isUnused()) {
 			return Long.MAX_VALUE;
 		}
-		if (!this.batch.isEmpty() && this.batch.get(this.batch.size() - 1).operation() == Operation.RECONFIGURE) {
+		if (!this.batch.isEmpty() && this.batch.getLast().operation() == Operation.RECONFIGURE) {
 			// Send a reconfiguration at once, as standbys need it to enter the next epoch
 			return 0;
 		}

@@ -156,7 +156,7 @@ public final class WriteGate {
 
 	private void payOff(double bytes) {
 		double shareBytes = bytes / Math.max(1, this.debtBytes.size());
-		this.debtBytes.replaceAll((kind, debt) -> debt - shareBytes);
+		this.debtBytes.replaceAll((_, debt) -> debt - shareBytes);
 		this.debtBytes.values().removeIf((debt) -> debt <= 0);
 	}
 

@@ -32,7 +32,7 @@ public record ReplicaLimits(int maxRequestsInFlight, int maxBatch, int maxBatchB
 			long maxReplyBytes, long minSessionIdleNanos, int maxCommandBytes, long commandTimeoutNanos) {
 		this(maxRequestsInFlight, maxBatch, maxBatchBytes, clientWindow, maxSessions, maxReplyBytes,
 				minSessionIdleNanos, maxCommandBytes, commandTimeoutNanos, Long.MAX_VALUE, QuotaSource.Reason.SETTING,
-				(bytes) -> Optional.empty());
+				(_) -> Optional.empty());
 	}
 
 }

@@ -7,7 +7,7 @@ package dev.viewstamped.internal.protocol.replica.options;
 public interface ShellCommands {
 
 	/** Names only the operation, for a replica that has no web server. */
-	ShellCommands GENERIC = (operation, options) -> "the operation " + operation;
+	ShellCommands GENERIC = (operation, _) -> "the operation " + operation;
 
 	/**
 	 * Return a command, quoted for use within a sentence. It never contains a secret.

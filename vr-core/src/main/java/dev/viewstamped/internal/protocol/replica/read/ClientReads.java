@@ -129,7 +129,7 @@ public final class ClientReads {
 
 	private QueryQueue queueFor(QueryRequest request) {
 		return this.queues.computeIfAbsent(this.applier.calls().nameOf(request.payload()),
-				(kind) -> new QueryQueue(this.state, this.routes, this.background.forQueries()));
+				(_) -> new QueryQueue(this.state, this.routes, this.background.forQueries()));
 	}
 
 	private void reply(long origin, QueryRequest request, long epoch, long view, long opNumber, byte[] result) {

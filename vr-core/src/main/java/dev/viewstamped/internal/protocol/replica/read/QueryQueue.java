@@ -4,6 +4,7 @@ import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
+import java.util.SequencedMap;
 import java.util.UUID;
 import java.util.function.BiConsumer;
 import java.util.function.Supplier;
@@ -44,7 +45,7 @@ final class QueryQueue {
 
 	private final BackgroundExecutor background;
 
-	private final Map<Key, SlowQuery> waiting = new LinkedHashMap<>();
+	private final SequencedMap<Key, SlowQuery> waiting = new LinkedHashMap<>();
 
 	private final Map<Key, SlowQuery> running = new LinkedHashMap<>();
 
@@ -165,7 +166,7 @@ final class QueryQueue {
 	private void dispatch() {
 		while (!this.waiting.isEmpty() && (this.running.size() <= this.background.parallelism()
 				|| this.running.size() * this.intervalNanos < AHEAD_NANOS)) {
-			Key key = this.waiting.keySet().iterator().next();
+			Key key = this.waiting.sequencedKeySet().getFirst();
 			SlowQuery query = Objects.requireNonNull(this.waiting.remove(key));
 			long now = this.state.time().inputNanos();
 			if (this.running.size() >= this.background.parallelism()
@@ -190,7 +191,7 @@ final class QueryQueue {
 			if (!query.abandoned) {
 				query.done.accept(query.origin, result);
 			}
-		}, (failure) -> {
+		}, (_) -> {
 			completed(key);
 			query.refuse(Reason.NO_PRIMARY);
 		});

@@ -252,8 +252,8 @@ public final class Reads {
 		this.answeredRound = this.round;
 		this.pacing.leftView();
 		this.isNextWanted = false;
-		take((each) -> true).forEach((read) -> read.refuse(Reason.NO_PRIMARY));
-		this.parked.take((read) -> true).forEach((read) -> read.refuse(Reason.NO_PRIMARY));
+		take((_) -> true).forEach((read) -> read.refuse(Reason.NO_PRIMARY));
+		this.parked.take((_) -> true).forEach((read) -> read.refuse(Reason.NO_PRIMARY));
 	}
 
 	void forget(long origin) {

@@ -18,7 +18,35 @@ import org.jspecify.annotations.Nullable;
 public sealed interface Condition {
 
 	default Code code() {
-		return ConditionCodes.of(getClass());
+		return switch (this) {
+			case NoQuorum _, NoPrimary _, PrimaryUnreachable _ -> Code.NO_QUORUM;
+			case Recovering _, Joining _, GroupFull _ -> Code.RECOVERING;
+			case EnteringEpoch _, Standby _ -> Code.STATE_TRANSFER;
+			case StateLost _, CannotRecover _, BootstrapRefused _, RestoreBlocked _ -> Code.STATE_LOST;
+			case UnderReplicated _ -> Code.UNDER_REPLICATED;
+			case MissingEntries _ -> Code.MISSING_ENTRIES;
+			case SeveralWitnesses _, OtherKind _, OtherMembers _, HeapTooSmall _ -> Code.MEMBER_MISMATCH;
+			case Retired _, NotAMember _ -> Code.RETIRED;
+			case Superseded _ -> Code.SUPERSEDED;
+			case OtherGroup _, Succeeded _, Yielded _, Fenced _ -> Code.GROUP_MISMATCH;
+			case GroupReplaced _ -> Code.GROUP_REPLACED;
+			case DigestMismatch _, LogMismatch _ -> Code.DIVERGED;
+			case Outdated _ -> Code.OUTDATED;
+			case DiskFailed _ -> Code.STORAGE_ERROR;
+			case AwaitingMemory _ -> Code.BACKPRESSURE;
+			case SlowDisk _ -> Code.SLOW_DISK;
+			case SlowProcess _ -> Code.SLOW_PROCESS;
+			case StuckLoop _ -> Code.STUCK_LOOP;
+			case FilesLost _ -> Code.FILES_LOST;
+			case Failed _ -> Code.HANDLER_ERROR;
+			case Fetching it -> it.code();
+			case ConnectionRefused it -> it.code();
+			case Discovering it -> switch (it.reason()) {
+				case OTHER_GROUP, YOUNGER_GROUP -> Code.GROUP_MISMATCH;
+				case REFUSED, RETAINED -> Code.STATE_LOST;
+				default -> Code.RECOVERING;
+			};
+		};
 	}
 
 	default @Nullable Throwable cause() {
@@ -170,15 +198,6 @@ public sealed interface Condition {
 
 		public Discovering(Reason reason, List<String> subjects, GroupFacts.Pair conflict) {
 			this(false, reason, subjects, 0, conflict);
-		}
-
-		@Override
-		public Code code() {
-			if (this.reason == Reason.OTHER_GROUP || this.reason == Reason.YOUNGER_GROUP) {
-				return Code.GROUP_MISMATCH;
-			}
-			return (this.reason == Reason.REFUSED || this.reason == Reason.RETAINED) ? Code.STATE_LOST
-					: Code.RECOVERING;
 		}
 
 		public enum Reason {

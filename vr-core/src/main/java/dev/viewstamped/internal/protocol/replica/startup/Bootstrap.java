@@ -114,7 +114,7 @@ public final class Bootstrap {
 		this.restore = restore;
 		this.state = state;
 		this.transitions = transitions;
-		this.coordinator = state.configuration().members().get(0).memberId();
+		this.coordinator = state.configuration().members().getFirst().memberId();
 		this.nonce = state.randomId();
 		this.askedNanos = state.nowNanos() - state.timing().viewChangeTimeoutNanos();
 	}
@@ -251,7 +251,7 @@ public final class Bootstrap {
 	public void on(Hello message) {
 		int from = message.header().from();
 		this.formingNanos.computeIfPresent(from,
-				(id, nanos) -> this.founders.contains(message.processId()) ? this.state.nowNanos() : null);
+				(_, _) -> this.founders.contains(message.processId()) ? this.state.nowNanos() : null);
 		this.state.send(from,
 				new HelloResponse(header(groupOrPending()), message.nonce(), this.state.options().start().processId(),
 						(from == this.coordinator) ? token(message.nonce()) : this.state.randomId(), bootstrapStatus(),

@@ -154,8 +154,7 @@ public final class ForcedRecovery {
 			start(Cause.OPERATOR,
 					(outcome) -> requester.accept((outcome instanceof Refused it)
 							? new Refused(it.reason(), it.replicas(), it.detail(), gone) : outcome))
-				.elect(gone.stream()
-					.collect(Collectors.toMap((id) -> id, (id) -> VoteExemption.CONFIRMED_BY_OPERATOR)));
+				.elect(gone.stream().collect(Collectors.toMap((id) -> id, (_) -> VoteExemption.CONFIRMED_BY_OPERATOR)));
 		}
 	}
 

@@ -163,7 +163,7 @@ final class SuccessorElection {
 	}
 
 	Configuration latestConfiguration() {
-		return this.configurations.get(this.configurations.size() - 1);
+		return this.configurations.getLast();
 	}
 
 	/**
@@ -319,7 +319,7 @@ final class SuccessorElection {
 	 * that is so if the logs that were compared intersect every replication quorum.
 	 */
 	boolean isLogComplete() {
-		Configuration only = this.configurations.get(0);
+		Configuration only = this.configurations.getFirst();
 		return this.configurations.size() == 1 && with((vote) -> vote.knownEpoch() > only.epoch()).isEmpty()
 				&& only.size() - count(only, (vote) -> vote.voterState() == VoterState.ACTIVE) < only
 					.replicationQuorum();

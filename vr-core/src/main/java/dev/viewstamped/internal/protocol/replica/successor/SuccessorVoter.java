@@ -190,7 +190,7 @@ public final class SuccessorVoter {
 		}
 		if (!this.readingDisk) {
 			this.readingDisk = true;
-			this.background.run(this::salvage, this::salvaged, (failure) -> this.readingDisk = false);
+			this.background.run(this::salvage, this::salvaged, (_) -> this.readingDisk = false);
 		}
 		return false;
 	}
@@ -221,7 +221,7 @@ public final class SuccessorVoter {
 
 	public void on(StartEpoch message) {
 		GroupAncestry ancestry = message.membership().ancestry();
-		GroupLocation location = new GroupLocation(ancestry.groupIds().get(0), message.membership(),
+		GroupLocation location = new GroupLocation(ancestry.groupIds().getFirst(), message.membership(),
 				message.header().view());
 		if (hasState() && !hasConsentedTo(location.groupId())) {
 			// Before stopping, pass the news of the new group on to the old group's other

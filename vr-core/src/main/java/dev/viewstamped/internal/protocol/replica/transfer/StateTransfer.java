@@ -348,7 +348,7 @@ public final class StateTransfer {
 
 	private long reachedTimestampNanos() {
 		if (!this.fetched.isEmpty()) {
-			return this.fetched.get(this.fetched.size() - 1).timestampNanos();
+			return this.fetched.getLast().timestampNanos();
 		}
 		// Return 0 after a fetched checkpoint, whose time is unknown until it is
 		// installed

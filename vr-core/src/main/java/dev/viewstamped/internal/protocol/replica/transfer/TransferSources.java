@@ -46,7 +46,7 @@ public final class TransferSources {
 	 * that are in contact.
 	 */
 	int after(int source) {
-		return after(source, (memberId) -> true);
+		return after(source, (_) -> true);
 	}
 
 	/**
