@@ -28,7 +28,8 @@ class VocabularyTests {
 	/**
 	 * Build output, and this test.
 	 */
-	private static final Pattern IGNORED = Pattern.compile("(.*/)?(target|\\.git)/.*|.*/VocabularyTests.java");
+	private static final Pattern IGNORED = Pattern
+		.compile("(.*/)?(target|node_modules|\\.git)/.*|.*/VocabularyTests.java");
 
 	/** Matches a line break within a paragraph or a comment. */
 	private static final Pattern LINE_BREAK = Pattern.compile("\\s*\\n\\s*(\\*|//|#)?\\s*");

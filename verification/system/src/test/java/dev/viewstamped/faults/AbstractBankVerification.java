@@ -11,7 +11,11 @@ import java.util.stream.IntStream;
 
 import dev.viewstamped.faults.BankApplication.Load;
 import dev.viewstamped.faults.BankApplication.Share;
-import dev.viewstamped.faults.Browser.Response;
+import dev.viewstamped.faults.harness.Browser.Response;
+import dev.viewstamped.faults.harness.Browser;
+import dev.viewstamped.faults.harness.GroupDriver;
+import dev.viewstamped.faults.harness.LocalGroup;
+import dev.viewstamped.faults.harness.RetryingClient;
 import dev.viewstamped.internal.map.key.Partition;
 import tools.jackson.databind.json.JsonMapper;
 

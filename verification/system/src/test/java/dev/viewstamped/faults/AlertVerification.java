@@ -17,6 +17,9 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
+import dev.viewstamped.faults.harness.FaultyDisk;
+import dev.viewstamped.faults.harness.GroupDriver;
+import dev.viewstamped.faults.harness.Prometheus;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;

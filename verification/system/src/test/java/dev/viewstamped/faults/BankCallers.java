@@ -16,7 +16,8 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
-import dev.viewstamped.faults.Browser.Response;
+import dev.viewstamped.faults.harness.Browser.Response;
+import dev.viewstamped.faults.harness.Browser;
 import dev.viewstamped.simulator.check.InvariantViolation;
 import dev.viewstamped.simulator.history.ListCall;
 import dev.viewstamped.simulator.history.ListCall.Append;

@@ -2,8 +2,12 @@ package dev.viewstamped.faults;
 
 import java.util.List;
 
-import dev.viewstamped.faults.Browser.Response;
+import dev.viewstamped.faults.harness.Browser.Response;
 import dev.viewstamped.faults.BulkApplication.Action;
+import dev.viewstamped.faults.harness.Browser;
+import dev.viewstamped.faults.harness.GroupDriver;
+import dev.viewstamped.faults.harness.LocalGroup;
+import dev.viewstamped.faults.harness.Program;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

@@ -23,7 +23,12 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 import dev.viewstamped.ChildProcess;
-import dev.viewstamped.faults.Browser.Response;
+import dev.viewstamped.faults.harness.Browser.Response;
+import dev.viewstamped.faults.harness.Browser;
+import dev.viewstamped.faults.harness.FaultyDisk;
+import dev.viewstamped.faults.harness.GroupDriver;
+import dev.viewstamped.faults.harness.LocalGroup;
+import dev.viewstamped.faults.harness.Program;
 import dev.viewstamped.internal.feature.backup.BackupFiles;
 import dev.viewstamped.internal.protocol.model.Digest;
 import dev.viewstamped.internal.runtime.HeapBudget;

@@ -12,6 +12,8 @@ import java.util.TreeSet;
 import java.util.stream.IntStream;
 
 import dev.viewstamped.faults.CatalogApplication.Item;
+import dev.viewstamped.faults.harness.LocalGroup;
+import dev.viewstamped.faults.harness.RetryingClient;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -15,6 +15,9 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 
 import dev.viewstamped.ChildProcess;
+import dev.viewstamped.faults.harness.Browser;
+import dev.viewstamped.faults.harness.GroupDriver;
+import dev.viewstamped.faults.harness.LocalGroup;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ThrowingRunnable;
 import org.junit.jupiter.api.AfterEach;

@@ -16,6 +16,8 @@ import java.util.stream.Stream;
 import dev.viewstamped.faults.ChaosApplication.Firing;
 import dev.viewstamped.faults.LedgerHistory.Write;
 import dev.viewstamped.faults.Nemesis.Fault;
+import dev.viewstamped.faults.harness.GroupDriver;
+import dev.viewstamped.faults.harness.LocalGroup;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Test;
 

@@ -12,8 +12,11 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-import dev.viewstamped.faults.Browser.Response;
-import dev.viewstamped.manifests.JvmOptionsTests;
+import dev.viewstamped.faults.harness.Browser.Response;
+import dev.viewstamped.faults.harness.Browser;
+import dev.viewstamped.faults.harness.GroupDriver;
+import dev.viewstamped.faults.harness.LocalGroup;
+import dev.viewstamped.faults.harness.Program;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -55,18 +58,14 @@ class ContainerVerification {
 
 	/** The manifests set no CPU limit, so the JVM sees all cores of a large node. */
 	@ParameterizedTest
-	@CsvSource({ "base, 1024, 25", "overlays/dev, 512, 25", "base, 1024, 17", "overlays/dev, 512, 17" })
-	void fullAndBusyReplicasFitTheirContainers(String directory, int megabytes, int jdk) throws Exception {
+	@CsvSource({ "base, 1024", "overlays/dev, 512" })
+	void fullAndBusyReplicasFitTheirContainers(String directory, int megabytes) throws Exception {
 		String options = variable(Path.of("../../k8s", directory, "statefulset.yaml"), "JAVA_TOOL_OPTIONS");
-		if (jdk == 17) {
-			options = options.replace(JvmOptionsTests.checklistLine("ZGC"), JvmOptionsTests.checklistLine("G1GC"));
-		}
-		String name = "container-" + megabytes + "-java" + jdk;
+		String name = "container-" + megabytes;
 		Program program = new Program(RewrittenApplication.class,
 				List.of("-XX:MaxRAM=" + megabytes + "m", "-XX:ActiveProcessorCount=" + NODE_CORES,
 						"-Xlog:gc:file=target/" + name + "/gc-%p.log"))
-			.with(Map.of("JAVA_TOOL_OPTIONS", options, "MALLOC_ARENA_MAX", variable(BASE, "MALLOC_ARENA_MAX")))
-			.onJava(jdk);
+			.with(Map.of("JAVA_TOOL_OPTIONS", options, "MALLOC_ARENA_MAX", variable(BASE, "MALLOC_ARENA_MAX")));
 		try (LocalGroup group = new LocalGroup(program, name, LocalGroup.MEMBERS, ARGUMENTS);
 				GroupDriver driver = new GroupDriver(group)) {
 			driver.awaitAllNormal();
@@ -86,8 +85,7 @@ class ContainerVerification {
 			System.out.printf("Anonymous and shared memory of %s: %s%n", name, this.peakMegabytes);
 			for (int id = 0; id < LocalGroup.MEMBERS; id++) {
 				assertThat(this.peakMegabytes.get(id)).isBetween(megabytes / 2L, megabytes * 95L / 100);
-				assertThat(group.process(id).readLog()).doesNotContain("leaves the JVM too little", "serial collector",
-						"without generations");
+				assertThat(group.process(id).readLog()).doesNotContain("leaves the JVM too little", "serial collector");
 				// In the small heap, the request threads alone bring the application to
 				// the limit of this warning
 				if (megabytes > 512) {
@@ -116,8 +114,7 @@ class ContainerVerification {
 	@Test
 	void largeApplicationGetsItsWarningWithZgc() throws Exception {
 		Program program = new Program(RewrittenApplication.class,
-				List.of("-XX:MaxRAM=900m", "-Xmx704m", "-XX:+UseZGC", "-Dballast.megabytes=250"))
-			.onJava(25);
+				List.of("-XX:MaxRAM=900m", "-Xmx704m", "-XX:+UseZGC", "-Dballast.megabytes=250"));
 		try (LocalGroup group = new LocalGroup(program, "container-zgc-warnings", LocalGroup.MEMBERS, ARGUMENTS);
 				GroupDriver driver = new GroupDriver(group)) {
 			driver.awaitAllNormal();
@@ -125,16 +122,6 @@ class ContainerVerification {
 			addUntil(driver, 170);
 			assertThat(new Browser().get(0, "/actuator/health").body()).contains("heapWarning", "vr.limits.state-size");
 			assertThat(group.process(0).readLog()).containsOnlyOnce("leaves too little room");
-		}
-	}
-
-	@Test
-	void optionsForJava25GetAWarningOnJava17() throws Exception {
-		Program program = new Program(RewrittenApplication.class, List.of("-Xmx704m", "-XX:+UseZGC")).onJava(17);
-		try (LocalGroup group = new LocalGroup(program, "container-old-zgc", LocalGroup.MEMBERS, ARGUMENTS);
-				GroupDriver driver = new GroupDriver(group)) {
-			driver.awaitAllNormal();
-			assertThat(group.process(0).readLog()).contains("ZGC without generations");
 		}
 	}
 

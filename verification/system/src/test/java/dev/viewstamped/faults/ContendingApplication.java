@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.util.List;
 
 import dev.viewstamped.ReplicatedLocks;
+import dev.viewstamped.faults.harness.Program;
 import net.javacrumbs.shedlock.spring.annotation.EnableSchedulerLock;
 import net.javacrumbs.shedlock.spring.annotation.SchedulerLock;
 

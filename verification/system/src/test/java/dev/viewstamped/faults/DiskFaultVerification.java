@@ -22,6 +22,10 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 import dev.viewstamped.ChildProcess;
+import dev.viewstamped.faults.harness.Browser;
+import dev.viewstamped.faults.harness.FaultyDisk;
+import dev.viewstamped.faults.harness.GroupDriver;
+import dev.viewstamped.faults.harness.Program;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 

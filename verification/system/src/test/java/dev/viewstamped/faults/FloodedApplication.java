@@ -21,6 +21,7 @@ import dev.viewstamped.ReplicatedQuery;
 import dev.viewstamped.ReplicatedState;
 import dev.viewstamped.VrException;
 import dev.viewstamped.VrOperations;
+import dev.viewstamped.faults.harness.Browser;
 import jakarta.servlet.DispatcherType;
 import jakarta.servlet.http.HttpSession;
 
@@ -57,8 +58,6 @@ import org.springframework.web.bind.annotation.RestController;
 @Import({ FloodedApplication.Values.class, FloodedApplication.Pages.class, FloodedApplication.ChangeCounter.class })
 class FloodedApplication {
 
-	static final String PASSWORD = "secret";
-
 	@Bean
 	SecurityFilterChain security(HttpSecurity http) {
 		return http.csrf((csrf) -> csrf.ignoringRequestMatchers("/values/**", "/actuator/**"))
@@ -79,7 +78,7 @@ class FloodedApplication {
 
 	@Bean
 	UserDetailsService users() {
-		return (name) -> new User(name, "{noop}" + PASSWORD, List.of());
+		return (name) -> new User(name, "{noop}" + Browser.PASSWORD, List.of());
 	}
 
 	record PutValue(String key, String value, int entries, boolean echo) implements Command<String> {

@@ -13,7 +13,10 @@ import java.util.stream.IntStream;
 
 import dev.viewstamped.ChildProcess;
 import dev.viewstamped.faults.BankApplication.Load;
-import dev.viewstamped.faults.Browser.Response;
+import dev.viewstamped.faults.harness.Browser.Response;
+import dev.viewstamped.faults.harness.Browser;
+import dev.viewstamped.faults.harness.GroupDriver;
+import dev.viewstamped.faults.harness.RetryingClient;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;

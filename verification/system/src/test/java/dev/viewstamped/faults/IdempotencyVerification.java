@@ -16,7 +16,10 @@ import java.util.stream.Stream;
 import dev.viewstamped.faults.PaymentApplication.Books;
 import dev.viewstamped.faults.PaymentApplication.LedgerEntry;
 import dev.viewstamped.faults.PaymentApplication.Receipt;
-import dev.viewstamped.faults.RetryingClient.Success;
+import dev.viewstamped.faults.harness.RetryingClient.Success;
+import dev.viewstamped.faults.harness.GroupDriver;
+import dev.viewstamped.faults.harness.LocalGroup;
+import dev.viewstamped.faults.harness.RetryingClient;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;

@@ -9,10 +9,12 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicLong;
 
-import dev.viewstamped.faults.Browser.Response;
+import dev.viewstamped.faults.harness.Browser.Response;
 import dev.viewstamped.faults.LedgerHistory.Outcome;
 import dev.viewstamped.faults.LedgerHistory.Read;
 import dev.viewstamped.faults.LedgerHistory.Write;
+import dev.viewstamped.faults.harness.Browser;
+import dev.viewstamped.faults.harness.RetryingClient;
 
 /**
  * Sends requests to the {@link ChaosApplication}, and records them. No request is

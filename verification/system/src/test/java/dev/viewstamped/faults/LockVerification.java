@@ -12,6 +12,7 @@ import java.util.stream.IntStream;
 import dev.viewstamped.ChildProcess;
 import dev.viewstamped.faults.HoldHistory.Fault;
 import dev.viewstamped.faults.HoldHistory.Idle;
+import dev.viewstamped.faults.harness.LocalGroup;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionTimeoutException;
 import org.junit.jupiter.api.Test;

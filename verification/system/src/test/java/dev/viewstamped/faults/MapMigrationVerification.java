@@ -13,7 +13,10 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-import dev.viewstamped.faults.Browser.Response;
+import dev.viewstamped.faults.harness.Browser.Response;
+import dev.viewstamped.faults.harness.Browser;
+import dev.viewstamped.faults.harness.LocalGroup;
+import dev.viewstamped.faults.harness.RetryingClient;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 

@@ -6,6 +6,9 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Random;
 
+import dev.viewstamped.faults.harness.GroupDriver;
+import dev.viewstamped.faults.harness.LocalGroup;
+
 /**
  * Injects random faults into a {@link LocalGroup}, within the limits of its storage mode.
  * The name is Jepsen's. Faults are dealt like cards, so each occurs once before any

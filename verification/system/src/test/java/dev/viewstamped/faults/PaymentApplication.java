@@ -14,6 +14,8 @@ import dev.viewstamped.ReplicatedMap;
 import dev.viewstamped.ReplicatedState;
 import dev.viewstamped.ReplicatedValue;
 import dev.viewstamped.VrOperations;
+import dev.viewstamped.faults.harness.Program;
+import dev.viewstamped.faults.harness.RetryingClient;
 
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.context.annotation.Bean;

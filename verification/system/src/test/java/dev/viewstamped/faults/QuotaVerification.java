@@ -20,8 +20,12 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
 import dev.viewstamped.ChildProcess;
-import dev.viewstamped.faults.Browser.Response;
+import dev.viewstamped.faults.harness.Browser.Response;
 import dev.viewstamped.faults.ValueWriter.Shape;
+import dev.viewstamped.faults.harness.Browser;
+import dev.viewstamped.faults.harness.GroupDriver;
+import dev.viewstamped.faults.harness.LocalGroup;
+import dev.viewstamped.faults.harness.Program;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;

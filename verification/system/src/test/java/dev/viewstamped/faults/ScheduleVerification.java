@@ -15,6 +15,8 @@ import dev.viewstamped.faults.ContendingApplication.Job;
 import dev.viewstamped.faults.Reminders.Find;
 import dev.viewstamped.faults.Reminders.Reminder;
 import dev.viewstamped.faults.Reminders.Schedule;
+import dev.viewstamped.faults.harness.GroupDriver;
+import dev.viewstamped.faults.harness.LocalGroup;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 

@@ -30,7 +30,11 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import dev.viewstamped.ChildProcess;
-import dev.viewstamped.faults.Browser.Response;
+import dev.viewstamped.faults.harness.Browser.Response;
+import dev.viewstamped.faults.harness.FaultyDisk;
+import dev.viewstamped.faults.harness.GroupDriver;
+import dev.viewstamped.faults.harness.Program;
+import dev.viewstamped.faults.harness.Prometheus;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionFactory;
 import tools.jackson.databind.JsonNode;

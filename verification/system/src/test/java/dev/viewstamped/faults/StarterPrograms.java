@@ -10,6 +10,7 @@ import java.util.regex.Pattern;
 import java.util.spi.ToolProvider;
 
 import dev.viewstamped.ChildProcess;
+import dev.viewstamped.faults.harness.Program;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.util.FileSystemUtils;

@@ -8,8 +8,11 @@ import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 
-import dev.viewstamped.faults.Browser.Response;
+import dev.viewstamped.faults.harness.Browser.Response;
 import dev.viewstamped.faults.ValueWriter.Shape;
+import dev.viewstamped.faults.harness.GroupDriver;
+import dev.viewstamped.faults.harness.LocalGroup;
+import dev.viewstamped.faults.harness.Program;
 import dev.viewstamped.internal.transport.KeyStores;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;

@@ -7,7 +7,8 @@ import java.util.List;
 import java.util.Random;
 import java.util.Set;
 
-import dev.viewstamped.faults.Browser.Response;
+import dev.viewstamped.faults.harness.Browser.Response;
+import dev.viewstamped.faults.harness.Browser;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -18,12 +18,14 @@ import dev.viewstamped.internal.protocol.model.Lifecycle;
 import dev.viewstamped.internal.protocol.replica.options.PolicySettings.Bootstrap;
 import dev.viewstamped.internal.protocol.replica.options.PolicySettings.OnStateLoss;
 import dev.viewstamped.internal.protocol.replica.report.Condition;
+import dev.viewstamped.simulator.autopilot.fleet.Fleet;
+import dev.viewstamped.simulator.autopilot.fleet.Instance;
 import dev.viewstamped.simulator.network.PacketSimulator.Verdict;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
 
-import static dev.viewstamped.simulator.autopilot.FleetOptions.SECOND;
+import static dev.viewstamped.simulator.autopilot.fleet.FleetOptions.SECOND;
 
 /**
  * How instances form a group, continue it, and give up their state.

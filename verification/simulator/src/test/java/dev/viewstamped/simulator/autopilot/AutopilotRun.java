@@ -11,11 +11,19 @@ import java.util.stream.LongStream;
 import dev.viewstamped.internal.protocol.replica.options.PolicySettings;
 import dev.viewstamped.internal.protocol.replica.options.PolicySettings.Bootstrap;
 import dev.viewstamped.simulator.SimulationFailure;
+import dev.viewstamped.simulator.autopilot.fleet.DeployedSettings;
+import dev.viewstamped.simulator.autopilot.fleet.Fleet;
+import dev.viewstamped.simulator.autopilot.fleet.FleetOperator;
+import dev.viewstamped.simulator.autopilot.fleet.FleetOptions;
+import dev.viewstamped.simulator.autopilot.fleet.Instance;
+import dev.viewstamped.simulator.autopilot.fleet.ServiceRule;
+import dev.viewstamped.simulator.autopilot.fleet.Template;
+import dev.viewstamped.simulator.autopilot.fleet.Zones;
 import dev.viewstamped.simulator.network.PacketOptions;
 import dev.viewstamped.simulator.network.PacketSimulator;
 import org.jspecify.annotations.Nullable;
 
-import static dev.viewstamped.simulator.autopilot.FleetOptions.SECOND;
+import static dev.viewstamped.simulator.autopilot.fleet.FleetOptions.SECOND;
 import static dev.viewstamped.simulator.check.InvariantViolation.check;
 
 /**

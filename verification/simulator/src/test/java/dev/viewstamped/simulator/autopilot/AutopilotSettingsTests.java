@@ -9,11 +9,15 @@ import dev.viewstamped.internal.protocol.message.PeerMessage;
 import dev.viewstamped.internal.protocol.replica.options.PolicySettings.Bootstrap;
 import dev.viewstamped.internal.protocol.replica.options.PolicySettings.OnStateLoss;
 import dev.viewstamped.internal.protocol.replica.options.PolicySettings.Peers;
+import dev.viewstamped.simulator.autopilot.fleet.Fleet;
+import dev.viewstamped.simulator.autopilot.fleet.Instance;
+import dev.viewstamped.simulator.autopilot.fleet.ServiceRule;
+import dev.viewstamped.simulator.autopilot.fleet.Template;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
 
-import static dev.viewstamped.simulator.autopilot.FleetOptions.SECOND;
+import static dev.viewstamped.simulator.autopilot.fleet.FleetOptions.SECOND;
 
 /**
  * Stories with other settings than the defaults, with the Kubernetes API, and with slow

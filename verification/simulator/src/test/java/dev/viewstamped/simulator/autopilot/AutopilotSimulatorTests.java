@@ -13,6 +13,8 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 import dev.viewstamped.simulator.SimulationFailure;
+import dev.viewstamped.simulator.autopilot.fleet.FleetOptions;
+import dev.viewstamped.simulator.autopilot.fleet.ServiceRule;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledIfSystemProperty;

@@ -6,11 +6,12 @@ import java.util.Set;
 import dev.viewstamped.internal.node.Node;
 import dev.viewstamped.internal.node.NodeState;
 import dev.viewstamped.internal.protocol.replica.report.Condition;
+import dev.viewstamped.simulator.autopilot.fleet.Instance;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
 
-import static dev.viewstamped.simulator.autopilot.FleetOptions.SECOND;
+import static dev.viewstamped.simulator.autopilot.fleet.FleetOptions.SECOND;
 
 /**
  * Stories for the transitions and rules that random runs rarely reach.

@@ -25,13 +25,17 @@ import dev.viewstamped.internal.spi.codec.ByteWriter;
 import dev.viewstamped.internal.wire.MessageCodec;
 import dev.viewstamped.internal.wire.PeerMessageCodec;
 import dev.viewstamped.simulator.SimulationFailure;
+import dev.viewstamped.simulator.autopilot.fleet.Fleet;
+import dev.viewstamped.simulator.autopilot.fleet.FleetOptions;
+import dev.viewstamped.simulator.autopilot.fleet.HostedReplica;
+import dev.viewstamped.simulator.autopilot.fleet.Instance;
 import dev.viewstamped.simulator.network.PacketOptions;
 import dev.viewstamped.simulator.network.PacketSimulator.Verdict;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
 
-import static dev.viewstamped.simulator.autopilot.FleetOptions.SECOND;
+import static dev.viewstamped.simulator.autopilot.fleet.FleetOptions.SECOND;
 import static dev.viewstamped.simulator.check.InvariantViolation.check;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 

@@ -8,6 +8,8 @@ import java.util.function.Predicate;
 import dev.viewstamped.internal.protocol.message.Join;
 import dev.viewstamped.internal.protocol.message.ProposeSuccessor;
 import dev.viewstamped.internal.protocol.model.Lifecycle;
+import dev.viewstamped.simulator.autopilot.fleet.GroupChecker;
+import dev.viewstamped.simulator.autopilot.fleet.Instance;
 import dev.viewstamped.simulator.network.Packet;
 import dev.viewstamped.simulator.network.PacketSimulator;
 import dev.viewstamped.simulator.network.PacketSimulator.Verdict;

@@ -5,6 +5,10 @@ import java.util.Objects;
 import java.util.stream.Stream;
 
 import dev.viewstamped.internal.protocol.model.Membership;
+import dev.viewstamped.simulator.autopilot.fleet.Fleet;
+import dev.viewstamped.simulator.autopilot.fleet.FleetOptions;
+import dev.viewstamped.simulator.autopilot.fleet.Instance;
+import dev.viewstamped.simulator.autopilot.fleet.Volume;
 
 import static dev.viewstamped.simulator.check.InvariantViolation.check;
 

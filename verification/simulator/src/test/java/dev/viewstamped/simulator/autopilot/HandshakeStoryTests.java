@@ -6,6 +6,11 @@ import java.util.stream.IntStream;
 
 import dev.viewstamped.internal.protocol.model.Member;
 import dev.viewstamped.internal.storage.StorageException;
+import dev.viewstamped.simulator.autopilot.fleet.Fleet;
+import dev.viewstamped.simulator.autopilot.fleet.Instance;
+import dev.viewstamped.simulator.autopilot.fleet.ListedGroup;
+import dev.viewstamped.simulator.autopilot.fleet.ListedSettings;
+import dev.viewstamped.simulator.autopilot.fleet.Volume;
 import dev.viewstamped.simulator.network.PacketSimulator;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

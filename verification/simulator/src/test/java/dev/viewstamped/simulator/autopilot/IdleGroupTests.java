@@ -9,6 +9,8 @@ import dev.viewstamped.internal.protocol.message.Commit;
 import dev.viewstamped.internal.protocol.message.Ping;
 import dev.viewstamped.internal.protocol.message.Prepare;
 import dev.viewstamped.internal.protocol.message.StartViewChange;
+import dev.viewstamped.simulator.autopilot.fleet.Fleet;
+import dev.viewstamped.simulator.autopilot.fleet.Instance;
 import dev.viewstamped.simulator.naive.NaiveRule;
 import dev.viewstamped.simulator.network.Packet;
 import dev.viewstamped.simulator.network.PacketSimulator.Verdict;

@@ -5,6 +5,10 @@ import java.util.Random;
 import java.util.Set;
 import java.util.SplittableRandom;
 
+import dev.viewstamped.simulator.autopilot.fleet.Fleet;
+import dev.viewstamped.simulator.autopilot.fleet.FleetOptions;
+import dev.viewstamped.simulator.autopilot.fleet.Instance;
+import dev.viewstamped.simulator.autopilot.fleet.ListedGroup;
 import dev.viewstamped.simulator.network.PacketOptions;
 import dev.viewstamped.simulator.network.PacketSimulator;
 

@@ -8,9 +8,14 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 import dev.viewstamped.simulator.SimulationFailure;
+import dev.viewstamped.simulator.autopilot.fleet.Deployment;
+import dev.viewstamped.simulator.autopilot.fleet.Fleet;
+import dev.viewstamped.simulator.autopilot.fleet.FleetOptions;
+import dev.viewstamped.simulator.autopilot.fleet.Instance;
+import dev.viewstamped.simulator.autopilot.fleet.ServiceRule;
 import org.jspecify.annotations.Nullable;
 
-import static dev.viewstamped.simulator.autopilot.FleetOptions.SECOND;
+import static dev.viewstamped.simulator.autopilot.fleet.FleetOptions.SECOND;
 import static dev.viewstamped.simulator.check.InvariantViolation.check;
 
 /**

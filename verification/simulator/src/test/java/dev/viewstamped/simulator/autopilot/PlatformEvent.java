@@ -8,6 +8,9 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 import dev.viewstamped.internal.protocol.replica.report.Role;
+import dev.viewstamped.simulator.autopilot.fleet.Deployment;
+import dev.viewstamped.simulator.autopilot.fleet.Fleet;
+import dev.viewstamped.simulator.autopilot.fleet.Instance;
 import org.jspecify.annotations.Nullable;
 
 /**

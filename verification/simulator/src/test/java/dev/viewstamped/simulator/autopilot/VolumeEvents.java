@@ -11,6 +11,14 @@ import dev.viewstamped.internal.node.NodeState;
 import dev.viewstamped.internal.protocol.model.Member;
 import dev.viewstamped.internal.storage.FenceFile;
 import dev.viewstamped.internal.storage.StorageException;
+import dev.viewstamped.simulator.autopilot.fleet.Fleet;
+import dev.viewstamped.simulator.autopilot.fleet.FleetOperator;
+import dev.viewstamped.simulator.autopilot.fleet.FleetOptions;
+import dev.viewstamped.simulator.autopilot.fleet.GroupChecker;
+import dev.viewstamped.simulator.autopilot.fleet.Instance;
+import dev.viewstamped.simulator.autopilot.fleet.ListedSettings;
+import dev.viewstamped.simulator.autopilot.fleet.Template;
+import dev.viewstamped.simulator.autopilot.fleet.Volume;
 import org.jspecify.annotations.Nullable;
 
 import static dev.viewstamped.simulator.check.InvariantViolation.check;

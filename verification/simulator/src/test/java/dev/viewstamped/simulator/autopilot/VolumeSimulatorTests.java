@@ -5,6 +5,7 @@ import java.util.Set;
 import java.util.stream.LongStream;
 
 import dev.viewstamped.simulator.SimulationFailure;
+import dev.viewstamped.simulator.autopilot.fleet.FleetOptions;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

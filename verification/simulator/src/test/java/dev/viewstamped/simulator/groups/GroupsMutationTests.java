@@ -62,11 +62,12 @@ class GroupsMutationTests {
 			new Mutation("lets a query on several partitions ignore later locks",
 					NaiveRule.replace("holder != null && !single && sinceOpNumber > 0", "false"),
 					"queryOnSeveralPartitionsRespectsLaterLocks", 0, "S20-SERIALIZABLE"),
-			new Mutation("never locks its own partitions", NaiveRule.replace(
-					"(locks.get(locks.size() - 1).group().number() == own) ? locks.remove(locks.size() - 1).prefixes() : List.of();",
-					"""
-							locks.stream().filter((step) -> step.group().number() == own).flatMap((step) -> step.prefixes().stream()).toList();
-							locks.removeIf((step) -> step.group().number() == own);"""),
+			new Mutation("never locks its own partitions",
+					NaiveRule.replace(
+							"(locks.getLast().group().number() == own) ? locks.removeLast().prefixes() : List.of();",
+							"""
+									locks.stream().filter((step) -> step.group().number() == own).flatMap((step) -> step.prefixes().stream()).toList();
+									locks.removeIf((step) -> step.group().number() == own);"""),
 					"coordinatorsInOppositeDirectionsDoNotDeadlock", 0, "L10-LIVENESS-NO-DEADLOCK"),
 			new Mutation("checks its ownership only at the start",
 					NaiveRule.replace(

@@ -186,8 +186,8 @@ class LogMutationStoryTests {
 	@Tag("mutation")
 	void servingPendingReadInLaterViewIsCaught() {
 		NaiveRule
-			.replace("take((each) -> true).forEach((read) -> read.refuse(Reason.NO_PRIMARY));",
-					"take((each) -> true).forEach(PendingRead::answer);")
+			.replace("(read) -> read.refuse(Reason.NO_PRIMARY)); this.parked.take(",
+					"PendingRead::answer); this.parked.take(")
 			.isCaughtBy(getClass(), "pendingReadIsNotServedInLaterView", "S13-LINEARIZABLE-READ");
 	}
 
