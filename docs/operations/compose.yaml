@@ -10,7 +10,6 @@ x-instance: &instance
     # Instances whose volumes are missing then wait, instead of forming a new, empty group.
     VR_BOOTSTRAP: ${VR_BOOTSTRAP:-auto}
     VR_DISCOVERY_DNS: instances
-    # The image must have Java 25. For Java 17 or 21, take the other options from "JVM options" in the production checklist.
     # The state may fill two fifths of the heap, which must leave 200 MB plus a tenth of mem_limit.
     JAVA_TOOL_OPTIONS: -Xmx704m -XX:+UseZGC -XX:ConcGCThreads=2 -XX:ParallelGCThreads=2 -XX:CICompilerCount=2 -XX:+ExitOnOutOfMemoryError
     MALLOC_ARENA_MAX: 2

@@ -106,7 +106,6 @@ spec:
           value: 120s
         - name: SPRING_LIFECYCLE_TIMEOUTPERSHUTDOWNPHASE
           value: 20s
-        # The image must have Java 25. For Java 17 or 21, take the other options from "JVM options" in the production checklist.
         # If you change the memory limit, change -Xmx as "JVM options" in the production checklist says.
         # A recreated pod has a new IP address, and by default Java would cache the old one for 30 s.
         - name: JAVA_TOOL_OPTIONS

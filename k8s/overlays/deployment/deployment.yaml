@@ -89,7 +89,6 @@ spec:
         # For an application with a database: a pod stays ready without the group.
         - name: MANAGEMENT_ENDPOINT_HEALTH_GROUP_READINESS_INCLUDE
           value: readinessState
-        # The image must have Java 25. For Java 17 or 21, take the other options from "JVM options" in the production checklist.
         - name: JAVA_TOOL_OPTIONS
           value: -Xmx704m -XX:+UseZGC -XX:ConcGCThreads=2 -XX:ParallelGCThreads=2 -XX:CICompilerCount=2 -XX:+ExitOnOutOfMemoryError
         - name: MALLOC_ARENA_MAX

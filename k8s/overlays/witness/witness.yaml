@@ -94,7 +94,6 @@ spec:
           value: 120s
         - name: SPRING_LIFECYCLE_TIMEOUTPERSHUTDOWNPHASE
           value: 20s
-        # The image must have Java 25. For Java 17 or 21, take the other options from "JVM options" in the production checklist.
         - name: JAVA_TOOL_OPTIONS
           value: >-
             -Xmx704m -XX:+UseZGC -XX:ConcGCThreads=2 -XX:ParallelGCThreads=2 -XX:CICompilerCount=2 -XX:+ExitOnOutOfMemoryError
