@@ -22,6 +22,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -60,7 +61,9 @@ class SequencedViewTests {
 					new CopyOnWriteArrayList<>(list), new ArrayDeque<>(list), new LinkedHashSet<>(list),
 					new TreeSet<>(list))
 			.flatMap((all) -> Stream.of(all.reversed(), Collections.unmodifiableSequencedCollection(all)));
-		return Stream.concat(ofMaps, ofCollections);
+		SequencedSet<String> sorted = Collections.newSequencedSetFromMap(new TreeMap<>());
+		sorted.addAll(list);
+		return Stream.of(ofMaps, ofCollections, Stream.<Object>of(sorted)).flatMap(Function.identity());
 	}
 
 	@ParameterizedTest
@@ -115,10 +118,11 @@ class SequencedViewTests {
 	}
 
 	@Test
-	void viewOfAMapInAccessOrderIsRefusedLikeThatMap() {
-		assertThatIllegalArgumentException()
-			.isThrownBy(() -> codec(Map.class).encode(new Holder<>(new LinkedHashMap<>(1, 1, true).reversed())))
-			.withMessageContaining("is in access order");
+	void keySetIsStoredInAFieldThatSortsIt() {
+		Tags tags = new Tags();
+		tags.names = map().keySet();
+		ValueCodec<Tags> codec = ValueCodec.of(Tags.class, ExactJson.mapper());
+		assertThat(codec.decode(codec.encode(tags)).names).containsExactly("a", "b", "c");
 	}
 
 	@Test
@@ -127,6 +131,8 @@ class SequencedViewTests {
 		byte[] stored = codec.encode(new Ranking());
 		Ranking names = codec.decode(stored);
 		names.names = names.names.reversed();
+		assertThat(codec.update(stored, names)).asString(StandardCharsets.UTF_8).contains("[\"a\",\"c\",\"b\"]");
+		names.names = Collections.unmodifiableSequencedSet(map().sequencedKeySet().reversed());
 		assertThat(codec.update(stored, names)).asString(StandardCharsets.UTF_8).contains("[\"a\",\"c\",\"b\"]");
 		Ranking prizes = codec.decode(stored);
 		prizes.prizes = prizes.prizes.reversed();
@@ -154,6 +160,12 @@ class SequencedViewTests {
 	}
 
 	record Holder<T>(T value) {
+	}
+
+	static final class Tags {
+
+		Set<String> names = new TreeSet<>();
+
 	}
 
 	static final class Ranking {

@@ -20,8 +20,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.PriorityQueue;
 import java.util.Properties;
+import java.util.SequencedCollection;
 import java.util.SequencedMap;
-import java.util.SequencedSet;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -91,13 +91,14 @@ public record CollectionTraits(String behaviour, @Nullable Comparator<?> compara
 			return ORDERED;
 		}
 		return switch (container) {
-case SortedMap<?, ?> map -> sorted(map.comparator());
-case SortedSet<?> set -> sorted(set.comparator());
-case PriorityQueue<?> queue -> sorted(queue.comparator());
-case PriorityBlockingQueue<?> queue -> sorted(queue.comparator());
-case EnumSet<?> _, EnumMap<?, ?> _ -> ENUMS;
-default -> unsorted(container);
-};
+			case SortedMap<?, ?> map -> sorted(map.comparator());
+			case SortedSet<?> set -> sorted(set.comparator());
+			case PriorityQueue<?> queue -> sorted(queue.comparator());
+			case PriorityBlockingQueue<?> queue -> sorted(queue.comparator());
+			case EnumSet<?> _ -> ENUMS;
+			case EnumMap<?, ?> _ -> ENUMS;
+			default -> unsorted(container);
+		};
 	}
 
 	private static CollectionTraits unsorted(Object container) {
@@ -106,9 +107,19 @@ default -> unsorted(container);
 			return of(wrapped);
 		}
 		String behaviour = behaviourOf(container);
-		boolean ordered = container instanceof SequencedMap || container instanceof SequencedSet
+		boolean ordered = container instanceof LinkedHashMap || container instanceof LinkedHashSet
 				|| container instanceof CopyOnWriteArraySet || !(container instanceof Set || container instanceof Map);
 		return !behaviour.isEmpty() ? new CollectionTraits(behaviour, null, ordered) : ordered ? ORDERED : UNORDERED;
+	}
+
+	/**
+	 * Return whether the elements have a defined order. Unlike {@link #ordered()}, this
+	 * includes views such as a key set, whose copy need not keep that order.
+	 */
+	static boolean isSequenced(Object container) {
+		Object wrapped = wrappedBy(container);
+		return (wrapped != null) ? isSequenced(wrapped)
+				: container instanceof SequencedCollection || container instanceof SequencedMap;
 	}
 
 	/**
@@ -143,18 +154,19 @@ default -> unsorted(container);
 		if (isCustom(container)) {
 			return "is a " + container.getClass().getName();
 		}
-		return switch (container) {
-			case IdentityHashMap<?, ?> _, WeakHashMap<?, ?> _ -> "depends on the identity of its keys";
-			case BlockingQueue<?> queue when (long) queue.remainingCapacity() + queue.size() < Integer.MAX_VALUE -> "has a capacity of " + (queue.remainingCapacity() + queue.size());
-			case Properties properties -> {
-				Properties defaults = (Properties) properties.clone();
-				defaults.clear();
-				yield defaults.stringPropertyNames().isEmpty() ? "" : "has defaults";
-			}
-			case LinkedHashMap<?, ?> map -> isInAccessOrder(map) ? "is in access order" : "";
-case SequencedMap<?, ?> view when view.reversed() instanceof LinkedHashMap<?, ?> map -> behaviourOf(map);
-			default -> "";
-		};
+		if (container instanceof IdentityHashMap || container instanceof WeakHashMap) {
+			return "depends on the identity of its keys";
+		}
+		if (container instanceof BlockingQueue<?> queue
+				&& (long) queue.remainingCapacity() + queue.size() < Integer.MAX_VALUE) {
+			return "has a capacity of " + (queue.remainingCapacity() + queue.size());
+		}
+		if (container instanceof Properties properties) {
+			Properties defaults = (Properties) properties.clone();
+			defaults.clear();
+			return defaults.stringPropertyNames().isEmpty() ? "" : "has defaults";
+		}
+		return (container instanceof LinkedHashMap<?, ?> map && isInAccessOrder(map)) ? "is in access order" : "";
 	}
 
 	/**

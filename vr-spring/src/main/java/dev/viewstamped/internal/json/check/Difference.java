@@ -4,7 +4,6 @@ import java.lang.reflect.Modifier;
 import java.util.Collection;
 import java.util.Map;
 import java.util.Set;
-import java.util.SortedSet;
 
 import dev.viewstamped.internal.json.form.ValueClass;
 import org.jspecify.annotations.Nullable;
@@ -29,7 +28,7 @@ public record Difference(String path, String problem, String remedy) {
 		// The class of a view cannot be declared, and no class brings a comparator back
 		if (isContainer(written) && isContainer(read) && RoundTripCheck.isJdkClass(type)
 				&& (!Modifier.isPublic(type.getModifiers()) || CollectionTraits.of(written).comparator() != null)) {
-			boolean plainSet = written instanceof Set && !(written instanceof SortedSet);
+			boolean plainSet = written instanceof Set && CollectionTraits.of(written).isPlain();
 			return (plainSet ? "Declare it as a Set, or copy" : "Copy") + " it into a new "
 					+ read.getClass().getSimpleName();
 		}

@@ -287,7 +287,8 @@ public final class RoundTripCheck {
 		// Allow a plain set to change its order, because a getter may sort it
 		boolean maySort = written instanceof Set && traits.isPlain() && others.isPlain()
 				&& this.purpose != Purpose.DIRTY_CHECK;
-		if (traits.ordered() && !maySort) {
+		if ((traits.ordered() && !maySort)
+				|| (this.purpose == Purpose.DIRTY_CHECK && CollectionTraits.isSequenced(written))) {
 			return compareInOrder(elements, copies, map);
 		}
 		if (this.purpose == Purpose.DIRTY_CHECK || !others.ordered() || !others.isPlain()) {
