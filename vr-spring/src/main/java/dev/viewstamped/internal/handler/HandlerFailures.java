@@ -121,18 +121,25 @@ public final class HandlerFailures {
 	 * @return the failure, or {@code null} if the handler has thrown it
 	 */
 	private static @Nullable Failure describeOwn(FailedCall call, Throwable failure) {
-		return switch (failure) {
-			case OutOfMemoryError _ -> new Failure("out-of-memory", "The %s ran out of memory".formatted(call));
-			case StackOverflowError _ -> new Failure("stack-overflow", "The %s overflowed the stack".formatted(call));
-			case UnreadableJsonException _ -> new Failure("unreadable-" + call.handler().type().kind(),
+		// No switch, which fails for good if the heap is full when the JVM links it
+		if (failure instanceof OutOfMemoryError) {
+			return new Failure("out-of-memory", "The %s ran out of memory".formatted(call));
+		}
+		if (failure instanceof StackOverflowError) {
+			return new Failure("stack-overflow", "The %s overflowed the stack".formatted(call));
+		}
+		if (failure instanceof UnreadableJsonException) {
+			return new Failure("unreadable-" + call.handler().type().kind(),
 					"The %s cannot be read: %s".formatted(call, failure.getMessage()));
-			case OversizedChangesException _ ->
-				new Failure("changes-too-large", "The %s was not applied: %s".formatted(call, failure.getMessage()));
-			case UnwritableResultException _ ->
-				new Failure("unwritable-result", "The result of the %s cannot be written as JSON: %s".formatted(call,
-						FailureCode.of(failure).message()));
-			default -> null;
-		};
+		}
+		if (failure instanceof OversizedChangesException) {
+			return new Failure("changes-too-large", "The %s was not applied: %s".formatted(call, failure.getMessage()));
+		}
+		if (failure instanceof UnwritableResultException) {
+			return new Failure("unwritable-result", "The result of the %s cannot be written as JSON: %s".formatted(call,
+					FailureCode.of(failure).message()));
+		}
+		return null;
 	}
 
 	public byte[] tooLarge(FailedCall call, int changes, int bytes) {

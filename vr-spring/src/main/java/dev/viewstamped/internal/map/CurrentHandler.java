@@ -40,7 +40,6 @@ public final class CurrentHandler {
 	 * afterwards.
 	 */
 	public <T extends @Nullable Object, E extends Throwable> T read(StateView view, CallableOp<T, E> read) throws E {
-
 		return this.current.call(view, read);
 	}
 

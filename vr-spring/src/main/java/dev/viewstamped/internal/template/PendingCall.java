@@ -11,6 +11,7 @@ import java.util.function.Supplier;
 import dev.viewstamped.CommandFailedException;
 import dev.viewstamped.CommandOutcomeUnknownException;
 import dev.viewstamped.CommandRejectedException;
+import dev.viewstamped.CommandRejectedException.Reason;
 import dev.viewstamped.ReplicaUnavailableException;
 import dev.viewstamped.VrException;
 import dev.viewstamped.internal.handler.HandlerKind;
@@ -136,28 +137,32 @@ final class PendingCall<A, T> {
 
 	private RuntimeException failed(Throwable failure) {
 		observe(failure);
-		return switch (failure) {
-			case Error error -> throw error;
-			case RuntimeException ex -> ex;
-			default ->
-				new IllegalStateException("The %s '%s' failed unexpectedly".formatted(this.kind, this.name), failure);
-		};
+		if (failure instanceof Error error) {
+			throw error;
+		}
+		if (failure instanceof RuntimeException ex) {
+			return ex;
+		}
+		return new IllegalStateException("The %s '%s' failed unexpectedly".formatted(this.kind, this.name), failure);
 	}
 
 	private String outcome(Throwable failure) {
-		return switch (failure) {
-			case CommandFailedException failed -> failed.isDeclined() ? DECLINED : "failed";
-			case CommandRejectedException rejected -> switch (rejected.getReason()) {
-				// A query is too large because of its result, not by the caller's fault
-				case TOO_LARGE -> (this.kind == HandlerKind.COMMAND) ? DECLINED : "rejected";
-				// An index build alerts by itself if it fails or stalls
-				case INDEX_INCOMPLETE -> DECLINED;
-				default -> "rejected";
-			};
-			case IllegalArgumentException _ -> DECLINED;
-			case ReplicaUnavailableException _ -> "unavailable";
-			default -> (Violations.ofCall(failure) != null) ? DECLINED : "unknown";
-		};
+		if (failure instanceof CommandFailedException failed) {
+			return failed.isDeclined() ? DECLINED : "failed";
+		}
+		if (failure instanceof CommandRejectedException rejected) {
+			// A query is too large because of its result, which is not the caller's fault
+			boolean tooLarge = rejected.getReason() == Reason.TOO_LARGE && this.kind == HandlerKind.COMMAND;
+			// An index build alerts by itself if it fails or stalls
+			return (tooLarge || rejected.getReason() == Reason.INDEX_INCOMPLETE) ? DECLINED : "rejected";
+		}
+		if (failure instanceof IllegalArgumentException || Violations.ofCall(failure) != null) {
+			return DECLINED;
+		}
+		if (failure instanceof ReplicaUnavailableException) {
+			return "unavailable";
+		}
+		return "unknown";
 	}
 
 	private void observe(Throwable failure) {
