@@ -114,7 +114,7 @@ class GroupsMutationTests {
 						return start(call);"""), "requestDoesNotFollowItsSlot", 0, "S20-ATOMIC"),
 			new Mutation("leaves timers behind when their slot moves",
 					NaiveRule.replace("(attached != null) ? attached.keysOf", "false ? attached.keysOf"),
-					"timerThatFallsDueWhileItsSlotMovesRunsOnceAndHoldsUpNoOther", 1, "L10-LIVENESS-SETTLED", "S20-"),
+					"timerThatFallsDueWhileItsSlotMovesRunsOnceAndHoldsUpNoOther", 1, "L10-LIVENESS-SETTLED"),
 			new Mutation("retires with a decision that it has yet to deliver",
 					NaiveRule.replace("&& state.tree(ShardState.DECISIONS).size() == 0", ""),
 					"drainedGroupRetiresOnlyAfterItsLastCommit", 0, "S20-ATOMIC", "S20-ONE-OWNER"),
@@ -216,7 +216,7 @@ class GroupsMutationTests {
 	static final List<Mutation> CONTENTION_MUTATIONS = List.of(
 			new Mutation("hides the changes of earlier commands under a lock",
 					NaiveRule.replace("this.changes = decided.addedTo(this.changes);", ""),
-					"callsThatWaitForTheSamePartitionShareItsLock", 1, "S20-"),
+					"callsThatWaitForTheSamePartitionShareItsLock", 1, "S20-EVENTS"),
 			new Mutation("lets a request give up while its queue advances",
 					NaiveRule.replace("advances ? MAX_WAIT_NANOS", "false ? MAX_WAIT_NANOS"),
 					"requestKeepsWaitingWhileItsQueueAdvances", 0, "L10-LIVENESS-SERVED"),

@@ -165,7 +165,7 @@ class IncarnationMutationStoryTests {
 	@Tag("mutation")
 	void acceptingResponseFromPrimaryOfEarlierViewIsCaught() {
 		NaiveRule.replace("best.header().view() == view && best.history() != null", "best.history() != null")
-			.isCaughtBy(getClass(), "responseFromPrimaryOfEarlierViewIsIgnored", "S15-RECOVERED-VIEW", "S2-", "S1-");
+			.isCaughtBy(getClass(), "responseFromPrimaryOfEarlierViewIsIgnored", "S15-RECOVERED-VIEW");
 	}
 
 	/**

@@ -108,7 +108,7 @@ class LogMutationStoryTests {
 	@Tag("mutation")
 	void retainingEntriesFetchedFromDifferentLogIsCaught() {
 		NaiveRule.replace("|| !this.history.contains(entry)", "")
-			.isCaughtBy(getClass(), "entriesFetchedFromDifferentLogAreDiscarded", "S7-", "S1-", "S2-", "S8-");
+			.isCaughtBy(getClass(), "entriesFetchedFromDifferentLogAreDiscarded", "S7-ONE-LOG-IN-VIEW");
 	}
 
 	@Test
