@@ -3,7 +3,8 @@ channels: [conda-forge, nodefaults]
 dependencies:
 # The scenarios
 - kubernetes-client=1.34.3
-- python=3.12
+# The libraries below do not install with 3.15
+- python=3.14
 - pytest=9
 - requests=2
 # The stand-in

@@ -17,25 +17,26 @@
 			<groupId>dev.viewstamped.benchmark</groupId>
 			<artifactId>vr-benchmark-load</artifactId>
 		</dependency>
+		<!-- The latest release of which all four modules resolve. -->
 		<dependency>
 			<groupId>org.apache.ratis</groupId>
 			<artifactId>ratis-server</artifactId>
-			<version>3.3.1</version>
+			<version>3.3.0</version>
 		</dependency>
 		<dependency>
 			<groupId>org.apache.ratis</groupId>
 			<artifactId>ratis-client</artifactId>
-			<version>3.3.1</version>
+			<version>3.3.0</version>
 		</dependency>
 		<dependency>
 			<groupId>org.apache.ratis</groupId>
 			<artifactId>ratis-grpc</artifactId>
-			<version>3.3.1</version>
+			<version>3.3.0</version>
 		</dependency>
 		<dependency>
 			<groupId>org.apache.ratis</groupId>
 			<artifactId>ratis-metrics-default</artifactId>
-			<version>3.3.1</version>
+			<version>3.3.0</version>
 		</dependency>
 		<dependency>
 			<groupId>org.slf4j</groupId>

@@ -44,7 +44,8 @@
 								<artifactItem>
 									<groupId>org.apache.tomcat</groupId>
 									<artifactId>tomcat</artifactId>
-									<version>11.0.29</version>
+									<!-- The latest release whose archive is in the Maven repository. -->
+									<version>11.0.24</version>
 									<type>tar.gz</type>
 									<excludes>*/webapps/**</excludes>
 									<outputDirectory>${project.build.directory}/tomcat</outputDirectory>
