@@ -23,7 +23,6 @@
 		<bench.max-burnin>160</bench.max-burnin>
 		<bench.port>21000</bench.port>
 		<bench.flags/>
-		<bench.before/>
 		<bench.redraw/>
 		<bench.publish>false</bench.publish>
 		<bench.skip>false</bench.skip>
@@ -94,7 +93,6 @@
 								<argument>-Dbench.flags=${bench.flags}</argument>
 								<argument>-Dbench.turns=${bench.turns}</argument>
 								<argument>-Dbench.max-burnin=${bench.max-burnin}</argument>
-								<argument>-Dbench.before=${bench.before}</argument>
 								<argument>-Dbench.redraw=${bench.redraw}</argument>
 								<argument>-Dbench.publish=${bench.publish}</argument>
 								<argument>-Dbench.systems=${project.basedir}/..</argument>
