@@ -16,8 +16,6 @@
 	<properties>
 		<!-- The exhaustive searches that take more than a few seconds run only with -Psimulate. -->
 		<simulator.excludedGroups>long-search,${excludedGroups}</simulator.excludedGroups>
-		<!-- The simulator runs the same code many times, so the C2 compiler pays off, provided that it inlines less. -->
-		<simulator.compiler>-XX:FreqInlineSize=100 -XX:MaxInlineLevel=9 -XX:InlineSmallCode=1500 -XX:Tier4InvocationThreshold=50000 -XX:Tier4MinInvocationThreshold=6000 -XX:Tier4CompileThreshold=150000 -XX:Tier4BackEdgeThreshold=400000</simulator.compiler>
 	</properties>
 
 	<dependencies>
@@ -87,6 +85,7 @@
 				</configuration>
 				<executions>
 					<execution>
+						<!-- The simulator runs the same code many times, so the C2 compiler pays off, provided that it inlines less. -->
 						<id>simulator</id>
 						<phase>integration-test</phase>
 						<goals>
@@ -103,7 +102,7 @@
 							<excludes combine.self="override"/>
 							<excludedGroups>${simulator.excludedGroups}</excludedGroups>
 							<forkCount>2</forkCount>
-							<argLine>${test.jvm.options} ${simulator.compiler}</argLine>
+							<argLine>${test.jvm.options} -XX:FreqInlineSize=100 -XX:MaxInlineLevel=9 -XX:InlineSmallCode=1500 -XX:Tier4InvocationThreshold=50000 -XX:Tier4MinInvocationThreshold=6000 -XX:Tier4CompileThreshold=150000 -XX:Tier4BackEdgeThreshold=400000</argLine>
 						</configuration>
 					</execution>
 				</executions>
@@ -129,26 +128,6 @@
 	</build>
 
 	<profiles>
-		<profile>
-			<!-- The long scenarios also run long enough for the C2 compiler. -->
-			<id>thorough</id>
-			<activation>
-				<property>
-					<name>thorough</name>
-				</property>
-			</activation>
-			<build>
-				<plugins>
-					<plugin>
-						<groupId>org.apache.maven.plugins</groupId>
-						<artifactId>maven-surefire-plugin</artifactId>
-						<configuration>
-							<argLine>${test.jvm.options} ${simulator.compiler}</argLine>
-						</configuration>
-					</plugin>
-				</plugins>
-			</build>
-		</profile>
 		<profile>
 			<!-- Runs only the simulator. -Dseeds=N -DfirstSeed=S runs N seeds, and -Dseed=S runs one seed and prints its events. -->
 			<id>simulate</id>
