@@ -120,9 +120,19 @@ class SequencedViewTests {
 	@Test
 	void keySetIsStoredInAFieldThatSortsIt() {
 		Tags tags = new Tags();
-		tags.names = map().keySet();
+		tags.names = new LinkedHashMap<>(new TreeMap<>(map())).keySet();
 		ValueCodec<Tags> codec = ValueCodec.of(Tags.class, ExactJson.mapper());
 		assertThat(codec.decode(codec.encode(tags)).names).containsExactly("a", "b", "c");
+	}
+
+	@Test
+	void finalViewFollowsItsFieldAfterARead() {
+		ValueCodec<Diary> codec = ValueCodec.of(Diary.class, ExactJson.mapper());
+		Diary diary = codec.decode(codec.encode(new Diary().add("a").add("b"))).add("c");
+		assertThat(List.of(diary.newestFirst, diary.setView, diary.mapView.keySet()))
+			.allSatisfy((view) -> assertThat(view).containsExactly("c", "b", "a"));
+		assertThat(List.of(diary.keys, diary.values))
+			.allSatisfy((view) -> assertThat(view).containsExactly("a", "b", "c"));
 	}
 
 	@Test
@@ -165,6 +175,36 @@ class SequencedViewTests {
 	static final class Tags {
 
 		Set<String> names = new TreeSet<>();
+
+	}
+
+	static final class Diary {
+
+		final List<String> list = new ArrayList<>();
+
+		final List<String> newestFirst = this.list.reversed();
+
+		final SequencedSet<String> set = new LinkedHashSet<>();
+
+		final SequencedSet<String> setView = this.set.reversed();
+
+		final SequencedMap<String, String> map = new LinkedHashMap<>();
+
+		final SequencedMap<String, String> mapView = this.map.reversed();
+
+		final SortedMap<String, String> sorted = new TreeMap<>();
+
+		final SequencedSet<String> keys = this.sorted.sequencedKeySet();
+
+		final SequencedCollection<String> values = this.sorted.sequencedValues();
+
+		Diary add(String line) {
+			this.list.add(line);
+			this.set.add(line);
+			this.map.put(line, line);
+			this.sorted.put(line, line);
+			return this;
+		}
 
 	}
 

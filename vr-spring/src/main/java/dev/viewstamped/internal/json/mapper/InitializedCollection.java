@@ -8,6 +8,8 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.SequencedCollection;
+import java.util.SequencedMap;
 import java.util.regex.Pattern;
 
 import dev.viewstamped.internal.json.check.CollectionTraits;
@@ -40,7 +42,7 @@ public final class InitializedCollection extends SettableBeanProperty.Delegating
 
 	};
 
-	private static final Pattern VIEW_OF_MAP = Pattern.compile("^java\\..*Map\\$(Linked)?(KeySet|Values)$");
+	private static final Pattern VIEW_OF_MAP = Pattern.compile("^java\\..*Map\\$(Linked|\\d+Seq)?(KeySet|Values)$");
 
 	private final Field field;
 
@@ -132,12 +134,21 @@ public final class InitializedCollection extends SettableBeanProperty.Delegating
 
 	private static boolean isView(Object initial, Object instance) {
 		Object wrapped = CollectionTraits.wrappedBy(initial);
-		if (wrapped == null) {
-			return initial.getClass().isMemberClass() && VIEW_OF_MAP.matcher(initial.getClass().getName()).matches();
+		if (wrapped != null) {
+			return isFieldOf(instance, wrapped);
 		}
+		if (Modifier.isPublic(initial.getClass().getModifiers()) && !initial.getClass().isMemberClass()) {
+			return false;
+		}
+		return VIEW_OF_MAP.matcher(initial.getClass().getName()).matches()
+				|| (initial instanceof SequencedCollection<?> elements && isFieldOf(instance, elements.reversed()))
+				|| (initial instanceof SequencedMap<?, ?> map && isFieldOf(instance, map.reversed()));
+	}
+
+	private static boolean isFieldOf(Object instance, Object container) {
 		return RoundTripCheck.fieldsOf(instance.getClass())
 			.stream()
-			.anyMatch((other) -> ReflectionUtils.getField(other, instance) == wrapped);
+			.anyMatch((field) -> ReflectionUtils.getField(field, instance) == container);
 	}
 
 	/**
