@@ -6,7 +6,10 @@ import dev.viewstamped.HeldLock;
 import dev.viewstamped.ReplicatedLocks;
 import dev.viewstamped.test.EmbeddedVr;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.MethodOrderer.OrderAnnotation;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 import org.springframework.beans.factory.annotation.Autowired;
@@ -26,6 +29,7 @@ import static org.mockito.Mockito.verify;
 @SpringBootTest
 @EmbeddedVr
 @ExtendWith(OutputCaptureExtension.class)
+@TestMethodOrder(OrderAnnotation.class)
 class LocksTests {
 
 	@Autowired
@@ -65,7 +69,9 @@ class LocksTests {
 		verify(export).run();
 	}
 
+	/** Runs first, or another test could capture the line. */
 	@Test
+	@Order(1)
 	void leaderWorks(CapturedOutput output) {
 		Awaitility.await().until(() -> output.getAll().contains("This instance is importing, with fencing token "));
 	}

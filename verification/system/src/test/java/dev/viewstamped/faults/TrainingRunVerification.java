@@ -32,7 +32,7 @@ class TrainingRunVerification {
 		Path log = folder.resolve("log");
 		List<String> command = new ArrayList<>(
 				List.of(Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-XX:TieredStopAtLevel=1",
-						"-Dspring.context.exit=onRefresh", "-cp", Program.TEST_CLASS_PATH, Program.class.getName(),
+						"-Dspring.context.exit=onRefresh", "-cp", Program.TEST_CLASS_PATH, Program.Main.class.getName(),
 						FloodedApplication.class.getName()));
 		command.addAll(List.of(settings.split(" ")));
 		Process process = new ProcessBuilder(command).directory(work.toFile())

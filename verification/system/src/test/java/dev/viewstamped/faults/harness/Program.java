@@ -57,18 +57,23 @@ public record Program(Class<?> application, List<String> jvmOptions, String clas
 			.java("-XX:+UnlockDiagnosticVMOptions", "-XX:-BytecodeVerificationRemote", "-Djdk.net.hosts.file=" + hosts,
 					"-Dmanagement.prometheus.metrics.export.enabled=false")
 			.arguments(this.jvmOptions)
-			.arguments("-cp", this.classPath, Program.class.getName(), this.application.getName())
+			.arguments("-cp", this.classPath, Main.class.getName(), this.application.getName())
 			.arguments(arguments)
 			.environment(this.environment)
 			.start(log);
 	}
 
-	/**
-	 * Run an application.
-	 * @param args the name of the application class, followed by its arguments
-	 */
-	public static void main(String[] args) throws ClassNotFoundException {
-		SpringApplication.run(Class.forName(args[0]), Arrays.copyOfRange(args, 1, args.length));
+	/** The main class. It refers to no test fixture, which the class path may lack. */
+	public static final class Main {
+
+		/**
+		 * Run an application.
+		 * @param args the name of the application class, followed by its arguments
+		 */
+		public static void main(String[] args) throws ClassNotFoundException {
+			SpringApplication.run(Class.forName(args[0]), Arrays.copyOfRange(args, 1, args.length));
+		}
+
 	}
 
 }
