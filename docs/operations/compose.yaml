@@ -4,11 +4,11 @@ name: vr
 x-instance: &instance
   image: ${APP_IMAGE:?Set APP_IMAGE to the image of your application}
   environment:
-    # The image must have this directory, owned by the user of the application.
+    # The image must have these directories, owned by the user of the application.
     VR_STORAGE_DIRECTORY: /data
-    # After the first start, put VR_BOOTSTRAP=never into .env, also if you run only one instance.
-    # Instances whose volumes are missing then wait, instead of forming a new, empty group.
-    VR_BOOTSTRAP: ${VR_BOOTSTRAP:-auto}
+    VR_BACKUP_DIRECTORY: /backups
+    # For the first start or a restore, run: VR_BOOTSTRAPDATE=$(date +%F) docker compose up -d
+    VR_BOOTSTRAPDATE: ${VR_BOOTSTRAPDATE:-}
     VR_DISCOVERY_DNS: instances
     # The state may fill two fifths of the heap, which must leave 200 MB plus a tenth of mem_limit.
     JAVA_TOOL_OPTIONS: -Xmx704m -XX:+UseZGC -XX:ConcGCThreads=2 -XX:ParallelGCThreads=2 -XX:CICompilerCount=2 -XX:+ExitOnOutOfMemoryError
@@ -27,21 +27,29 @@ x-instance: &instance
   # A member drains before it exits. By default, Compose would kill it after 10 s.
   stop_grace_period: 3m
 
+# The instances share the backups. Old pages of the state can take four times the quota in /tmp, so that is a volume too.
 services:
   app-1:
     <<: *instance
     volumes:
     - data-1:/data
+    - backups:/backups
+    - /tmp
   app-2:
     <<: *instance
     volumes:
     - data-2:/data
+    - backups:/backups
+    - /tmp
   app-3:
     <<: *instance
     volumes:
     - data-3:/data
+    - backups:/backups
+    - /tmp
 
 volumes:
   data-1:
   data-2:
   data-3:
+  backups:

@@ -9,3 +9,5 @@ resources:
 - statefulset.yaml
 - pdb.yaml
 - networkpolicy.yaml
+configurations:
+- names.yaml

@@ -76,6 +76,9 @@ spec:
           value: vr-0.vr-peers:8080,vr-1.vr-peers:8080,vr-2.vr-peers:8080
         - name: VR_ADDRESS
           value: $(POD_NAME).vr-peers:8080
+        # This ConfigMap permits the first group, and no later one.
+        - name: VR_KUBERNETES_BOOTSTRAPMARKER
+          value: vr-cluster
         - name: VR_TRANSPORT_SECRET
           valueFrom:
             secretKeyRef:

@@ -4,8 +4,8 @@ metadata:
   name: vr
 spec:
   persistentVolumeClaimRetentionPolicy:
-    # A pod that is removed and later added again is a new member, so it has no use for the old disk.
-    whenScaled: Delete
+    # With "Delete", scaling to zero would delete all data.
+    whenScaled: Retain
     whenDeleted: Retain
   template:
     spec:

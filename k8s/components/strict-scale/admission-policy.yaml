@@ -14,10 +14,14 @@ spec:
       operations: [UPDATE]
       resources: [statefulsets, statefulsets/scale]
       scope: Namespaced
-  # The StatefulSet of each group has the name of its ServiceAccount.
+  # A namePrefix changes the name, but not the selector. A Scale object has no labels, and has its selector as text.
   matchConditions:
   - name: group
-    expression: "request.name.matches('^vr(-g[0-9]+)?$')"
+    expression: >-
+      request.name.matches('^vr(-g[0-9]+)?$')
+      || (has(oldObject.spec.selector)
+      ? oldObject.spec.selector.?matchLabels[?'app.kubernetes.io/name'].orValue('').matches('^vr(-g[0-9]+)?$')
+      : oldObject.status.?selector.orValue('').matches('(^|,)app.kubernetes.io/name=vr(-g[0-9]+)?(,|$)'))
   variables:
   # A Scale object omits this field when there are zero replicas.
   - name: before
@@ -32,6 +36,7 @@ spec:
     messageExpression: >-
       'replicas may change by 2 at a time, not from ' + string(variables.before) + ' to ' + string(variables.after)
     reason: Invalid
+  # The StatefulSet of each group has the name of its ServiceAccount.
   - expression: >-
       variables.after >= variables.before
       || request.userInfo.username == 'system:serviceaccount:' + request.namespace + ':' + request.name

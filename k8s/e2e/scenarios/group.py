@@ -30,11 +30,17 @@ class Group:
     def section(self, title):
         return Section(title, self.directory, self.namespace, self.overlay)
 
-    def edit_overlay(self, pattern, replacement):
-        file = self.directory / "k8s/overlays" / self.overlay / "kustomization.yaml"
+    def edit_overlay(self, pattern, replacement, name="kustomization.yaml"):
+        file = self.directory / "k8s/overlays" / self.overlay / name
         text, count = re.subn(pattern, replacement, file.read_text())
         assert count == 1, f"{pattern} occurs {count} times in {file}"
         file.write_text(text)
+
+    def rename_storage_directory(self):
+        self.edit_overlay("value: /var/lib/vr/data", "value: /var/lib/vr/data-2", "../../components/pvc/statefulset.yaml")
+
+    def claims(self):
+        return {claim["metadata"]["name"]: claim["metadata"]["uid"] for claim in items("pvc", "-n", self.namespace)}
 
     def set_image(self, image):
         name, _, tag = image.rpartition(":")

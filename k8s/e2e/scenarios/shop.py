@@ -76,18 +76,22 @@ class Customers(Load):
 class Shop(Group):
 
     size = 3
+    title = "A Deployment"
+    kind = "Deployment"
 
     def __init__(self, *arguments, api=False, **variables):
         super().__init__(*arguments)
-        self.steps = self.section("A Deployment")
+        self.steps = self.section(self.title)
         self.prices = itertools.count(100)
         self.api = api
         if api:
             self.edit_overlay("# (- ../../components/deployment-api)", r"\1")
         patch = [{"op": "add", "path": "/spec/template/spec/containers/0/env/-", "value": {"name": name, "value": value}}
                  for name, value in (DATABASE | variables).items()]
-        with open(self.directory / "k8s/overlays/deployment/kustomization.yaml", "a") as file:
-            file.write(f"patches:\n- target: {{kind: Deployment}}\n  patch: '{json.dumps(patch)}'\n")
+        file = self.directory / "k8s/overlays" / self.overlay / "kustomization.yaml"
+        text = file.read_text()
+        heading = "" if "\npatches:" in text else "patches:\n"
+        file.write_text(f"{text}{heading}- target: {{kind: {self.kind}}}\n  patch: '{json.dumps(patch)}'\n")
 
     def boot(self):
         self.steps.run("kubectl create namespace $NS")
@@ -96,7 +100,13 @@ class Shop(Group):
         self.steps.run("kubectl -n $NS create secret generic vr-transport --from-literal=secret=$(openssl rand -hex 32)")
         self.load = Customers(self.namespace)
         self.steps.run("kubectl apply -k k8s/overlays/$OVERLAY")
+        self.await_start()
+
+    def await_start(self):
         self.await_ready(self.size)
+
+    def await_rollout(self):
+        self.steps.run("kubectl -n $NS rollout status deployment vr --timeout=10m")
 
     def start_database(self):
         database = self.directory / "database.yaml"
@@ -124,7 +134,7 @@ class Shop(Group):
         return [names.get(member["address"]) for member in members]
 
     def await_ready(self, count):
-        self.steps.run("kubectl -n $NS rollout status deployment vr --timeout=10m")
+        self.await_rollout()
         eventually(lambda: [is_ready(pod) and "deletionTimestamp" not in pod["metadata"] for pod in self.pods().values()] == [True] * count,
                    f"there are {count} pods, all ready")
 
@@ -209,6 +219,31 @@ class Shop(Group):
         assert duplicates(ticks) == []
         print(f"\nAll {len(self.load.writes)} acknowledged writes are kept, in one HTTP session. "
               f"The job ran for {len(ticks)} of {ticks[-1] - ticks[0] + 1} ticks, and never twice.", end=" ")
+
+
+class DurableShop(Shop):
+    """The shop in the overlay "recommended". It starts without the bootstrap date, and takes that from its message."""
+
+    title = "The recommended overlay"
+    kind = "StatefulSet"
+
+    def await_start(self):
+        def suggested():
+            log = subprocess.run(["kubectl", "-n", self.namespace, "logs", "vr-0"], capture_output=True, text=True).stdout
+            return re.search(r"VR_BOOTSTRAPDATE=([-\d]+)", log)
+
+        date = eventually(suggested, "vr-0 asks for the bootstrap date")[1]
+        assert not any(map(is_ready, self.pods().values()))
+        self.edit_overlay('value: ""', f'value: "{date}"', "statefulset.yaml")
+        self.steps.run("kubectl apply -k k8s/overlays/$OVERLAY")
+        self.steps.run("kubectl -n $NS delete pod -l app.kubernetes.io/name=vr")
+        self.await_ready(self.size)
+
+    def await_rollout(self):
+        self.steps.run("kubectl -n $NS rollout status statefulset vr --timeout=10m")
+
+    def scale(self, count):
+        self.steps.run("kubectl -n $NS scale statefulset vr --replicas=5", {"=5": f"={count}"})
 
 
 def duplicates(values):

@@ -1,15 +1,18 @@
 """An application with a database, as a Deployment whose group manages its own members."""
 
+import datetime
 import functools
 import json
 import os
 import re
+import subprocess
 import time
 
 import pytest
 
-from cluster import eventually, kubectl
-from shop import Shop
+from cluster import PortForward, eventually, kubectl
+from runbook import blocks_of
+from shop import DurableShop, Shop
 
 pytestmark = pytest.mark.skipif("E2E_SHOP_IMAGE" not in os.environ, reason="E2E_SHOP_IMAGE is not set")
 
@@ -22,13 +25,13 @@ def open_shop(boot, **settings):
 
 def test_deployment_without_operator(boot):
     """The pods have the Kubernetes client, but no access to the API server."""
-    shop = boot("deployment", functools.partial(Shop, VR_BOOTSTRAP="first-rollout"), os.environ["E2E_EARLIER_SHOP_IMAGE"])
+    shop = boot("deployment", functools.partial(Shop, VR_BOOTSTRAPDATE=str(datetime.date.today())), os.environ["E2E_EARLIER_SHOP_IMAGE"])
     shop.set_image(os.environ["E2E_SHOP_IMAGE"])
     shop.steps.run("kubectl apply -k k8s/overlays/$OVERLAY")
     shop.open()
 
     with shop.step("Second rollout"):
-        kubectl("-n", shop.namespace, "set", "env", "deployment/vr", "VR_BOOTSTRAP-")
+        kubectl("-n", shop.namespace, "set", "env", "deployment/vr", "VR_BOOTSTRAPDATE-")
     with shop.step("Third rollout"):
         shop.steps.run("kubectl -n $NS rollout restart deployment vr")
 
@@ -112,8 +115,11 @@ def await_new_group(shop):
 def test_deployment_continues_by_itself(boot):
     shop = open_shop(boot, api=True, VR_ONSTATELOSS="continue-with-proof")
     start = time.monotonic()
+    shop.load.login = None
     kill_majority(shop)
     await_new_group(shop)
+    # Nothing proves that the survivor has every logout, so the login has ended
+    shop.open()
     shop.change_price()
     print(f"\nThe shop served again after {shop.load.longest_pause(start):.1f} s.", end=" ")
     shop.verify()
@@ -122,6 +128,8 @@ def test_deployment_continues_by_itself(boot):
     *lost, survivor = shop.members(next(iter(shop.pods())))
     shop.kill(*lost)
     await_new_group(shop)
+    with PortForward(shop.namespace, survivor) as forward:
+        shop.load.log_in(forward.url)
     assert shop.request(survivor, "/counter", headers=shop.load.login) >= shop.load.highest()
 
     # No pod is left that could have the state, so the marker allows a new group
@@ -146,6 +154,27 @@ def test_deployment_waits_by_default(boot):
 
     [command] = re.findall("`(.*?)`", report["condition"]["message"])
     print(f"\n{report['condition']['message']}", end=" ")
-    kubectl("-n", shop.namespace, "exec", survivor, "--", "sh", "-c", command)
+    for program in ("sh", "curl"):
+        assert subprocess.run(["kubectl", "-n", shop.namespace, "exec", survivor, "--", program, "--help"]).returncode == 127
+    export = blocks_of("Commands in messages")[0]
+    subprocess.run(["bash", "-c", f"NS={shop.namespace}\n{export}{command}"], check=True)
     await_new_group(shop)
+    shop.verify()
+
+
+def test_recommended(boot):
+    shop = boot("recommended", DurableShop, os.environ["E2E_SHOP_IMAGE"])
+    shop.open()
+    claims = shop.claims()
+
+    shop.scale(0)
+    shop.await_pods()
+    shop.scale(3)
+    assert shop.await_group(3) == shop.id
+    shop.load.await_writes()
+    for count in (5, 3, 5):
+        with shop.step(f"Scaling to {count}", pods=count):
+            shop.scale(count)
+    assert claims.items() <= shop.claims().items()
+    assert ".vrbackup" in shop.section("Backups").run("files vr-0 'ls var/lib/vr/backups'", {"lib/vr/backups": "backups/vr/files"})
     shop.verify()

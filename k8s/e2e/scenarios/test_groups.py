@@ -70,12 +70,13 @@ def test_groups_restore(boot):
     requested = time.monotonic()
     steps.run("vr 0 vr/backup -X POST -f -o all.vrbackup")
     bank.edit_overlay("# (- ../../components/restore)", r"\1")
+    bank.rename_storage_directory()
     steps.run_block()
     bank.load.forget_after(requested)
     eventually(lambda: all("The file does not exist" in bank.report(pod).get("condition", {}).get("message", "")
                            for pod in pods_of(*SETS)), "all members wait for the file")
     steps.run("for pod in $(pods -l app.kubernetes.io/part-of=vr --no-headers | cut -d' ' -f1); do"
-              " kubectl -n $NS cp all.vrbackup $pod:/tmp/restore.vrbackup; done")
+              " files $pod 'cat > tmp/restore.vrbackup' < all.vrbackup; done")
     ids = bank.await_groups(3)
     assert set(ids).isdisjoint(old_ids)
     bank.id = ids[0]

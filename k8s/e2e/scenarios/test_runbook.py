@@ -1,10 +1,12 @@
 """The scenarios. Each follows the runbook with a group of its own, under a load that verify() checks at the end."""
 
 import math
+import re
 
 import requests
 
 from cluster import PortForward, eventually, is_ready, kubectl
+from group import Group
 
 THREE = ("vr-0", "vr-1", "vr-2")
 FIVE = (*THREE, "vr-3", "vr-4")
@@ -56,6 +58,7 @@ def test_rolling_upgrade(boot, cluster):
 def test_scale_3_5_3(boot):
     group = boot("production")
     scale_to_five(group)
+    claims = group.claims()
 
     steps = group.section("Scale 5 to 3")
     assert "has to shrink before its pods do" in steps.run("kubectl -n $NS scale statefulset vr --replicas=3", fails=True)
@@ -63,8 +66,46 @@ def test_scale_3_5_3(boot):
     await_reconfiguration(steps, epoch=2, pods=THREE)
     group.await_pods(*THREE)
     steps.run("kubectl -n $NS annotate statefulset vr viewstamped.dev/target-replicas-")
-    eventually(lambda: kubectl("-n", group.namespace, "get", "pvc", "--output=name").count("data-") == 3, "two claims are deleted")
+    group.load.await_writes()
+
+    scale_to_five(group, epoch=3)
+    assert group.claims() == claims
     group.verify()
+
+
+def test_scale_to_zero(boot):
+    group = boot("witness")
+    steps = group.section("Full restart")
+    claims = group.claims()
+    steps.run("kubectl -n $NS scale statefulset vr --replicas=0", {"vr --": "vr vr-witness --"})
+    group.await_pods()
+    steps.run("kubectl apply -k k8s/overlays/$OVERLAY")
+    group.await_pods("vr-0", "vr-1", WITNESS)
+    assert group.claims() == claims
+    group.verify(max_pause_seconds=math.inf)
+
+
+class Prefixed(Group):
+
+    def boot(self):
+        members = ",".join(f"shop-{pod}.shop-vr-peers:8080" for pod in THREE)
+        self.edit_overlay("value: vr-0.*", f"value: {members}", "../../base/statefulset.yaml")
+        self.edit_overlay(r"\.vr-peers:8080", ".shop-vr-peers:8080", "../../base/statefulset.yaml")
+        self.edit_overlay("resources:", "namePrefix: shop-\nresources:")
+        steps = self.section("First boot")
+        steps.run("kubectl create namespace $NS")
+        self.created = True
+        self.section("Secrets").run_block()
+        steps.run("kubectl apply -k k8s/overlays/$OVERLAY")
+        self.await_pods(*(f"shop-{pod}" for pod in THREE))
+
+
+def test_name_prefix(boot):
+    group = boot("production", Prefixed)
+    assert "FORMED" in kubectl("-n", group.namespace, "get", "configmap", "shop-vr-cluster", "--output=jsonpath={.data}")
+    steps = group.section("Full restart")
+    for change in ("scale statefulset shop-vr --replicas=0", "patch statefulset shop-vr -p '{\"spec\":{\"replicas\":0}}'"):
+        assert "denied" in steps.run("kubectl -n $NS scale statefulset vr --replicas=0", {"scale statefulset vr --replicas=0": change}, fails=True)
 
 
 def test_scale_in_memory(boot):
@@ -79,11 +120,11 @@ def test_scale_in_memory(boot):
     group.verify()
 
 
-def scale_to_five(group):
+def scale_to_five(group, epoch=1):
     steps = group.section("Scale 3 to 5")
     steps.run("kubectl -n $NS scale statefulset vr --replicas=5")
     group.await_pods(*FIVE)
-    await_reconfiguration(steps, epoch=1, pods=FIVE)
+    await_reconfiguration(steps, epoch, pods=FIVE)
     group.load.await_writes()
 
 
@@ -181,7 +222,10 @@ def test_restore(boot):
     group = boot("production")
     steps = group.section("Restore a backup")
     commit_number = group.report()["commitNumber"]
-    steps.run("vr 0 vr/backup -X POST -f -o group.vrbackup")
+    backups = group.section("Backups")
+    backups.run("vr 0 vr/backup -X POST -f -o group.vrbackup")
+    [scheduled] = eventually(lambda: re.findall(r"\S+\.vrbackup", backups.run("files vr-0 'ls var/lib/vr/backups'", fails=None)), "vr-0 has a backup")
+    group.rename_storage_directory()
     group.edit_overlay("# (- ../../components/restore)", r"\1")
     assert "VR_RESTORE_FROM" in steps.run("kubectl kustomize k8s/overlays/$OVERLAY")
     steps.run("kubectl -n $NS delete statefulset -l app.kubernetes.io/name=vr")
@@ -190,12 +234,12 @@ def test_restore(boot):
     group.load.forget_after(commit_number)
     restored = len(group.load.writes)
 
-    steps.run("kubectl -n $NS delete pvc -l app.kubernetes.io/name=vr; kubectl -n $NS delete configmap vr-cluster")
+    steps.run("kubectl -n $NS delete configmap vr-cluster")
     steps.run("kubectl apply -k k8s/overlays/$OVERLAY")
     eventually(lambda: group.report().get("condition", {}).get("message", "").count("The file does not exist") == 3,
                "all members wait for the file")
     assert not any(map(is_ready, group.pods().values()))
-    steps.run("for pod in $(names); do kubectl -n $NS cp group.vrbackup $pod:/tmp/restore.vrbackup; done")
+    steps.run("for pod in $(names); do files $pod 'cat > tmp/restore.vrbackup' < group.vrbackup; done")
     group.await_pods(*THREE)
     old_id, group.id = group.id, group.await_members(3)["groupId"]
     assert group.id != old_id
@@ -205,6 +249,9 @@ def test_restore(boot):
     group.edit_overlay("- ../../components/restore", "")
     steps.run("kubectl apply -k k8s/overlays/$OVERLAY")
     steps.run("rolled 15m")
+    steps.run("for pod in $(names); do files $pod 'rm -r var/lib/vr/data'; done")
+    backups.run("files vr-0 'cat var/lib/vr/backups/<file>' > group.vrbackup", {"<file>": scheduled})
+    assert (group.directory / "group.vrbackup").stat().st_size > 0
     group.verify(max_pause_seconds=math.inf)
     assert min(write.revision for write in group.load.writes[restored:]) > last_revision
 

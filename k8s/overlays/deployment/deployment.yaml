@@ -63,6 +63,13 @@ spec:
           value: "7640"
         - name: VR_DISCOVERY_DNS
           value: vr-peers
+        - name: VR_STORAGE_MODE
+          value: memory
+        # For the commands that messages suggest.
+        - name: POD_NAMESPACE
+          valueFrom:
+            fieldRef:
+              fieldPath: metadata.namespace
         # The votes are spread over zones and nodes. The zone is empty unless the cluster copies the node's label to the pod.
         - name: ZONE
           valueFrom:

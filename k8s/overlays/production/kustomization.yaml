@@ -8,6 +8,7 @@ components:
 - ../../components/strict-scale
 # Without this component, the state is in memory only. It then survives one failure at a time, but not a power outage.
 - ../../components/pvc
+- ../../components/backups
 # - ../../components/tls
 # - ../../components/monitoring
 # - ../../components/restore

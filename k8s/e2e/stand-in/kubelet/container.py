@@ -26,7 +26,8 @@ IMAGES = {os.environ["E2E_IMAGE"]: SAMPLE, os.environ["E2E_NEXT_IMAGE"]: SAMPLE,
           os.environ["E2E_EARLIER_BANK_IMAGE"]: EARLIER_BANK, os.environ["E2E_BANK_IMAGE"]: BANK, os.environ["E2E_NEXT_BANK_IMAGE"]: BANK,
           os.environ["E2E_EARLIER_SHOP_IMAGE"]: EARLIER_SHOP, os.environ["E2E_SHOP_IMAGE"]: SHOP, os.environ["E2E_H2_IMAGE"]: H2}
 JAVA = Path(shutil.which("java")).resolve()
-SYSTEM_DIRECTORIES = ["/usr", "/bin", "/lib", "/lib64", JAVA.parent.parent, *glob.glob("/etc/java*")]
+# Like a distroless image, a container has libraries, but no shell and no tools
+SYSTEM_DIRECTORIES = ["/usr/lib", "/lib", "/lib64", JAVA.parent.parent, *glob.glob("/etc/java*")]
 # Up to nine JVMs share the machine, so they start and run as cheaply as they can.
 # The machine's JDK may be older than 25, and the archives of classes do not suit ZGC.
 JAVA_OPTIONS = ["-XX:TieredStopAtLevel=1", "-Xms128m", "-XX:-UseZGC", "-XX:+UseG1GC",
@@ -79,13 +80,13 @@ class Container:
 
     def entry_point(self):
         security = self.pod.spec.security_context
-        return ["setpriv", f"--reuid={security.run_as_user}", f"--regid={security.run_as_group}", f"--groups={security.fs_group}",
+        return ["/setpriv", f"--reuid={security.run_as_user}", f"--regid={security.run_as_group}", f"--groups={security.fs_group}",
                 "--bounding-set=-all", "--inh-caps=-all", JAVA, f"-XX:MaxRAM={parse_quantity(self.spec.resources.limits['memory'])}",
                 *JAVA_OPTIONS, *IMAGES[self.spec.image], *(self.spec.args or [])]
 
     def sandbox(self):
         options = ["--unshare-uts", "--hostname", self.pod.metadata.name, "--proc", "/proc", "--dev", "/dev",
-                   "--ro-bind", os.environ["STAND_IN_IMAGE"], "/app", "--chdir", "/app"]
+                   "--ro-bind", os.environ["STAND_IN_IMAGE"], "/app", "--chdir", "/app", "--ro-bind", shutil.which("setpriv"), "/setpriv"]
         for directory in SYSTEM_DIRECTORIES:
             options += bind("--ro-bind-try", directory, directory)
         for name, content in self.name_service().items():

@@ -17,6 +17,9 @@ patches:
             env:
             - name: VR_GROUPS_FIRST
               value: vr-0.vr-peers:8080,vr-1.vr-peers:8080,vr-2.vr-peers:8080
+            # The backups of group 0 hold all groups.
+            - name: VR_BACKUP_DIRECTORY
+              $patch: delete
 # These objects exist once, for all groups.
 - patch: |-
     $patch: delete

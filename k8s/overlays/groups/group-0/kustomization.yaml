@@ -8,6 +8,7 @@ components:
 - ../../../components/strict-scale
 # If any one group loses its state, all must be restored, so do not run several groups without volumes.
 - ../../../components/pvc
+- ../../../components/backups
 replicas:
 - name: vr
   count: 3

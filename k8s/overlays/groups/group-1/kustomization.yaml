@@ -33,8 +33,3 @@ patches:
               value: vr-g1-0.vr-peers-g1:8080,vr-g1-1.vr-peers-g1:8080,vr-g1-2.vr-peers-g1:8080
             - name: VR_KUBERNETES_BOOTSTRAPMARKER
               value: vr-cluster-g1
-- target:
-    kind: Role
-    name: vr|vr-scale
-  patch: |-
-    - {op: replace, path: /rules/0/resourceNames, value: [vr-g1]}

@@ -33,8 +33,3 @@ patches:
               value: vr-g2-0.vr-peers-g2:8080,vr-g2-1.vr-peers-g2:8080,vr-g2-2.vr-peers-g2:8080
             - name: VR_KUBERNETES_BOOTSTRAPMARKER
               value: vr-cluster-g2
-- target:
-    kind: Role
-    name: vr|vr-scale
-  patch: |-
-    - {op: replace, path: /rules/0/resourceNames, value: [vr-g2]}

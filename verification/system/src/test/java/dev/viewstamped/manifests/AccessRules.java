@@ -26,7 +26,7 @@ final class AccessRules {
 	private static final Set<String> CLUSTER_SCOPED = Set.of("Namespace", "ValidatingAdmissionPolicy",
 			"ValidatingAdmissionPolicyBinding");
 
-	private static final Pattern NAME_CONDITION = Pattern.compile("request\\.name\\.matches\\('(.+)'\\)");
+	private static final Pattern NAME_CONDITION = Pattern.compile("request\\.name\\.matches\\('(.+?)'\\)");
 
 	private final Manifests manifests;
 
@@ -134,7 +134,7 @@ final class AccessRules {
 		String name = this.manifests.statefulSet().getMetadata().getName();
 		boolean named = spec.getMatchConditions().stream().allMatch((condition) -> {
 			Matcher matcher = NAME_CONDITION.matcher(condition.getExpression());
-			return matcher.matches() && name.matches(matcher.group(1));
+			return matcher.lookingAt() && name.matches(matcher.group(1));
 		});
 		spec.getMatchConstraints().getResourceRules().forEach((rule) -> {
 			require(Set.copyOf(rule.getResources()).equals(Set.of("statefulsets", "statefulsets/scale")) && named

@@ -21,7 +21,7 @@ public class JvmOptionsTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "docs/to-production.md", "docs/operations/compose.yaml",
-			"k8s/overlays/deployment/deployment.yaml" })
+			"k8s/overlays/deployment/deployment.yaml", "k8s/overlays/recommended/statefulset.yaml" })
 	void fileHasTheOptionsOfTheChecklist(String file) {
 		assertThat(Path.of("../..", file)).content().contains(checklistLine("ZGC"), "MALLOC_ARENA_MAX");
 	}

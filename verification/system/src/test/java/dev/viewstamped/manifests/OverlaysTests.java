@@ -8,11 +8,14 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 
+import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.EnvVar;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
 import io.fabric8.kubernetes.api.model.Service;
+import io.fabric8.kubernetes.api.model.VolumeMount;
 import io.fabric8.kubernetes.api.model.apps.Deployment;
+import io.fabric8.kubernetes.api.model.apps.StatefulSet;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -88,6 +91,32 @@ class OverlaysTests {
 			assertThat(service.getSpec().getPublishNotReadyAddresses()).isTrue();
 			assertThat(service.getSpec().getSelector()).isEqualTo(pod.getMetadata().getLabels());
 		});
+	}
+
+	@Test
+	void recommendedOverlayHasVolumesForDataBackupsAndOldPages() {
+		Map<String, HasMetadata> objects = objects("recommended");
+		assertThat(objects).containsOnlyKeys("StatefulSet vr", "Service vr", "Service vr-peers", "ServiceAccount vr",
+				"NetworkPolicy vr", "PodDisruptionBudget vr");
+		Container container = ((StatefulSet) Objects.requireNonNull(objects.get("StatefulSet vr"))).getSpec()
+			.getTemplate()
+			.getSpec()
+			.getContainers()
+			.getFirst();
+		assertThat(container.getEnv()).map(EnvVar::getName)
+			.contains("VR_DISCOVERY_DNS", "VR_STORAGE_DIRECTORY", "VR_BACKUP_DIRECTORY", "VR_BOOTSTRAPDATE")
+			.filteredOn((name) -> name.startsWith("VR_"))
+			.allMatch(KnownProperties.onClasspath()::contains);
+		assertThat(container.getVolumeMounts()).map(VolumeMount::getName).containsExactly("data", "backups", "tmp");
+	}
+
+	@Test
+	void namePrefixReachesTheMarkerAndThePermissions() {
+		Path production = Overlays.copyOf("production", this.scratch);
+		Overlays.edit(production.resolve("kustomization.yaml"), "resources:", "namePrefix: shop-\nresources:");
+		assertThat(Kustomization.render(production).toString())
+			.contains("value=shop-vr-cluster", "resourceNames=[shop-vr]")
+			.doesNotContain("resourceNames=[vr");
 	}
 
 	private Map<String, HasMetadata> objects(String overlay) {

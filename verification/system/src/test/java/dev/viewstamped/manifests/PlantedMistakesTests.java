@@ -58,6 +58,7 @@ class PlantedMistakesTests {
 					dev | overlays/dev/statefulset.yaml | -Xmx256m | -Xmx358m | leaves the JVM too little
 					production | base/statefulset.yaml | -Dsun.net.inetaddr.ttl=2 | -Dsun.net.inetaddr=2 | is not found for 30 seconds
 					production | components/pvc/statefulset.yaml | mountPath: /var/lib/vr | mountPath: /data | '/var/lib/vr/data' is not on a claimed volume
+					witness | components/pvc/statefulset.yaml | whenScaled: Retain | whenScaled: Delete | Kubernetes may delete its claims
 					dev | base/bootstrap-configmap.yaml | kind: ConfigMap | kind: ConfigMap\\ndata: { state: NEW } | each apply would overwrite
 					dev | base/networkpolicy.yaml | port: 53 | port: 54 | no egress to DNS
 					witness | overlays/witness/replicas.yaml | app.kubernetes.io/component: replica | app.kubernetes.io/component: witness | Service vr: sends callers to the witness

@@ -15,6 +15,7 @@ import io.fabric8.kubernetes.api.model.TopologySpreadConstraint;
 import io.fabric8.kubernetes.api.model.Volume;
 import io.fabric8.kubernetes.api.model.VolumeMount;
 import io.fabric8.kubernetes.api.model.apps.StatefulSet;
+import io.fabric8.kubernetes.api.model.apps.StatefulSetPersistentVolumeClaimRetentionPolicy;
 import io.fabric8.kubernetes.api.model.apps.StatefulSetSpec;
 import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudget;
 import io.fabric8.kubernetes.api.model.policy.v1.PodDisruptionBudgetSpec;
@@ -159,6 +160,12 @@ final class WorkloadRules {
 		for (PersistentVolumeClaim claim : this.manifests.statefulSet().getSpec().getVolumeClaimTemplates()) {
 			claims.add(claim.getMetadata().getName());
 		}
+		StatefulSetPersistentVolumeClaimRetentionPolicy retention = this.manifests.statefulSet()
+			.getSpec()
+			.getPersistentVolumeClaimRetentionPolicy();
+		require(retention == null
+				|| !("Delete".equals(retention.getWhenScaled()) || "Delete".equals(retention.getWhenDeleted())),
+				"StatefulSet: Kubernetes may delete its claims");
 		Set<String> names = new HashSet<>(claims);
 		this.manifests.pod().getVolumes().stream().map(Volume::getName).forEach(names::add);
 		String directory = this.manifests.value("VR_STORAGE_DIRECTORY");
