@@ -1,5 +1,7 @@
 package dev.viewstamped;
 
+import java.time.LocalDate;
+
 import dev.viewstamped.internal.diagnostics.ConditionText;
 import dev.viewstamped.internal.protocol.replica.options.ShellCommands;
 import dev.viewstamped.internal.protocol.replica.report.Condition;
@@ -13,7 +15,7 @@ public final class ConditionMessages {
 	}
 
 	public static String of(Condition condition) {
-		return new ConditionText(false, ShellCommands.GENERIC).of(condition);
+		return new ConditionText(false, ShellCommands.GENERIC, LocalDate.EPOCH).of(condition);
 	}
 
 }

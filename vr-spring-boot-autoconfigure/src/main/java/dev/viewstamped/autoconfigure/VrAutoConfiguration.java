@@ -1,5 +1,6 @@
 package dev.viewstamped.autoconfigure;
 
+import java.time.Clock;
 import java.util.List;
 import java.util.function.Consumer;
 
@@ -7,7 +8,9 @@ import dev.viewstamped.GroupMonitor;
 import dev.viewstamped.ReplicatedLocks;
 import dev.viewstamped.ReplicatedState;
 import dev.viewstamped.VrOperations;
+import dev.viewstamped.internal.boot.config.FormationSettings;
 import dev.viewstamped.internal.boot.config.GroupSettingsFactory;
+import dev.viewstamped.internal.boot.config.Launch;
 import dev.viewstamped.internal.boot.config.LocalHosts;
 import dev.viewstamped.internal.boot.config.OnReplicaCondition;
 import dev.viewstamped.internal.boot.config.PropertiesVrConnectionDetails;
@@ -176,13 +179,17 @@ public final class VrAutoConfiguration {
 			ObjectProvider<HeapBudget> heap, ObjectProvider<BootstrapGuard> guards, ObjectProvider<Departure> departure,
 			ObjectProvider<CommandObserver> observers, ObjectProvider<BuiltInFeature> features,
 			ObjectProvider<GroupExtension.Factory> extensions) {
-		GroupSettings settings = new GroupSettingsFactory(this.properties, connectionDetails,
-				this.context.getEnvironment(), sslBundles.getIfAvailable(), buildProperties.getIfUnique(),
+		Launch launch = this.context.getBeanProvider(Launch.class)
+			.getIfAvailable(() -> Launch.of(this.context.getClassLoader()));
+		FormationSettings formation = new FormationSettings(this.properties, launch, guards.orderedStream().toList(),
+				Clock.systemUTC());
+		GroupSettings settings = new GroupSettingsFactory(formation, connectionDetails, this.context.getEnvironment(),
+				sslBundles.getIfAvailable(), buildProperties.getIfUnique(),
 				heap.getIfAvailable(() -> HeapBudget.sharedBy(1)))
 			.create(this.context);
 		ReplicaGroupBuilder builder = ReplicaGroup.builder(settings)
 			.listening(settings.replica() != null && WebStack.acceptsConnections(this.context))
-			.guards(guards.orderedStream().toList())
+			.guards(formation.guards())
 			.observers(observers.orderedStream().toList())
 			.jsonCustomizers(this.context.getBeanProvider(VrJsonMapperCustomizer.class)
 				.orderedStream().<Consumer<JsonMapper.Builder>>map((customizer) -> customizer::customize).toList())

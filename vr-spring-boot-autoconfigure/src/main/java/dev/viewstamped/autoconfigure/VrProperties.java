@@ -14,14 +14,13 @@ import org.springframework.util.unit.DataSize;
  * Configuration properties for Viewstamped Replication.
  *
  * @param enabled Whether this application takes part in a replica group.
- * @param mode Whether this application runs its own replica, is only a client of the
- * group, or is a witness (experimental), which is a member that runs none of the
- * application.
+ * @param mode Whether this application runs one of several replicas or the only one, is
+ * only a client of the group, or is a witness (experimental), which is a member that runs
+ * none of the application.
  * @param group Name of the replica group. Peers from another group are refused. Defaults
  * to the application name.
  * @param members Comma-separated list of the members of the initial configuration, in
- * member ID order, each as host:port or ws[s]://host:port[/path]. Defaults to a
- * single-member group.
+ * member ID order, each as host:port or ws[s]://host:port[/path]. Empty by default.
  * @param address Address, as host:port, at which peers connect to this application. If
  * unset, it is detected from the member list, the discovered addresses, or the host name
  * and port, and an entry in the member list is expected to have the port that the replica
@@ -32,15 +31,20 @@ import org.springframework.util.unit.DataSize;
  * @param join Comma-separated list of members of a running group, each as host:port, from
  * which this new replica fetches its state. Use instead of the member list. Empty by
  * default.
- * @param bootstrap Whether members bootstrap a new group or wait for the operator when
- * all of them start without state.
+ * @param bootstrap Whether members always or never form a new group when all of them
+ * start without state. If unset, a deployed application needs vr.bootstrap-date to form a
+ * durable group or to restore one. Embedded replicas do not.
+ * @param bootstrapDate Date, such as 2027-01-08, on which a new or restored group may
+ * form, in any time zone. On that day, instances that run without this library do not
+ * prevent it. Has no effect on any other day.
  * @param onStateLoss Whether a replica waits for the operator when the majority has lost
  * its state, or continues with its own state and log as a new group once all other
  * replicas have consented. With 'continue-with-proof', pods that the Kubernetes API no
  * longer lists need not consent. Continuing can lose acknowledged commands. If unset, it
- * is 'continue' with discovery in memory mode, unless vr.bootstrap is 'never', and
- * otherwise 'wait'. With discovery, it must be 'wait' in durable mode and if vr.bootstrap
- * is 'never'.
+ * is 'wait', except with discovery in memory mode unless vr.bootstrap is 'never'. There,
+ * a replica continues if its log is provably complete, or if the application has only
+ * logins, locks, rate limits, and local or reloadable caches. With discovery, it must be
+ * 'wait' in durable mode and if vr.bootstrap is 'never'.
  * @param discovery Settings for a group that finds its instances and manages its own
  * members.
  * @param groups Experimental. Settings for an application that spreads its state over
@@ -69,14 +73,15 @@ import org.springframework.util.unit.DataSize;
 @ConfigurationProperties("vr")
 public record VrProperties(@DefaultValue("true") boolean enabled, @DefaultValue("replica") Mode mode,
 		@Nullable String group, @DefaultValue List<String> members, @Nullable String address,
-		@Nullable Integer memberId, @DefaultValue List<String> join, @DefaultValue("auto") Bootstrap bootstrap,
-		@Nullable OnStateLoss onStateLoss, @DefaultValue Discovery discovery, @DefaultValue Groups groups,
-		@DefaultValue Witness witness, @DefaultValue Restore restore, @DefaultValue Backup backup,
-		@DefaultValue Embedded embedded, @DefaultValue Storage storage, @DefaultValue Timing timing,
-		@DefaultValue Pipeline pipeline, @DefaultValue Client client, @DefaultValue Checkpoint checkpoint,
-		@DefaultValue Log log, @DefaultValue Limits limits, @DefaultValue Handlers handlers, @DefaultValue Reads reads,
-		@DefaultValue Transport transport, @DefaultValue Drain drain, @DefaultValue Upgrade upgrade,
-		@DefaultValue Application application, @DefaultValue Locks locks, @DefaultValue Idempotency idempotency) {
+		@Nullable Integer memberId, @DefaultValue List<String> join, @Nullable Bootstrap bootstrap,
+		@Nullable String bootstrapDate, @Nullable OnStateLoss onStateLoss, @DefaultValue Discovery discovery,
+		@DefaultValue Groups groups, @DefaultValue Witness witness, @DefaultValue Restore restore,
+		@DefaultValue Backup backup, @DefaultValue Embedded embedded, @DefaultValue Storage storage,
+		@DefaultValue Timing timing, @DefaultValue Pipeline pipeline, @DefaultValue Client client,
+		@DefaultValue Checkpoint checkpoint, @DefaultValue Log log, @DefaultValue Limits limits,
+		@DefaultValue Handlers handlers, @DefaultValue Reads reads, @DefaultValue Transport transport,
+		@DefaultValue Drain drain, @DefaultValue Upgrade upgrade, @DefaultValue Application application,
+		@DefaultValue Locks locks, @DefaultValue Idempotency idempotency) {
 
 	/**
 	 * What a replica does when the majority of its group has lost its state.
@@ -105,6 +110,9 @@ public record VrProperties(@DefaultValue("true") boolean enabled, @DefaultValue(
 		/** Run a replica in this application. */
 		REPLICA,
 
+		/** Run the only replica. A deployed application without peers must say so. */
+		SINGLE,
+
 		/** Connect to the group as a client, without running a replica. */
 		CLIENT,
 
@@ -124,8 +132,7 @@ public record VrProperties(@DefaultValue("true") boolean enabled, @DefaultValue(
 	 * @param voters Number of instances that vote: 3, 5 or 7, or 1 in durable mode. The
 	 * others are standbys.
 	 * @param minInstances Number of instances that must take part in forming the first
-	 * group. Has no default. If unset, a group forms with as many instances as vote, or
-	 * in memory mode with fewer once they have found no others for 15 seconds.
+	 * group. Defaults to the number of instances that vote.
 	 * @param replaceAfter Time for which a member must be silent before a standby
 	 * replaces it.
 	 * @param location Failure domains of this instance, from the widest to the narrowest,
@@ -183,11 +190,7 @@ public record VrProperties(@DefaultValue("true") boolean enabled, @DefaultValue(
 		/** Bootstrap a new group, which is empty unless a backup is restored. */
 		AUTO,
 
-		/**
-		 * Like 'auto', and take answers that are not this library's for the previous
-		 * release, which runs without it. This loses the state of an existing group that
-		 * cannot be reached, so set it for one rollout only.
-		 */
+		/** Fails the start. Set 'vr.bootstrap-date' instead. */
 		FIRST_ROLLOUT,
 
 		/** Never bootstrap a group, and wait for an operator instead. */
@@ -200,8 +203,8 @@ public record VrProperties(@DefaultValue("true") boolean enabled, @DefaultValue(
 	 *
 	 * @param from Backup file, or storage directory of a stopped replica, that a new
 	 * group starts from. It is only read. Set it on every initial member. Ignored if any
-	 * member has state, or with 'vr.bootstrap=never'. By default, a new group starts
-	 * empty.
+	 * member has state. A deployed application also needs 'vr.bootstrap-date'. By
+	 * default, a new group starts empty.
 	 * @param resetTime Whether the restored group starts at the time of the clocks even
 	 * if the backup's time is later. Set it on every initial member or on none.
 	 * @param salvage Whether to restore the readable part of a storage directory that is
@@ -425,13 +428,13 @@ public record VrProperties(@DefaultValue("true") boolean enabled, @DefaultValue(
 	 * @param path Path of the replica's endpoints. On the application's port, it is
 	 * relative to the context path.
 	 * @param secret Shared secret with which both ends of a connection between members
-	 * authenticate each other. Not required if all members run on this machine, in which
-	 * case only local connections are accepted. Must have at least 16 characters.
+	 * authenticate each other. Required if the replica has peers or clients, unless the
+	 * network is trusted. Must have at least 16 characters.
 	 * @param acceptedSecret Further secret that a replica accepts from members, but does
 	 * not use itself. Set it while 'vr.transport.secret' is rotated. Unset by default.
 	 * @param trustedNetwork Whether only members and clients can reach this application,
-	 * so that connections from other machines need no secret. Anyone who can reach it can
-	 * then read and modify all data, and impersonate members.
+	 * so that connections need no secret. Anyone who can reach it can then read and
+	 * modify all data, and impersonate members.
 	 * @param sslBundle Name of the SSL bundle used to encrypt outbound connections. On a
 	 * replica, defaults to 'server.ssl.bundle', unless 'server.ssl.enabled' is false. If
 	 * it has a key, it also secures 'vr.transport.port'.

@@ -84,7 +84,8 @@ public final class VrWebSocketAutoConfiguration {
 
 	@Bean
 	TransportEndpoints vrTransportEndpoints(VrProperties properties, ReplicaGroup group) {
-		return new TransportEndpoints(group.replica(), properties.transport());
+		return new TransportEndpoints(group.replica(), group.settings().transport().secret(),
+				properties.transport().trustedNetwork());
 	}
 
 	@Bean
@@ -159,10 +160,10 @@ public final class VrWebSocketAutoConfiguration {
 					: SocketTakeover.NONE;
 			FilterRegistrationBean<Filter> registration = first(new TransportFilter(path, endpoints::getObject,
 					new DefaultHandshakeHandler(new ConnectionUpgradeStrategy(takeover))), path + "/*");
-			// Without a secret or configured members, run the filter last, so that merely
+			// Without a secret or embedded members, run the filter last, so that merely
 			// adding the starter does not bypass the application's security filters
-			if (SecretCheck.isLocalOnly(properties.transport()) && properties.members().isEmpty()
-					&& properties.join().isEmpty() && properties.memberId() == null) {
+			if (SecretCheck.isMissing(properties.transport()) && properties.client().secret() == null
+					&& properties.memberId() == null) {
 				registration.setOrder(Ordered.LOWEST_PRECEDENCE);
 			}
 			return registration;

@@ -168,6 +168,11 @@ final class TestStateMachine implements StateMachine, CallClassifier {
 	}
 
 	@Override
+	public boolean isExpendable() {
+		return this.service.isExpendable();
+	}
+
+	@Override
 	public StateLayout layout() {
 		return this.service.layout();
 	}

@@ -1,5 +1,6 @@
 package dev.viewstamped.internal.diagnostics;
 
+import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -19,20 +20,33 @@ import dev.viewstamped.internal.protocol.replica.report.TransferReport;
 public final class ConditionText {
 
 	/** The way to the data of a directory that no replica can use. */
-	public static final String SAVE_DIRECTORY = "To get at the data of a storage directory, keep it or a copy, and start one instance without peers, with vr.bootstrap=auto, vr.restore.from set to its path and a new vr.storage.directory";
+	public static final String SAVE_DIRECTORY = "To get at the data of a storage directory, keep it or a copy, and start one instance without peers, with vr.mode=single, vr.bootstrap=auto, vr.restore.from set to its path and a new vr.storage.directory";
 
 	/** The first step after any start without data in durable mode. */
 	public static final String CHECK_MOUNT = "Unless this is the first start, check that the volume is mounted at vr.storage.directory on every instance, because the data may still be on it";
-
-	private static final String NEVER_RESTORES = "vr.bootstrap=never also forbids a restore, so set it to auto while you use vr.restore.from";
 
 	private final boolean durable;
 
 	private final ShellCommands commands;
 
-	public ConditionText(boolean durable, ShellCommands commands) {
+	/** The line that permits a new group today. */
+	private final String permission;
+
+	public ConditionText(boolean durable, ShellCommands commands, LocalDate today) {
+		this.permission = SettingText.of("vr.bootstrap-date", today);
 		this.durable = durable;
 		this.commands = commands;
+	}
+
+	/**
+	 * Return what to do about an empty directory that is not on a volume.
+	 * @param forming whether the group is new. One member of a durable group must not
+	 * keep its state in memory
+	 */
+	public static String mountVolume(boolean forming) {
+		return "Mount a volume at vr.storage.directory. If the data may be lost, as in a throwaway environment, set "
+				+ SettingText.of("vr.bootstrap", "auto")
+				+ (forming ? ", or " + SettingText.of("vr.storage.mode", "memory") : "");
 	}
 
 	public String of(Condition condition) {
@@ -167,21 +181,28 @@ public final class ConditionText {
 					+ subjects + ". If this lasts, fix those instances, or remove their addresses from DNS";
 			case UNMARKED -> "No group forms, because something other than this library answers at " + subjects
 					+ ". That may be a proxy, or a release with another context path, vr.transport.path or port. Fix the proxy, undo the rollout, or remove the address from the name. "
-					+ "Only if it is a release without the starter, set vr.bootstrap=first-rollout for this one rollout. That setting loses the state of an existing group that cannot be reached";
-			case AWAITING_OTHERS -> "Only " + subjects + " can be found. " + volumeAdvice()
-					+ "A smaller group forms once the discovered addresses have been the same for 15 s";
+					+ "Only if it is a release without the starter, set " + this.permission
+					+ ". On that day, an existing group that cannot be reached is replaced by an empty one";
+			case NO_VOLUME_TO_FORM -> subjects + ". This instance forms no group there. " + mountVolume(true);
+			case NO_VOLUME_TO_JOIN -> subjects + ". This instance does not join the group. " + mountVolume(false);
+			case OTHER_COPY -> "The group is lost, but " + subjects
+					+ " has kept a copy of its state. If this lasts, follow the condition of that instance";
 			case REFUSED -> "No discovered instance has the state, and a new group is refused by " + subjects
-					+ ". An instance refuses if vr.bootstrap=never is set, or if it has had state. "
+					+ ". An instance refuses if it lacks permission or a volume, or if it has had state. "
 					+ (this.durable ? "First check that all volumes are mounted, and that" : "First check that")
 					+ " discovery (normally vr.discovery.dns) lists all instances, because the data may still exist"
-					+ ". " + ((this.durable && condition.needed() == 1) ? NEVER_RESTORES : newGroupAdvice(subjects));
+					+ ". " + newGroupAdvice(subjects);
 			case TOO_FEW -> "The first group needs " + condition.needed() + " instances, and has only " + subjects
-					+ ". " + volumeAdvice() + "To form it, start more instances, or lower vr.discovery.min-instances";
+					+ ". " + volumeAdvice() + "To form it, start more instances, or set "
+					+ SettingText.of("vr.discovery.min-instances", condition.subjects().size());
 			case SILENT_REPLICAS -> "The last group's replicas at " + subjects
 					+ " do not answer, and may still serve or have the state. If they are gone for good, follow the condition of an instance that has kept a copy, or else restart this one";
-			case RETAINED -> "The group's replicas at " + subjects
-					+ " do not answer, and may still serve or have a later state. This instance has kept a copy of the state. "
-					+ ifMajorityIsGone(List.of());
+			case RETAINED -> subjects.isEmpty()
+					? "The group is lost. This instance has kept a copy of the state, which may lack acknowledged commands. "
+							+ recovery("To continue with it as a new group") + acceptLoss()
+					: "The group's replicas at " + subjects
+							+ " do not answer, and may still serve or have a later state. This instance has kept a copy of the state. "
+							+ ifMajorityIsGone(List.of());
 			case UNSETTLED -> volumeAdvice()
 					+ "The first group forms once all instances have seen the same addresses for some seconds, "
 					+ "and have the same vr.discovery.voters. Waiting for " + subjects;
@@ -241,13 +262,23 @@ public final class ConditionText {
 	private String afterStateLoss(Condition.StateLost condition) {
 		if (condition.ownCommitNumber() < 0) {
 			return "This replica has no state either. If possible, bring back a member that has it. Otherwise, run the "
-					+ "command that a survivor's condition gives, or restore a backup with vr.restore.from and vr.bootstrap=auto";
+					+ "command that a survivor's condition gives, or restore a backup with vr.restore.from and "
+					+ this.permission;
 		}
-		String waits = this.durable ? "Go on only if those members' directories are lost"
-				: "The group waits for you, because vr.on-state-loss is 'wait'";
-		return "%s. This replica has the state up to op %s and serves only stale reads. %s. %s".formatted(
-				condition.continues() ? "The group continues by itself once all replicas run and consent" : waits,
+		String next = switch (condition.policy()) {
+			case WAIT -> this.durable ? "Go on only if those members' directories are lost"
+					: "The group waits for you, because vr.on-state-loss is 'wait'";
+			case CONTINUE, CONTINUE_WITH_PROOF -> "The group continues by itself once all replicas run and consent";
+			case CONTINUE_WITHOUT_LOSS ->
+				"The group waits for you, unless this replica's log proves to be complete" + acceptLoss();
+		};
+		return "%s. This replica has the state up to op %s and serves only stale reads. %s. %s".formatted(next,
 				condition.ownCommitNumber(), howToSaveState(), recovery("To continue with it as a new group"));
+	}
+
+	private static String acceptLoss() {
+		return ". To let later recoveries accept such a loss by themselves, add "
+				+ SettingText.of("vr.on-state-loss", "continue") + " once the group serves again";
 	}
 
 	private static String slowProcess(Condition.SlowProcess condition) {
@@ -303,8 +334,8 @@ public final class ConditionText {
 		if (this.durable && condition.size() == 1) {
 			return (condition.diskProblem() != null) ? condition.diskProblem() + ". " + recovery(
 					"This is the only instance. To continue with the part of the log that is still readable, copy the directory for safety. Then")
-					: "This instance has found no data, and does not start empty, because vr.bootstrap=never is set. Mount its volume at vr.storage.directory, and restart it. "
-							+ NEVER_RESTORES;
+					: "This instance has found no data, and has no permission to start empty. " + volumeAdvice()
+							+ newGroupAdvice("it");
 		}
 		List<Integer> ids = condition.refusing();
 		String refusing = (ids.size() == 1) ? "member " + ids.getFirst() : "members " + ids;
@@ -312,11 +343,11 @@ public final class ConditionText {
 		if (condition.diskProblem() != null) {
 			return condition.diskProblem() + ". No other member" + problem + volumeAdvice()
 					+ recovery("To continue with the part of the log that is still readable")
-					+ ". To restore a backup file instead, move the files of vr.storage.directory into a subdirectory, and start with vr.bootstrap=auto and vr.restore.from"
-					+ saveDirectory();
+					+ ". To restore a backup file instead, move the files of vr.storage.directory into a subdirectory, and start with vr.restore.from and "
+					+ this.permission + saveDirectory();
 		}
 		return "No member" + problem
-				+ "A member refuses if vr.bootstrap=never is set, or if it knows that the group has existed. "
+				+ "A member refuses if it lacks permission, or if it knows that the group has existed. "
 				+ volumeAdvice() + "If the group has moved to other members, restart " + refusing
 				+ " with vr.join set to a current member. " + newGroupAdvice(refusing);
 	}
@@ -369,8 +400,9 @@ public final class ConditionText {
 	}
 
 	private String newGroupAdvice(String refusing) {
-		return "Only if the data is gone or this is the first start, form a new group: restart " + refusing
-				+ " with vr.bootstrap=auto" + (this.durable ? " and a new vr.storage.directory" : "")
+		return "Only if the data is gone or this is the first start, form a new group: restart " + refusing + " with "
+				+ this.permission + ", without vr.bootstrap=never"
+				+ (this.durable ? ", and with an empty vr.storage.directory" : "")
 				+ ". The new group is empty unless vr.restore.from is set" + saveDirectory();
 	}
 

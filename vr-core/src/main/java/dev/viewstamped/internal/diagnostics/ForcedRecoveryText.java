@@ -16,7 +16,7 @@ import dev.viewstamped.internal.protocol.replica.report.ForcedRecoveryOutcome;
  */
 public final class ForcedRecoveryText {
 
-	private static final String RESTORE = "restore a backup with vr.restore.from and vr.bootstrap=auto";
+	private static final String RESTORE = "restore a backup with vr.restore.from and today's vr.bootstrap-date";
 
 	private ForcedRecoveryText() {
 	}
@@ -120,6 +120,8 @@ public final class ForcedRecoveryText {
 			case UNKNOWN_INSTANCE -> "The instances " + it.detail()
 					+ " have not said that they are without state. They may still be starting, or the group may have moved to them";
 			case NO_PROOF -> "The platform cannot say which instances still exist: " + it.detail();
+			case INCOMPLETE_LOG ->
+				"This replica may lack acknowledged commands, so it does not continue by itself. Its condition says how to force a recovery";
 			case FAILED -> "The state could not be read or built: " + it.detail();
 		};
 	}

@@ -128,8 +128,7 @@ final class Incarnations {
 
 	Replica startFounder(Action.Form form) {
 		this.storage.openEmpty(form.memberId());
-		this.options = this.options
-			.withAutopilot(Objects.requireNonNull(this.options.autopilot()).withProvisional(form.provisional()));
+
 		return startAmong(form.founders(), form.memberId(), newProcessId(), true);
 	}
 

@@ -199,6 +199,7 @@ public final class Node {
 			case Action.Wait(var condition) -> waitFor(condition);
 			case Action.Join join -> {
 				leave(IncarnationEnd.REDIRECTED);
+				this.source.onLeftFor(join.groupId());
 				enter(joining(join.seeds()));
 			}
 			case Action.Form form -> {
@@ -414,7 +415,8 @@ public final class Node {
 				leave(IncarnationEnd.RECOVERED);
 				enter(new Running(this.incarnations.startSuccessor(successor)));
 			}
-			case Ending.Readmitted _, Ending.Relocated _ when !this.source.addressConfersId() -> rejoin();
+			case Ending.Readmitted(var location) when !this.source.addressConfersId() -> rejoinFor(location);
+			case Ending.Relocated(var location) when !this.source.addressConfersId() -> rejoinFor(location);
 			case Ending.Readmitted(var location) ->
 				restartIn(location, this.incarnations.memberId(), IncarnationEnd.READMITTED);
 			case Ending.Relocated(var location) -> relocate(current, location);
@@ -454,6 +456,11 @@ public final class Node {
 	private void rejoin() {
 		leave(IncarnationEnd.REMOVED);
 		enter(this.source.locate(this.incarnations, this.incarnations.newProcessId()));
+	}
+
+	private void rejoinFor(GroupLocation location) {
+		rejoin();
+		this.source.onLeftFor(location.groupId());
 	}
 
 	private void onStopped(Replica replica) {

@@ -168,14 +168,17 @@ public final class NodeDiscovery {
 		if (state instanceof NodeState.WithReplica it) {
 			ReplicaReport report = it.replica().report();
 			return new LocalState(false, report, report.memberId(), GroupSummary.of(report),
-					it.replica().forcedRecovery().voters(), this.shutdown);
+					it.replica().forcedRecovery().voters(),
+					it instanceof NodeState.Suspended && it.replica().forcedRecovery().mayLoseCommands(),
+					this.shutdown);
 		}
 		StoredReplica own = this.stored;
 		if (own != null) {
-			return new LocalState(false, null, own.memberId(), own.group(), List.of(), this.shutdown);
+			return new LocalState(false, null, own.memberId(), own.group(), List.of(), false, this.shutdown);
 		}
+		Retained copy = this.retained;
 		return new LocalState(!(state instanceof NodeState.Joining), null, Node.NO_MEMBER, null, List.of(),
-				this.shutdown);
+				copy != null && copy.mayLoseCommands(), this.shutdown);
 	}
 
 	/**

@@ -28,6 +28,14 @@ public record DirectoryContents(StorageIdentity owner, StoredState state, @Nulla
 	}
 
 	/**
+	 * Return whether a directory has ever held state, without creating or changing it.
+	 * @throws StorageException if it cannot be read
+	 */
+	public static boolean isUsed(Path directory) {
+		return Files.isDirectory(directory) && StorageIdentity.isUsed(new ReadOnlyDirectory(directory));
+	}
+
+	/**
 	 * Read a directory.
 	 * @param salvage whether to accept the readable part of a damaged directory
 	 * @param loadLimitBytes as in {@link DurableOptions}

@@ -61,7 +61,7 @@ class NodeTests {
 
 	private static final Configuration ALONE = new Configuration(0, List.of(new Member(0, "a")));
 
-	private static final Consumer<Node> FORM = (node) -> node.follow(new Action.Form(ALONE, 0, false));
+	private static final Consumer<Node> FORM = (node) -> node.follow(new Action.Form(ALONE, 0));
 
 	private static final Consumer<Node> JOIN = (node) -> node.follow(new Action.Join(ID, List.of("x")));
 
@@ -162,7 +162,7 @@ class NodeTests {
 			ReplicaOptions options = Entries.options(0)
 				.withStart(new StartOptions(0, ID, ALONE, true))
 				.withPolicy(policy)
-				.withAutopilot(discovers ? new AutopilotOptions(3, 1, 1, "", false, null) : null);
+				.withAutopilot(discovers ? new AutopilotOptions(3, 1, 1, "", null, null) : null);
 			this.node = new Node(options,
 					IdentitySource.of(options, memberId, memberId == Node.NO_MEMBER,
 							discovers ? new NodeDiscovery(options, ID) : null, new NodeStorage("test", this)),

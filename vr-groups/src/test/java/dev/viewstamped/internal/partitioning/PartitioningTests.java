@@ -1,5 +1,6 @@
 package dev.viewstamped.internal.partitioning;
 
+import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -8,7 +9,9 @@ import dev.viewstamped.Command;
 import dev.viewstamped.ReplicaUnavailableException;
 import dev.viewstamped.ReplicatedCommand;
 import dev.viewstamped.autoconfigure.VrProperties;
+import dev.viewstamped.internal.boot.config.FormationSettings;
 import dev.viewstamped.internal.boot.config.GroupSettingsFactory;
+import dev.viewstamped.internal.boot.config.Launch;
 import dev.viewstamped.internal.boot.config.PropertiesVrConnectionDetails;
 import dev.viewstamped.internal.feature.lock.LockExtension;
 import dev.viewstamped.internal.feature.lock.LockSettings;
@@ -83,7 +86,8 @@ class PartitioningTests {
 
 	private ReplicaGroupBuilder builder() {
 		VrProperties properties = Binder.get(this.environment).bindOrCreate("vr", VrProperties.class);
-		GroupSettingsFactory settings = new GroupSettingsFactory(properties,
+		GroupSettingsFactory settings = new GroupSettingsFactory(
+				new FormationSettings(properties, Launch.DEVELOPMENT, List.of(), Clock.systemUTC()),
 				new PropertiesVrConnectionDetails(properties, this.environment, "localhost"), this.environment, null,
 				null, HeapBudget.sharedBy(1));
 		return ReplicaGroup.builder(settings.create()).severalGroups(Partitioning::new);

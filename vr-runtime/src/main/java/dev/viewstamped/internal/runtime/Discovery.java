@@ -98,9 +98,6 @@ final class Discovery {
 
 	private volatile boolean started;
 
-	/** Whether the one-time check for a leftover first-rollout setting has run. */
-	private boolean rolloutChecked;
-
 	Discovery(DiscoverySettings settings, PolicySettings policy, NodeDiscovery state, ReplicaTransport transport,
 			Supplier<NodeReport> reports, Mailbox mailbox, Timeline timeline, Time time, GroupThreads threads) {
 		this.settings = settings;
@@ -214,7 +211,7 @@ final class Discovery {
 		}
 		Set<String> unasked = new HashSet<>(instances);
 		unasked.removeAll(round.results().keySet());
-		return PlatformRules.withInstances(round, instances, probe(unasked), platform.hasRecordedGroup(), this.policy);
+		return PlatformRules.withInstances(round, instances, probe(unasked), platform.hasRecordedGroup());
 	}
 
 	/**
@@ -268,7 +265,7 @@ final class Discovery {
 		if (replica != null && GroupSummary.of(replica) != null) {
 			reportOtherGroups(round, replica);
 		}
-		checkFirstRollout(round);
+
 		Decision decision = node.onRound(round);
 		if (logger.isTraceEnabled()) {
 			logger.trace(decision + " after " + round);
@@ -288,30 +285,6 @@ final class Discovery {
 				.formatted(Header.format(lost)) + ". A new group is forming";
 			logger.error(NodeWatch.name(this.reports.get()) + ": " + message);
 			this.timeline.add(TimelineEvent.Type.RECOVERY, node.report(), message + ".");
-		}
-	}
-
-	/**
-	 * Warn once if {@code vr.bootstrap=first-rollout} is still set after the rollout that
-	 * introduced this library. The rollout counts as over if the probes find a group, and
-	 * no instance that answers without this library.
-	 */
-	private void checkFirstRollout(Round round) {
-		if (!this.policy.isFirstRollout() || this.rolloutChecked) {
-			return;
-		}
-		boolean unmarked = round.results().values().stream().anyMatch(ProbeResult.Unmarked.class::isInstance);
-		boolean othersWait = round.results()
-			.values()
-			.stream()
-			.anyMatch((result) -> result instanceof ProbeResult.NoGroup it && !it.address().equals(this.ownAddress));
-		if (round.groups().isEmpty() && !unmarked && !othersWait) {
-			return;
-		}
-		this.rolloutChecked = true;
-		if (!round.groups().isEmpty() && !unmarked) {
-			logger.warn(
-					"'vr.bootstrap=first-rollout' is still set, although the group exists. Remove it. Otherwise, a rollout in which the new instances cannot reach the old ones completes, and loses the state");
 		}
 	}
 

@@ -1,5 +1,8 @@
 package dev.viewstamped.internal.runtime;
 
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -148,8 +151,10 @@ final class NodePublisher {
 		this.publishedNanos = now;
 		this.last = report;
 		NodeReport node = new NodeReport(this.group, report, report.primary(),
-				(diagnosis != null) ? diagnosis.withCommands(this.commands) : null, connections, counters,
-				this.disk.report());
+				(diagnosis != null) ? diagnosis.withAdvice(this.commands,
+						LocalDate.ofInstant(Instant.EPOCH.plusNanos(this.time.wallClockNanos()), ZoneOffset.UTC))
+						: null,
+				connections, counters, this.disk.report());
 		this.healthy = diagnosis == null && node.isAvailable();
 		this.publisher.accept(node);
 		this.watch.accept(node, now);

@@ -1,5 +1,6 @@
 package dev.viewstamped.internal.status;
 
+import java.time.LocalDate;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
@@ -24,21 +25,23 @@ import org.jspecify.annotations.Nullable;
  * @param condition the condition
  * @param unreachable the connections to the members that are needed but unreachable
  * @param commands the shell commands that the description suggests to operators
+ * @param today the date that the message suggests for {@code vr.bootstrap-date}
  */
-public record Diagnosis(Condition condition, List<ConnectionReport> unreachable, ShellCommands commands) {
+public record Diagnosis(Condition condition, List<ConnectionReport> unreachable, ShellCommands commands,
+		LocalDate today) {
 
 	private static final String MAY_BE_ALIVE = "Their connections are still open, so they may only be busy or paused. Check their request threads, CPU and garbage collections. Stop a process that hangs for good";
 
 	public Diagnosis(Condition condition, List<ConnectionReport> unreachable) {
-		this(condition, unreachable, ShellCommands.GENERIC);
+		this(condition, unreachable, ShellCommands.GENERIC, LocalDate.EPOCH);
 	}
 
 	public Diagnosis(Condition condition) {
 		this(condition, List.of());
 	}
 
-	public Diagnosis withCommands(ShellCommands newCommands) {
-		return new Diagnosis(this.condition, this.unreachable, newCommands);
+	public Diagnosis withAdvice(ShellCommands newCommands, LocalDate date) {
+		return new Diagnosis(this.condition, this.unreachable, newCommands, date);
 	}
 
 	public Code code() {
@@ -59,7 +62,7 @@ public record Diagnosis(Condition condition, List<ConnectionReport> unreachable,
 	 * @param durable whether the replica stores its state on disk
 	 */
 	public GroupCondition describe(boolean durable) {
-		ConditionText text = new ConditionText(durable, this.commands);
+		ConditionText text = new ConditionText(durable, this.commands, this.today);
 		String message = text.of(this.condition);
 		if (!this.unreachable.isEmpty()) {
 			message += this.unreachable.stream()

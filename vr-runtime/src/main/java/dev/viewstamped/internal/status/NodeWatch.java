@@ -10,7 +10,6 @@ import dev.viewstamped.internal.diagnostics.ConditionText;
 import dev.viewstamped.internal.diagnostics.DecisionText;
 import dev.viewstamped.internal.diagnostics.ForcedRecoveryText;
 import dev.viewstamped.internal.protocol.message.Header;
-import dev.viewstamped.internal.protocol.model.GroupAge;
 import dev.viewstamped.internal.protocol.model.Member;
 import dev.viewstamped.internal.protocol.replica.report.Condition;
 import dev.viewstamped.internal.protocol.replica.report.ForcedRecoveryOutcome;
@@ -160,9 +159,7 @@ public final class NodeWatch {
 					+ " because none of the members "
 					+ replica.configuration().members().stream().map(Member::memberId).toList() + " had any state. "
 					+ ((report.storage() != null) ? ConditionText.CHECK_MOUNT
-							: "This is expected on the first start. If the group existed before, its data is lost")
-					+ (GroupAge.isProvisional(replica.groupId())
-							? ". The group is provisional, and yields to any older one" : "");
+							: "This is expected on the first start. If the group existed before, its data is lost");
 			// Log at INFO for a one-member group in memory mode, since it always starts
 			// empty
 			if (replica.configuration().size() == 1 && report.storage() == null) {

@@ -3,12 +3,14 @@ package dev.viewstamped.internal.status;
 import java.util.List;
 
 import dev.viewstamped.internal.diagnostics.ForcedRecoveryText;
+import dev.viewstamped.internal.diagnostics.SettingText;
 import dev.viewstamped.internal.protocol.message.Header;
 import dev.viewstamped.internal.protocol.model.GroupAncestry;
 import dev.viewstamped.internal.protocol.model.Member;
 import dev.viewstamped.internal.protocol.model.Succession;
 import dev.viewstamped.internal.protocol.replica.report.AutopilotReport;
 import dev.viewstamped.internal.protocol.replica.report.ReplicaReport;
+import dev.viewstamped.internal.protocol.replica.report.Status;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -44,6 +46,16 @@ public final class VoterWarnings {
 				? "The group has two voters and tolerates no crash. A crash stops it, but a recovery at the other voter loses nothing. Run at least three instances"
 						+ ONLY_READY
 				: "The group has one voter and tolerates no crash. Run at least three instances" + ONLY_READY;
+	}
+
+	/** Warn if the running instances could not form a group after a full stop. */
+	public static @Nullable String formation(ReplicaReport replica) {
+		AutopilotReport autopilot = replica.membership().autopilot();
+		int instances = replica.configuration().size() + replica.membership().standbys().size();
+		return (autopilot == null || replica.status() != Status.NORMAL || instances >= autopilot.instancesToForm())
+				? null
+				: "The group is too small to form again after a full stop, which needs %s instances. Run more, or set %s"
+					.formatted(autopilot.instancesToForm(), SettingText.of("vr.discovery.min-instances", instances));
 	}
 
 	public static @Nullable String location(ReplicaReport replica) {

@@ -38,14 +38,13 @@ final class ConnectHints {
 			case "301", "302", "303", "307", "308" ->
 				(!secure && location != null && location.startsWith("https:")) ? EXPECTS_TLS : noEndpoint(path);
 			case "401", "404" -> noEndpoint(path);
-			case "403" -> ". Without 'vr.transport.secret', a replica only accepts connections from its own machine";
 			default -> "";
 		};
 	}
 
 	private static String noEndpoint(String path) {
 		return ". That server has no endpoint at '" + path
-				+ "'. Check that it runs a replica with the same 'vr.transport.port', 'vr.transport.path' and context path";
+				+ "'. Check that it runs a replica with the same 'vr.transport.port', 'vr.transport.path' and context path, and that both sides have 'vr.transport.secret'";
 	}
 
 	/**

@@ -42,7 +42,7 @@ public final class SharedSecret {
 				? new SecretKeySpec(secret.getBytes(StandardCharsets.UTF_8), ALGORITHM) : null;
 	}
 
-	boolean isSet() {
+	public boolean isSet() {
 		return this.key != null;
 	}
 

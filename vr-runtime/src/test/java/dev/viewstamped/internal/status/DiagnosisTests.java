@@ -1,6 +1,7 @@
 package dev.viewstamped.internal.status;
 
 import java.nio.file.Path;
+import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -21,6 +22,7 @@ import dev.viewstamped.internal.protocol.model.Digest;
 import dev.viewstamped.internal.protocol.model.GroupAge;
 import dev.viewstamped.internal.protocol.model.Member;
 import dev.viewstamped.internal.protocol.model.Versions;
+import dev.viewstamped.internal.protocol.replica.options.PolicySettings.OnStateLoss;
 import dev.viewstamped.internal.protocol.replica.options.ShellCommands;
 import dev.viewstamped.internal.protocol.replica.report.Condition;
 import dev.viewstamped.internal.protocol.replica.report.Condition.Recovering.Phase;
@@ -60,7 +62,7 @@ public class DiagnosisTests {
 				new Condition.LogMismatch(1, 2),
 				new Condition.Discovering(false, Condition.Discovering.Reason.OTHER_GROUP, List.of("a")),
 				new Condition.Fenced("A copy"));
-		assertThat(conditions).map(new ConditionText(true, ShellCommands.GENERIC)::of)
+		assertThat(conditions).map(new ConditionText(true, ShellCommands.GENERIC, LocalDate.EPOCH)::of)
 			.allMatch((text) -> text.contains(ConditionText.SAVE_DIRECTORY));
 	}
 
@@ -95,11 +97,11 @@ public class DiagnosisTests {
 	}
 
 	@Test
-	void singleInstanceWithoutUsableDataIsOfferedOneStep() {
-		ConditionText text = new ConditionText(true, ShellCommands.GENERIC);
+	void singleInstanceWithoutUsableDataIsToldHowToFindItFirst() {
+		ConditionText text = new ConditionText(true, ShellCommands.GENERIC, LocalDate.EPOCH);
 		assertThat(text.of(new Condition.BootstrapRefused(List.of(0), 1, null)))
-			.contains("Mount its volume", "also forbids a restore")
-			.doesNotContain("vr.join", "vr.bootstrap=auto", "recovery");
+			.containsSubsequence("volume is mounted", "vr.bootstrap-date=1970-01-01 (VR_BOOTSTRAPDATE=1970-01-01)")
+			.doesNotContain("vr.join", "recovery");
 		assertThat(text.of(new Condition.BootstrapRefused(List.of(0), 1, "damaged"))).contains("recovery")
 			.doesNotContain("vr.restore.from", "vr.join", "vr.bootstrap=auto");
 	}
@@ -142,18 +144,18 @@ public class DiagnosisTests {
 
 	@Test
 	void durableGroupWithoutStateIsToldToCheckItsVolumesFirst() {
-		assertThat(List.of(new Condition.StateLost(List.of(1, 2), 2, 7, false),
+		assertThat(List.of(new Condition.StateLost(List.of(1, 2), 2, 7, OnStateLoss.WAIT),
 				new Condition.BootstrapRefused(List.of(0), 3, null),
 				new Condition.Discovering(true, Condition.Discovering.Reason.REFUSED, List.of("a")),
 				new Condition.Discovering(true, Condition.Discovering.Reason.TOO_FEW, List.of("a")),
 				new Condition.Recovering(Phase.PROBING)))
-			.map(new ConditionText(true, ShellCommands.GENERIC)::of)
+			.map(new ConditionText(true, ShellCommands.GENERIC, LocalDate.EPOCH)::of)
 			.allSatisfy((text) -> assertThat(text).contains("mounted").doesNotContain("vr.on-state-loss"));
 	}
 
 	@Test
 	void offerOfARecoverySaysThatItCanLoseWrites() {
-		assertThat(new ConditionText(true, ShellCommands.GENERIC).ifMajorityIsGone(List.of(1, 2)))
+		assertThat(new ConditionText(true, ShellCommands.GENERIC, LocalDate.EPOCH).ifMajorityIsGone(List.of(1, 2)))
 			.contains("can lose the latest");
 	}
 
@@ -287,10 +289,11 @@ public class DiagnosisTests {
 
 	@Test
 	void onlySurvivorIsToldToContinue() {
-		assertThat(new Diagnosis(new Condition.StateLost(List.of(1, 2), 2, 7, false)).describe(false).message())
+		assertThat(
+				new Diagnosis(new Condition.StateLost(List.of(1, 2), 2, 7, OnStateLoss.WAIT)).describe(false).message())
 			.contains("POST /actuator/vr/recovery");
-		assertThat(new Diagnosis(new Condition.StateLost(List.of(1, 2), 2, -1, false)).describe(false).message())
-			.doesNotContain("POST /actuator/vr/recovery");
+		assertThat(new Diagnosis(new Condition.StateLost(List.of(1, 2), 2, -1, OnStateLoss.WAIT)).describe(false)
+			.message()).doesNotContain("POST /actuator/vr/recovery");
 	}
 
 	@Test
@@ -301,7 +304,7 @@ public class DiagnosisTests {
 		List<Condition> conditions = new ArrayList<>(List.of(new Condition.NoQuorum(1, 3), new Condition.NoPrimary(0),
 				new Condition.PrimaryUnreachable(0), new Condition.Joining("b:1", members), fetching,
 				new Condition.EnteringEpoch(2, fetching), new Condition.Standby(3, 1, 0, null),
-				new Condition.StateLost(List.of(1), 2, -1, false), new Condition.CannotRecover(2, 3),
+				new Condition.StateLost(List.of(1), 2, -1, OnStateLoss.WAIT), new Condition.CannotRecover(2, 3),
 				new Condition.BootstrapRefused(List.of(1), 3, null),
 				new Condition.RestoreBlocked(List.of(1), Map.of(), Map.of(), List.of(2)),
 				new Condition.Retired(members, 0, 1, false), new Condition.NotAMember("b:1", members),
@@ -329,7 +332,8 @@ public class DiagnosisTests {
 					List.of("a:1"), reason));
 		}
 		assertThat(conditions).<Class<?>>map(Object::getClass).contains(Condition.class.getPermittedSubclasses());
-		assertThat(conditions).map(new ConditionText(false, ShellCommands.GENERIC)::of).doesNotHaveDuplicates();
+		assertThat(conditions).map(new ConditionText(false, ShellCommands.GENERIC, LocalDate.EPOCH)::of)
+			.doesNotHaveDuplicates();
 		assertThat(conditions)
 			.flatMap((it) -> List.of(ConditionGuide.of(it, true, null), ConditionGuide.of(it, false, null)))
 			.allSatisfy((guide) -> assertThat(Path.of("..", guide.split("See ")[1])).isRegularFile());
@@ -360,11 +364,12 @@ public class DiagnosisTests {
 
 	@Test
 	void lostStateSaysWhetherTheGroupWaitsForAnOperator() {
-		assertThat(new Diagnosis(new Condition.StateLost(List.of(1, 2), 2, 7, false)).describe(false).message())
+		assertThat(
+				new Diagnosis(new Condition.StateLost(List.of(1, 2), 2, 7, OnStateLoss.WAIT)).describe(false).message())
 			.contains("waits for you")
 			.doesNotContain("by itself");
-		assertThat(new Diagnosis(new Condition.StateLost(List.of(1, 2), 2, 7, true)).describe(false).message())
-			.contains("continues by itself");
+		assertThat(new Diagnosis(new Condition.StateLost(List.of(1, 2), 2, 7, OnStateLoss.CONTINUE)).describe(false)
+			.message()).contains("continues by itself");
 	}
 
 }

@@ -2,10 +2,12 @@ package dev.viewstamped.internal.embedded;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.UUID;
 import java.util.concurrent.locks.ReentrantLock;
 
 import dev.viewstamped.autoconfigure.VrConnectionDetails;
 import dev.viewstamped.internal.boot.actuate.ManagementPorts;
+import dev.viewstamped.internal.boot.config.SecretCheck;
 import dev.viewstamped.internal.runtime.HeapBudget;
 import org.jspecify.annotations.Nullable;
 
@@ -14,7 +16,7 @@ import org.springframework.core.env.Environment;
 /**
  * A group whose replicas run in one JVM, as their application contexts share it.
  */
-public final class EmbeddedGroup implements VrConnectionDetails, ManagementPorts {
+public final class EmbeddedGroup implements VrConnectionDetails, ManagementPorts, SecretCheck.OwnSecret {
 
 	private final int number;
 
@@ -30,6 +32,8 @@ public final class EmbeddedGroup implements VrConnectionDetails, ManagementPorts
 	private final MemberDirectories directories;
 
 	private final ReentrantLock preparationLock;
+
+	private final String secret;
 
 	/**
 	 * Create group 0 on a single host.
@@ -48,6 +52,7 @@ public final class EmbeddedGroup implements VrConnectionDetails, ManagementPorts
 		this.ports = new MemberPorts(ports);
 		this.directories = new MemberDirectories(number);
 		this.preparationLock = (first != null) ? first.preparationLock : new ReentrantLock();
+		this.secret = (first != null) ? first.secret : UUID.randomUUID().toString();
 	}
 
 	/**
@@ -60,6 +65,11 @@ public final class EmbeddedGroup implements VrConnectionDetails, ManagementPorts
 
 	public int number() {
 		return this.number;
+	}
+
+	@Override
+	public String secret() {
+		return this.secret;
 	}
 
 	HeapBudget heapBudget() {

@@ -3,7 +3,6 @@ package dev.viewstamped.internal.embedded;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 
 import dev.viewstamped.autoconfigure.VrConnectionDetails;
 import dev.viewstamped.internal.boot.config.StorageChoice;
@@ -78,6 +77,11 @@ public final class EmbeddedMember implements ApplicationContextInitializer<Confi
 
 		@Override
 		public boolean mayBootstrap() {
+			return true;
+		}
+
+		@Override
+		public boolean permitsBootstrap(boolean byDefault) {
 			return true;
 		}
 
@@ -217,9 +221,7 @@ public final class EmbeddedMember implements ApplicationContextInitializer<Confi
 	 */
 	private void assignStorageMode(ConfigurableEnvironment environment) {
 		environment.getPropertySources().remove(BEAN_NAME);
-		Binder binder = Binder.get(environment);
-		if (Stream.of(STORAGE_MODE, DIRECTORY)
-			.noneMatch((name) -> StringUtils.hasText(binder.bind(name, String.class).orElse(null)))) {
+		if (!StorageChoice.isNamed(Binder.get(environment))) {
 			this.properties.putIfAbsent(STORAGE_MODE, "memory");
 		}
 		addProperties(environment);

@@ -4,6 +4,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 
+import dev.viewstamped.internal.boot.config.Launch;
+import dev.viewstamped.internal.boot.config.StorageChoice;
 import dev.viewstamped.internal.boot.config.VrPropertiesCheck;
 import dev.viewstamped.internal.spi.StartupException;
 import dev.viewstamped.internal.spi.boot.OnFullReplicaCondition;
@@ -60,12 +62,16 @@ class EmbeddedModeListener implements ApplicationListener<ApplicationContextInit
 					+ "web server, which embedded mode requires");
 			return;
 		}
+		if (!StorageChoice.isNamed(binder) && Launch.of(context.getClassLoader()) == Launch.DEPLOYED) {
+			throw StorageChoice.notNamed();
+		}
 		becomeFirstMember(event, first, groups, size);
 	}
 
 	private static boolean mayEmbed(Binder binder) {
 		boolean enabled = binder.bind("vr.enabled", Boolean.class).orElse(true);
-		boolean replica = OnFullReplicaCondition.matches(binder);
+		boolean replica = OnFullReplicaCondition.matches(binder)
+				&& !binder.bind("vr.mode", String.class).orElse("").strip().equalsIgnoreCase("single");
 		return enabled && replica && !isSet(binder, "vr.members") && !isSet(binder, "vr.join")
 				&& !isSet(binder, "vr.discovery.dns");
 	}

@@ -1,6 +1,7 @@
 package dev.viewstamped.internal.group;
 
 import java.nio.file.Path;
+import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
@@ -23,7 +24,9 @@ import dev.viewstamped.ReplicatedQuery;
 import dev.viewstamped.ReplicatedState;
 import dev.viewstamped.autoconfigure.VrConnectionDetails;
 import dev.viewstamped.autoconfigure.VrProperties;
+import dev.viewstamped.internal.boot.config.FormationSettings;
 import dev.viewstamped.internal.boot.config.GroupSettingsFactory;
+import dev.viewstamped.internal.boot.config.Launch;
 import dev.viewstamped.internal.boot.config.PropertiesVrConnectionDetails;
 import dev.viewstamped.internal.feature.event.EventExtension;
 import dev.viewstamped.internal.feature.lock.LockExtension;
@@ -231,9 +234,10 @@ class ReplicaGroupTests {
 	private ReplicaGroupBuilder builder() {
 		VrProperties properties = Binder.get(this.environment).bindOrCreate("vr", VrProperties.class);
 		VrConnectionDetails details = new PropertiesVrConnectionDetails(properties, this.environment, "localhost");
-		return ReplicaGroup
-			.builder(new GroupSettingsFactory(properties, details, this.environment, null, null, HeapBudget.sharedBy(1))
-				.create());
+		return ReplicaGroup.builder(new GroupSettingsFactory(
+				new FormationSettings(properties, Launch.DEVELOPMENT, List.of(), Clock.systemUTC()), details,
+				this.environment, null, null, HeapBudget.sharedBy(1))
+			.create());
 	}
 
 	private ReplicaGroup startThreadReporter() {

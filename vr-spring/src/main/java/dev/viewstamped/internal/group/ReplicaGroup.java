@@ -215,6 +215,7 @@ public final class ReplicaGroup implements GroupContext, AutoCloseable {
 			this.handlers.checkState();
 		}
 		this.extensions.forEach((extension) -> extension.register(beans));
+		this.service.setExpendableFeatures(() -> this.extensions.stream().allMatch(GroupExtension::isExpendable));
 		this.validator.checkHandlers();
 		this.groups.register();
 		this.registered = true;

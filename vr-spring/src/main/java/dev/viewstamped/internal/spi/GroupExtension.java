@@ -57,6 +57,14 @@ public interface GroupExtension {
 	}
 
 	/**
+	 * Return whether a group may continue by itself although it may have lost this
+	 * extension's latest commands. Called on the event loop, where it may read its maps.
+	 */
+	default boolean isExpendable() {
+		return true;
+	}
+
+	/**
 	 * Return the problems that this extension can report, by their kind. A kind such as
 	 * {@code backup} becomes the health detail {@code backupWarning}, and a tag of the
 	 * meter {@code vr.warning}. Called once.

@@ -2,11 +2,13 @@ package dev.viewstamped.simulator.autopilot;
 
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 
 import dev.viewstamped.internal.diagnostics.ForcedRecoveryText;
 import dev.viewstamped.internal.protocol.message.Commit;
+import dev.viewstamped.internal.protocol.message.Join;
 import dev.viewstamped.internal.protocol.message.Ping;
 import dev.viewstamped.internal.protocol.message.Pong;
 import dev.viewstamped.internal.protocol.message.ProposeSuccessor;
@@ -27,6 +29,58 @@ import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
 @DisabledIfSystemProperty(named = "seed", matches = ".+")
 @Tag("thorough")
 class AutopilotContinuityTests extends DefaultSettingsStories {
+
+	@Test
+	void survivorWithAMapWaitsForTheOperator() {
+		this.fleet.template().expendable = false;
+		this.fleet.run(3, (fleet) -> {
+			fleet.load(5);
+			Instance survivor = fleet.member(2);
+			fleet.isolate(survivor);
+			fleet.later(3);
+			List.of(fleet.member(0), fleet.member(1)).forEach(this::crashAndRestart);
+			fleet.heal();
+			fleet.later(60);
+			expectCondition(survivor, "waits for you", "VR_ONSTATELOSS=continue", "/actuator/vr/recovery");
+			survivor.recover(Set.of());
+			fleet.settle();
+		});
+	}
+
+	@Test
+	void copyOfAMapWaitsForTheOperator() {
+		this.fleet.template().expendable = false;
+		this.fleet.run(4, (fleet) -> {
+			fleet.settle();
+			Instance removed = fleet.member(3);
+			fleet.isolate(removed);
+			fleet.until("it is dismissed", () -> membership().standbys().isEmpty());
+			drop((packet) -> packet.message() instanceof Join);
+			fleet.heal();
+			fleet.until("it has given up its replica", () -> !removed.hasState());
+			fleet.instances().stream().filter((it) -> it != removed).forEach(this::crashAndRestart);
+			fleet.packets().setFilter(null);
+			fleet.later(60);
+			expectCondition(removed, "has kept a copy", "/actuator/vr/recovery");
+			expectCondition(fleet.instances().getLast(), removed.address() + " has kept a copy");
+			removed.recover(Set.of());
+			fleet.settle();
+		});
+	}
+
+	@Test
+	void groupWithAMapDoesNotResumeOnceItHasYielded() {
+		this.fleet.template().expendable = false;
+		this.fleet.run(1, (fleet) -> {
+			Instance older = fleet.member(0);
+			List<Instance> younger = formSecondGroup(older);
+			fleet.heal();
+			fleet.until("they yield", () -> younger.stream().noneMatch(Instance::isReady));
+			older.kill();
+			fleet.later(90);
+			expect(younger.stream().noneMatch(Instance::isReady), "they lack the writes of the older group");
+		});
+	}
 
 	@Test
 	void survivorThatWasCutOffEndsAllSessions() {
@@ -62,7 +116,7 @@ class AutopilotContinuityTests extends DefaultSettingsStories {
 	}
 
 	@Test
-	void survivorThatWasCaughtUpKeepsTheSessions() {
+	void survivorThatSeemsCaughtUpEndsAllSessions() {
 		this.fleet.template().usesFeatures = true;
 		this.fleet.run(3, (fleet) -> {
 			GroupChecker first = logIn();
@@ -71,7 +125,8 @@ class AutopilotContinuityTests extends DefaultSettingsStories {
 			fleet.later(15);
 			others.forEach((it) -> fleet.startAt(it.host()));
 			fleet.settle();
-			expect(fleet.continuity().isAnyoneLoggedIn(fleet.any(), first), "the sessions go on");
+			expect(!fleet.continuity().isAnyoneLoggedIn(fleet.any(), first), "nothing proves its log complete");
+			expect(outOfContactSeconds(fleet.member(2)) < 1, "the time after the exits does not count");
 			fleet.later(10);
 		});
 	}
@@ -145,12 +200,15 @@ class AutopilotContinuityTests extends DefaultSettingsStories {
 		this.fleet.heal();
 		others.forEach((it) -> this.fleet.startAt(it.host()));
 		this.fleet.later(20);
-		expect(Objects.requireNonNull(survivor.report().recovered()).succession().sessionsEnded(),
-				"the sessions have ended");
+		expect(outOfContactSeconds(survivor) > 15, "it reports how long it was cut off");
+	}
+
+	private static double outOfContactSeconds(Instance survivor) {
+		return Objects.requireNonNull(survivor.report().recovered()).succession().outOfContactNanos() / 1e9;
 	}
 
 	@Test
-	void survivorThatHeardThePrimaryButLackedEntriesEndsAllSessions() {
+	void survivorThatHeardThePrimaryButLackedEntriesWasOutOfContact() {
 		this.fleet.template().usesFeatures = true;
 		this.fleet.run(3, (fleet) -> {
 			logIn();
@@ -161,6 +219,7 @@ class AutopilotContinuityTests extends DefaultSettingsStories {
 			List.of(fleet.member(0), fleet.member(1)).forEach(this::crashAndRestart);
 			fleet.packets().setFilter(null);
 			fleet.settle();
+			expect(outOfContactSeconds(fleet.member(2)) > 15, "it reports how long it has lagged");
 		});
 	}
 
@@ -218,12 +277,15 @@ class AutopilotContinuityTests extends DefaultSettingsStories {
 	@Test
 	void completeLogNeedsNoPauseAndNoJump() {
 		this.fleet.template().usesFeatures = true;
+		this.fleet.template().expendable = false;
+		this.fleet.template().minInstances = 2;
 		this.fleet.run(2, (fleet) -> {
-			logIn();
+			GroupChecker first = logIn();
 			Instance survivor = fleet.member(1);
 			crashAndRestart(fleet.member(0));
 			fleet.settle();
 			expect(hasContinued(), "there has been a recovery");
+			expect(fleet.continuity().isAnyoneLoggedIn(survivor, first), "the sessions go on");
 			Snapshot state = Objects.requireNonNull(survivor.features()).service().snapshot();
 			expect(!state.mapNames().contains(StateLayout.RECOVERY), "locks are granted at once");
 			fleet.later(10);

@@ -9,7 +9,6 @@ import dev.viewstamped.internal.node.Node;
 import dev.viewstamped.internal.node.NodeState;
 import dev.viewstamped.internal.protocol.message.Header;
 import dev.viewstamped.internal.protocol.message.HelloResponse;
-import dev.viewstamped.internal.protocol.message.Join;
 import dev.viewstamped.internal.protocol.message.PeerMessage;
 import dev.viewstamped.internal.protocol.message.Ping;
 import dev.viewstamped.internal.protocol.message.PrepareOk;
@@ -35,49 +34,18 @@ import static dev.viewstamped.simulator.autopilot.fleet.FleetOptions.SECOND;
 class AutopilotLifeTests extends FleetStories {
 
 	@Test
-	void twoInstancesFormAGroupAfterFifteenSeconds() {
-		this.fleet.template().minInstances = null;
-		this.fleet.run(0, (fleet) -> {
-			fleet.start();
-			fleet.later(10);
-			fleet.start();
-			double seconds = fleet.until("they form a group", fleet::isSettled);
-			expect(seconds > 15 && seconds < 18, "the answer has been the same for 15 s");
-			fleet.start();
-			fleet.settle();
-			expectVoters(0, 1, 2);
-		});
-	}
-
-	@Test
-	void processThatHasSeenAGroupFormsNoSmallOne() {
+	void instancesThatDnsListsAloneFormNoSmallGroup() {
 		this.fleet.template().useDefaults();
 		this.fleet.run(3, (fleet) -> {
-			List<Instance> members = fleet.instances();
-			fleet.packets().setFilter((packet) -> (packet.message() instanceof Join) ? Verdict.DROP : Verdict.PASS);
-			Instance late = fleet.start();
-			fleet.until("it has found the group", () -> late.state() instanceof NodeState.Joining);
-			members.forEach(Instance::crash);
-			fleet.later(40);
-			expectCondition(late, "do not answer, and may still serve");
-		});
-	}
-
-	@Test
-	void smallGroupYieldsToAnOlderOneWithoutAQuorum() {
-		this.fleet.template().minInstances = null;
-		this.fleet.run(3, (fleet) -> {
-			Instance survivor = fleet.member(0);
-			fleet.member(1).kill();
-			fleet.member(2).kill();
-			fleet.dns().hide(survivor);
-			fleet.isolate(survivor);
-			Instance alone = fleet.start();
-			fleet.until("it forms a group", alone::isReady);
+			fleet.instances().forEach(fleet.dns()::hide);
+			Instance[] added = { fleet.start(), fleet.start() };
+			fleet.isolate(added);
+			fleet.later(120);
+			expectCondition(added[0], "needs 3 instances", "VR_DISCOVERY_MININSTANCES=2");
+			fleet.dns().repair();
 			fleet.heal();
-			fleet.later(15);
-			expect(survivor.state() instanceof NodeState.Active, "the older state stays");
-			expectCondition(alone, "yields to group", "it is younger");
+			fleet.settle();
+			expect(fleet.groups().size() == 1, "they have joined the group");
 		});
 	}
 
@@ -107,14 +75,15 @@ class AutopilotLifeTests extends FleetStories {
 			fleet.later(30);
 			expect(fleet.groups().size() == 1, "no second group forms");
 			expect(later.get(0).condition() instanceof Condition.Discovering it && !it.noGroup(), "it is not ready");
-			expectCondition(later.get(0), "HTTP status 403", "vr.bootstrap=first-rollout", "loses the state");
+			expectCondition(later.get(0), "HTTP status 403", "vr.bootstrap-date=" + Fleet.TODAY,
+					"replaced by an empty one");
 		});
 	}
 
 	@Test
 	void installationsStayApartWhenAnAddressIsReused() {
-		this.fleet.template().minInstances = null;
 		this.fleet.run(3, (fleet) -> {
+			fleet.template().minInstances = 1;
 
 			Instance crashed = fleet.member(2);
 			crashed.kill();

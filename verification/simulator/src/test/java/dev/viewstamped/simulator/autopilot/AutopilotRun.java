@@ -89,6 +89,7 @@ public final class AutopilotRun {
 		PolicySettings settings = DeployedSettings.draw(this.random, this.fleet.options());
 		this.fleet.use(settings);
 		this.template.usesFeatures = settings.continues() || settings.durable();
+		this.template.expendable = this.random.nextBoolean();
 		this.fleet.run(0, (empty) -> {
 			install(settings);
 			for (int steps = this.random.nextInt(6, 20); steps > 0 && !this.fleet.instances().isEmpty(); steps--) {
@@ -119,15 +120,16 @@ public final class AutopilotRun {
 	 * Form the first group as the guide says for each value of {@code vr.bootstrap}.
 	 */
 	private void install(PolicySettings settings) {
-		if (settings.isFirstRollout()) {
+		if (settings.bootstrapDate() != null && settings.mayBootstrap()) {
+			this.fleet.note("BOOTSTRAP_DATE");
 			IntStream.range(0, this.random.nextInt(4)).forEach((index) -> this.fleet.endpoints().startWithoutLibrary());
 		}
-		if (!settings.mayBootstrap()) {
+		if (!Fleet.permitsGroup(settings)) {
 			this.template.bootstrap = Bootstrap.AUTO;
 		}
 		form();
 		this.fleet.endpoints().stopThoseWithoutLibrary();
-		if (!settings.mayBootstrap() && !this.fleet.groups().isEmpty()) {
+		if (!Fleet.permitsGroup(settings) && !this.fleet.groups().isEmpty()) {
 			// Roll out the setting, which is only for the time after the first start
 			this.template.use(settings);
 			for (int count = this.fleet.instances().size(); count > 0 && !this.fleet.instances().isEmpty(); count--) {
@@ -138,14 +140,14 @@ public final class AutopilotRun {
 	}
 
 	private void form() {
-		boolean small = this.template.minCount() < 3 && this.template.bootstrap == Bootstrap.AUTO
+		boolean small = this.template.fullCount() < 3 && this.template.bootstrapDate == null
 				&& this.random.nextInt(5) == 0;
 		this.fleet.dns().slowLookups(0, (this.faulty && this.random.nextInt(3) == 0) ? 3 * SECOND : SECOND / 20);
 		if (this.random.nextInt(4) == 0) {
 			this.fleet.note("SLOW_PROBES");
 			this.fleet.slowProbes(0, this.random.nextLong(SECOND, 8 * SECOND));
 		}
-		for (int count = small ? this.random.nextInt(this.template.minCount(), 3) : Math.max(this.template.fullCount(),
+		for (int count = small ? this.random.nextInt(this.template.fullCount(), 3) : Math.max(this.template.fullCount(),
 				this.template.members + this.random.nextInt(4)); count > 0; count--) {
 			start();
 		}
@@ -275,7 +277,7 @@ public final class AutopilotRun {
 	 * after the two have met.
 	 */
 	private void formSecondGroup() {
-		if (this.template.minCount() > 1) {
+		if (this.template.fullCount() > 1) {
 			return;
 		}
 		List<Instance> first = this.fleet.instances();

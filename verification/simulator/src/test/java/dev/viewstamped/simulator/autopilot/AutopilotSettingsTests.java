@@ -13,6 +13,7 @@ import dev.viewstamped.simulator.autopilot.fleet.Fleet;
 import dev.viewstamped.simulator.autopilot.fleet.Instance;
 import dev.viewstamped.simulator.autopilot.fleet.ServiceRule;
 import dev.viewstamped.simulator.autopilot.fleet.Template;
+import dev.viewstamped.simulator.autopilot.fleet.Volume;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
@@ -58,6 +59,27 @@ class AutopilotSettingsTests extends DefaultSettingsStories {
 	}
 
 	@Test
+	void instancesWhoseVolumesAreMissingWaitOnceTheDateHasPassed() {
+		Fleet durable = new Fleet(DURABLE, false);
+		durable.template().bootstrap = Bootstrap.ON_DATE;
+		durable.template().bootstrapDate = Fleet.TODAY;
+		durable.run(3, (fleet) -> {
+			fleet.settle();
+			fleet.template().bootstrapDate = Fleet.TODAY.minusDays(2);
+			fleet.startReady();
+			List<Volume> volumes = fleet.instances().stream().map(Instance::volume).toList();
+			fleet.instances().forEach(Instance::kill);
+			List<Instance> empty = List.of(fleet.start(), fleet.start(), fleet.start());
+			fleet.later(60);
+			expectCondition(empty.getFirst(), "volumes are mounted", "VR_BOOTSTRAPDATE=" + Fleet.TODAY);
+			empty.forEach(Instance::kill);
+			volumes.forEach(fleet::resume);
+			fleet.settle();
+			expect(fleet.groups().size() == 1, "the group has resumed");
+		});
+	}
+
+	@Test
 	void oneOfTwoRequiredInstancesFormsNoGroup() {
 		this.fleet.template().minInstances = 2;
 		this.fleet.run(0, (fleet) -> {
@@ -88,7 +110,7 @@ class AutopilotSettingsTests extends DefaultSettingsStories {
 	@Test
 	void markerKeepsAFirstRolloutFromReplacingAGroupBehindAProxy() {
 		this.fleet.template().peers = Peers.PLATFORM;
-		this.fleet.template().bootstrap = Bootstrap.FIRST_ROLLOUT;
+		this.fleet.template().bootstrapDate = Fleet.TODAY;
 		this.fleet.endpoints().startWithoutLibrary();
 		this.fleet.run(3, (fleet) -> {
 			fleet.endpoints().stopThoseWithoutLibrary();

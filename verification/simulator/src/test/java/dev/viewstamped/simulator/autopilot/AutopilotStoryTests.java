@@ -54,7 +54,7 @@ class AutopilotStoryTests extends FleetStories {
 						new Member(1, fleet.address((id == 1) ? 3 : 1)), new Member(2, fleet.address(2)));
 				Instance instance = fleet.start();
 				instance.prober().pause(4 * SECOND);
-				Action form = new Action.Form(new Configuration(0, founders), id, false);
+				Action form = new Action.Form(new Configuration(0, founders), id);
 				instance.process().command((node) -> node.follow(form));
 			}
 			fleet.later(4);

@@ -26,10 +26,8 @@ import dev.viewstamped.internal.protocol.message.Prepare;
 import dev.viewstamped.internal.protocol.message.PrepareOk;
 import dev.viewstamped.internal.protocol.message.ProposeSuccessor;
 import dev.viewstamped.internal.protocol.message.StartEpoch;
-import dev.viewstamped.internal.protocol.model.GroupAge;
 import dev.viewstamped.internal.protocol.model.Lifecycle;
 import dev.viewstamped.internal.protocol.model.Operation;
-import dev.viewstamped.internal.protocol.replica.options.PolicySettings.OnStateLoss;
 import dev.viewstamped.internal.protocol.replica.report.Condition;
 import dev.viewstamped.internal.protocol.replica.report.Status;
 import dev.viewstamped.simulator.autopilot.fleet.Fleet;
@@ -58,10 +56,11 @@ class AutopilotWaitTests extends DefaultSettingsStories {
 	@Test
 	void guideListsTheExceptionsOfTheCheck() throws IOException {
 		assertListed("reference/discovery-rules.md", "When a group waits", ServiceRule.Wait.SILENT_REPLICA,
-				ServiceRule.Wait.TWO_GROUPS, ServiceRule.Wait.REPLACED_GROUP, ServiceRule.Wait.SETTINGS);
+				ServiceRule.Wait.INCOMPLETE_LOG, ServiceRule.Wait.TWO_GROUPS, ServiceRule.Wait.REPLACED_GROUP,
+				ServiceRule.Wait.SETTINGS);
 		assertListed("reference/volume-rules.md", "When an operator is needed", ServiceRule.Wait.MISSING_DIRECTORIES,
 				ServiceRule.Wait.COPY, ServiceRule.Wait.TWO_GROUPS, ServiceRule.Wait.SETTINGS);
-		assertThat(ServiceRule.Wait.values()).hasSize(6);
+		assertThat(ServiceRule.Wait.values()).hasSize(7);
 	}
 
 	private static void assertListed(String page, String heading, ServiceRule.Wait... exceptions) throws IOException {
@@ -208,46 +207,16 @@ class AutopilotWaitTests extends DefaultSettingsStories {
 		});
 	}
 
-	@Test
-	void twoOfThreeFormAGroupBesideAPodWithoutAProcess() {
-		formBesidePodWithoutProcess(2);
-	}
-
-	@Test
-	void threeOfFourFormAGroupBesideAPodWithoutAProcess() {
-		formBesidePodWithoutProcess(3);
-	}
-
-	private void formBesidePodWithoutProcess(int healthy) {
-		this.fleet.run(0, (fleet) -> {
-			fleet.createPod();
-			IntStream.range(0, healthy).forEach((index) -> fleet.start());
-			double seconds = fleet.until("they form a group", fleet::isSettled);
-			expect(seconds > 30 && seconds < 36, "the answer has been the same for 30 s");
-			expect(GroupAge.isProvisional(fleet.checker().id()), "the group is provisional");
-		});
-	}
-
-	@Test
-	void silentAddressStillBlocksTheFirstGroup() {
-		this.fleet.run(0, (fleet) -> {
-			fleet.endpoints().silence(fleet.createPod());
-			IntStream.range(0, 4).forEach((index) -> fleet.start());
-			fleet.later(60);
-			expect(fleet.groups().isEmpty(), "no group forms");
-		});
-	}
-
 	/**
 	 * To the new instances, the old ones look like pods without a process.
 	 */
 	@Test
-	void rolloutToAnotherPortStallsWithAFullSurgeAndAnEviction() {
+	void rolloutToAnotherPortStallsWhileAnOldPodIsLeft() {
 		this.fleet.run(0, (fleet) -> {
 			List<Integer> old = List.of(fleet.createPod(), fleet.createPod(), fleet.createPod());
 			IntStream.range(0, 3).forEach((index) -> fleet.start());
 			fleet.later(45);
-			fleet.dns().unpin(old.get(0));
+			old.subList(0, 2).forEach(fleet.dns()::unpin);
 			fleet.later(60);
 			expect(fleet.groups().isEmpty(), "no second group forms");
 		});
@@ -255,6 +224,7 @@ class AutopilotWaitTests extends DefaultSettingsStories {
 
 	@Test
 	void twoInstancesThatCrashSecondsApartFormAnEmptyGroup() {
+		this.fleet.template().minInstances = 2;
 		this.fleet.run(2, (fleet) -> {
 			fleet.settle();
 			Instance second = fleet.member(1);
@@ -294,19 +264,6 @@ class AutopilotWaitTests extends DefaultSettingsStories {
 	}
 
 	@Test
-	void settingToWaitKeepsAFewInstancesFromReplacingAGroupThatTheyHaveSeen() {
-		this.fleet.template().onStateLoss = OnStateLoss.WAIT;
-		this.fleet.run(2, (fleet) -> {
-			Instance second = fleet.member(1);
-			Instance restarted = crashAndRestart(fleet.member(0));
-			await(() -> restarted.memberId() >= 0);
-			crashAndRestart(second);
-			fleet.later(60);
-			expectCondition(restarted, "needs 3 instances", "start more");
-		});
-	}
-
-	@Test
 	void recoveryWaitsForAnInstanceThatHasRegainedItsState() {
 		this.fleet.run(3, (fleet) -> {
 			fleet.settle();
@@ -332,13 +289,15 @@ class AutopilotWaitTests extends DefaultSettingsStories {
 			stopAllUntil(Instance::hasState);
 			fleet.settle();
 			expect(!fleet.continuity().hasLostWrites(), "no write is lost");
-			expect(fleet.continuity().isAnyoneLoggedIn(fleet.any(), first), "the sessions go on");
+			expect(!fleet.continuity().isAnyoneLoggedIn(fleet.any(), first),
+					"nothing proves that, so the sessions end");
 		});
 	}
 
 	@Test
 	void replacementThatHasOnlySeenTheStoppingGroupFormsAnEmptyOne() {
 		this.fleet.run(3, (fleet) -> {
+			fleet.template().minInstances = 1;
 			fleet.settle();
 			stopAllUntil((replacement) -> replacement.state() instanceof NodeState.Joining);
 			fleet.settle();
@@ -375,6 +334,7 @@ class AutopilotWaitTests extends DefaultSettingsStories {
 		for (int millis = 0; millis < 400; millis += 100) {
 			Fleet fleet = new Fleet(new FleetOptions(millis, 3, 10 * SECOND, false, false, 10), false);
 			fleet.template().useDefaults();
+			fleet.template().expendable = true;
 			fleet.run(5, (running) -> {
 				fleet.later(2);
 				fleet.instances().subList(0, 3).forEach(DefaultSettingsStories::announceStop);
@@ -627,6 +587,7 @@ class AutopilotWaitTests extends DefaultSettingsStories {
 
 	@Test
 	void applicationThatIsNeverReadyGetsThreeVoters() {
+		this.fleet.template().minInstances = 1;
 		this.fleet.template().readyAfterNanos = Template.NEVER;
 		this.fleet.run(0, (fleet) -> {
 			Instance first = fleet.start();
@@ -688,6 +649,7 @@ class AutopilotWaitTests extends DefaultSettingsStories {
 	@Test
 	void outdatedReportDoesNotUndoAnAnnouncedStop() {
 		this.fleet.run(3, (fleet) -> {
+			fleet.template().minInstances = 1;
 			fleet.settle();
 			Instance cutOff = fleet.member(2);
 			Instance[] others = { fleet.member(0), fleet.member(1) };

@@ -15,12 +15,14 @@ import dev.viewstamped.simulator.network.PacketSimulator;
 import dev.viewstamped.simulator.network.PacketSimulator.Verdict;
 
 /**
- * The steps of stories about a group in memory mode with the default settings.
+ * The steps of stories about a group in memory mode with the default settings. Its state
+ * is expendable, unless a story says otherwise.
  */
 abstract class DefaultSettingsStories extends FleetStories {
 
 	DefaultSettingsStories() {
 		this.fleet.template().useDefaults();
+		this.fleet.template().expendable = true;
 	}
 
 	/**
@@ -59,6 +61,7 @@ abstract class DefaultSettingsStories extends FleetStories {
 	List<Instance> formSecondGroup(Instance older) {
 		this.fleet.dns().hide(older);
 		this.fleet.isolate(older);
+		this.fleet.template().minInstances = 1;
 		return List.of(this.fleet.startReady(), this.fleet.startReady(), this.fleet.startReady());
 	}
 

@@ -20,7 +20,7 @@ import static dev.viewstamped.simulator.check.InvariantViolation.check;
 
 /**
  * A run in which two events happen to a settled {@link Deployment} with the default
- * settings, under load.
+ * settings and a map in its state, under load.
  *
  * @param instances the number of instances at the start
  * @param offsetSeconds the time between the events
@@ -32,9 +32,8 @@ record PairRun(int instances, PlatformEvent first, PlatformEvent second, double 
 	 * An offset on each side of every timer: the heartbeat (0.1 s), the notice of a stop
 	 * (0.3), the view change (1), a restart and the replacement of a process that has
 	 * exited (2), an automatic recovery and a stable answer (3), discovery's patience
-	 * (5), the replacement of a silent member (10), a small group (15), the drain (20),
-	 * the end of a fault (22), refusing addresses and stopped replicas (30), and a
-	 * group's resumption (60).
+	 * (5), the replacement of a silent member (10), the drain (20), the end of a fault
+	 * (22), stopped replicas (30), and a group's resumption (60).
 	 */
 	static final List<Double> OFFSETS = List.of(0.0, 0.2, 0.6, 1.5, 2.3, 4.0, 7.0, 12.0, 17.0, 21.0, 24.5, 35.0, 65.0);
 

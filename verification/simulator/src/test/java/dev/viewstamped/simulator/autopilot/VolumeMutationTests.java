@@ -47,8 +47,8 @@ class VolumeMutationTests {
 			new Mutation("is promoted before its state is stored",
 					"return this.durable && !this.resumed && this.storedSequence == 0;", "return false;", REJOINING,
 					"STORY", "S38-STORED-BEFORE-VOTE"),
-			new Mutation("forms a small group by default", "return !this.durable && this.minInstances == null;",
-					"return this.minInstances == null;", "twoEmptyInstancesWaitForTheDirectory", "STORY"),
+			new Mutation("forms a small group by default", "this.minInstances, autopilot.voters()",
+					"this.minInstances, 1", "twoEmptyInstancesWaitForTheDirectory", "STORY"),
 			new Mutation("restores only up to the commit-number", "List<Entry> entries = stored.entries();",
 					"List<Entry> entries = stored.entries().stream().filter((it) -> it.opNumber() <= persistent.commitNumber()).toList();",
 					"wholeLogOfADirectoryHasTheWriteFromJustBeforeAPowerFailure", "STORY"),
@@ -58,9 +58,9 @@ class VolumeMutationTests {
 					"epochWhoseFirstPrimaryHasStoppedWaitsForNoTimeout", "L13-LIVENESS-SEAMLESS"),
 			new Mutation("resumes beside a larger group", "return this.own.isSmallerThan(other) ||", "return",
 					"strayInstanceDoesNotWinWhileProductionHasNoQuorum", "STORY"),
-			new Mutation("stays provisional for good",
-					"&& this.voters < Configuration.MIN_FAULT_TOLERANT && this.epoch <= 1", "",
-					"provisionalGroupThatHasHadThreeVotersIgnoresAStaleDisk", "STORY"));
+			new Mutation("keeps its group after it has left for a successor",
+					"!groupId.equals(this.discovery.memory().history().storedGroup())", "false",
+					"voterThatHasLeftForASuccessorDoesNotResumeItsGroup", "STORY"));
 
 	private static final Mutation REPAIR_DELETES = new Mutation("repair deletes",
 			"String path = setAside().move(this.groupName, now);",

@@ -476,19 +476,7 @@ class VolumeStoryTests extends FleetStories {
 	}
 
 	@Test
-	void provisionalGroupYieldsToALateDirectory() {
-		this.fleet.run(0, (fleet) -> {
-			Volume late = volumeOfSingleInstance();
-			fleet.template().minInstances = 1;
-			Instance empty = fleet.start();
-			expect(fleet.until("it serves", empty::isReady) >= 15, "it has waited for late directories");
-			Instance original = fleet.resume(late);
-			fleet.until("the original serves alone", () -> original.isReady() && empty.isFenced());
-		});
-	}
-
-	@Test
-	void provisionalGroupThatHasHadThreeVotersIgnoresAStaleDisk() {
+	void groupThatHasGrownFromOneIgnoresAStaleDisk() {
 		this.fleet.run(0, (fleet) -> {
 			Volume old = volumesOfThree().get(0);
 			fleet.template().minInstances = 1;
@@ -548,6 +536,34 @@ class VolumeStoryTests extends FleetStories {
 			expect(volume.holds(fleet.checker(), 2), "the directory has the old state");
 			fleet.resume(takeVolume(removed));
 			fleet.settle();
+		});
+	}
+
+	/** The successor has admitted nobody yet, and is down when the other two return. */
+	@Test
+	void voterThatHasLeftForASuccessorDoesNotResumeItsGroup() {
+		this.fleet.run(3, (fleet) -> {
+			fleet.settle();
+			Instance survivor = fleet.member(0);
+			Volume leaving = takeVolume(fleet.member(1));
+			Volume unaware = takeVolume(fleet.member(2));
+			fleet.later(5);
+			survivor.recover(Set.of(1, 2));
+			fleet.until("the successor serves", survivor::isReady);
+			fleet.callers().write(survivor);
+			fleet.awaitCalls();
+			fleet.packets().setFilter((packet) -> (packet.message() instanceof Join) ? Verdict.DROP : Verdict.PASS);
+			Instance voter = fleet.resume(leaving);
+			fleet.until("the voter has left", () -> voter.state() instanceof NodeState.Joining);
+			takeVolume(voter);
+			Volume successor = takeVolume(survivor);
+			fleet.packets().setFilter(null);
+			List<Instance> old = List.of(fleet.resume(leaving), fleet.resume(unaware));
+			fleet.later(30);
+			expect(old.stream().noneMatch(Instance::isReady), "the old group does not serve again");
+			fleet.resume(successor);
+			fleet.settle();
+			expect(!fleet.continuity().hasLostWrites(), "no write is lost");
 		});
 	}
 

@@ -13,6 +13,7 @@ import dev.viewstamped.internal.protocol.replica.port.CapturedState;
 import dev.viewstamped.internal.protocol.replica.report.Role;
 import dev.viewstamped.internal.protocol.state.BackupFile;
 import dev.viewstamped.internal.protocol.state.BackupHeader;
+import dev.viewstamped.internal.protocol.state.StateLayout;
 import dev.viewstamped.simulator.check.CanonicalLog;
 import dev.viewstamped.simulator.check.InvariantViolation;
 import dev.viewstamped.simulator.check.Progress;
@@ -88,7 +89,7 @@ public final class BackupTaker {
 	private static BackupFile writtenAndRead(CapturedState captured) {
 		try {
 			ByteArrayOutputStream file = new ByteArrayOutputStream();
-			captured.toBackup("simulated", Instant.EPOCH, (length) -> {
+			captured.toBackup("simulated", Instant.EPOCH, StateLayout.UNDIVIDED, (length) -> {
 			}).write(file);
 			byte[] bytes = file.toByteArray();
 			return BackupFile.read(() -> new ByteArrayInputStream(bytes), 0);

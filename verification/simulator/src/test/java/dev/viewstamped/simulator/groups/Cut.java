@@ -15,6 +15,7 @@ import java.util.concurrent.CompletableFuture;
 import dev.viewstamped.internal.map.key.Partition;
 import dev.viewstamped.internal.protocol.replica.port.CapturedState;
 import dev.viewstamped.internal.protocol.state.BackupFile;
+import dev.viewstamped.internal.protocol.state.StateLayout;
 import dev.viewstamped.internal.shard.model.GroupDirectory;
 import dev.viewstamped.internal.shard.model.ShardEntry;
 import dev.viewstamped.internal.shard.routing.ShardAdmin;
@@ -196,7 +197,7 @@ final class Cut {
 		this.deployment.groups().forEach(SimulatedGroup::discardState);
 		this.deployment.committed().restore(stored());
 		this.states.forEach((number, state) -> {
-			BackupFile file = state.toBackup("group", Instant.EPOCH, (length) -> {
+			BackupFile file = state.toBackup("group", Instant.EPOCH, StateLayout.UNDIVIDED, (length) -> {
 			});
 			this.deployment.events()
 				.after(this.random.nextLong(5 * MAX_POLL_NANOS), () -> this.deployment.group(number).restore(file));

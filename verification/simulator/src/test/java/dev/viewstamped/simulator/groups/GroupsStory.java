@@ -22,6 +22,7 @@ import dev.viewstamped.internal.protocol.message.PeerMessage;
 import dev.viewstamped.internal.protocol.message.Prepare;
 import dev.viewstamped.internal.protocol.message.Request;
 import dev.viewstamped.internal.protocol.state.BackupFile;
+import dev.viewstamped.internal.protocol.state.StateLayout;
 import dev.viewstamped.internal.shard.model.GroupDirectory;
 import dev.viewstamped.internal.shard.model.ShardEntry;
 import dev.viewstamped.simulator.check.InvariantViolation;
@@ -233,7 +234,7 @@ final class GroupsStory {
 	 */
 	BackupFile backUp(int group) {
 		return Objects.requireNonNull(primary(group).replica().captureState(committed().opNumber(group)))
-			.toBackup("group", Instant.EPOCH, (length) -> {
+			.toBackup("group", Instant.EPOCH, StateLayout.UNDIVIDED, (length) -> {
 			});
 	}
 

@@ -27,6 +27,7 @@ import dev.viewstamped.internal.map.MapStatus;
 import dev.viewstamped.internal.map.MapStatus.MigrationStatus;
 import dev.viewstamped.internal.map.key.Partition;
 import dev.viewstamped.internal.protocol.replica.port.CapturedState;
+import dev.viewstamped.internal.protocol.state.StateLayout;
 import dev.viewstamped.internal.shard.model.GroupDirectory;
 import dev.viewstamped.simulator.SimulationFailure;
 import dev.viewstamped.simulator.check.InvariantViolation;
@@ -381,7 +382,7 @@ public final class ModelRun {
 		return () -> {
 			group(1).discardState();
 			committed().restore(List.of(new StoredGroup(0, state.snapshot().get())));
-			group(0).restore(state.toBackup("group", Instant.EPOCH, (length) -> {
+			group(0).restore(state.toBackup("group", Instant.EPOCH, StateLayout.UNDIVIDED, (length) -> {
 			}));
 		};
 	}

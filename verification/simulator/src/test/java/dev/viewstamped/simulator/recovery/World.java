@@ -109,7 +109,7 @@ final class World {
 	void runOnPlatform(BiConsumer<World, SimulatedPlatform> steps) {
 		SimulatedPlatform platform = new SimulatedPlatform(this);
 		this.autopilot = new AutopilotOptions(this.options.size(), 10 * RecoveryOptions.TIMEOUT_NANOS,
-				20 * RecoveryOptions.TIMEOUT_NANOS, "", false, platform);
+				20 * RecoveryOptions.TIMEOUT_NANOS, "", null, platform);
 		run((world) -> steps.accept(world, platform));
 	}
 

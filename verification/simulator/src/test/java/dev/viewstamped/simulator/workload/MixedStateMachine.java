@@ -169,6 +169,11 @@ public final class MixedStateMachine implements StateMachine, CallClassifier {
 	}
 
 	@Override
+	public boolean isExpendable() {
+		return this.recorder.isExpendable() && this.service.isExpendable();
+	}
+
+	@Override
 	public Snapshot snapshot() {
 		return SnapshotParts.union(this.recorder.snapshot(), this.service.snapshot());
 	}

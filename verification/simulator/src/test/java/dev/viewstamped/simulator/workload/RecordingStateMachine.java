@@ -56,6 +56,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class RecordingStateMachine implements StateMachine, CallClassifier {
 
+	private boolean expendable;
+
 	/** The kind of command that nobody waits for, like the release of a lock. */
 	public static final String UNAWAITED = "unawaited";
 
@@ -163,6 +165,16 @@ public final class RecordingStateMachine implements StateMachine, CallClassifier
 	 */
 	public void checkQuotaWith(long bytes) {
 		this.largestQuotaBytes = bytes;
+	}
+
+	/** Stand in for an application that has no data of its own, or that has some. */
+	public void setExpendable(boolean expendable) {
+		this.expendable = expendable;
+	}
+
+	@Override
+	public boolean isExpendable() {
+		return this.expendable;
 	}
 
 	@Override

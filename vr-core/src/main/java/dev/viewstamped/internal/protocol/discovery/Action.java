@@ -48,7 +48,7 @@ public sealed interface Action {
 	/**
 	 * Run the bootstrap protocol as one of the founders, with a new process ID.
 	 */
-	record Form(Configuration founders, int memberId, boolean provisional) implements Action {
+	record Form(Configuration founders, int memberId) implements Action {
 	}
 
 	/**

@@ -62,7 +62,7 @@ public final class Discoverer {
 		KnownReplicas known = before.known().after(seen, history.resolved());
 		DiscoveryMemory memory = new DiscoveryMemory(history, before.contacts().after(seen), known,
 				before.findings().after(seen, known),
-				(hasState || !seen.round().groups().isEmpty()) ? before.formation().afterFindingGroup()
+				(hasState || !seen.round().groups().isEmpty()) ? before.formation().withoutFounders()
 						: before.formation(),
 				before.standoff().after(seen, history), before.deferred(),
 				(hasState || seen.local().waiting()) ? null : before.attempt());

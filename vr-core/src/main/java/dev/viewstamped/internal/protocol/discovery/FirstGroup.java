@@ -5,7 +5,6 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.UUID;
@@ -18,8 +17,6 @@ import dev.viewstamped.internal.protocol.model.Configuration;
 import dev.viewstamped.internal.protocol.model.Member;
 import dev.viewstamped.internal.protocol.model.Placement;
 import dev.viewstamped.internal.protocol.model.Spread;
-import dev.viewstamped.internal.protocol.replica.options.PolicySettings;
-import dev.viewstamped.internal.protocol.replica.options.PolicyTiming;
 import dev.viewstamped.internal.protocol.replica.report.Condition.Discovering;
 import dev.viewstamped.internal.protocol.replica.report.Condition.Discovering.Reason;
 import org.jspecify.annotations.Nullable;
@@ -40,8 +37,6 @@ final class FirstGroup {
 
 	private final Observations seen;
 
-	private final PolicySettings settings;
-
 	private final Round round;
 
 	/** The discovered instances that have reported having no group, by address. */
@@ -53,7 +48,7 @@ final class FirstGroup {
 	FirstGroup(DiscoveryMemory memory, Observations seen) {
 		this.memory = memory;
 		this.seen = seen;
-		this.settings = seen.settings();
+
 		this.round = seen.round();
 		for (String address : this.round.answer()) {
 			if (this.round.result(address) instanceof ProbeResult.NoGroup it) {
@@ -71,7 +66,7 @@ final class FirstGroup {
 	 * Advance the formation after a round that has found no group to join.
 	 */
 	static DiscoveryMemory remember(DiscoveryMemory before, Observations seen) {
-		Formation formation = before.formation().afterAnswer(seen.round().answer(), seen.nowNanos());
+		Formation formation = before.formation().afterAnswer(seen.round().answer());
 		FirstGroup group = new FirstGroup(before.with(formation), seen);
 		if (group.missingAnswers() != null) {
 			// Keep the founders chosen so far. If each slow probe reset them, the
@@ -79,7 +74,7 @@ final class FirstGroup {
 			return before.with(formation);
 		}
 		return before.with((group.obstacle() != null) ? formation.withoutFounders()
-				: formation.afterChoice(group.digest(group.founders()), group.awaitsOthers(), seen.nowNanos()));
+				: formation.afterChoice(group.digest(group.founders()), seen.nowNanos()));
 	}
 
 	Decision decide() {
@@ -89,14 +84,15 @@ final class FirstGroup {
 			return obstacle;
 		}
 		List<String> founders = founders();
-		if (awaitsOthers()) {
-			return soon(Rule.AWAIT_OTHERS, Reason.AWAITING_OTHERS, founders);
-		}
+
 		// Wait until every instance has chosen the same founders, and no other instance
 		// still runs a replica from an earlier attempt, which could form a second group
 		UUID digest = digest(founders);
 		List<String> unsettled = addresses((it) -> (it.hasMemberId() && !founders.contains(it.address()))
 				|| !digest.equals(isSelf(it) ? this.memory.plan() : it.plan()));
+		if (this.heir != null && !isSelf(this.heir)) {
+			return soon(Rule.AWAIT_FOUNDERS, Reason.OTHER_COPY, founders);
+		}
 		if (!unsettled.isEmpty()) {
 			return soon(Rule.AWAIT_AGREEMENT, Reason.UNSETTLED, unsettled);
 		}
@@ -108,41 +104,16 @@ final class FirstGroup {
 		}
 		Configuration members = new Configuration(0,
 				IntStream.range(0, founders.size()).mapToObj((id) -> new Member(id, founders.get(id))).toList());
-		boolean provisional = mayOvertakeDirectories() || (this.settings.formsSmallGroups()
-				&& (founders.size() < this.seen.autopilot().voters() || !vacant().isEmpty()));
-		return new Decision(Rule.FORM,
-				new Action.Form(members, founders.indexOf(this.round.ownAddress()), provisional));
-	}
-
-	/**
-	 * Return the addresses that refuse connections and are assumed to have no process,
-	 * such as a pod whose image cannot be pulled. A running older release that uses other
-	 * ports refuses connections too. To rule that out, the result is empty unless two
-	 * thirds of all addresses have answered, which is more than the extra pods that a
-	 * rolling update starts.
-	 */
-	private List<String> vacant() {
-		boolean lasting = this.memory.formation()
-			.sameAnswerWithoutGroup()
-			.hasLasted(PolicyTiming.REFUSAL_NANOS, this.seen.nowNanos());
-		long answering = this.round.answer()
-			.stream()
-			.filter((it) -> this.round.result(it) instanceof ProbeResult.NoGroup)
-			.count();
-		return (this.settings.formsSmallGroups() && lasting && 3 * answering >= 2L * this.round.answer().size())
-				? this.round.answer()
-					.stream()
-					.filter((it) -> this.round.hasFailed(it, ProbeResult.Unknown.Cause.REFUSED))
-					.toList()
-				: List.of();
+		return new Decision(Rule.FORM, new Action.Form(members, founders.indexOf(this.round.ownAddress())));
 	}
 
 	/**
 	 * Return the decision to wait for a group that is about to form. The instance reports
-	 * readiness meanwhile only with {@code vr.bootstrap=first-rollout}.
+	 * readiness meanwhile only on the bootstrap date, so that a rollout that adds this
+	 * library goes on.
 	 */
 	private Decision soon(Rule rule, Reason reason, List<String> subjects) {
-		return Decision.waiting(rule, new Discovering(this.settings.isFirstRollout(), reason, subjects));
+		return Decision.waiting(rule, new Discovering(this.seen.isBootstrapDate(), reason, subjects));
 	}
 
 	/**
@@ -156,22 +127,21 @@ final class FirstGroup {
 		if (this.round.ownAddress().isEmpty()) {
 			return new Discovering(false, Reason.NOT_LISTED, this.round.answer());
 		}
-		List<String> vacant = vacant();
+
 		List<String> unmarked = new ArrayList<>();
 		List<String> blocking = new ArrayList<>();
 		for (String address : this.round.answer()) {
 			switch (this.round.result(address)) {
-				case ProbeResult.Unmarked it when !this.settings.isFirstRollout() ->
+				case ProbeResult.Unmarked it when !this.seen.isBootstrapDate() ->
 					unmarked.add(address + " (HTTP status " + it.status() + ")");
-				case ProbeResult.Unknown it when !vacant.contains(address) ->
-					blocking.add(address + " (" + it.problem() + ")");
+				case ProbeResult.Unknown it -> blocking.add(address + " (" + it.problem() + ")");
 				case ProbeResult.OtherInstallation it ->
 					blocking.add("%s (belongs to the installation '%s', but this instance to '%s')".formatted(address,
 							it.name(), this.memory.history().installation()));
 				case ProbeResult.InGroup _ -> blocking.add(address + " (has stopped with the state of a group)");
 				case ProbeResult.NoGroup it when it.address().isEmpty() ->
 					blocking.add(address + " (has not found its own address)");
-				case ProbeResult.Unmarked _, ProbeResult.Unknown _, ProbeResult.NoGroup _ -> {
+				case ProbeResult.Unmarked _, ProbeResult.NoGroup _ -> {
 				}
 			}
 		}
@@ -189,63 +159,34 @@ final class FirstGroup {
 		if (!this.participants.containsKey(this.round.ownAddress())) {
 			return Decision.waiting(Rule.AWAIT_ANSWERS, new Discovering(false, Reason.NOT_LISTED, this.round.answer()));
 		}
-		// An instance refuses only an empty group
-		List<String> refusing = addresses((it) -> isSelf(it) ? this.memory.history().refuses() : it.refuses());
-		if (!refusing.isEmpty() && this.heir == null) {
-			return Decision.waiting(Rule.REFUSE_TO_FORM,
-					new Discovering(true, Reason.REFUSED, refusing, minInstances(), null));
-		}
 		if (this.heir != null) {
-			return awaitSilentReplicas(isSelf(this.heir) ? Reason.RETAINED : Reason.SILENT_REPLICAS, List.of());
+			return obstacleToHeir(this.heir);
 		}
-		if (this.participants.size() >= minInstances()) {
-			return null;
+		String missingVolume = this.seen.autopilot().missingVolume();
+		if (missingVolume != null) {
+			return Decision.waiting(Rule.AWAIT_VOLUME,
+					new Discovering(false, Reason.NO_VOLUME_TO_FORM, List.of(missingVolume)));
 		}
-		if (!mayBeSmall()) {
-			return Decision.waiting(Rule.AWAIT_MIN_INSTANCES, new Discovering(true, Reason.TOO_FEW,
-					List.copyOf(this.participants.keySet()), minInstances(), null));
+		List<String> refusing = addresses((it) -> isSelf(it) ? this.memory.history().refuses() : it.refuses());
+		if (!refusing.isEmpty()) {
+			return Decision.waiting(Rule.REFUSE_TO_FORM, new Discovering(true, Reason.REFUSED, refusing));
 		}
-		// An empty group yields if the old group reappears at the vacant addresses,
-		// whereas an heir's group would replace it
-		return awaitSilentReplicas(Reason.SILENT_REPLICAS, vacant());
-	}
-
-	private @Nullable Decision awaitSilentReplicas(Reason reason, List<String> ignored) {
-		List<String> silent = this.memory.findings()
-			.awaited()
-			.stream()
-			.map(Member::address)
-			.filter((address) -> !ignored.contains(address))
-			.toList();
-		return silent.isEmpty() ? null
-				: Decision.waiting(Rule.AWAIT_SILENT_REPLICAS, new Discovering(true, reason, silent));
-	}
-
-	private boolean mayBeSmall() {
-		return this.settings.formsSmallGroups() && (this.memory.groupId() == null || this.settings.continues())
-				&& this.round.answer()
-					.stream()
-					.noneMatch((it) -> this.round.result(it) instanceof ProbeResult.Unmarked);
-	}
-
-	private boolean awaitsOthers() {
-		boolean hasWaitedForOthers = this.memory.formation()
-			.sameAnswer()
-			.hasLasted(PolicyTiming.SMALL_GROUP_NANOS, this.seen.nowNanos());
-		return this.heir == null && (this.participants.size() < minInstances() || mayOvertakeDirectories())
-				&& !hasWaitedForOthers;
+		int needed = this.seen.settings().minInstances(this.seen.autopilot());
+		return (this.participants.size() >= needed) ? null : Decision.waiting(Rule.AWAIT_MIN_INSTANCES,
+				new Discovering(true, Reason.TOO_FEW, List.copyOf(this.participants.keySet()), needed, null));
 	}
 
 	/**
-	 * Return whether so few instances are empty that those with the directories may just
-	 * be late.
+	 * Return why the heir must not continue by itself. Nothing proves its copy complete.
 	 */
-	private boolean mayOvertakeDirectories() {
-		return this.settings.durable() && this.participants.size() < Configuration.MIN_FAULT_TOLERANT;
-	}
-
-	private int minInstances() {
-		return Objects.requireNonNullElse(this.settings.minInstances(), this.seen.autopilot().voters());
+	private @Nullable Decision obstacleToHeir(ProbeResult.NoGroup holder) {
+		List<String> silent = this.memory.findings().awaited().stream().map(Member::address).toList();
+		if (!silent.isEmpty()) {
+			return Decision.waiting(Rule.AWAIT_SILENT_REPLICAS,
+					new Discovering(true, isSelf(holder) ? Reason.RETAINED : Reason.SILENT_REPLICAS, silent));
+		}
+		return (!isSelf(holder) || this.seen.local().mayLoseCommands()) ? null
+				: Decision.waiting(Rule.AWAIT_OPERATOR, new Discovering(true, Reason.RETAINED, List.of()));
 	}
 
 	/**

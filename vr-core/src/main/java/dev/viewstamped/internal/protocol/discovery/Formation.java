@@ -9,34 +9,26 @@ import org.jspecify.annotations.Nullable;
 /**
  * How far an instance has come in agreeing on the founders of a {@link FirstGroup}.
  *
- * @param sameAnswer since when the lookups have returned the same addresses
- * @param sameAnswerWithoutGroup the same, but at most since a group was last found
+ * @param answer the addresses that the latest lookup has returned
  * @param sameFounders since when this instance has chosen the same founders among them
  * @param plan a digest of those addresses and founders, once the instance is ready to
  * form that group
  */
-record Formation(Debounce sameAnswer, Debounce sameAnswerWithoutGroup, Debounce sameFounders, @Nullable UUID plan) {
+record Formation(List<String> answer, Debounce sameFounders, @Nullable UUID plan) {
 
-	static final Formation NONE = new Formation(Debounce.NONE, Debounce.NONE, Debounce.NONE, null);
+	static final Formation NONE = new Formation(List.of(), Debounce.NONE, null);
 
-	Formation afterAnswer(List<String> answer, long nowNanos) {
-		Formation next = new Formation(this.sameAnswer.observe(answer, nowNanos),
-				this.sameAnswerWithoutGroup.observe(answer, nowNanos), this.sameFounders, this.plan);
-		return answer.equals(this.sameAnswer.observed()) ? next : next.withoutFounders();
+	Formation afterAnswer(List<String> next) {
+		return next.equals(this.answer) ? this : new Formation(next, Debounce.NONE, null);
 	}
 
-	Formation afterChoice(UUID digest, boolean awaitsOthers, long nowNanos) {
+	Formation afterChoice(UUID digest, long nowNanos) {
 		Debounce same = this.sameFounders.observe(digest, nowNanos);
-		return new Formation(this.sameAnswer, this.sameAnswerWithoutGroup, same,
-				(same.hasLasted(PolicyTiming.STABLE_NANOS, nowNanos) && !awaitsOthers) ? digest : null);
-	}
-
-	Formation afterFindingGroup() {
-		return new Formation(this.sameAnswer, Debounce.NONE, Debounce.NONE, null);
+		return new Formation(this.answer, same, same.hasLasted(PolicyTiming.STABLE_NANOS, nowNanos) ? digest : null);
 	}
 
 	Formation withoutFounders() {
-		return new Formation(this.sameAnswer, this.sameAnswerWithoutGroup, Debounce.NONE, null);
+		return new Formation(this.answer, Debounce.NONE, null);
 	}
 
 }

@@ -15,10 +15,12 @@ import org.jspecify.annotations.Nullable;
  * @param memberId the ID of that replica, or of the one in its directory
  * @param group the group of that replica, if it has state
  * @param voters the replicas whose consent its automatic forced recovery is asking for
+ * @param mayLoseCommands whether its suspended replica or its retained state may serve
+ * without an operator, although it may lack acknowledged commands
  * @param shutdown the application's shutdown, if it has begun
  */
 public record LocalState(boolean waiting, @Nullable ReplicaReport report, int memberId, @Nullable GroupSummary group,
-		List<Member> voters, @Nullable Shutdown shutdown) {
+		List<Member> voters, boolean mayLoseCommands, @Nullable Shutdown shutdown) {
 
 	@Nullable Condition condition() {
 		return (this.report != null) ? this.report.condition() : null;

@@ -15,6 +15,16 @@ import dev.viewstamped.internal.protocol.replica.report.Condition;
 public record Observations(PolicySettings settings, AutopilotOptions autopilot, Round round, LocalState local,
 		long nowNanos, long wallClockNanos) {
 
+	/** Return whether this process may take part in a new group now. */
+	boolean mayBootstrap() {
+		return this.settings.mayBootstrap() && !this.settings.awaitsBootstrapDate(this.wallClockNanos)
+				&& this.autopilot.missingVolume() == null;
+	}
+
+	boolean isBootstrapDate() {
+		return this.settings.isBootstrapDate(this.wallClockNanos);
+	}
+
 	/**
 	 * Return what the local replica and each probed one say about their groups.
 	 */

@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-import dev.viewstamped.internal.protocol.replica.options.PolicySettings;
 import dev.viewstamped.internal.protocol.replica.port.InstanceInventory;
 import dev.viewstamped.internal.protocol.replica.port.InstanceInventory.ListedReplica;
 import org.jspecify.annotations.Nullable;
@@ -40,11 +39,13 @@ public final class PlatformRules {
 	 * @param recordsGroup whether the marker records an earlier group
 	 */
 	public static Round withInstances(Round round, List<String> instances, Map<String, ProbeResult> further,
-			boolean recordsGroup, PolicySettings settings) {
+			boolean recordsGroup) {
 		Map<String, ProbeResult> results = new HashMap<>(further);
 		results.putAll(round.results());
 		if (recordsGroup) {
-			results.replaceAll((_, result) -> blockIfMayHoldRecordedGroup(result, settings));
+			// An instance that seems not to run this library may host that group on
+			// another path, even on the bootstrap date
+			results.replaceAll((_, result) -> (result instanceof ProbeResult.Unmarked) ? OUT_OF_REACH : result);
 		}
 		return new Round(round.startedNanos(), instances, null, round.ownAddress(), results);
 	}
@@ -63,18 +64,6 @@ public final class PlatformRules {
 	 */
 	public static Round withProblem(Round round, String problem) {
 		return new Round(round.startedNanos(), List.of(), problem, round.ownAddress(), round.results());
-	}
-
-	/**
-	 * An instance that seems not to run this library may still host the recorded group on
-	 * another port or path, so its result must prevent a bootstrap.
-	 */
-	private static ProbeResult blockIfMayHoldRecordedGroup(ProbeResult result, PolicySettings settings) {
-		if (result instanceof ProbeResult.Unknown it && it.cause() == ProbeResult.Unknown.Cause.REFUSED) {
-			return new ProbeResult.Unknown(
-					it.problem() + ", but may hold the group that the marker records on another port");
-		}
-		return (result instanceof ProbeResult.Unmarked && settings.isFirstRollout()) ? OUT_OF_REACH : result;
 	}
 
 	/**

@@ -48,7 +48,7 @@ public record ProcessHistory(String installation, boolean resolved, boolean hadS
 		if (seen.local().group() != null) {
 			return new ProcessHistory(this.installation, isResolved, true, !continues, this.storedGroup);
 		}
-		boolean forbidden = !seen.settings().mayBootstrap() && seen.round().runningGroups().isEmpty();
+		boolean forbidden = !seen.mayBootstrap() && seen.round().runningGroups().isEmpty();
 		return new ProcessHistory(this.installation, isResolved, this.hadState,
 				(this.hadState && !continues) || forbidden, this.storedGroup);
 	}

@@ -89,7 +89,7 @@ record RulesWithState(DiscoveryMemory memory, Observations seen, GroupSummary lo
 				return new Decision(Rule.YIELD_FOR_GOOD, yieldTo(other, Yielded.Reason.PREDECESSOR));
 			}
 		}
-		if (!this.seen.round().rivalsOf(this.local).isEmpty()) {
+		if (!this.seen.round().rivalsOf(this.local).isEmpty() || !this.seen.local().mayLoseCommands()) {
 			return Decision.carryOn(Rule.STAY_SUSPENDED);
 		}
 		return this.memory.onceLasted(Rule.RESUME, PolicyTiming.RESUME_NANOS, this.seen,

@@ -65,6 +65,11 @@ final class RulesWithoutState {
 	 * Return what the process would do if it had no attempt in progress.
 	 */
 	private Decision wanted() {
+		String missingVolume = this.seen.autopilot().missingVolume();
+		if (this.found != null && missingVolume != null) {
+			return Decision.waiting(Rule.AWAIT_VOLUME,
+					new Discovering(false, Reason.NO_VOLUME_TO_JOIN, List.of(missingVolume)));
+		}
 		if (this.found != null && !this.seen.round().ownAddress().isEmpty()) {
 			return new Decision(Rule.JOIN, this.seen.round().join(this.found));
 		}

@@ -38,9 +38,8 @@ public final class GroupAge {
 	}
 
 	/**
-	 * Mark a group as provisional, which means that discovery formed it empty and with
-	 * fewer members than configured, or while some discovered addresses refused
-	 * connections.
+	 * Mark a group as provisional, which means that discovery formed it with instances
+	 * missing. Only stored IDs and those of their successors have this mark.
 	 */
 	public static UUID markProvisional(UUID groupId) {
 		return new UUID(groupId.getMostSignificantBits(), groupId.getLeastSignificantBits() | PROVISIONAL);

@@ -18,6 +18,7 @@ import dev.viewstamped.internal.protocol.replica.core.KnownMembership;
 import dev.viewstamped.internal.protocol.replica.core.LogApplier;
 import dev.viewstamped.internal.protocol.replica.core.Quorums;
 import dev.viewstamped.internal.protocol.replica.core.ReplicaState;
+import dev.viewstamped.internal.protocol.replica.options.PolicySettings.OnStateLoss;
 import dev.viewstamped.internal.protocol.replica.report.Condition;
 import dev.viewstamped.internal.protocol.replica.report.Condition.Recovering.Phase;
 import dev.viewstamped.internal.protocol.replica.report.Status;
@@ -184,7 +185,8 @@ final class Conditions {
 		if (!isNew && this.state.configuration().size() - blank.size() < neededWithState(hasPrimary)) {
 			return new Condition.StateLost(blank, neededWithState(hasPrimary),
 					this.state.kind().keepsState() ? this.state.commitNumber() : -1,
-					this.state.options().policy().continues());
+					this.protocols.forcedRecovery.mayLoseCommands() ? OnStateLoss.CONTINUE
+							: this.state.options().policy().onStateLoss());
 		}
 		List<Integer> silent = longSilent(this.state.configuration());
 		return new Condition.NoQuorum(missing, this.state.configuration().size(),
@@ -248,7 +250,7 @@ final class Conditions {
 		int needed = neededWithState(!this.protocols.recovery.lacksPrimary());
 		if (longEnough && formed && others - blank < needed) {
 			return new Condition.StateLost(this.protocols.failureDetector.blank(), needed, -1,
-					this.state.options().policy().continues());
+					this.state.options().policy().onStateLoss());
 		}
 		int neededToRecover = this.state.quorums().neededOthersToRecover();
 		if (longEnough && formed && others - blank < neededToRecover) {

@@ -62,6 +62,14 @@ public final class ForcedRecoveryControl {
 	}
 
 	/**
+	 * Return whether this replica may serve again without an operator, even if it lacks
+	 * commands.
+	 */
+	public boolean mayLoseCommands() {
+		return this.protocols.forcedRecovery.mayLoseCommands();
+	}
+
+	/**
 	 * Handle discovery's findings, which hold until the next call.
 	 * @param gone the replicas that have no state any more, and cannot consent to a
 	 * forced recovery
@@ -127,6 +135,10 @@ public final class ForcedRecoveryControl {
 		 */
 		public Viewstamp position() {
 			return this.state.position();
+		}
+
+		public boolean mayLoseCommands() {
+			return this.state.mayLoseCommands();
 		}
 
 		public WholeLog log() {

@@ -196,7 +196,7 @@ final class SubProtocols implements Transitions.Listener {
 		this.successorVoter = new SuccessorVoter(state, this.failureDetector, this.stateTransfer, this.epochs,
 				this.bootstrap, this.recovery, background);
 		this.forcedRecovery = new ForcedRecovery(state, this.failureDetector, this.checkpoints, this.epochs,
-				this.successorVoter, this::isLagging, stateMachine.layout(), background);
+				this.successorVoter, this::isLagging, stateMachine, background);
 	}
 
 	private boolean isSequencerBlocked() {

@@ -3,7 +3,6 @@ package dev.viewstamped.internal.protocol.replica;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Predicate;
 
 import dev.viewstamped.internal.protocol.model.Configuration;
 import dev.viewstamped.internal.protocol.model.Entry;
@@ -57,11 +56,10 @@ public final class WholeLog {
 	}
 
 	/**
-	 * Build the backup. This is slow. Equal logs give equal digests.
-	 * @param omitted selects the maps to leave out
+	 * Build the backup, without the logins. This is slow. Equal logs give equal digests.
 	 * @return the backup, or nothing if the state is divided among several groups
 	 */
-	public Optional<BackupFile> toBackup(String group, Instant takenAt, StateLayout layout, Predicate<String> omitted) {
+	public Optional<BackupFile> toBackup(String group, Instant takenAt, StateLayout layout) {
 		Snapshot maps = this.state.applyLog();
 		if (!layout.isSelfContained(maps)) {
 			return Optional.empty();
@@ -71,7 +69,7 @@ public final class WholeLog {
 		Membership placeholder = Membership.first(new Configuration(0, List.of(new Member(0, ""))))
 			.withVersions(versions);
 		return Optional.of(BackupFile.of(group, this.state.groupId(), this.state.timestampNanos(), versions, takenAt,
-				this.state.checkpoint(maps.without(omitted), placeholder, this.state.last())));
+				this.state.checkpoint(maps.without(layout::grantsAccess), placeholder, this.state.last())));
 	}
 
 	/**

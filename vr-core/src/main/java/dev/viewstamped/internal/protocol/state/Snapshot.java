@@ -80,7 +80,7 @@ public final class Snapshot {
 	 * @return the state that a restored group starts with
 	 */
 	public Snapshot forRestore(StateLayout layout) {
-		return without((name) -> !layout.survivesRestore(name));
+		return without((name) -> !layout.survivesRestore(name) || layout.grantsAccess(name));
 	}
 
 	/**
@@ -91,6 +91,13 @@ public final class Snapshot {
 		SortedMap<String, PageTree> kept = new TreeMap<>();
 		mapNames().stream().filter(maps.negate()).forEach((name) -> kept.put(name, map(name)));
 		return of(kept);
+	}
+
+	/** Variant of {@link #without} that keeps the sections. */
+	public Snapshot withoutMaps(Predicate<String> maps) {
+		SortedMap<String, PageTree> kept = new TreeMap<>(this.trees);
+		mapNames().stream().filter(maps).forEach((name) -> kept.remove(MAP + name));
+		return new Snapshot(kept);
 	}
 
 	/**

@@ -47,7 +47,8 @@ public interface StateLayout {
 
 	/**
 	 * Return whether a map holds login state, such as HTTP sessions. Continuing from an
-	 * outdated copy of such a map could undo a logout.
+	 * outdated copy of such a map could undo a logout, so no backup has it and no restore
+	 * keeps it.
 	 */
 	default boolean grantsAccess(String map) {
 		return false;

@@ -165,6 +165,14 @@ public interface StateMachine {
 	}
 
 	/**
+	 * Return whether the service can do without its latest commands, because it holds
+	 * only what is safe to forget or is removed in a recovery, such as caches and logins.
+	 */
+	default boolean isExpendable() {
+		return false;
+	}
+
+	/**
 	 * Return how much of a quota the applied state uses, for reports.
 	 * @param quotaBytes the state quota of the group
 	 * @return the usage, or {@link StateQuota#NONE} if the service enforces no quota

@@ -33,6 +33,8 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 class DiscovererTests {
 
+	private static final String TODAY = "1970-01-01";
+
 	private static final UUID OLD = GroupAge.stamp(new UUID(9, -1), 1000);
 
 	private static final UUID YOUNG = GroupAge.stamp(new UUID(1, 0), 2000);
@@ -97,8 +99,9 @@ class DiscovererTests {
 		new Row(yielded(Yielded.Reason.PREDECESSOR).rounds(99),                               Rule.STAY_STOPPED,          "carry on"),
 		new Row(yielded(Yielded.Reason.NO_QUORUM).sees("x", successor(false)).rounds(1),      Rule.YIELD_FOR_GOOD,        "yield PREDECESSOR"),
 		new Row(yielded(Yielded.Reason.NO_QUORUM).sees("x", stalled(YOUNG)).rounds(99),       Rule.STAY_SUSPENDED,        "carry on"),
-		new Row(yielded(Yielded.Reason.NO_QUORUM).rounds(60),                                 Rule.RESUME,                "defer"),
-		new Row(yielded(Yielded.Reason.NO_QUORUM).rounds(61),                                 Rule.RESUME,                "resume"),
+		new Row(yielded(Yielded.Reason.NO_QUORUM).rounds(99),                                 Rule.STAY_SUSPENDED,        "carry on"),
+		new Row(yielded(Yielded.Reason.NO_QUORUM).expendable().rounds(60),                    Rule.RESUME,                "defer"),
+		new Row(yielded(Yielded.Reason.NO_QUORUM).expendable().rounds(61),                    Rule.RESUME,                "resume"),
 		new Row(member(serving(YOUNG)).sees("x", serving(OLD)).rounds(1),                     Rule.YIELD,                 "yield YOUNGER"),
 		new Row(member(serving(OLD)).sees("x", successor(false)).rounds(1),                   Rule.YIELD,                 "yield PREDECESSOR"),
 		new Row(member(stalled(OLD)).sees("x", serving(YOUNG)).rounds(5),                     Rule.YIELD,                 "defer"),
@@ -123,30 +126,37 @@ class DiscovererTests {
 		new Row(empty().sees("x", serving(OLD)).withFailedLookup().rounds(1),                 Rule.AWAIT_ANSWERS,         "wait LOOKUP_FAILED [down]"),
 		new Row(three().drops("a").rounds(99),                                                Rule.AWAIT_ANSWERS,         "wait NOT_LISTED [b, c]"),
 		new Row(three().sees("x", SILENT).rounds(99),                                         Rule.AWAIT_ANSWERS,         "wait BLOCKED [x (silent)]"),
-		new Row(three().sees("x", REFUSES).rounds(30),                                        Rule.AWAIT_ANSWERS,         "wait BLOCKED [x (refused)]"),
+		new Row(three().sees("x", REFUSES).rounds(99),                                        Rule.AWAIT_ANSWERS,         "wait BLOCKED [x (refused)]"),
+		new Row(dated().afterHours(36).sees("x", UNMARKED).rounds(5),                         Rule.AWAIT_ANSWERS,         "wait UNMARKED [x (HTTP status 404)]"),
+		new Row(three().withoutVolume().rounds(99),                                           Rule.AWAIT_VOLUME,          "wait NO_VOLUME_TO_FORM [tmpfs]"),
+		new Row(empty().withoutVolume().sees("x", serving(OLD)).rounds(99),                   Rule.AWAIT_VOLUME,          "wait NO_VOLUME_TO_JOIN [tmpfs]"),
+		new Row(with(Bootstrap.ON_DATE).beside("b", "c").rounds(99),                          Rule.REFUSE_TO_FORM,        "wait REFUSED [a], no group"),
+		new Row(dated().rounds(1).afterHours(36).rounds(99),                                  Rule.REFUSE_TO_FORM,        "wait REFUSED [a], no group"),
+		new Row(dated().on("1970-01-02").rounds(99),                                          Rule.REFUSE_TO_FORM,        "wait REFUSED [a], no group"),
+		new Row(dated().on("1970-01-02").rounds(9).afterHours(10).rounds(5),                  Rule.FORM,                  "form [a, b, c]"),
+		new Row(with(Bootstrap.ON_DATE).sees("x", serving(OLD)).rounds(1),                    Rule.JOIN,                  "join [x]"),
 		new Row(three().sees("x", UNMARKED).rounds(99),                                       Rule.AWAIT_ANSWERS,         "wait UNMARKED [x (HTTP status 404)]"),
 		new Row(with(Bootstrap.NEVER).beside("b", "c").rounds(99),                            Rule.REFUSE_TO_FORM,        "wait REFUSED [a], no group"),
 		new Row(waitingForOperator().withUsedDirectory(OLD).beside("b", "c").rounds(99),      Rule.REFUSE_TO_FORM,        "wait REFUSED [a], no group"),
 		new Row(three().sees("c", withoutPlan("c", false, true)).rounds(99),                  Rule.REFUSE_TO_FORM,        "wait REFUSED [c], no group"),
 		new Row(needing(2).rounds(99),                                                        Rule.AWAIT_MIN_INSTANCES,   "wait TOO_FEW [a], no group"),
-		new Row(with(Bootstrap.FIRST_ROLLOUT).sees("x", UNMARKED).rounds(99),                 Rule.AWAIT_MIN_INSTANCES,   "wait TOO_FEW [a], no group"),
+		new Row(empty().on(TODAY).sees("x", UNMARKED).rounds(99),                             Rule.AWAIT_MIN_INSTANCES,   "wait TOO_FEW [a], no group"),
 		new Row(afterLosingGroup(waitingForOperator()).beside("b").rounds(99),                Rule.AWAIT_MIN_INSTANCES,   "wait TOO_FEW [a, b], no group"),
-		new Row(afterLosingGroup(empty()).rounds(99),                                         Rule.AWAIT_SILENT_REPLICAS, "wait SILENT_REPLICAS [b], no group"),
+		new Row(empty().beside("b").rounds(99),                                               Rule.AWAIT_MIN_INSTANCES,   "wait TOO_FEW [a, b], no group"),
+		new Row(afterLosingGroup(empty()).agreeing("x", false, POSITION).rounds(99),          Rule.AWAIT_SILENT_REPLICAS, "wait SILENT_REPLICAS [b], no group"),
 		new Row(afterLosingGroup(heir()).beside("x", "y").rounds(99),                         Rule.AWAIT_SILENT_REPLICAS, "wait RETAINED [b], no group"),
 		new Row(heirWithProof().sees("b", group(OLD, false, true)).unlisted("b").rounds(99),  Rule.AWAIT_SILENT_REPLICAS, "wait RETAINED [b], no group"),
-		new Row(empty().rounds(15),                                                           Rule.AWAIT_OTHERS,          "wait AWAITING_OTHERS [a]"),
+		new Row(empty().agreeing("a", false, POSITION).beside("b", "c").rounds(99),           Rule.AWAIT_OPERATOR,        "wait RETAINED [], no group"),
 		new Row(three().rounds(3),                                                            Rule.AWAIT_AGREEMENT,       "wait UNSETTLED [a, b, c]"),
 		new Row(three().sees("c", withoutPlan("c", false, false)).rounds(99),                 Rule.AWAIT_AGREEMENT,       "wait UNSETTLED [c]"),
 		new Row(three().agreeing("d", true, null).rounds(99),                                 Rule.AWAIT_AGREEMENT,       "wait UNSETTLED [d]"),
 		new Row(empty().beside("1", "2", "3").rounds(5),                                      Rule.AWAIT_FOUNDERS,        "wait OTHERS_FORM [1, 2, 3]"),
-		new Row(heir().agreeing("b", false, new Viewstamp(0, 0, 9)).rounds(5),                Rule.AWAIT_FOUNDERS,        "wait OTHERS_FORM [b]"),
+		new Row(heir().agreeing("b", false, new Viewstamp(0, 0, 9)).rounds(5),                Rule.AWAIT_FOUNDERS,        "wait OTHER_COPY [b]"),
 		new Row(afterLosingGroup(heir()).beside("b").rounds(5),                               Rule.CONTINUE_FROM_COPY,    "continue"),
 		new Row(afterLosingGroup(heirWithProof()).rounds(5),                                  Rule.CONTINUE_FROM_COPY,    "continue"),
 		new Row(three().beside("d").rounds(5),                                                Rule.FORM,                  "form [a, b, c]"),
 		new Row(needing(2).beside("b").rounds(5),                                             Rule.FORM,                  "form [a, b]"),
-		new Row(with(Bootstrap.FIRST_ROLLOUT).beside("b", "c").sees("x", UNMARKED).rounds(5), Rule.FORM,                  "form [a, b, c]"),
-		new Row(empty().rounds(16),                                                           Rule.FORM,                  "form [a], provisional"),
-		new Row(three().sees("x", REFUSES).rounds(35),                                        Rule.FORM,                  "form [a, b, c], provisional"));
+		new Row(dated().sees("x", UNMARKED).rounds(5),                                        Rule.FORM,                  "form [a, b, c]"));
 	// @formatter:on
 
 	@ParameterizedTest
@@ -163,10 +173,8 @@ class DiscovererTests {
 
 	@Test
 	void addressThatMayHoldTheRecordedGroupBlocks() {
-		assertThat(
-				List.of(three().sees("x", REFUSES), with(Bootstrap.FIRST_ROLLOUT).beside("b", "c").sees("x", UNMARKED)))
-			.map((rounds) -> describe(rounds.withRecordedGroup().rounds(99).decision().action()))
-			.allMatch((action) -> action.contains("may hold the group that the marker records"));
+		assertThat(describe(dated().sees("x", UNMARKED).withRecordedGroup().rounds(99).decision().action()))
+			.contains("may hold the group that the marker records");
 	}
 
 	@Test
@@ -176,6 +184,15 @@ class DiscovererTests {
 		assertYields(serving(YOUNG), serving(OLD), Yielded.Reason.YOUNGER);
 		assertYields(stalled(YOUNG), stalled(OLD), Yielded.Reason.YOUNGER);
 		assertYields(serving(OLD), serving(GroupAge.stamp(YOUNG, 1000)), Yielded.Reason.YOUNGER);
+	}
+
+	@Test
+	void storedProvisionalGroupYieldsToAnOlderOneUntilItHasThreeVoters() {
+		UUID provisional = GroupAge.markProvisional(YOUNG);
+		assertYields(serving(provisional), stalled(OLD), Yielded.Reason.YOUNGER);
+		assertThat(voters(provisional, 1, true).yieldsDirectoriesTo(voters(OLD, 1, false)))
+			.isEqualTo(Yielded.Reason.YOUNGER);
+		assertThat(voters(provisional, 3, true).yieldsDirectoriesTo(voters(OLD, 3, false))).isNull();
 	}
 
 	@Test
@@ -220,8 +237,7 @@ class DiscovererTests {
 		return switch (action) {
 			case Action.Wait(var condition) ->
 				"wait " + condition.reason() + " " + condition.subjects() + (condition.noGroup() ? ", no group" : "");
-			case Action.Form it -> "form " + it.founders().members().stream().map(Member::address).toList()
-					+ (it.provisional() ? ", provisional" : "");
+			case Action.Form it -> "form " + it.founders().members().stream().map(Member::address).toList();
 			case Action.Join it -> "join " + it.seeds();
 			case Action.Yield(var condition) -> "yield " + condition.reason();
 			default -> action.getClass().getSimpleName().replaceAll("(?<=.)(?=[A-Z])", " ").toLowerCase(Locale.ROOT);
@@ -248,16 +264,21 @@ class DiscovererTests {
 		return empty().beside("b", "c");
 	}
 
+	private static Rounds dated() {
+		return with(Bootstrap.ON_DATE).on(TODAY).beside("b", "c");
+	}
+
 	private static Rounds founder() {
 		return three().rounds(5).running(null, null);
 	}
 
 	private static Rounds heir() {
-		return empty().agreeing("a", false, POSITION);
+		return empty().agreeing("a", false, POSITION).expendable();
 	}
 
 	private static Rounds heirWithProof() {
 		return new Rounds(Bootstrap.AUTO, OnStateLoss.CONTINUE_WITH_PROOF, null).agreeing("a", false, POSITION)
+			.expendable()
 			.withRecordedGroup();
 	}
 

@@ -1,11 +1,13 @@
 package dev.viewstamped.internal.protocol.discovery;
 
+import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
@@ -33,15 +35,15 @@ import org.jspecify.annotations.Nullable;
  */
 final class Rounds {
 
-	private static final AutopilotOptions AUTOPILOT = new AutopilotOptions(3, 0, 20_000_000_000L, "", false, null);
+	private AutopilotOptions autopilot = new AutopilotOptions(3, 0, 20_000_000_000L, "", null, null);
 
-	private final PolicySettings settings;
+	private PolicySettings settings;
 
 	private final Map<String, Supplier<ProbeResult>> answers = new TreeMap<>();
 
 	private DiscoveryMemory memory = DiscoveryMemory.of(ProcessHistory.EMPTY);
 
-	private LocalState local = new LocalState(true, null, -1, null, List.of(), null);
+	private LocalState local = new LocalState(true, null, -1, null, List.of(), false, null);
 
 	private UnaryOperator<Round> platform = UnaryOperator.identity();
 
@@ -91,19 +93,42 @@ final class Rounds {
 
 	/** Have the directory of member 0, without running it. */
 	Rounds resuming(GroupSummary group) {
-		this.local = new LocalState(false, null, 0, group, List.of(), null);
+		this.local = new LocalState(false, null, 0, group, List.of(), false, null);
 		return withUsedDirectory(group.id()).sees("a", group);
 	}
 
+	/** Set the bootstrap date. The rounds begin on 1 January 1970 at midnight in UTC. */
+	Rounds on(String date) {
+		this.settings = this.settings.withBootstrapDate(LocalDate.parse(date));
+		return this;
+	}
+
+	Rounds afterHours(int hours) {
+		this.nowNanos += TimeUnit.HOURS.toNanos(hours);
+		return this;
+	}
+
+	Rounds withoutVolume() {
+		this.autopilot = new AutopilotOptions(3, 0, 0, "", "tmpfs", null);
+		return this;
+	}
+
+	/** Hold a state that may do without its latest commands. */
+	Rounds expendable() {
+		this.local = new LocalState(this.local.waiting(), this.local.report(), this.local.memberId(),
+				this.local.group(), List.of(), true, null);
+		return this;
+	}
+
 	Rounds withRecordedGroup() {
-		this.platform = (round) -> PlatformRules.withInstances(round, round.answer(), Map.of(), true, this.settings);
+		this.platform = (round) -> PlatformRules.withInstances(round, round.answer(), Map.of(), true);
 		return this;
 	}
 
 	/** Let the platform omit an address that still answers. */
 	Rounds unlisted(String address) {
 		this.platform = (round) -> PlatformRules.withInstances(round,
-				round.answer().stream().filter((it) -> !it.equals(address)).toList(), Map.of(), true, this.settings);
+				round.answer().stream().filter((it) -> !it.equals(address)).toList(), Map.of(), true);
 		return this;
 	}
 
@@ -113,7 +138,7 @@ final class Rounds {
 	}
 
 	Rounds joining() {
-		this.local = new LocalState(false, null, -1, null, List.of(), null);
+		this.local = new LocalState(false, null, -1, null, List.of(), false, null);
 		return this;
 	}
 
@@ -122,7 +147,7 @@ final class Rounds {
 		ReplicaReport report = new ReplicaReport(Header.NO_GROUP, 0, Role.NONE, Status.RECOVERING, 0, 0, 0, 0, 0,
 				new Configuration(0, List.of(new Member(0, "a"))), new QuorumReport(1, 0), condition, List.of(),
 				ReplicaStatistics.NONE, false);
-		this.local = new LocalState(false, report, 0, group, List.of(), null);
+		this.local = new LocalState(false, report, 0, group, List.of(), false, null);
 		return (group != null) ? sees("a", group) : this;
 	}
 
@@ -137,7 +162,7 @@ final class Rounds {
 
 	private Rounds stopping(LocalState.Shutdown shutdown) {
 		this.local = new LocalState(false, this.local.report(), this.local.memberId(), this.local.group(), List.of(),
-				shutdown);
+				false, shutdown);
 		return this;
 	}
 
@@ -149,7 +174,7 @@ final class Rounds {
 			this.answers.forEach((address, result) -> results.put(address, result.get()));
 			Round round = this.platform.apply(new Round(this.nowNanos, answer, null, "a", results));
 			this.nowNanos += 1_000_000_000L;
-			Observations seen = new Observations(this.settings, AUTOPILOT, round, this.local, this.nowNanos,
+			Observations seen = new Observations(this.settings, this.autopilot, round, this.local, this.nowNanos,
 					this.nowNanos);
 			this.memory = Discoverer.remember(this.memory, seen);
 			this.decision = Discoverer.decide(this.memory, seen);

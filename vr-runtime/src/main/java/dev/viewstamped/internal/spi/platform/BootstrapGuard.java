@@ -17,6 +17,15 @@ public interface BootstrapGuard {
 	boolean mayBootstrap();
 
 	/**
+	 * Return whether a new group may form without {@code vr.bootstrap-date}, if
+	 * {@code vr.bootstrap} is unset.
+	 * @param byDefault the answer without this guard
+	 */
+	default boolean permitsBootstrap(boolean byDefault) {
+		return byDefault;
+	}
+
+	/**
 	 * Return whether this guard is certain to know of any earlier group. If so, a replica
 	 * that may bootstrap need not first wait to hear from members of such a group.
 	 */

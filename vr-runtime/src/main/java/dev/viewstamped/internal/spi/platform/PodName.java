@@ -14,12 +14,15 @@ import org.jspecify.annotations.Nullable;
  */
 public record PodName(String set, int ordinal) {
 
-	private static final Pattern FORM = Pattern.compile("(.+)-(0|[1-9]\\d{0,8})");
+	/**
+	 * Five of these digits are the random suffix of a generated name, as in a Deployment.
+	 */
+	private static final Pattern FORM = Pattern.compile("(.+)-(0|[1-9]\\d{0,8})(?<![24-9]{5})");
 
 	/**
 	 * Parse a pod name.
-	 * @return the parsed name, or {@code null} if it does not end with a hyphen and a
-	 * number
+	 * @return the parsed name, or {@code null} if it does not end with a hyphen and an
+	 * ordinal
 	 */
 	public static @Nullable PodName parse(String name) {
 		Matcher matcher = FORM.matcher(name);

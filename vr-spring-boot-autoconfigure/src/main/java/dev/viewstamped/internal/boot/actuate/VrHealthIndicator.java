@@ -107,7 +107,11 @@ public class VrHealthIndicator extends AbstractHealthIndicator {
 		builder.withDetail("role", NodeDescription.label(replica.role()))
 			.withDetail("status", replica.status().label());
 		if (NodeDescription.hasMemberId(replica)) {
-			builder.withDetail("view", replica.view()).withDetail("epoch", replica.configuration().epoch());
+			builder.withDetail("view", replica.view())
+				.withDetail("epoch", replica.configuration().epoch())
+				.withDetail("members", replica.configuration().size())
+				.withDetail("reachableMembers", replica.quorum().reachable())
+				.withDetail("toleratedFailures", replica.quorum().toleratedFailures());
 		}
 		if (replica.membership().autopilot() != null) {
 			builder.withDetail("voting", replica.configuration().contains(replica.memberId()));

@@ -56,7 +56,8 @@ public final class Warnings implements MeterContributor {
 	}
 
 	private void addReplica() {
-		this.warnings.put("members", ofReplica(VoterWarnings::members));
+		this.warnings.put("members", () -> Stream.concat(ofReplica(VoterWarnings::members).get(),
+				ofReplica(VoterWarnings::formation).get()));
 		this.warnings.put("location", ofReplica(VoterWarnings::location));
 		this.warnings.put("quota",
 				() -> Stream.ofNullable(this.node.report().replica())

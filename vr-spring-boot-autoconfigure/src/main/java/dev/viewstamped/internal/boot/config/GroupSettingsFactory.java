@@ -1,7 +1,6 @@
 package dev.viewstamped.internal.boot.config;
 
 import java.security.SecureRandom;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
@@ -11,6 +10,7 @@ import dev.viewstamped.autoconfigure.VrDiscovery;
 import dev.viewstamped.autoconfigure.VrProperties;
 import dev.viewstamped.autoconfigure.VrProperties.Mode;
 import dev.viewstamped.internal.boot.address.MemberEntry;
+import dev.viewstamped.internal.diagnostics.ConditionText;
 import dev.viewstamped.internal.feature.layout.StandardLayout;
 import dev.viewstamped.internal.group.GroupSettings;
 import dev.viewstamped.internal.group.GroupSettings.LocalReplica;
@@ -21,6 +21,7 @@ import dev.viewstamped.internal.runtime.JoinSettings;
 import dev.viewstamped.internal.spi.StartupException;
 import dev.viewstamped.internal.spi.boot.OnDeploymentCondition;
 import dev.viewstamped.internal.spi.boot.StatefulSetPod;
+import dev.viewstamped.internal.spi.platform.BootstrapGuard;
 import dev.viewstamped.internal.spi.platform.Platform;
 import dev.viewstamped.internal.transport.MemberAddresses;
 import dev.viewstamped.internal.transport.TransportSettings;
@@ -53,14 +54,18 @@ public final class GroupSettingsFactory {
 
 	private final NodeSettings settings;
 
+	private final FormationSettings formation;
+
 	private final UUID processId;
 
-	public GroupSettingsFactory(VrProperties properties, VrConnectionDetails connectionDetails, Environment environment,
-			@Nullable SslBundles sslBundles, @Nullable BuildProperties buildProperties, HeapBudget heap) {
-		this.properties = properties;
+	public GroupSettingsFactory(FormationSettings formation, VrConnectionDetails connectionDetails,
+			Environment environment, @Nullable SslBundles sslBundles, @Nullable BuildProperties buildProperties,
+			HeapBudget heap) {
+		this.formation = formation;
+		this.properties = formation.properties();
 		this.environment = environment;
 		this.heap = heap;
-		this.settings = new NodeSettings(properties, connectionDetails, environment, sslBundles, buildProperties, heap);
+		this.settings = new NodeSettings(formation, connectionDetails, environment, sslBundles, buildProperties, heap);
 		SecureRandom random = new SecureRandom();
 		this.processId = new UUID(random.nextLong(), random.nextLong());
 	}
@@ -74,6 +79,10 @@ public final class GroupSettingsFactory {
 		WebStack stack = WebStack.of(context);
 		DiscoverySource source = this.settings.fromProperties() ? DiscoverySource.find(this.properties,
 				this.environment, context.getBeanProvider(VrDiscovery.class).getIfAvailable()) : null;
+		if (this.properties.mode() != Mode.CLIENT) {
+			this.formation.check(source != null || !this.settings.fromProperties() || this.settings.joins()
+					|| !this.properties.members().isEmpty());
+		}
 		if (source == null) {
 			return create();
 		}
@@ -86,12 +95,7 @@ public final class GroupSettingsFactory {
 			return create();
 		}
 		OnDeploymentCondition.check(this.environment, context.getClassLoader());
-
-		if (SecretCheck.isLocalOnly(this.properties.transport())) {
-			throw StartupException.ofProperty("vr.transport.secret", null,
-					"with discovery, any process that can reach an instance's port could join the group, and read and change all data",
-					SecretCheck.REMEDY);
-		}
+		this.settings.requireSecret();
 		Platform platform = context.getBeanProvider(Platform.class).getIfAvailable();
 		ReplicaOptions options = this.settings.discoveringReplica(this.processId, platform != null);
 		return settings(TransportSettings.NO_MEMBER, 0, addresses, replica(options, null), source.settings(platform));
@@ -137,7 +141,7 @@ public final class GroupSettingsFactory {
 								+ groups.number() + " in 'vr.members' or 'vr.join'.");
 			}
 		}
-		SecretCheck.check(this.properties.transport(), first);
+		this.settings.requireSecret();
 	}
 
 	private GroupSettings client() {
@@ -172,15 +176,28 @@ public final class GroupSettingsFactory {
 					"Move the witness to the end of 'vr.members' on all members. If the group exists already, add "
 							+ "a new witness with 'vr.join' and remove this member in the same reconfiguration.");
 		}
-		List<MemberEntry> others = new ArrayList<>(members);
-		others.remove(memberId);
-		SecretCheck.check(this.properties.transport(), others);
+		if (members.size() > 1) {
+			this.settings.requireSecret();
+		}
+		requireVolume(
+				members.size() == 1 || this.formation.guards().stream().anyMatch(BootstrapGuard::isAuthoritative));
 		warnOfSize(members);
 		if (localHosts.contains(own.host())) {
 			this.settings.warnOnPortMismatch(own, memberId);
 		}
 		return settings(memberId, members.size(), this.settings.addresses(),
 				replica(this.settings.replica(members, memberId, this.processId), rejoin(own)));
+	}
+
+	/**
+	 * Refuse an empty directory that is not on a volume.
+	 * @param forming whether the replica is certain to find no running group
+	 */
+	private void requireVolume(boolean forming) {
+		String problem = this.formation.missingVolume();
+		if (problem != null) {
+			throw new StartupException(problem, ConditionText.mountVolume(forming) + ".");
+		}
 	}
 
 	private StartupException tooSmallForWitness() {
@@ -204,7 +221,8 @@ public final class GroupSettingsFactory {
 	}
 
 	private GroupSettings joiningReplica() {
-		SecretCheck.check(this.properties.transport(), MemberEntry.parseAll("vr.join", this.properties.join(), false));
+		this.settings.requireSecret();
+		requireVolume(false);
 		JoinSettings join = this.settings.join();
 		return settings(TransportSettings.NO_MEMBER, 0, this.settings.noAddresses(),
 				replica(this.settings.newReplica(join.address().get(), this.processId), join));
@@ -231,7 +249,8 @@ public final class GroupSettingsFactory {
 	}
 
 	private void warnOfSize(List<MemberEntry> members) {
-		if (this.settings.fromProperties() && this.properties.members().isEmpty()) {
+		if (this.settings.fromProperties() && this.properties.members().isEmpty()
+				&& this.properties.mode() != Mode.SINGLE) {
 			logger.warn("'vr.members' is not set, so this replica forms a group of one, which cannot tolerate any "
 					+ "failure. To run three or more instances, set 'vr.discovery.dns' or 'vr.members' on each");
 		}

@@ -124,15 +124,18 @@ class NodeSettings {
 
 	private final QuotaSettings quota;
 
-	NodeSettings(VrProperties properties, VrConnectionDetails connectionDetails, Environment environment,
+	private final FormationSettings formation;
+
+	NodeSettings(FormationSettings formation, VrConnectionDetails connectionDetails, Environment environment,
 			@Nullable SslBundles sslBundles, @Nullable BuildProperties buildProperties, HeapBudget heap) {
 		this.heap = heap;
-		this.properties = properties;
+		this.formation = formation;
+		this.properties = formation.properties();
 		this.connectionDetails = connectionDetails;
 		this.environment = environment;
 		this.sslBundles = sslBundles;
 		this.buildProperties = buildProperties;
-		this.quota = new QuotaSettings(properties, environment, heap, kind().keepsState());
+		this.quota = new QuotaSettings(this.properties, environment, heap, kind().keepsState());
 	}
 
 	boolean fromProperties() {
@@ -222,7 +225,8 @@ class NodeSettings {
 			.withBackup(backup())
 			.withAutopilot(new AutopilotOptions(discovery.voters(), discovery.replaceAfter().toNanos(),
 					this.properties.drain().timeout().toNanos(),
-					Objects.requireNonNullElse(discovery.location(), "").strip(), false, null));
+					Objects.requireNonNullElse(discovery.location(), "").strip(), this.formation.missingVolume(),
+					null));
 	}
 
 	/**
@@ -230,10 +234,11 @@ class NodeSettings {
 	 */
 	private PolicySettings policy(Peers peers) {
 		VrProperties vr = this.properties;
-		PolicySettings policy = PolicySettings.resolve(peers, StorageChoice.of(vr.storage()).durable(),
-				PolicySettings.Bootstrap.valueOf(vr.bootstrap().name()),
-				(vr.onStateLoss() != null) ? PolicySettings.OnStateLoss.valueOf(vr.onStateLoss().name()) : null,
-				vr.discovery().minInstances(), vr.groups().number() > 0 || vr.embedded().groups() > 1);
+		PolicySettings policy = PolicySettings
+			.resolve(peers, StorageChoice.of(vr.storage()).durable(), this.formation.bootstrap(),
+					(vr.onStateLoss() != null) ? PolicySettings.OnStateLoss.valueOf(vr.onStateLoss().name()) : null,
+					vr.discovery().minInstances(), vr.groups().number() > 0 || vr.embedded().groups() > 1)
+			.withBootstrapDate(this.formation.bootstrapDate());
 		PolicyConflict.in(policy).ifPresent((conflict) -> {
 			throw refusal(conflict.property(), conflict.reason(), conflict.action());
 		});
@@ -289,7 +294,7 @@ class NodeSettings {
 		if (isOwnStorage(from)) {
 			throw StartupException.ofProperty("vr.restore.from", from,
 					"it is this replica's own 'vr.storage.directory'",
-					"To restore from it, give the new group 'vr.bootstrap=auto' and another, empty 'vr.storage.directory'. To resume from it, remove 'vr.restore.from'.");
+					"To restore from it, give the new group today's 'vr.bootstrap-date' and another, empty 'vr.storage.directory'. To resume from it, remove 'vr.restore.from'.");
 		}
 		return new RestoreSource(new RestoreFile(from.toAbsolutePath(), this.properties.groups().number(),
 				upgrades().build().newest(), this.heap, restore.resetTime()), restore.salvage(),
@@ -399,12 +404,37 @@ class NodeSettings {
 				: SHORTEST_IO_TIMEOUT;
 		VrProperties.Transport transport = this.properties.transport();
 		VrProperties.Client client = this.properties.client();
-		SharedSecret secret = new SharedSecret(transport.secret(), transport.acceptedSecret());
+		String memberSecret = memberSecret();
+		SharedSecret secret = new SharedSecret(memberSecret, transport.acceptedSecret());
 		SharedSecret clientSecret = (client.secret() != null && !client.secret().equals(transport.secret()))
 				? new SharedSecret(client.secret(), client.acceptedSecret())
-				: new SharedSecret(transport.secret(), transport.acceptedSecret(), client.acceptedSecret());
+				: new SharedSecret(memberSecret, transport.acceptedSecret(), client.acceptedSecret());
 		return new TransportSettings(group(), memberId, processId, memberCount, secret, clientSecret, tlsEngines(),
 				commandBytes(), this.heap.sendQueueBytes(commandBytes()), ioTimeout);
+	}
+
+	/**
+	 * Return the secret of the members. Embedded replicas have their own, and a replica
+	 * with only a client secret has one that nobody knows.
+	 */
+	private @Nullable String memberSecret() {
+		if (!SecretCheck.isMissing(this.properties.transport()) || this.properties.mode() == Mode.CLIENT) {
+			return this.properties.transport().secret();
+		}
+		if (this.connectionDetails instanceof SecretCheck.OwnSecret embedded) {
+			return embedded.secret();
+		}
+		return (this.properties.client().secret() != null) ? UUID.randomUUID().toString() : null;
+	}
+
+	/**
+	 * Refuse a replica with peers whose connections would not be authenticated.
+	 */
+	void requireSecret() {
+		if (SecretCheck.isMissing(this.properties.transport())
+				&& !(this.connectionDetails instanceof SecretCheck.OwnSecret)) {
+			throw SecretCheck.refusal();
+		}
 	}
 
 	String group() {

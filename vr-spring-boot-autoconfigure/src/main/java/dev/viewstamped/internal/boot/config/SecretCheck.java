@@ -1,43 +1,36 @@
 package dev.viewstamped.internal.boot.config;
 
-import java.util.List;
-
 import dev.viewstamped.autoconfigure.VrProperties.Transport;
-import dev.viewstamped.internal.boot.address.MemberEntry;
+import dev.viewstamped.internal.diagnostics.SettingText;
 import dev.viewstamped.internal.spi.StartupException;
 
 /**
- * Fails startup if a member is on another machine and neither a shared secret nor a
- * trusted network is configured.
+ * Requires a shared secret or a trusted network for connections to a replica. A local
+ * address proves nothing, because a proxy on the same machine has one too.
  */
 public final class SecretCheck {
-
-	public static final String REMEDY = "Set the same 'vr.transport.secret' on all members. "
-			+ "Alternatively, if only members and clients can reach their ports, set "
-			+ "'vr.transport.trusted-network=true'.";
 
 	private SecretCheck() {
 	}
 
-	/**
-	 * Return whether connections from other machines are refused, because neither a
-	 * secret nor a trusted network is configured.
-	 */
-	public static boolean isLocalOnly(Transport transport) {
+	/** Return whether neither a secret nor a trusted network is configured. */
+	public static boolean isMissing(Transport transport) {
 		return transport.secret() == null && !transport.trustedNetwork();
 	}
 
-	static void check(Transport transport, List<MemberEntry> others) {
-		if (!isLocalOnly(transport)) {
-			return;
-		}
-		for (MemberEntry other : others) {
-			if (!other.isLoopback() && !LocalHosts.isLocal(other.host())) {
-				throw StartupException.ofProperty("vr.transport.secret", null, "member '" + other.hostAndPort()
-						+ "' is on another machine. Without a secret, anyone who can reach a member's port can read "
-						+ "and change all data", REMEDY);
-			}
-		}
+	static StartupException refusal() {
+		return StartupException.ofProperty("vr.transport.secret", null,
+				"this replica has peers, and anyone who can reach its port could read and change all data",
+				"Set the same %s on all members. If only members and clients can reach their ports, you can set %s instead."
+					.formatted(SettingText.of("vr.transport.secret", "<the output of openssl rand -hex 32>"),
+							SettingText.of("vr.transport.trusted-network", true)));
+	}
+
+	/** Connection details of members in one JVM, which make their own secret. */
+	public interface OwnSecret {
+
+		String secret();
+
 	}
 
 }

@@ -28,11 +28,14 @@ public final class TrainingRunPostProcessor implements EnvironmentPostProcessor 
 
 	@Override
 	public void postProcessEnvironment(ConfigurableEnvironment environment, SpringApplication application) {
-		if (!DefaultLifecycleProcessor.ON_REFRESH_VALUE
-			.equalsIgnoreCase(SpringProperties.getProperty(DefaultLifecycleProcessor.EXIT_PROPERTY_NAME))) {
-			return;
+		if (isTrainingRun()) {
+			environment.getPropertySources().addFirst(new MapPropertySource("vrTrainingRun", overrides(environment)));
 		}
-		environment.getPropertySources().addFirst(new MapPropertySource("vrTrainingRun", overrides(environment)));
+	}
+
+	static boolean isTrainingRun() {
+		return DefaultLifecycleProcessor.ON_REFRESH_VALUE
+			.equalsIgnoreCase(SpringProperties.getProperty(DefaultLifecycleProcessor.EXIT_PROPERTY_NAME));
 	}
 
 	private static Map<String, Object> overrides(Environment environment) {

@@ -355,7 +355,7 @@ public final class VrPropertiesCheck {
 			throw StartupException.ofProperty("vr.transport.path", transport.path(),
 					"the path must start with a slash and must not end with one", "Use a path such as '/vr'.");
 		}
-		checkSecret("vr.transport.secret", transport.secret(), "all members", "if they all run on one machine");
+		checkSecret("vr.transport.secret", transport.secret(), "all members", "if this replica has no peers");
 		checkSecret("vr.client.secret", this.properties.client().secret(), "all members and clients",
 				"to use 'vr.transport.secret' for both");
 		checkAcceptedSecret("vr.transport", transport.acceptedSecret(), transport.secret() != null);

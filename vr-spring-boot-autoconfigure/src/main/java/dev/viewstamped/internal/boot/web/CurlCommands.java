@@ -9,6 +9,7 @@ import dev.viewstamped.internal.boot.config.TransportPort;
 import dev.viewstamped.internal.protocol.replica.options.ShellCommands;
 import org.jspecify.annotations.Nullable;
 
+import org.springframework.boot.cloud.CloudPlatform;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.core.env.Environment;
 
@@ -17,13 +18,19 @@ import org.springframework.core.env.Environment;
  */
 public final class CurlCommands implements ShellCommands {
 
+	private static final String LOOPBACK = "127.0.0.1";
+
+	private static final int FORWARDED_PORT = 17640;
+
 	private final OperatorSecret secret;
 
 	private final Environment environment;
 
 	private final String options;
 
-	private final String schemeAndHost;
+	private final String scheme;
+
+	private final String host;
 
 	private final String path;
 
@@ -33,24 +40,42 @@ public final class CurlCommands implements ShellCommands {
 		// Use -k, because the certificate may not name this machine's local address
 		this.options = (tls == null) ? ""
 				: " -k" + (tls.needsClientCertificate() ? " --cert tls.crt --key tls.key" : "");
-		this.schemeAndHost = ((tls != null) ? "https://" : "http://")
-				+ host(Binder.get(environment).bind("server.address", InetAddress.class).orElse(null));
+		this.scheme = (tls != null) ? "https" : "http";
+		this.host = host(Binder.get(environment).bind("server.address", InetAddress.class).orElse(null));
 		this.path = path.full() + OperatorEndpoint.PATH;
 	}
 
 	private static String host(@Nullable InetAddress listening) {
 		if (listening == null || listening.isAnyLocalAddress()) {
-			return "127.0.0.1";
+			return LOOPBACK;
 		}
 		return (listening instanceof Inet6Address) ? "[" + listening.getHostAddress() + "]"
 				: listening.getHostAddress();
 	}
 
+	/**
+	 * {@inheritDoc} An image may have neither curl nor a shell, so in a pod, the command
+	 * is one for the operator's machine.
+	 */
 	@Override
 	public String of(String operation, String options) {
-		return "`%s | curl -sS -H @- --noproxy '*'%s %s '%s:%s%s%s'` on its machine".formatted(
-				this.secret.printCommand(), this.options, options, this.schemeAndHost,
-				TransportPort.of(this.environment).number(), this.path, operation);
+		int port = TransportPort.of(this.environment).number();
+		if (!CloudPlatform.KUBERNETES.isActive(this.environment)) {
+			return "`%s | %s` on its machine (for a container without curl, see docs/operations/security.md)"
+				.formatted(this.secret.printCommand(""), curl(options, this.host, port, operation));
+		}
+		String kubectl = "kubectl" + (this.environment.containsProperty("POD_NAMESPACE")
+				? " -n " + this.environment.getProperty("POD_NAMESPACE") : "");
+		String pod = this.environment.getProperty("POD_NAME", this.environment.getProperty("HOSTNAME", "<pod>"));
+		return "`%s port-forward pod/%s %s:%s > /dev/null & %s | %s; kill $!` on your machine%s".formatted(kubectl, pod,
+				FORWARDED_PORT, port, this.secret.printCommand(kubectl + " exec " + pod + " -- "),
+				curl("--retry 5 --retry-connrefused " + options, LOOPBACK, FORWARDED_PORT, operation),
+				this.secret.prerequisite());
+	}
+
+	private String curl(String options, String host, int port, String operation) {
+		return "curl -sS -H @- --noproxy '*'%s %s '%s://%s:%s%s%s'".formatted(this.options, options, this.scheme, host,
+				port, this.path, operation);
 	}
 
 }

@@ -52,7 +52,7 @@ public final class OperatorEndpoint implements OwnPort.Route {
 			logger.warn("Refused an operator on this machine, because the header " + OperatorSecret.HEADER
 					+ " is missing or wrong");
 			exchange.sendMessage(HttpStatus.FORBIDDEN, "The header " + OperatorSecret.HEADER
-					+ " is missing or wrong. Pipe the output of `" + this.secret.printCommand()
+					+ " is missing or wrong. Pipe the output of `" + this.secret.printCommand("")
 					+ "` into `curl -H @-`. If you have set vr.transport.secret, the header must have that value");
 		}
 		else if (!exchange.method().equals("POST")) {

@@ -77,9 +77,16 @@ public final class OperatorSecret implements AutoCloseable {
 	/**
 	 * Return a shell command that prints the header. A secret among the arguments of curl
 	 * would be visible to all users of the machine.
+	 * @param exec the prefix that runs a program on the replica's machine
 	 */
-	String printCommand() {
-		return (this.file != null) ? "cat '" + this.file + "'" : "printf %s " + HEADER + ": $VR_TRANSPORT_SECRET";
+	String printCommand(String exec) {
+		return (this.file != null) ? exec + "cat '" + this.file + "'"
+				: "printf %s " + HEADER + ": $VR_TRANSPORT_SECRET";
+	}
+
+	/** Return what that command needs on another machine, as the end of a sentence. */
+	String prerequisite() {
+		return (this.file != null) ? "" : ", with the group's secret in VR_TRANSPORT_SECRET";
 	}
 
 	/**

@@ -3,17 +3,15 @@ package dev.viewstamped.internal.boot.web;
 import java.io.IOException;
 import java.util.Objects;
 
-import dev.viewstamped.autoconfigure.VrProperties.Transport;
-import dev.viewstamped.internal.boot.config.SecretCheck;
 import dev.viewstamped.internal.runtime.ReplicaRuntime;
 import dev.viewstamped.internal.spi.log.NonBlockingLog;
 import dev.viewstamped.internal.transport.Probes;
 import dev.viewstamped.internal.transport.ReplicaTransport;
+import dev.viewstamped.internal.transport.SharedSecret;
 import dev.viewstamped.internal.transport.http.Exchange;
 import org.apache.commons.logging.Log;
 
 import org.springframework.http.HttpHeaders;
-import org.springframework.http.HttpStatus;
 
 /**
  * The peer, client and probe endpoints that other instances call, on the dedicated or the
@@ -29,16 +27,18 @@ public final class TransportEndpoints {
 
 	private final ReplicaRuntime runtime;
 
-	private final LocalConnections connections;
+	private final boolean acceptsConnections;
 
-	public TransportEndpoints(ReplicaRuntime runtime, Transport transport) {
+	/**
+	 * Create the endpoints. Without a secret or a trusted network, only probes are
+	 * served.
+	 */
+	public TransportEndpoints(ReplicaRuntime runtime, SharedSecret secret, boolean trustedNetwork) {
 		this.runtime = runtime;
-		this.connections = new LocalConnections(SecretCheck.isLocalOnly(transport));
-		if (transport.secret() == null) {
-			logger.info("'vr.transport.secret' is not set: "
-					+ (transport.trustedNetwork() ? "anyone who can reach this replica's port"
-							: "any process on this machine")
-					+ " can read and change all data of this group and impersonate its members");
+		this.acceptsConnections = secret.isSet() || trustedNetwork;
+		if (!secret.isSet() && trustedNetwork) {
+			logger.info(
+					"'vr.transport.secret' is not set: anyone who can reach this replica's port can read and change all data of this group and impersonate its members");
 		}
 	}
 
@@ -47,9 +47,9 @@ public final class TransportEndpoints {
 	}
 
 	/**
-	 * Respond to a discovery probe, or accept or refuse a WebSocket connection.
+	 * Respond to a discovery probe, or accept a WebSocket connection.
 	 * @param endpoint the path of the request, below {@code vr.transport.path}
-	 * @param upgrade opens a WebSocket connection that is permitted
+	 * @param upgrade opens a WebSocket connection
 	 * @return whether there is such an endpoint
 	 */
 	<E extends Exception> boolean serve(String endpoint, Exchange exchange, Upgrade<E> upgrade) throws IOException, E {
@@ -58,14 +58,11 @@ public final class TransportEndpoints {
 				.answerProbe(Objects.requireNonNullElse(exchange.headers().getFirst(Probes.REQUEST_HEADER), ""));
 			exchange.send(answer.status(), new HttpHeaders(), answer.body());
 		}
-		else if (!endpoint.equals(PEER) && !endpoint.equals(CLIENT)) {
-			return false;
-		}
-		else if (this.connections.permits(exchange)) {
+		else if (this.acceptsConnections && (endpoint.equals(PEER) || endpoint.equals(CLIENT))) {
 			upgrade.open(endpoint.equals(CLIENT));
 		}
 		else {
-			exchange.send(HttpStatus.FORBIDDEN.value(), new HttpHeaders(), new byte[0]);
+			return false;
 		}
 		return true;
 	}

@@ -1,6 +1,8 @@
 package dev.viewstamped.internal.boot.config;
 
 import java.net.URI;
+import java.time.Clock;
+import java.util.List;
 import java.util.Objects;
 
 import dev.viewstamped.autoconfigure.VrProperties;
@@ -77,7 +79,8 @@ class GroupPropertiesTests {
 		}
 		VrProperties properties = Binder.get(environment).bindOrCreate("vr", VrProperties.class);
 		new VrPropertiesCheck(properties).check(null);
-		return new GroupSettingsFactory(properties,
+		return new GroupSettingsFactory(
+				new FormationSettings(properties, Launch.DEVELOPMENT, List.of(), Clock.systemUTC()),
 				new PropertiesVrConnectionDetails(properties, environment, "localhost"), environment, null, null,
 				HeapBudget.sharedBy(1))
 			.create();

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.FileStore;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Clock;
 import java.util.List;
 import java.util.Properties;
 import java.util.UUID;
@@ -148,8 +149,9 @@ class NodeSettingsTests {
 
 	private static NodeSettings settings(MockEnvironment environment, @Nullable BuildProperties build) {
 		VrProperties properties = Binder.get(environment).bindOrCreate("vr", VrProperties.class);
-		return new NodeSettings(properties, new PropertiesVrConnectionDetails(properties, environment, "localhost"),
-				environment, null, build, new HeapBudget(500 << 20));
+		return new NodeSettings(new FormationSettings(properties, Launch.DEVELOPMENT, List.of(), Clock.systemUTC()),
+				new PropertiesVrConnectionDetails(properties, environment, "localhost"), environment, null, build,
+				new HeapBudget(500 << 20));
 	}
 
 }

@@ -4,21 +4,15 @@ import dev.viewstamped.internal.web.ServletExchange;
 import jakarta.servlet.http.HttpServletRequestWrapper;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-import org.springframework.boot.test.system.CapturedOutput;
-import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.mock.web.MockHttpServletRequest;
 import org.springframework.mock.web.MockHttpServletResponse;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-@ExtendWith(OutputCaptureExtension.class)
 class LocalConnectionsTests {
-
-	private final LocalConnections connections = new LocalConnections(true);
 
 	private final MockHttpServletRequest request = new MockHttpServletRequest();
 
@@ -35,13 +29,9 @@ class LocalConnectionsTests {
 	}
 
 	@Test
-	void remoteConnectionIsRejectedAndRemedyIsLoggedOnce(CapturedOutput output) throws Exception {
+	void remoteConnectionIsRejected() throws Exception {
 		this.request.setRemoteAddr("192.0.2.7");
 		assertThat(isAccepted()).isFalse();
-		assertThat(isAccepted()).isFalse();
-
-		assertThat(output).containsOnlyOnce("Refused a connection from 192.0.2.7")
-			.contains("'vr.transport.secret'", "'vr.transport.trusted-network=true'");
 	}
 
 	@Test
@@ -53,8 +43,8 @@ class LocalConnectionsTests {
 	}
 
 	@ParameterizedTest
-	@ValueSource(strings = { "Forwarded", "X-Forwarded-For", "X-Forwarded-Host", "X-Real-IP", "Via", "Origin" })
-	void connectionOfAProxyOrABrowserIsRejected(String header) throws Exception {
+	@ValueSource(strings = { "Forwarded", "X-Forwarded-For", "X-Forwarded-Host", "X-Real-IP", "Via" })
+	void connectionOfAProxyIsRejected(String header) throws Exception {
 		this.request.addHeader(header, "127.0.0.1");
 		assertThat(isAccepted()).isFalse();
 	}
@@ -68,7 +58,7 @@ class LocalConnectionsTests {
 			}
 
 		};
-		return this.connections.permits(new ServletExchange(wrapper, this.response));
+		return LocalConnections.isFromThisMachine(new ServletExchange(wrapper, this.response));
 	}
 
 }

@@ -140,7 +140,7 @@ public final class Backups {
 			throttle.processed(length);
 		};
 		BackupFile backup = state.toBackup(this.settings.transport().group(),
-				Instant.ofEpochSecond(0, this.time.wallClockNanos()), progress);
+				Instant.ofEpochSecond(0, this.time.wallClockNanos()), this.settings.layout(), progress);
 		target.accept(backup.header(), (out) -> {
 			OutputStream buffered = new BufferedOutputStream(new ProgressStream(out, progress::accept), BUFFER_BYTES);
 			backup.write(buffered);

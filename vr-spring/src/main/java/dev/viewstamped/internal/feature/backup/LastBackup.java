@@ -25,7 +25,6 @@ import dev.viewstamped.internal.protocol.replica.WholeLog;
 import dev.viewstamped.internal.protocol.replica.report.ReplicaReport;
 import dev.viewstamped.internal.protocol.state.BackupFile;
 import dev.viewstamped.internal.protocol.state.BackupHeader;
-import dev.viewstamped.internal.protocol.state.StateArea;
 import dev.viewstamped.internal.spi.log.NonBlockingLog;
 import dev.viewstamped.internal.thread.GroupThreads;
 import org.apache.commons.logging.Log;
@@ -34,9 +33,6 @@ import org.jspecify.annotations.Nullable;
 /**
  * Writes a last backup when a group in memory mode stops as a whole, and points to it
  * when an empty group forms.
- * <p>
- * The backup omits the login state and the shared caches. After a restore, a logout and a
- * crash, the same file would still look final, and would undo that logout.
  */
 final class LastBackup {
 
@@ -47,8 +43,6 @@ final class LastBackup {
 
 	/** Groups that have formed empty leave backups too, so several are named. */
 	private static final int MAX_NAMED_GROUPS = 5;
-
-	private static final String SHARED_CACHES = "caches";
 
 	private final BackupDirectory directory;
 
@@ -124,8 +118,7 @@ final class LastBackup {
 	 * @return the outcome, for the log
 	 */
 	private String write(WholeLog log, int memberId) throws IOException {
-		BackupFile backup = log
-			.toBackup(this.group.transport().group(), this.clock.get(), this.group.layout(), this::isOmitted)
+		BackupFile backup = log.toBackup(this.group.transport().group(), this.clock.get(), this.group.layout())
 			.orElse(null);
 		if (backup == null) {
 			return "No last backup is written, because one of several groups cannot be backed up alone";
@@ -149,12 +142,7 @@ final class LastBackup {
 		catch (IOException ex) {
 			logger.warn("Old backups in " + this.directory.path() + " cannot be deleted: " + ex);
 		}
-		return "Wrote the last backup " + pathOf(header) + ", without HTTP sessions, login tokens and shared caches";
-	}
-
-	private boolean isOmitted(String map) {
-		StateArea area = this.group.layout().areaOf(map);
-		return this.group.layout().grantsAccess(map) || (area != null && area.label().equals(SHARED_CACHES));
+		return "Wrote the last backup " + pathOf(header);
 	}
 
 	/**
@@ -184,7 +172,7 @@ final class LastBackup {
 		else if (!earlier.isEmpty()) {
 			logger.warn("This group has formed empty, but the previous one has left the backup " + earlier.getFirst()
 					+ ". Later writes may be missing from it. "
-					+ "To continue with its data, stop all instances, and start them without state, with 'vr.bootstrap=auto' and with 'vr.restore.from' set to that file"
+					+ "To continue with its data, stop all instances, and start them without state, with today's 'vr.bootstrap-date' and with 'vr.restore.from' set to that file"
 					+ ((earlier.size() > 1) ? ". If that group had formed empty too, use the backup of an earlier one: "
 							+ String.join("; ", earlier.subList(1, earlier.size())) : ""));
 		}

@@ -28,8 +28,7 @@ import org.jspecify.annotations.Nullable;
  * turned into a backup in memory.
  * <p>
  * The whole log of a directory is applied, because the commit-number on disk lags behind
- * the acknowledged commands. The login state is omitted, because another replica's log
- * may have later logouts.
+ * the acknowledged commands.
  */
 public final class RestoreSource implements BackupSource {
 
@@ -95,8 +94,7 @@ public final class RestoreSource implements BackupSource {
 		WholeLog log = WholeLog.of(contents.state())
 			.orElseThrow(() -> new IOException(
 					"The directory belongs to a witness that keeps only the log. Use the directory of a full member"));
-		BackupFile backup = log
-			.toBackup(contents.owner().groupName(), log.time(), this.layout, this.layout::grantsAccess)
+		BackupFile backup = log.toBackup(contents.owner().groupName(), log.time(), this.layout)
 			.filter((_) -> this.path.number() == 0)
 			.orElseThrow(() -> new IOException(
 					"The application has several groups, and the directory of one may hold half of a transaction. Start the groups from their directories, or use a backup file"));

@@ -94,7 +94,8 @@ public final class EventExtension implements GroupExtension {
 	public static List<Maps> maps(int outboxPercent) {
 		StateArea outbox = new StateArea(2, "outbox", outboxPercent, Reserve.ON_REMOVAL, false, StateArea.REJECTED,
 				"Fix the listener that is failing or falling behind, retry or discard parked events");
-		return List.of(new Maps(OutboxShare.MAP, outbox, true), new Maps(EventPublisher.MAP, null, true));
+		// The latest published event may be that of a new session, with its ID
+		return List.of(new Maps(OutboxShare.MAP, outbox, true), new Maps(EventPublisher.MAP, null, true, true));
 	}
 
 	private void statusChanged(GroupEvent event) {

@@ -3,7 +3,9 @@ package dev.viewstamped.internal.handler.execution;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 
 import dev.viewstamped.CommandRejectedException.Reason;
 import dev.viewstamped.Viewstamp;
@@ -21,6 +23,7 @@ import dev.viewstamped.internal.map.ReplicatedMaps;
 import dev.viewstamped.internal.map.Reservations;
 import dev.viewstamped.internal.map.Scope;
 import dev.viewstamped.internal.map.StateView;
+import dev.viewstamped.internal.map.TypedMap;
 import dev.viewstamped.internal.protocol.model.Versions;
 import dev.viewstamped.internal.protocol.state.CallClassifier;
 import dev.viewstamped.internal.protocol.state.CheckpointAssembly;
@@ -38,6 +41,7 @@ import dev.viewstamped.internal.protocol.state.Tree;
 import dev.viewstamped.internal.protocol.state.WriteSet;
 import dev.viewstamped.internal.protocol.state.WriteSetWriter;
 import dev.viewstamped.internal.spi.HandlerRefusal;
+import dev.viewstamped.internal.support.LibraryNames;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -79,6 +83,8 @@ public final class ServiceStateMachine implements StateMachine {
 	private final QueryDispatcher queries;
 
 	private final HandlerClassifier calls;
+
+	private volatile BooleanSupplier expendableFeatures = () -> true;
 
 	private volatile int memberId;
 
@@ -156,6 +162,27 @@ public final class ServiceStateMachine implements StateMachine {
 	@Override
 	public StateLayout layout() {
 		return this.applied.layout();
+	}
+
+	/**
+	 * Set what the features say in {@link #isExpendable()}.
+	 * @param check may read the maps
+	 */
+	public void setExpendableFeatures(BooleanSupplier check) {
+		this.expendableFeatures = check;
+	}
+
+	/**
+	 * {@inheritDoc} A declared map or command counts even if the state has no trace of
+	 * it, because this replica may have missed its only use.
+	 */
+	@Override
+	public boolean isExpendable() {
+		Predicate<String> ofLibrary = (name) -> name.startsWith(LibraryNames.PREFIX);
+		return this.registry.commandNames().stream().allMatch(ofLibrary)
+				&& this.maps.all().stream().allMatch(TypedMap::isOfLibrary)
+				&& this.applied.snapshot().mapNames().stream().allMatch(ofLibrary)
+				&& this.maps.handlers().read(view(), this.expendableFeatures::getAsBoolean);
 	}
 
 	@Override

@@ -1,10 +1,12 @@
 package dev.viewstamped.internal.feature.cache;
 
+import java.util.List;
 import java.util.UUID;
 import java.util.function.Supplier;
 
 import dev.viewstamped.ReadOptions;
 import dev.viewstamped.VrOperations;
+import dev.viewstamped.internal.spi.CandidateBean;
 import dev.viewstamped.internal.spi.GroupContext;
 import dev.viewstamped.internal.spi.GroupExtension;
 import dev.viewstamped.internal.spi.thread.Worker;
@@ -25,12 +27,16 @@ public final class CacheExtension implements GroupExtension {
 
 	private final VrOperations operations;
 
+	private final Runnable declaration;
+
 	public CacheExtension(CacheSettings settings, Supplier<CacheErrorHandler> errorHandler, GroupContext group) {
 		this.caches = new ReplicatedCaches(group.operations(), settings, System::nanoTime, UUID.randomUUID(),
 				errorHandler);
 		this.worker = group.newWorker("cache");
 		this.witness = group.isWitness();
 		this.operations = group.operations();
+		this.declaration = () -> group.extension(CacheStore.class)
+			.ifPresent((store) -> store.declare(settings.shared()));
 	}
 
 	public ReplicatedCaches caches() {
@@ -45,6 +51,11 @@ public final class CacheExtension implements GroupExtension {
 	/** Return the bytes that a shared cache uses, as far as this replica knows. */
 	public long sharedBytes(String cache) {
 		return this.operations.query(new CacheCommands.Measure(cache), ReadOptions.stale());
+	}
+
+	@Override
+	public void register(List<CandidateBean> beans) {
+		this.declaration.run();
 	}
 
 	@Override

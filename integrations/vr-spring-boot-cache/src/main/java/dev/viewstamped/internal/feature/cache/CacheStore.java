@@ -3,6 +3,7 @@ package dev.viewstamped.internal.feature.cache;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
 
@@ -51,6 +52,8 @@ public final class CacheStore implements GroupExtension {
 
 	private final InvalidationLog log;
 
+	private volatile Map<String, CacheSettings.Shared> declared = Map.of();
+
 	public CacheStore(ReplicatedState state) {
 		this.entries = state.map(ENTRIES, Key.class, Entry.class);
 		this.sizes = state.map("vr.cache.shared.sizes", Period.class, Long.class);
@@ -60,6 +63,19 @@ public final class CacheStore implements GroupExtension {
 	@Override
 	public List<Object> handlers() {
 		return List.of(this, this.log);
+	}
+
+	void declare(Map<String, CacheSettings.Shared> shared) {
+		this.declared = shared;
+	}
+
+	/**
+	 * Return whether every shared cache that is declared or has entries is reloadable.
+	 */
+	@Override
+	public boolean isExpendable() {
+		return this.declared.values().stream().allMatch(CacheSettings.Shared::reloadable)
+				&& this.sizes.keys().allMatch((period) -> this.declared.containsKey(period.cache()));
 	}
 
 	@ReplicatedQuery("vr.cache.get")

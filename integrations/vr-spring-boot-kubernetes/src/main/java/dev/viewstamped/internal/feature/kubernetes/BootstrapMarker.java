@@ -1,5 +1,8 @@
 package dev.viewstamped.internal.feature.kubernetes;
 
+import java.util.function.Supplier;
+
+import dev.viewstamped.internal.diagnostics.SettingText;
 import dev.viewstamped.internal.feature.kubernetes.Marker.State;
 import dev.viewstamped.internal.spi.log.NonBlockingLog;
 import dev.viewstamped.internal.spi.platform.BootstrapGuard;
@@ -7,6 +10,8 @@ import dev.viewstamped.internal.spi.platform.ControllerReport;
 import dev.viewstamped.internal.spi.platform.ReplicaView;
 import org.apache.commons.logging.Log;
 import org.jspecify.annotations.Nullable;
+
+import org.springframework.util.function.SingletonSupplier;
 
 /**
  * Records in a Kubernetes ConfigMap that the group has been bootstrapped, and prevents
@@ -38,6 +43,8 @@ public final class BootstrapMarker implements BootstrapGuard {
 
 	private volatile @Nullable String refusal;
 
+	private final Supplier<Boolean> allowsBootstrap = SingletonSupplier.of(this::readAtStart)::obtain;
+
 	/**
 	 * The content of the bootstrap ConfigMap just before a new group was formed. The new
 	 * group may overwrite the record of the group that it names, but of no other.
@@ -55,11 +62,24 @@ public final class BootstrapMarker implements BootstrapGuard {
 	}
 
 	/**
+	 * {@inheritDoc} The marker permits if it exists and records no group. That permission
+	 * ends once the group is recorded.
+	 */
+	@Override
+	public boolean permitsBootstrap(boolean byDefault) {
+		return mayBootstrap() && this.refusal == null;
+	}
+
+	/**
 	 * {@inheritDoc} Returns {@code false} if the marker cannot be read. The replica can
 	 * still recover from a running group.
 	 */
 	@Override
 	public boolean mayBootstrap() {
+		return this.allowsBootstrap.get();
+	}
+
+	private boolean readAtStart() {
 		Marker marker;
 		try {
 			marker = this.store.readMarker();
@@ -73,11 +93,12 @@ public final class BootstrapMarker implements BootstrapGuard {
 			return false;
 		}
 		if (marker == null) {
-			logger.warn("There is no " + this.name + ", so a restart of all pods without state looks like a first "
-					+ "start. Such a restart forms a new, empty group unless vr.bootstrap=never");
-			return true;
+			this.refusal = "does not exist. Create it without data and restart the pods, or name the ConfigMap with "
+					+ SettingText.of("vr.kubernetes.bootstrap-marker", "<name>");
+			logger.warn("The " + this.name + " " + this.refusal
+					+ ". Until then, a new group needs today's vr.bootstrap-date");
 		}
-		if (marker.state() == State.FORMED) {
+		else if (marker.state() == State.FORMED) {
 			this.refusal = "records that a group was formed, but no member has its state. "
 					+ "Check that any volumes are mounted, and bring back a member that has the state. "
 					+ "To discard the state instead, set the marker's state to NEW and restart all pods";

@@ -15,7 +15,6 @@ import dev.viewstamped.internal.protocol.replica.report.ForcedRecoveryOutcome;
 import dev.viewstamped.simulator.check.Applied;
 import org.jspecify.annotations.Nullable;
 
-import static dev.viewstamped.simulator.autopilot.fleet.FleetOptions.SECOND;
 import static dev.viewstamped.simulator.check.InvariantViolation.check;
 
 /**
@@ -24,12 +23,6 @@ import static dev.viewstamped.simulator.check.InvariantViolation.check;
  * excuses a loss.
  */
 public final class ContinuityChecker {
-
-	/**
-	 * How long before its group's end a logout may be forgotten: the view-change timeout,
-	 * and a heartbeat or two.
-	 */
-	private static final long LAST_MOMENT_NANOS = SECOND * 12 / 10;
 
 	/** How far the clocks of two instances differ. */
 	private static final long SKEW_MICROS = 200_000;
@@ -108,8 +101,7 @@ public final class ContinuityChecker {
 
 	private void checkSessions(GroupChecker group, Features features) {
 		for (Acknowledged logout : this.logouts) {
-			boolean lastMoment = logout.group().endNanos() - logout.nanos() <= LAST_MOMENT_NANOS;
-			check(logout.group() == group || lastMoment || !features.hasSession(logout.subject())
+			check(logout.group() == group || !features.hasSession(logout.subject())
 					|| isReported(logout.group(), group, Origin::byOperator), "S35-SESSION-ENDED",
 					"session %s is logged in again", logout.subject());
 		}

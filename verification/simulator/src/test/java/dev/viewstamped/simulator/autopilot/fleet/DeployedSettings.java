@@ -52,8 +52,9 @@ public final class DeployedSettings {
 			for (Bootstrap bootstrap : Bootstrap.values()) {
 				for (OnStateLoss onStateLoss : OnStateLoss.values()) {
 					for (Integer minInstances : Arrays.asList(null, 1, 2, options.members(), options.members() + 1)) {
-						all.add(new PolicySettings(peers, options.durable(), bootstrap, onStateLoss, minInstances,
-								false));
+						PolicySettings settings = new PolicySettings(peers, options.durable(), bootstrap, null,
+								onStateLoss, minInstances, false);
+						all.addAll(List.of(settings, settings.withBootstrapDate(Fleet.TODAY)));
 					}
 				}
 			}
@@ -78,6 +79,7 @@ public final class DeployedSettings {
 				throw new UncheckedIOException(ex);
 			}
 		}
+		assertThat(variables.remove("VR_STORAGE_MODE")).isEqualTo("memory");
 		String minInstances = variables.remove("VR_DISCOVERY_MININSTANCES");
 		PolicySettings settings = PolicySettings.resolve(
 				(variables.remove("VR_KUBERNETES_BOOTSTRAPMARKER") != null) ? Peers.PLATFORM : Peers.DISCOVERED, false,

@@ -1,5 +1,8 @@
 package dev.viewstamped.simulator.autopilot.fleet;
 
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -52,6 +55,10 @@ import static dev.viewstamped.simulator.check.InvariantViolation.check;
 public final class Fleet {
 
 	public static final int HOSTS = 24;
+
+	/** The date on which every run starts. None lasts a day. */
+	public static final LocalDate TODAY = LocalDate
+		.ofInstant(Instant.EPOCH.plusNanos(new SimulatedTime().wallClockNanos()), ZoneOffset.UTC);
 
 	private static final long STEP_NANOS = SECOND / 10;
 
@@ -153,6 +160,9 @@ public final class Fleet {
 			call();
 			checkConditions();
 			IntStream.range(0, count).forEach((index) -> start());
+			if (count > 0 && count < this.template.fullCount()) {
+				found(this.instances);
+			}
 			if (count > 0) {
 				until("the group is formed", this::isSettled);
 			}
@@ -287,15 +297,29 @@ public final class Fleet {
 	}
 
 	/**
-	 * Form a group of one that is not provisional, as an instance without discovery does.
+	 * Form a group of one, as an instance without discovery does.
 	 */
 	public Instance startSingle() {
 		Instance instance = start();
-		instance.process()
-			.command((node) -> node
-				.follow(new Action.Form(new Configuration(0, List.of(new Member(0, instance.address()))), 0, false)));
+		found(List.of(instance));
 		until("it serves", instance::isReady);
 		return instance;
+	}
+
+	/**
+	 * Form a group of fewer instances than discovery would accept, such as scaling down
+	 * leaves.
+	 */
+	private void found(List<Instance> founders) {
+		Configuration members = new Configuration(0,
+				founders.stream().map((it) -> new Member(founders.indexOf(it), it.address())).toList());
+		founders.forEach(
+				(it) -> it.process().command((node) -> node.follow(new Action.Form(members, founders.indexOf(it)))));
+	}
+
+	public static boolean permitsGroup(PolicySettings settings) {
+		return settings.bootstrap() == PolicySettings.Bootstrap.AUTO
+				|| (settings.bootstrap() == PolicySettings.Bootstrap.ON_DATE && TODAY.equals(settings.bootstrapDate()));
 	}
 
 	public void ended(Instance instance, Instance.Exit exit) {

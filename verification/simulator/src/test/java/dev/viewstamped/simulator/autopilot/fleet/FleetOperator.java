@@ -155,7 +155,7 @@ public final class FleetOperator {
 			this.fleet.template().bootstrap = Bootstrap.AUTO;
 			instances.forEach(Instance::kill);
 			instances.forEach((it) -> this.fleet.remount(it, null));
-			while (this.fleet.instances().size() < this.fleet.template().minCount()) {
+			while (this.fleet.instances().size() < this.fleet.template().fullCount()) {
 				this.fleet.start();
 			}
 		}

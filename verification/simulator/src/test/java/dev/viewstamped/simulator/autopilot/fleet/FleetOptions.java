@@ -79,7 +79,7 @@ public record FleetOptions(long seed, int members, long replaceAfterNanos, boole
 			.withUpgrades(new UpgradeOptions(new Build(new Versions(Versions.NEWEST_PROTOCOL, release), release + ".0"),
 					2 * SECOND, true))
 			.withAutopilot(new AutopilotOptions(template.members, this.replaceAfterNanos, DRAIN_TIMEOUT_NANOS, location,
-					false, null))
+					null, null))
 			.withPolicy(template.policy());
 	}
 

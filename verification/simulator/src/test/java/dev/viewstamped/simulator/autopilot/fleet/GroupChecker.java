@@ -16,10 +16,8 @@ import java.util.stream.Stream;
 
 import dev.viewstamped.Viewstamp;
 import dev.viewstamped.internal.diagnostics.DecisionText;
-import dev.viewstamped.internal.node.NodeState;
 import dev.viewstamped.internal.protocol.model.Configuration;
 import dev.viewstamped.internal.protocol.model.Entry;
-import dev.viewstamped.internal.protocol.model.GroupAge;
 import dev.viewstamped.internal.protocol.model.Member;
 import dev.viewstamped.internal.protocol.model.Membership;
 import dev.viewstamped.internal.protocol.model.MembershipDecision;
@@ -128,7 +126,7 @@ public final class GroupChecker {
 		this.installation = Objects.requireNonNullElse(this.installation, instance.installation());
 		check(instance.installation().equals(this.installation), "S34-APART", "%s of %s is in a group of %s", instance,
 				instance.installation(), this.installation);
-		check(instance.policy().mayBootstrap() || !replica.isFounder(), "S37-NEVER", "%s forms a group", instance);
+		check(instance.mayForm() || !replica.isFounder(), "S37-NEVER", "%s forms a group", instance);
 		check(!instance.policy().identifiesByDirectory() || (replica.inside().incarnation() == 0
 				&& this.volumes.computeIfAbsent(replica.memberId(), (it) -> instance.volume()) == instance.volume()),
 				"S38-ID-FROM-DIRECTORY", "%s takes over an ID without its directory", instance);
@@ -203,6 +201,9 @@ public final class GroupChecker {
 		}
 		else if (this.hasYielded && report.status() == Status.NORMAL) {
 			this.fleet.note("RESUMED");
+			Instance resumed = withId(report.memberId());
+			check(this.fleet.options().durable() || resumed == null || resumed.mayLoseCommands(), "S35-NEVER-STALE",
+					"%s resumes without the writes of the group that it has yielded to", resumed);
 		}
 	}
 
@@ -217,14 +218,6 @@ public final class GroupChecker {
 		UUID other = yielded.otherGroupId();
 		check(Objects.equals(this.installation, this.fleet.group(other).installation), "S34-APART",
 				"a group of %s yields to another installation", this.installation);
-		// A durable group is provisional until it has three voters, or has changed twice
-		Membership members = this.fleet.group(other).membership;
-		boolean established = this.fleet.options().durable() && members != null
-				&& (members.configuration().size() >= 3 || members.epoch() >= 2);
-		if (GroupAge.isProvisional(other) && GroupAge.formedMillis(other) > GroupAge.formedMillis(this.id)) {
-			check(established, "S34-OLDER-STAYS", "a group yields to a younger, provisional one");
-			this.fleet.excuse("S34-OLDER-STAYS");
-		}
 	}
 
 	private Set<Integer> silent() {
@@ -361,7 +354,8 @@ public final class GroupChecker {
 		this.fleet.log().note(survivor + " founds " + outcome);
 		this.fleet.note(outcome.automatic() ? "CONTINUED" : "RECOVERED_BY_OPERATOR");
 		this.ended = true;
-
+		check(!outcome.automatic() || outcome.complete() || survivor.mayLoseCommands(), "S35-NEVER-STALE",
+				"%s continues by itself from a log that may be incomplete", survivor);
 		this.fleet.continuity().onRecovered(outcome);
 		this.fleet.group(outcome.groupId()).inheritance = new Inheritance(this, own.position(), outcome.complete());
 		List<Entry> unapplied = own.inside().unappliedCommands();
@@ -437,22 +431,15 @@ public final class GroupChecker {
 	}
 
 	/**
-	 * Return whether the running instances have the intact directories of a majority. A
-	 * voter that has left for this group's successor does not count, although its
-	 * directory names this group until the successor admits it.
+	 * Return whether the running instances have the intact directories of a majority.
 	 */
 	public boolean hasMajorityOfDirectories() {
 		return this.membership != null && neededConfigurations().allMatch((voters) -> voters.members()
 			.stream()
 			.filter((voter) -> this.fleet.instances()
 				.stream()
-				.anyMatch((it) -> it.volume().holds(this, voter.memberId()) && !hasLeftForSuccessor(it)))
+				.anyMatch((it) -> it.volume().holds(this, voter.memberId())))
 			.count() >= voters.majority());
-	}
-
-	private boolean hasLeftForSuccessor(Instance instance) {
-		return instance.hearsay().hasMetSuccessorOf(id()) && instance.group() != this
-				&& !(instance.state() instanceof NodeState.Resuming);
 	}
 
 	/**

@@ -3,7 +3,6 @@ package dev.viewstamped.simulator.autopilot.fleet;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -36,9 +35,6 @@ public final class Hearsay {
 
 	/** The addresses at which the latest process has said that it is stopping. */
 	private final Set<String> stopping = new HashSet<>();
-
-	/** The groups whose running successors have answered a probe. */
-	private final Set<UUID> replaced = new HashSet<>();
 
 	private boolean hasHadState;
 
@@ -77,19 +73,6 @@ public final class Hearsay {
 			.map(Member::address)
 			.collect(Collectors.toSet());
 		this.named = addresses.isEmpty() ? this.named : addresses;
-		round.groups()
-			.values()
-			.stream()
-			.filter((group) -> !group.stopped())
-			.forEach((group) -> this.replaced.addAll(group.ancestry().predecessors()));
-	}
-
-	/**
-	 * Return whether the process has met a group that replaced the given one in a forced
-	 * recovery.
-	 */
-	boolean hasMetSuccessorOf(UUID groupId) {
-		return this.replaced.contains(groupId);
 	}
 
 	/**

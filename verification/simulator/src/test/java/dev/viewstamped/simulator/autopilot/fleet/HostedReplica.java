@@ -98,6 +98,7 @@ public final class HostedReplica implements Network, ClientNetwork {
 		this.admitted = options.start().located() != null && !options.start().configuration().contains(this.memberId);
 		this.number = fleet.nextNumber();
 		this.service = new RecordingStateMachine(Ballast.NONE, false, true, random.split());
+		this.service.setExpendable(fleet.template().expendable);
 		Features features = instance.features();
 		StateMachine stateMachine = (features != null) ? new MixedStateMachine(this.service, features) : this.service;
 		if (features != null) {

@@ -342,7 +342,8 @@ public final class Instance implements SimulatedNode.Environment {
 	/** Return the message that an operator reads, or an empty string if all is well. */
 	public String message() {
 		Condition condition = condition();
-		return (condition != null) ? new ConditionText(this.policy.durable(), ShellCommands.GENERIC).of(condition) : "";
+		return (condition != null)
+				? new ConditionText(this.policy.durable(), ShellCommands.GENERIC, Fleet.TODAY).of(condition) : "";
 	}
 
 	/**
@@ -633,6 +634,19 @@ public final class Instance implements SimulatedNode.Environment {
 			return transport().connectToJoin(this.addresses.get(target));
 		}
 
+	}
+
+	/** Return whether the settings let this instance found a group today. */
+	boolean mayForm() {
+		return Fleet.permitsGroup(policy());
+	}
+
+	/**
+	 * Return whether the instance may serve a state that lacks acknowledged writes by
+	 * itself.
+	 */
+	boolean mayLoseCommands() {
+		return policy().acceptsLoss() || (policy().continues() && this.fleet.template().expendable);
 	}
 
 }

@@ -107,7 +107,7 @@ public final class Prober {
 	/**
 	 * Return whether the node's latest round cannot be told apart from one after a real
 	 * loss. Every listed instance has answered that it has no group, and one of them has
-	 * {@code vr.bootstrap=never}.
+	 * no permission to form one.
 	 */
 	boolean mustAssumeLoss() {
 		Round round = this.handled;
@@ -117,7 +117,7 @@ public final class Prober {
 					.allMatch((address) -> round.results().get(address) instanceof ProbeResult.NoGroup)
 				&& this.fleet.instances()
 					.stream()
-					.anyMatch((it) -> round.answer().contains(it.address()) && !it.policy().mayBootstrap());
+					.anyMatch((it) -> round.answer().contains(it.address()) && !it.mayForm());
 	}
 
 	void tick() {
@@ -156,9 +156,9 @@ public final class Prober {
 			afterLookup(() -> next.accept(PlatformRules.withProblem(round, ex.toString())));
 			return;
 		}
-		afterLookup(() -> probe(pods.stream().filter((pod) -> !round.results().containsKey(pod)).toList(),
-				(further) -> next.accept(PlatformRules.withInstances(round, pods, further, platform.hasRecordedGroup(),
-						this.instance.policy()))));
+		afterLookup(
+				() -> probe(pods.stream().filter((pod) -> !round.results().containsKey(pod)).toList(), (further) -> next
+					.accept(PlatformRules.withInstances(round, pods, further, platform.hasRecordedGroup()))));
 	}
 
 	private void finish(Round round, long startNanos) {

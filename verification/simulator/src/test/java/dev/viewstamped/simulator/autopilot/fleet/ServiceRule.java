@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
 
+import dev.viewstamped.internal.node.NodeState;
 import org.jspecify.annotations.Nullable;
 
 import static dev.viewstamped.simulator.check.InvariantViolation.check;
@@ -89,7 +90,20 @@ public final class ServiceRule {
 			// Only the pods of running instances are left
 			return null;
 		}
-		return awaitsSilentReplica() ? Wait.SILENT_REPLICA : null;
+		if (awaitsSilentReplica()) {
+			return Wait.SILENT_REPLICA;
+		}
+		return (!instance.mayLoseCommands() && mayLackCommands()) ? Wait.INCOMPLETE_LOG : null;
+	}
+
+	/**
+	 * Return whether some state is left, but no group that has it can serve.
+	 */
+	private boolean mayLackCommands() {
+		List<Instance> running = this.fleet.instances();
+		return running.stream().anyMatch((it) -> it.hasState() || it.hearsay().hasHadState()) && running.stream()
+			.filter((it) -> it.hasState() && it.state() instanceof NodeState.Active)
+			.noneMatch((it) -> Objects.requireNonNull(it.group()).canServe());
 	}
 
 	private @Nullable Wait durableReason(Instance instance) {
@@ -129,8 +143,8 @@ public final class ServiceRule {
 	}
 
 	private boolean cannotForm() {
-		return this.fleet.instances().size() < this.fleet.template().minCount()
-				|| this.fleet.instances().stream().anyMatch((it) -> !it.policy().mayBootstrap());
+		return this.fleet.instances().size() < this.fleet.template().fullCount()
+				|| this.fleet.instances().stream().anyMatch((it) -> !it.mayForm());
 	}
 
 	/**
@@ -191,6 +205,11 @@ public final class ServiceRule {
 		 * The majority is lost, and a replica has vanished without announcing its stop.
 		 */
 		SILENT_REPLICA("A silent replica"),
+
+		/**
+		 * The state that is left may lack acknowledged commands, and is not expendable.
+		 */
+		INCOMPLETE_LOG("Commands may be missing"),
 
 		/** One of two groups serves, and the other keeps its state. */
 		TWO_GROUPS("Two groups"),

@@ -1,5 +1,6 @@
 package dev.viewstamped.simulator.autopilot.fleet;
 
+import java.time.LocalDate;
 import java.util.Objects;
 
 import dev.viewstamped.internal.diagnostics.PolicyConflict;
@@ -48,12 +49,19 @@ public final class Template {
 
 	public Bootstrap bootstrap = Bootstrap.AUTO;
 
+	public @Nullable LocalDate bootstrapDate;
+
 	public Peers peers = Peers.DISCOVERED;
 
 	private final boolean durable;
 
 	/** Whether the application uses locks and HTTP sessions. */
 	public boolean usesFeatures;
+
+	/**
+	 * Whether the application counts as having no map, so that its state is expendable.
+	 */
+	public boolean expendable;
 
 	/** Whether a proxy answers 403 between this instance and those without one. */
 	public boolean behindProxy;
@@ -69,36 +77,31 @@ public final class Template {
 	 */
 	public void useDefaults() {
 		this.minInstances = null;
-		this.onStateLoss = this.durable ? OnStateLoss.WAIT : OnStateLoss.CONTINUE;
+		this.onStateLoss = this.durable ? OnStateLoss.WAIT : OnStateLoss.CONTINUE_WITHOUT_LOSS;
 	}
 
 	public void use(PolicySettings settings) {
 		this.peers = settings.peers();
 		this.bootstrap = settings.bootstrap();
+		this.bootstrapDate = settings.bootstrapDate();
 		this.onStateLoss = settings.onStateLoss();
 		this.minInstances = settings.minInstances();
 	}
 
 	/**
-	 * Return how many instances form a group without waiting for others.
+	 * Return how many instances a new group needs.
 	 */
 	public int fullCount() {
 		return Objects.requireNonNullElse(this.minInstances, this.members);
 	}
 
 	/**
-	 * Return how few instances can form a group.
-	 */
-	public int minCount() {
-		return (this.minInstances == null && !this.durable) ? 1 : fullCount();
-	}
-
-	/**
 	 * Return the settings, which must be a combination that an application accepts.
 	 */
 	PolicySettings policy() {
-		PolicySettings policy = PolicySettings.resolve(this.peers, this.durable, this.bootstrap, this.onStateLoss,
-				this.minInstances, false);
+		PolicySettings policy = PolicySettings
+			.resolve(this.peers, this.durable, this.bootstrap, this.onStateLoss, this.minInstances, false)
+			.withBootstrapDate(this.bootstrapDate);
 		PolicyConflict.in(policy).ifPresent((conflict) -> {
 			throw new IllegalStateException(conflict.reason());
 		});

@@ -30,6 +30,7 @@ import dev.viewstamped.internal.protocol.replica.epoch.Reconfiguration;
 import dev.viewstamped.internal.protocol.replica.epoch.TargetMembers;
 import dev.viewstamped.internal.protocol.replica.normal.NormalCase;
 import dev.viewstamped.internal.protocol.replica.options.AutopilotOptions;
+import dev.viewstamped.internal.protocol.replica.options.PolicySettings;
 import dev.viewstamped.internal.protocol.replica.report.AutopilotReport;
 import dev.viewstamped.internal.protocol.replica.report.MemberHealth;
 import org.jspecify.annotations.Nullable;
@@ -220,9 +221,11 @@ public final class Autopilot {
 
 	public @Nullable AutopilotReport report() {
 		AutopilotOptions options = this.state.options().autopilot();
+		PolicySettings policy = this.state.options().policy();
 		return (options != null) ? new AutopilotReport(options, this.decisions, this.leaving.drain(options),
 				Spread.domainOfMajority(this.state.configuration().members().stream().map(this::placement).toList()),
-				this.voteWait.isWaiting(), this.state.logPosition(), this.failureDetector.lifecycles()) : null;
+				this.voteWait.isWaiting(), this.state.logPosition(), this.failureDetector.lifecycles(),
+				policy.durable() ? 0 : policy.minInstances(options)) : null;
 	}
 
 }

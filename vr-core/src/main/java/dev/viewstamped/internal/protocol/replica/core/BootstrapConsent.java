@@ -35,12 +35,14 @@ public final class BootstrapConsent {
 	}
 
 	/**
-	 * Return whether bootstrap is allowed. It is not allowed if the operator disabled it,
-	 * if this member lost its previous state, or if an existing group was discovered.
+	 * Return whether bootstrap is allowed. It is not allowed if the settings forbid it
+	 * now, if this member lost its previous state, or if an existing group was
+	 * discovered.
 	 */
 	public boolean isAllowed() {
 		return this.state.options().start().mayBootstrap() && !this.knowsOfGroup
-				&& this.state.durability().whyStateLost() == null;
+				&& this.state.durability().whyStateLost() == null
+				&& !this.state.options().policy().awaitsBootstrapDate(this.state.time().wallClockNanos());
 	}
 
 	/**

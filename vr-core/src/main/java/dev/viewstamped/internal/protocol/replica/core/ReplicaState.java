@@ -12,7 +12,6 @@ import dev.viewstamped.internal.protocol.message.Header;
 import dev.viewstamped.internal.protocol.message.PeerMessage;
 import dev.viewstamped.internal.protocol.model.Configuration;
 import dev.viewstamped.internal.protocol.model.CrashVector;
-import dev.viewstamped.internal.protocol.model.GroupAge;
 import dev.viewstamped.internal.protocol.model.GroupLocation;
 import dev.viewstamped.internal.protocol.model.MemberKind;
 import dev.viewstamped.internal.protocol.model.Membership;
@@ -491,14 +490,6 @@ public final class ReplicaState {
 		if (this.status != Status.STOPPED) {
 			this.durability.send(memberId, message);
 		}
-	}
-
-	/**
-	 * Return the ID for a new group, which encodes the {@link GroupAge}.
-	 */
-	public UUID newGroupId(long formedMillis, boolean provisional) {
-		UUID stamped = GroupAge.stamp(randomId(), formedMillis);
-		return provisional ? GroupAge.markProvisional(stamped) : stamped;
 	}
 
 }

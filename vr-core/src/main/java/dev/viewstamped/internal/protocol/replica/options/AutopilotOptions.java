@@ -13,23 +13,17 @@ import org.jspecify.annotations.Nullable;
  * @param drainTimeoutNanos how long a stopping member waits to be relieved of its vote
  * @param location the {@linkplain Placement failure domains} of this instance, or an
  * empty string
- * @param provisional whether to mark a group that this replica forms as possibly
- * premature, for example because it has too few founders. Such a group yields to an older
- * one
+ * @param missingVolume why the empty storage directory would not last, or {@code null} if
+ * this instance may store a group in it
  * @param inventory proves which instances are gone, or {@code null} if the platform
  * cannot
  */
 public record AutopilotOptions(int voters, long replaceAfterNanos, long drainTimeoutNanos, String location,
-		boolean provisional, @Nullable InstanceInventory inventory) {
+		@Nullable String missingVolume, @Nullable InstanceInventory inventory) {
 
 	public AutopilotOptions withInventory(InstanceInventory newInventory) {
 		return new AutopilotOptions(this.voters, this.replaceAfterNanos, this.drainTimeoutNanos, this.location,
-				this.provisional, newInventory);
-	}
-
-	public AutopilotOptions withProvisional(boolean isProvisional) {
-		return new AutopilotOptions(this.voters, this.replaceAfterNanos, this.drainTimeoutNanos, this.location,
-				isProvisional, this.inventory);
+				this.missingVolume, newInventory);
 	}
 
 }

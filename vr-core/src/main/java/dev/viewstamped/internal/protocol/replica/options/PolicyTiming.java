@@ -37,15 +37,6 @@ public final class PolicyTiming {
 	/** The time that a process gets to exit after its drain. */
 	public static final long EXIT_NANOS = 10 * SECOND;
 
-	/** How long instances wait for more to appear before forming a smaller group. */
-	public static final long SMALL_GROUP_NANOS = 15 * SECOND;
-
-	/**
-	 * How long the discovered addresses must stay the same before those that refuse
-	 * connections are assumed to have no process, so that a group can form without them.
-	 */
-	public static final long REFUSAL_NANOS = 30 * SECOND;
-
 	/** How long the other group must be silent before a replica that yielded resumes. */
 	public static final long RESUME_NANOS = 60 * SECOND;
 

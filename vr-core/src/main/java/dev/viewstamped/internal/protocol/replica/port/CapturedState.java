@@ -10,6 +10,7 @@ import dev.viewstamped.internal.protocol.model.Versions;
 import dev.viewstamped.internal.protocol.state.BackupFile;
 import dev.viewstamped.internal.protocol.state.Checkpoint;
 import dev.viewstamped.internal.protocol.state.Snapshot;
+import dev.viewstamped.internal.protocol.state.StateLayout;
 
 /**
  * The applied state of a replica, captured on its event loop for a checkpoint or a
@@ -33,15 +34,16 @@ public record CapturedState(UUID groupId, Viewstamp viewstamp, long timestampNan
 	}
 
 	/**
-	 * Build the backup. This is slow, so do not call it on an event loop.
+	 * Build the backup, without the logins. This is slow, so do not call it on an event
+	 * loop.
 	 * @param group the name of the group
 	 * @param takenAt the current time
 	 * @param onPage receives the length of each page that had to be encoded, and may
 	 * block or throw
 	 */
-	public BackupFile toBackup(String group, Instant takenAt, IntConsumer onPage) {
+	public BackupFile toBackup(String group, Instant takenAt, StateLayout layout, IntConsumer onPage) {
 		return BackupFile.of(group, this.groupId, this.timestampNanos, this.versions, takenAt,
-				Checkpoint.take(this.viewstamp, this.snapshot.get(), onPage));
+				Checkpoint.take(this.viewstamp, this.snapshot.get().withoutMaps(layout::grantsAccess), onPage));
 	}
 
 }

@@ -23,10 +23,13 @@ import org.jspecify.annotations.Nullable;
  * @param logPosition the position of this replica's log
  * @param lifecycles the lifecycle stages of this replica and of those that reported one,
  * by ID
+ * @param instancesToForm how many instances a new group needs after a full stop, or 0 in
+ * durable mode
+ *
  */
 public record AutopilotReport(AutopilotOptions options, SortedMap<Long, MembershipDecision> decisions, Drain drain,
 		@Nullable String domainOfMajority, boolean awaitsVote, Viewstamp logPosition,
-		Map<Integer, Lifecycle> lifecycles) {
+		Map<Integer, Lifecycle> lifecycles, int instancesToForm) {
 
 	/**
 	 * The progress of a replica whose application is about to stop.

@@ -9,6 +9,7 @@ import dev.viewstamped.internal.protocol.model.CheckpointId;
 import dev.viewstamped.internal.protocol.model.Configuration;
 import dev.viewstamped.internal.protocol.model.Digest;
 import dev.viewstamped.internal.protocol.model.Versions;
+import dev.viewstamped.internal.protocol.replica.options.PolicySettings.OnStateLoss;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -231,12 +232,19 @@ public sealed interface Condition {
 
 			/**
 			 * This instance has kept its old state and could start a group from it, but
-			 * silent replicas of its old group may still serve or have a later state.
+			 * that state may be outdated, or silent replicas of its old group may still
+			 * serve.
 			 */
 			RETAINED,
 
-			/** Too few instances were found, so they wait a while for more to appear. */
-			AWAITING_OTHERS,
+			/** Another instance has kept its old state, and is to continue from it. */
+			OTHER_COPY,
+
+			/** No group exists, and the empty directory is not on a volume. */
+			NO_VOLUME_TO_FORM,
+
+			/** A group exists, and the empty directory is not on a volume. */
+			NO_VOLUME_TO_JOIN,
 
 			/**
 			 * The instances do not agree yet on a stable list of discovered addresses.
@@ -347,10 +355,10 @@ public sealed interface Condition {
 	 * @param withoutState the other members that restarted without state
 	 * @param needed the number of members with state that the group needs
 	 * @param ownCommitNumber the commit-number of this replica, or -1 if it has no state
-	 * @param continues whether the settings let the group continue without an operator
+	 * @param policy what this replica does about it without an operator
 	 */
 	record StateLost(List<Integer> withoutState, int needed, long ownCommitNumber,
-			boolean continues) implements Condition {
+			OnStateLoss policy) implements Condition {
 	}
 
 	/**

@@ -118,6 +118,11 @@ public sealed interface ForcedRecoveryOutcome {
 		/** The {@link InstanceInventory} failed, so no instance is proven to be gone. */
 		NO_PROOF,
 
+		/**
+		 * The log may lack acknowledged commands, and only an operator may accept that.
+		 */
+		INCOMPLETE_LOG,
+
 		/** The state could not be read or built. */
 		FAILED
 

@@ -41,6 +41,13 @@ public record QuorumReport(int replication, int viewChange, int reachable, boole
 		return Math.max(0, (this.primaryInContact ? this.replication : this.viewChange) - this.reachable);
 	}
 
+	/**
+	 * Return how many more members may fail, whichever they are, before the group stops.
+	 */
+	public int toleratedFailures() {
+		return Math.max(0, this.reachable - Math.max(this.replication, this.viewChange));
+	}
+
 	public boolean hasQuorum() {
 		return missing() == 0;
 	}

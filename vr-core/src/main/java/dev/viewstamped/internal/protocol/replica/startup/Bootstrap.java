@@ -23,7 +23,6 @@ import dev.viewstamped.internal.protocol.model.Versions;
 import dev.viewstamped.internal.protocol.replica.checkpoint.Checkpoints;
 import dev.viewstamped.internal.protocol.replica.core.ReplicaState;
 import dev.viewstamped.internal.protocol.replica.core.Transitions;
-import dev.viewstamped.internal.protocol.replica.options.AutopilotOptions;
 import dev.viewstamped.internal.protocol.replica.report.RestoreReport;
 import dev.viewstamped.internal.protocol.replica.report.Status;
 import org.jspecify.annotations.Nullable;
@@ -395,11 +394,8 @@ public final class Bootstrap {
 	}
 
 	private UUID newGroupId() {
-		AutopilotOptions autopilot = this.state.options().autopilot();
-		boolean restored = this.state.options().backup() != null;
-		UUID id = this.state.newGroupId(this.state.time().wallClockNanos() / 1_000_000,
-				autopilot != null && autopilot.provisional() && !restored);
-		return restored ? GroupAge.markRestored(id) : id;
+		UUID id = GroupAge.stamp(this.state.randomId(), this.state.time().wallClockNanos() / 1_000_000);
+		return (this.state.options().backup() != null) ? GroupAge.markRestored(id) : id;
 	}
 
 	/**

@@ -34,7 +34,7 @@ import dev.viewstamped.internal.protocol.replica.successor.ForcedRecoveryAttempt
 import dev.viewstamped.internal.protocol.replica.successor.ForcedRecoveryPhase.Built;
 import dev.viewstamped.internal.protocol.replica.successor.ForcedRecoveryPhase.Electing;
 import dev.viewstamped.internal.protocol.replica.successor.ForcedRecoveryPhase.Preparing;
-import dev.viewstamped.internal.protocol.state.StateLayout;
+import dev.viewstamped.internal.protocol.state.StateMachine;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -77,13 +77,14 @@ public final class ForcedRecovery {
 	private @Nullable ForcedRecoveryOutcome latest;
 
 	public ForcedRecovery(ReplicaState state, FailureDetector failureDetector, Checkpoints checkpoints, Epochs epochs,
-			SuccessorVoter voter, BooleanSupplier lagging, StateLayout layout, BackgroundExecutor background) {
+			SuccessorVoter voter, BooleanSupplier lagging, StateMachine service, BackgroundExecutor background) {
 		this.state = state;
 		this.voter = voter;
-		this.builder = new SuccessorBuilder(state, layout);
+		this.builder = new SuccessorBuilder(state, service.layout());
 		this.background = background;
 		this.contact = new ContactWatch(state, failureDetector, lagging);
-		this.survivor = new Survivor(state, failureDetector, checkpoints, epochs, voter, this.contact);
+		this.survivor = new Survivor(state, failureDetector, checkpoints, epochs, voter, this.contact,
+				service::isExpendable);
 		postponeAutomatic();
 	}
 
@@ -168,6 +169,13 @@ public final class ForcedRecovery {
 	}
 
 	/**
+	 * Return whether this replica continues by itself even if its log may be incomplete.
+	 */
+	public boolean mayLoseCommands() {
+		return this.survivor.mayLoseCommands();
+	}
+
+	/**
 	 * Record what discovery has found.
 	 * @param vanished the replicas that are gone, whose consent an automatic recovery
 	 * does not need
@@ -183,9 +191,8 @@ public final class ForcedRecovery {
 	 * @return the state, or {@code null} if there is none
 	 */
 	public @Nullable RetainedState retain() {
-		return (this.voter.hasState() && this.state.log().opNumber() > 0)
-				? new RetainedState(this.survivor.capture(), this.state.logPosition(), this.contact.caughtUpNanos())
-				: null;
+		return (this.voter.hasState() && this.state.log().opNumber() > 0) ? new RetainedState(this.survivor.capture(),
+				this.state.logPosition(), this.contact.caughtUpNanos(), mayLoseCommands()) : null;
 	}
 
 	/**

@@ -11,7 +11,8 @@ import dev.viewstamped.internal.protocol.replica.checkpoint.SurvivingState;
  * @param state the state and the log
  * @param position how recent the log is
  * @param caughtUpNanos the monotonic time at which the incarnation was last caught up
+ * @param mayLoseCommands whether a group may continue from it without an operator
  */
-public record RetainedState(SurvivingState state, Viewstamp position, long caughtUpNanos) {
+public record RetainedState(SurvivingState state, Viewstamp position, long caughtUpNanos, boolean mayLoseCommands) {
 
 }

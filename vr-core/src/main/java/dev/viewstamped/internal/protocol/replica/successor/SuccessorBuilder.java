@@ -30,8 +30,8 @@ import dev.viewstamped.internal.protocol.state.StateLayout;
 record SuccessorBuilder(ReplicaState state, StateLayout layout) {
 
 	UUID successorId(SurvivingState surviving) {
-		return this.state.newGroupId(GroupAge.formedMillis(surviving.groupId()),
-				GroupAge.isProvisional(surviving.groupId()));
+		UUID id = GroupAge.stamp(this.state.randomId(), GroupAge.formedMillis(surviving.groupId()));
+		return GroupAge.isProvisional(surviving.groupId()) ? GroupAge.markProvisional(id) : id;
 	}
 
 	long wallClockNanos() {

@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
 import dev.viewstamped.Viewstamp;
@@ -22,6 +23,7 @@ import dev.viewstamped.internal.protocol.replica.checkpoint.SurvivingState;
 import dev.viewstamped.internal.protocol.replica.core.FailureDetector;
 import dev.viewstamped.internal.protocol.replica.core.ReplicaState;
 import dev.viewstamped.internal.protocol.replica.epoch.Epochs;
+import dev.viewstamped.internal.protocol.replica.options.PolicySettings;
 import dev.viewstamped.internal.protocol.replica.port.InstanceInventory;
 import dev.viewstamped.internal.protocol.replica.report.ForcedRecoveryOutcome.Reason;
 import dev.viewstamped.internal.protocol.replica.report.ForcedRecoveryOutcome.Refused;
@@ -46,6 +48,8 @@ final class Survivor {
 
 	private final ContactWatch contact;
 
+	private final BooleanSupplier expendable;
+
 	/** The IDs of the replicas that, according to discovery, no longer hold any state. */
 	private Set<Integer> vanished = Set.of();
 
@@ -55,13 +59,14 @@ final class Survivor {
 	private List<Member> voters = List.of();
 
 	Survivor(ReplicaState state, FailureDetector failureDetector, Checkpoints checkpoints, Epochs epochs,
-			SuccessorVoter voter, ContactWatch contact) {
+			SuccessorVoter voter, ContactWatch contact, BooleanSupplier expendable) {
 		this.state = state;
 		this.failureDetector = failureDetector;
 		this.checkpoints = checkpoints;
 		this.epochs = epochs;
 		this.voter = voter;
 		this.contact = contact;
+		this.expendable = expendable;
 	}
 
 	void onDiscovered(Set<Integer> vanished, List<Member> ahead) {
@@ -155,8 +160,20 @@ final class Survivor {
 		Refused refusal = election.refusal();
 		if (refusal == null && election.proposal().automatic()) {
 			refusal = unknownLogs();
+			if (refusal == null && !hasCompleteLog(election) && !mayLoseCommands()) {
+				return new Refused(Reason.INCOMPLETE_LOG);
+			}
 		}
 		return refusal;
+	}
+
+	boolean mayLoseCommands() {
+		PolicySettings policy = this.state.options().policy();
+		return policy.acceptsLoss() || (policy.continues() && this.expendable.getAsBoolean());
+	}
+
+	private boolean hasCompleteLog(SuccessorElection election) {
+		return election.isLogComplete() && election.haveLogs(this.contact.supported());
 	}
 
 	/**
@@ -172,19 +189,18 @@ final class Survivor {
 
 	/**
 	 * Determine whether the survivor's log may lack commands, and for how long the group
-	 * may have run without the survivor. If that exceeds a view-change timeout, an
-	 * automatic recovery ends all HTTP sessions, because a lost command may be a logout.
+	 * may have run without the survivor. Unless the log is complete, an automatic
+	 * recovery ends all HTTP sessions, because a lost command may be a logout.
 	 */
 	Succession succession(SuccessorElection election, SurvivingState surviving, long wallClockNanos) {
 		boolean mayHaveSuccessor = !election.haveLogs(this.contact.supported());
 		Viewstamp position = this.voter.ownVote(election.proposal().successor()).position();
-		if (election.isLogComplete() && !mayHaveSuccessor) {
+		if (hasCompleteLog(election)) {
 			return new Succession(position, true, 0, false);
 		}
 		long nanos = this.contact.knowsAgeOfLog() ? this.contact.outOfContactNanos(mayHaveSuccessor)
 				: Math.max(0, wallClockNanos - surviving.timestampNanos());
-		return new Succession(position, false, nanos,
-				election.proposal().automatic() && nanos > this.state.timing().viewChangeTimeoutNanos());
+		return new Succession(position, false, nanos, election.proposal().automatic());
 	}
 
 }

@@ -44,7 +44,7 @@ class MembershipPolicyTests {
 					MemberHealth.HEALTHY,
 					new MembershipPolicy.Traits(true, true, new Placement("", member(id).address()))))
 			.toList();
-		return new MembershipPolicy(new AutopilotOptions(3, 100, 200, "", false, null), new ReplicaTiming(1, 10, false),
+		return new MembershipPolicy(new AutopilotOptions(3, 100, 200, "", null, null), new ReplicaTiming(1, 10, false),
 				false, 3, members, List.of())
 			.decide(false);
 	}

@@ -20,17 +20,17 @@ class PolicySettingsTests {
 			# peers    | durable | bootstrap     | default
 			NONE       | false   | AUTO          | WAIT
 			LISTED     | false   | AUTO          | WAIT
-			DISCOVERED | false   | AUTO          | CONTINUE
-			DISCOVERED | false   | FIRST_ROLLOUT | CONTINUE
-			PLATFORM   | false   | AUTO          | CONTINUE
+			DISCOVERED | false   | AUTO          | CONTINUE_WITHOUT_LOSS
+			DISCOVERED | false   | ON_DATE       | CONTINUE_WITHOUT_LOSS
+			PLATFORM   | false   | AUTO          | CONTINUE_WITHOUT_LOSS
 			DISCOVERED | false   | NEVER         | WAIT
 			DISCOVERED | true    | AUTO          | WAIT
 			""")
-	void defaultEqualsItsValueWrittenOut(Peers peers, boolean durable, Bootstrap bootstrap, OnStateLoss byDefault) {
+	void noDefaultAcceptsALoss(Peers peers, boolean durable, Bootstrap bootstrap, OnStateLoss byDefault) {
 		PolicySettings unset = PolicySettings.resolve(peers, durable, bootstrap, null, null, false);
-		assertThat(unset).isEqualTo(PolicySettings.resolve(peers, durable, bootstrap, byDefault, null, false));
+		assertThat(unset.onStateLoss()).isEqualTo(byDefault);
 		assertThat(PolicyConflict.in(unset)).isEmpty();
-		assertThat(unset.acceptsProof()).isFalse();
+		assertThat(unset.acceptsLoss()).isFalse();
 	}
 
 	@ParameterizedTest

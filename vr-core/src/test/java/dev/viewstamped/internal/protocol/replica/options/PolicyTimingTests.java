@@ -7,11 +7,9 @@ import org.junit.jupiter.params.provider.FieldSource;
 
 import static dev.viewstamped.internal.protocol.replica.options.PolicyTiming.MIN_PROBE_TIMEOUT_NANOS;
 import static dev.viewstamped.internal.protocol.replica.options.PolicyTiming.PATIENCE_NANOS;
-import static dev.viewstamped.internal.protocol.replica.options.PolicyTiming.REFUSAL_NANOS;
 import static dev.viewstamped.internal.protocol.replica.options.PolicyTiming.REPORT_AGE_NANOS;
 import static dev.viewstamped.internal.protocol.replica.options.PolicyTiming.RESUME_NANOS;
 import static dev.viewstamped.internal.protocol.replica.options.PolicyTiming.SEARCH_INTERVAL_NANOS;
-import static dev.viewstamped.internal.protocol.replica.options.PolicyTiming.SMALL_GROUP_NANOS;
 import static dev.viewstamped.internal.protocol.replica.options.PolicyTiming.STABLE_NANOS;
 import static dev.viewstamped.internal.protocol.replica.options.PolicyTiming.STAGE_NANOS;
 import static dev.viewstamped.internal.protocol.replica.options.PolicyTiming.SUSPENDED_DRAIN_NANOS;
@@ -30,9 +28,7 @@ class PolicyTimingTests {
 		new Row("a founder waits for those that start over",        STABLE_NANOS + SEARCH_INTERVAL_NANOS,           PATIENCE_NANOS),
 		new Row("others probe a suspended replica before it exits", WATCH_INTERVAL_NANOS + MIN_PROBE_TIMEOUT_NANOS, SUSPENDED_DRAIN_NANOS),
 		new Row("a repeated stage is not taken for a restart",      STAGE_NANOS + MIN_PROBE_TIMEOUT_NANOS,          REPORT_AGE_NANOS),
-		new Row("a full group forms before a small one",            PATIENCE_NANOS + STABLE_NANOS,                  SMALL_GROUP_NANOS),
-		new Row("a listed pod gets more time than an unlisted one", SMALL_GROUP_NANOS,                              REFUSAL_NANOS),
-		new Row("a rival can form again before a group resumes",    REFUSAL_NANOS + STABLE_NANOS,                   RESUME_NANOS));
+		new Row("a rival can form again before a group resumes",    PATIENCE_NANOS + STABLE_NANOS,                  RESUME_NANOS));
 	// @formatter:on
 
 	@ParameterizedTest

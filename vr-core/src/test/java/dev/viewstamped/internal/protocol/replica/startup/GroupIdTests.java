@@ -1,10 +1,12 @@
 package dev.viewstamped.internal.protocol.replica.startup;
 
+import java.time.LocalDate;
 import java.util.List;
 import java.util.Random;
 import java.util.UUID;
 import java.util.stream.IntStream;
 
+import dev.viewstamped.internal.protocol.message.Header;
 import dev.viewstamped.internal.protocol.model.Configuration;
 import dev.viewstamped.internal.protocol.model.GroupAge;
 import dev.viewstamped.internal.protocol.model.Member;
@@ -16,7 +18,8 @@ import dev.viewstamped.internal.protocol.replica.LoneReplica;
 import dev.viewstamped.internal.protocol.replica.Replica;
 import dev.viewstamped.internal.protocol.replica.SampleBackups;
 import dev.viewstamped.internal.protocol.replica.SettableTime;
-import dev.viewstamped.internal.protocol.replica.options.AutopilotOptions;
+import dev.viewstamped.internal.protocol.replica.options.PolicySettings;
+import dev.viewstamped.internal.protocol.replica.options.PolicySettings.Peers;
 import dev.viewstamped.internal.protocol.replica.options.ReplicaOptions;
 import dev.viewstamped.internal.protocol.replica.options.StartOptions;
 import dev.viewstamped.internal.protocol.replica.port.BackupSource;
@@ -25,6 +28,8 @@ import dev.viewstamped.internal.protocol.state.BackupFile;
 import dev.viewstamped.internal.protocol.state.BackupHeader;
 import dev.viewstamped.internal.protocol.state.Snapshot;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -38,8 +43,6 @@ class GroupIdTests {
 	private static final ReplicaOptions ALONE = Entries.options(0)
 		.withStart(new StartOptions(0, new UUID(0, 1), new Configuration(0, List.of(new Member(0, "a"))), true));
 
-	private static final ReplicaOptions TOO_FEW = ALONE.withAutopilot(new AutopilotOptions(3, 1, 1, "", true, null));
-
 	@Test
 	void groupWithoutDiscoveryHasItsAgeAndIsNotProvisional() {
 		assertThat(groupIds(ALONE)).allMatch((id) -> GroupAge.formedMillis(id) == NOW_MILLIS)
@@ -48,11 +51,19 @@ class GroupIdTests {
 	}
 
 	@Test
-	void smallGroupIsProvisionalUnlessItIsRestored() {
-		assertThat(groupIds(TOO_FEW)).allMatch(GroupAge::isProvisional);
-		assertThat(groupIds(TOO_FEW.withBackup(new Source(SampleBackups.of(Snapshot.EMPTY, 7, 1, Versions.FIRST)))))
+	void restoredGroupHasItsAgeAndIsMarked() {
+		assertThat(groupIds(ALONE.withBackup(new Source(SampleBackups.of(Snapshot.EMPTY, 7, 1, Versions.FIRST)))))
 			.allMatch((id) -> GroupAge.formedMillis(id) == NOW_MILLIS)
-			.noneMatch(GroupAge::isProvisional);
+			.allMatch(GroupAge::isRestored);
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "2023-11-13,false", "2023-11-14,true", "2023-11-15,true", "2023-11-16,false" })
+	void groupFormsOnlyWhileItIsTheBootstrapDateSomewhere(LocalDate date, boolean forms) {
+		PolicySettings policy = PolicySettings.resolve(Peers.NONE, true, PolicySettings.Bootstrap.ON_DATE, null, null,
+				false);
+		assertThat(groupIds(ALONE.withPolicy(policy.withBootstrapDate(date))))
+			.allMatch((id) -> id.equals(Header.NO_GROUP) != forms);
 	}
 
 	private static List<UUID> groupIds(ReplicaOptions options) {

@@ -161,7 +161,7 @@ class ForcedRecoveryTests {
 			PolicySettings policy = PolicySettings.resolve(Peers.PLATFORM, false, Bootstrap.AUTO, onStateLoss, null,
 					false);
 			AutopilotOptions autopilot = policy.acceptsProof()
-					? new AutopilotOptions(3, Long.MAX_VALUE, 0, "", false, () -> Set.copyOf(this.instances)) : null;
+					? new AutopilotOptions(3, Long.MAX_VALUE, 0, "", null, () -> Set.copyOf(this.instances)) : null;
 			this.group = new DirectGroup((options) -> options.withPolicy(policy).withAutopilot(autopilot), this);
 			IntStream.range(0, 3).forEach(this.group::start);
 			this.recovery = ReplicaInternals.of(this.group.at(0)).forcedRecovery();
