@@ -3,6 +3,8 @@ package dev.viewstamped.autoconfigure;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -40,7 +42,7 @@ class DiscoveryTests extends DiscoveringApplications {
 	@Test
 	void groupFormsOnceEveryAddressHasAnsweredAndFurtherInstancesJoin() throws IOException {
 		String[] paths = { "--server.servlet.context-path=/shop", "--spring.mvc.servlet.path=/app",
-				"--vr.bootstrap=first-rollout" };
+				"--vr.bootstrap-date=" + LocalDate.now(ZoneOffset.UTC) };
 		this.answers = (index) -> List.of(0, 1, 2, 3, 4);
 		IntStream.range(0, 4).forEach((index) -> start(index, paths));
 		awaitCondition(0, "Waiting for " + address(4) + " (connection refused)");

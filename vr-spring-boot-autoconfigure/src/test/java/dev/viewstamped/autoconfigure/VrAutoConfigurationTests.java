@@ -117,7 +117,7 @@ class VrAutoConfigurationTests {
 			assertThat(properties.address()).isNull();
 			assertThat(properties.memberId()).isNull();
 			assertThat(properties.join()).isEmpty();
-			assertThat(properties.bootstrap()).isEqualTo(Bootstrap.AUTO);
+			assertThat(properties.bootstrap()).isNull();
 			assertThat(properties.embedded().replicas()).isZero();
 			assertThat(properties.storage().mode()).isNull();
 			assertThat(properties.storage().directory()).isNull();

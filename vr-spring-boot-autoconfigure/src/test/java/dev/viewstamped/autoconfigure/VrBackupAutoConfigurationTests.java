@@ -59,7 +59,9 @@ class VrBackupAutoConfigurationTests {
 
 	@Test
 	void replicaWithoutStateRefusesEvenAStaleBackup() {
-		this.contextRunner.withPropertyValues("vr.members=localhost:1,localhost:2,localhost:3", "vr.member-id=0")
+		this.contextRunner
+			.withPropertyValues("vr.members=localhost:1,localhost:2,localhost:3", "vr.member-id=0",
+					"vr.transport.trusted-network=true")
 			.run((context) -> {
 				Backups backups = context.getBean(ReplicaGroup.class)
 					.extension(BackupExtension.class)

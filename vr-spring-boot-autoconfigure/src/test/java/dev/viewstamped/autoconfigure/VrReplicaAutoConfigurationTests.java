@@ -72,6 +72,9 @@ class VrReplicaAutoConfigurationTests {
 		.withConfiguration(AUTO_CONFIGURATIONS)
 		.withBean(Adder.class);
 
+	private final WebApplicationContextRunner trustedRunner = this.webRunner
+		.withPropertyValues("vr.transport.trusted-network=true");
+
 	private final ApplicationContextRunner plainRunner = new ApplicationContextRunner()
 		.withConfiguration(AUTO_CONFIGURATIONS)
 		.withBean(Adder.class);
@@ -87,26 +90,27 @@ class VrReplicaAutoConfigurationTests {
 
 	@Test
 	void runHasReplicaEndpointsAndTemplate(CapturedOutput output) {
-		this.webRunner.withPropertyValues(THREE, "vr.member-id=1", "spring.application.name=config").run((context) -> {
-			assertThat(context).hasSingleBean(VrNode.class).hasSingleBean(VrOperations.class);
-			assertThat(context.getBean(VrNode.class).report().group()).isEqualTo("config");
-			ReplicaReport replica = Objects.requireNonNull(context.getBean(VrNode.class).report().replica());
-			assertThat(replica.memberId()).isEqualTo(1);
-			assertThat(replica.configuration().size()).isEqualTo(3);
-			assertThat(context).hasSingleBean(TransportEndpoints.class);
-		});
+		this.trustedRunner.withPropertyValues(THREE, "vr.member-id=1", "spring.application.name=config")
+			.run((context) -> {
+				assertThat(context).hasSingleBean(VrNode.class).hasSingleBean(VrOperations.class);
+				assertThat(context.getBean(VrNode.class).report().group()).isEqualTo("config");
+				ReplicaReport replica = Objects.requireNonNull(context.getBean(VrNode.class).report().replica());
+				assertThat(replica.memberId()).isEqualTo(1);
+				assertThat(replica.configuration().size()).isEqualTo(3);
+				assertThat(context).hasSingleBean(TransportEndpoints.class);
+			});
 		assertThat(output).containsOnlyOnce("'vr.transport.secret' is not set").doesNotContain("even number");
 	}
 
 	@Test
 	void runFindsItsMemberIdByServerPort() {
-		this.webRunner.withPropertyValues(THREE, "server.port=9003")
+		this.trustedRunner.withPropertyValues(THREE, "server.port=9003")
 			.run((context) -> assertThat(memberId(context.getBean(VrNode.class))).isEqualTo(2));
 	}
 
 	@Test
 	void runWithSecretDoesNotWarn(CapturedOutput output) {
-		this.webRunner
+		this.trustedRunner
 			.withPropertyValues(THREE, "vr.member-id=1", "vr.transport.secret=hush-hush-hush-hush",
 					"vr.transport.path=/p")
 			.run((context) -> assertThat(
@@ -116,11 +120,10 @@ class VrReplicaAutoConfigurationTests {
 	}
 
 	@Test
-	void runWithRemoteMemberAndNoSecretFails() {
-		for (String members : List.of("vr.members=localhost:8080,192.0.2.7:8080",
-				"vr.join=localhost:1,192.0.2.7:8080")) {
+	void runWithPeersAndNoSecretFails() {
+		for (String members : List.of("vr.members=localhost:8080,localhost:8081", "vr.join=localhost:1")) {
 			this.webRunner.withPropertyValues(members)
-				.run(failure("Property 'vr.transport.secret' is not set: member '192.0.2.7:8080' is on"));
+				.run(failure("Property 'vr.transport.secret' is not set: this replica has peers"));
 		}
 	}
 
@@ -143,7 +146,7 @@ class VrReplicaAutoConfigurationTests {
 
 	@Test
 	void runWhereOwnPortIsNotTheServerPortWarns(CapturedOutput output) {
-		this.webRunner.withPropertyValues(THREE, "vr.member-id=1", "server.port=9009")
+		this.trustedRunner.withPropertyValues(THREE, "vr.member-id=1", "server.port=9009")
 			.run((context) -> assertThat(context).hasNotFailed());
 		assertThat(output).contains("Member 1 is 'localhost:9002', but this application listens on port 9009");
 	}
@@ -266,7 +269,7 @@ class VrReplicaAutoConfigurationTests {
 	void runWithBadAddressNamesThatProperty() {
 		this.webRunner.withPropertyValues("vr.address=nowhere")
 			.run(failure("Property 'vr.address' has the value 'nowhere': the value is not a valid member address"));
-		this.webRunner.withPropertyValues(THREE, "vr.address=localhost:x")
+		this.trustedRunner.withPropertyValues(THREE, "vr.address=localhost:x")
 			.run(failure("Property 'vr.address' has the value 'localhost:x': the value is not a valid member address"));
 	}
 
@@ -292,12 +295,12 @@ class VrReplicaAutoConfigurationTests {
 
 	@Test
 	void runWithLongGroupNameFails() {
-		this.webRunner.withPropertyValues(THREE, "vr.member-id=1", "vr.group=" + "g".repeat(201))
+		this.trustedRunner.withPropertyValues(THREE, "vr.member-id=1", "vr.group=" + "g".repeat(201))
 			.run((context) -> assertThat(context.getStartupFailure()).rootCause()
 				.isInstanceOf(StartupException.class)
 				.hasMessageStartingWith("Property 'vr.group' has the value 'ggg")
 				.hasMessageContaining("the name of a replica group must not exceed 200 characters"));
-		this.webRunner.withPropertyValues(THREE, "vr.member-id=1", "spring.application.name=" + "a".repeat(201))
+		this.trustedRunner.withPropertyValues(THREE, "vr.member-id=1", "spring.application.name=" + "a".repeat(201))
 			.run(failure("Property 'spring.application.name' has the value 'aaa"));
 	}
 

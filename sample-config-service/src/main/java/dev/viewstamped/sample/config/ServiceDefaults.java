@@ -122,8 +122,8 @@ class ServiceDefaults implements ApplicationListener<ApplicationContextInitializ
 	}
 
 	/**
-	 * The endpoints for members and clients bypass the users and their roles. Without a
-	 * secret, the library would open them to every process on this machine.
+	 * The endpoints for members and clients bypass the users and their roles, so a
+	 * trusted network is not enough.
 	 */
 	private static void protectTransport(Environment environment, Placement placement, Map<String, Object> defaults) {
 		if (environment.containsProperty(TRANSPORT_SECRET)

@@ -20,7 +20,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 @SpringBootTest(webEnvironment = WebEnvironment.RANDOM_PORT,
 		properties = { "vr.mode=witness", "vr.witness.keep=log", "vr.member-id=2", "vr.backup.directory=target/unused",
 				"vr.members=localhost:1,localhost:2,localhost:3", "vr.storage.mode=memory",
-				"spring.main.lazy-initialization=true" })
+				"vr.transport.trusted-network=true", "spring.main.lazy-initialization=true" })
 @DirtiesContext
 @Tag("thorough")
 class ServiceAsWitnessTests {

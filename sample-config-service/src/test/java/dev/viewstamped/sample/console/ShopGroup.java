@@ -76,7 +76,8 @@ final class ShopGroup implements AutoCloseable {
 		all.addAll(List.of("--vr.storage.directory=" + this.directory.resolve("data-" + this.contexts.size()),
 				"--vr.backup.directory=" + this.directory.resolve("backups-" + this.contexts.size()),
 				// A busy machine must not cause view changes of its own
-				"--vr.timing.view-change-timeout=5s", "--vr.application.level=1", "--vr.application.release=2.4.0",
+				"--vr.timing.view-change-timeout=5s", "--vr.transport.secret=only-for-this-test",
+				"--vr.application.level=1", "--vr.application.release=2.4.0",
 				"--management.endpoint.vr.show-values=always"));
 		ConfigurableApplicationContext context = new SpringApplicationBuilder(ConfigServiceApplication.class,
 				Shop.class)

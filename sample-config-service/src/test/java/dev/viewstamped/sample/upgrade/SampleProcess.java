@@ -9,6 +9,8 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
 import java.util.List;
 
 import dev.viewstamped.ChildProcess;
@@ -42,7 +44,8 @@ final class SampleProcess {
 		this.url = "http://localhost:" + port;
 		Files.deleteIfExists(log);
 		this.process = Launcher.java("-Xmx384m", "-XX:+UseSerialGC", "-jar", jar.path().toString())
-			.arguments("--server.port=" + port, "--management.endpoint.vr.access=unrestricted")
+			.arguments("--server.port=" + port, "--management.endpoint.vr.access=unrestricted",
+					"--vr.transport.trusted-network=true", "--vr.bootstrap-date=" + LocalDate.now(ZoneOffset.UTC))
 			.arguments(arguments)
 			.start(log);
 	}

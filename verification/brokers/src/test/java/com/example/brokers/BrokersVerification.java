@@ -329,8 +329,9 @@ class BrokersVerification {
 		Path log = this.directory.resolve("%02d-worker-%s.log".formatted(this.started.size(), id));
 		this.workers[id] = Programs.java(log, WorkerApplication.class.getName(), "--spring.application.name=worker",
 				"--spring.profiles.active=stream," + release, "--vr.timing.request-timeout=" + this.requestTimeout,
-				"--vr.members=" + members(), "--vr.transport.port=" + (this.firstPort + id),
-				"--vr.storage.mode=durable", "--vr.storage.directory=" + this.directory.resolve("data-" + id),
+				"--vr.transport.trusted-network=true", "--vr.members=" + members(),
+				"--vr.transport.port=" + (this.firstPort + id), "--vr.storage.mode=durable",
+				"--vr.storage.directory=" + this.directory.resolve("data-" + id),
 				"--spring.kafka.bootstrap-servers=" + this.kafka.address(), "--spring.kafka.consumer.group-id=workers",
 				"--spring.kafka.consumer.auto-offset-reset=earliest", "--spring.artemis.mode=native",
 				"--spring.artemis.broker-url=" + this.artemis.url(), "--spring.rabbitmq.port=" + this.rabbit.port(),

@@ -37,6 +37,7 @@ class ReplicatedRateLimitTests extends RateLimitScenarios {
 
 	private static EmbeddedVrCluster.Builder builder(Map<String, ?> properties) {
 		return EmbeddedVrCluster.of(Gateway.class)
+			.property("vr.transport.trusted-network", true)
 			.properties(Gateway.withoutRedis(properties))
 			.property("vr.group", "gateway")
 			.timeout(Duration.ofMinutes(2));
@@ -101,6 +102,7 @@ class ReplicatedRateLimitTests extends RateLimitScenarios {
 	@Test
 	void requestsAreAdmittedWhileThePrimaryStoresNoBuckets(CapturedOutput output) {
 		try (EmbeddedVrCluster old = EmbeddedVrCluster.of(Gateway.class)
+			.property("vr.transport.trusted-network", true)
 			.properties(Map.of("vr.group", "gateway", "spring.cloud.gateway.server.webflux.enabled", false,
 					"spring.cloud.gateway.server.webflux.redis.enabled", false, "spring.autoconfigure.exclude",
 					VrGatewayAutoConfiguration.class.getName()))
@@ -125,6 +127,7 @@ class ReplicatedRateLimitTests extends RateLimitScenarios {
 	@Test
 	void severalGroupsShareTheBuckets() {
 		try (EmbeddedVrCluster groups = EmbeddedVrCluster.of(Gateway.class, Partitioned.class)
+			.property("vr.transport.trusted-network", true)
 			.properties(Gateway.withoutRedis(Map.of()))
 			.size(1)
 			.groups(2)

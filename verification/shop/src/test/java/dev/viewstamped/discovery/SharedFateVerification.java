@@ -141,7 +141,7 @@ class SharedFateVerification extends ShopProcesses {
 				}
 			}
 			publishAll();
-			later.forEach((host) -> awaitCondition(host, "vr.bootstrap=first-rollout"));
+			later.forEach((host) -> awaitCondition(host, "vr.bootstrap-date="));
 			this.load.endPhase("Behind a proxy");
 			for (int host : later) {
 				assertThat(this.operator.send(host, "GET", "/actuator/health/readiness").statusCode()).isEqualTo(503);

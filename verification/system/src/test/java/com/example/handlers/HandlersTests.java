@@ -26,7 +26,11 @@ class HandlersTests {
 
 	@BeforeAll
 	static void start() {
-		cluster = EmbeddedVrCluster.of(HandlersApplication.class).size(1).property("vr.group", "bank").build();
+		cluster = EmbeddedVrCluster.of(HandlersApplication.class)
+			.size(1)
+			.property("vr.transport.trusted-network", true)
+			.property("vr.group", "bank")
+			.build();
 		cluster.start();
 		cluster.awaitReady();
 	}

@@ -142,7 +142,7 @@ class ReadsTests {
 
 	private static ConfigurableApplicationContext run(int port, String group) {
 		return SpringApplication.run(ReadsApplication.class, "--server.port=" + port, "--vr.address=localhost:" + port,
-				group, "--vr.drain.timeout=0");
+				group, "--vr.drain.timeout=0", "--vr.transport.trusted-network=true");
 	}
 
 	private static VrOperations vr(int member) {

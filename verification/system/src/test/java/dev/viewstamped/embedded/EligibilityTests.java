@@ -36,11 +36,11 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 class EligibilityTests {
 
 	@Test
-	void newReleaseLeadsOnlyOnceItsApplicationHasBeenReady(CapturedOutput output) throws IOException {
+	void newReleaseLeadsOnlyOnceItsApplicationHasBeenReady() throws IOException {
 		try (DiscoveredInstances instances = new DiscoveredInstances("vr.application.release=1.0")) {
 			instances.launch(3, (builder) -> builder.sources(NextRelease.class)
 				.properties("vr.application.release=2.0", "vr.address=" + instances.address(3),
-						"vr.bootstrap=first-rollout",
+
 						"management.endpoint.health.group.readiness.include=readinessState,vr,database,broker"));
 			NextRelease next = instances.bean(3, NextRelease.class);
 			assertThat(next.failureOfRunner).isInstanceOf(CommandRejectedException.class)
@@ -55,7 +55,6 @@ class EligibilityTests {
 
 			DiscoveredInstances.await(() -> next.seeded);
 			assertThat(instances.report(3).role()).isEqualTo(Role.PRIMARY);
-			DiscoveredInstances.await(() -> output.getAll().contains("'vr.bootstrap=first-rollout' is still set"));
 		}
 	}
 

@@ -279,6 +279,7 @@ class GrowingApplicationTests {
 
 	private static EmbeddedVrCluster.Builder builder() {
 		return EmbeddedVrCluster.of(Application.class)
+			.property("vr.transport.trusted-network", true)
 			.size(1)
 			.properties(Map.of("vr.group", "store", "vr.timing.request-timeout", TIMEOUT, "vr.limits.command-time",
 					TIMEOUT, "management.endpoints.web.exposure.include", "health,vr", "management.endpoint.vr.access",

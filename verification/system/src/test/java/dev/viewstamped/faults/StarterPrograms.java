@@ -50,7 +50,8 @@ final class StarterPrograms {
 			Files.createDirectories(FOLDER);
 			String jars = jars();
 			buildArchive(jars);
-			classPath = jars;
+			// With the output folder of a build, a program is in development
+			classPath = jars + File.pathSeparator + Files.createDirectories(FOLDER.resolve("target/classes"));
 		}
 		return new Program(application, List.of("-Xmx" + maxHeap, "-XX:+UseG1GC", "-XX:+ExitOnOutOfMemoryError",
 				"-XX:SharedArchiveFile=" + ARCHIVE), classPath);

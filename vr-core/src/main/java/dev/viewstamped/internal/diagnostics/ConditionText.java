@@ -20,7 +20,7 @@ import dev.viewstamped.internal.protocol.replica.report.TransferReport;
 public final class ConditionText {
 
 	/** The way to the data of a directory that no replica can use. */
-	public static final String SAVE_DIRECTORY = "To get at the data of a storage directory, keep it or a copy, and start one instance without peers, with vr.mode=single, vr.bootstrap=auto, vr.restore.from set to its path and a new vr.storage.directory";
+	public static final String SAVE_DIRECTORY = "To get at the data of a storage directory, keep it or a copy, and start one instance without peers, with vr.mode=single, vr.bootstrap-date set to today, vr.restore.from set to its path and a new vr.storage.directory";
 
 	/** The first step after any start without data in durable mode. */
 	public static final String CHECK_MOUNT = "Unless this is the first start, check that the volume is mounted at vr.storage.directory on every instance, because the data may still be on it";

@@ -80,7 +80,9 @@ class PartitioningTests {
 	}
 
 	private ReplicaGroupBuilder furtherGroup() {
-		this.environment.withProperty("vr.groups.number", "1").withProperty("vr.groups.first", "localhost:1");
+		this.environment.withProperty("vr.groups.number", "1")
+			.withProperty("vr.groups.first", "localhost:1")
+			.withProperty("vr.transport.trusted-network", "true");
 		return builder();
 	}
 

@@ -85,7 +85,7 @@ export function joinInstructions(node, witness) {
 	const mode = witness ? ` \\\n  --vr.mode=witness --vr.witness.keep=${(witness.keep === 'log') ? 'log' : 'state'}` : '';
 	return [
 		el('p', 'To get a standby, start your application with ', el('code', 'vr.join'), ' instead of ', el('code', 'vr.members'),
-			`. It needs the same group name and secret${(node.storage === 'durable') ? ', and an empty storage directory' : ''}.`,
+			`. It needs the same group name and secret, and ${(node.storage === 'durable') ? 'an empty storage directory' : 'vr.storage.mode=memory'}.`,
 			host === 'localhost' && [' If you set ', el('code', 'management.server.port'), ', it needs a free one too.']),
 		codeBlock(`java -jar app.jar --server.port=${port} \\\n  --vr.address=${host}:${port} \\\n  --vr.join=${quoted}${mode}`),
 	];

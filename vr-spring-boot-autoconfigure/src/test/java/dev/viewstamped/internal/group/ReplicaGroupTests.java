@@ -209,7 +209,9 @@ class ReplicaGroupTests {
 
 	@Test
 	void furtherGroupNeedsItsModule() {
-		this.environment.withProperty("vr.groups.number", "1").withProperty("vr.groups.first", "localhost:1");
+		this.environment.withProperty("vr.groups.number", "1")
+			.withProperty("vr.groups.first", "localhost:1")
+			.withProperty("vr.transport.trusted-network", "true");
 		try (ReplicaGroup group = builder().build()) {
 			assertThatExceptionOfType(StartupException.class).isThrownBy(() -> group.register(List.of()))
 				.withMessageContaining(

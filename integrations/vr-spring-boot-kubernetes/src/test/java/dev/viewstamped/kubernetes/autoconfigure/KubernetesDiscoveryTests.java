@@ -2,6 +2,8 @@ package dev.viewstamped.kubernetes.autoconfigure;
 
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
 import java.util.Map;
 
 import com.sun.net.httpserver.HttpServer;
@@ -34,7 +36,8 @@ class KubernetesDiscoveryTests extends DiscoveringApplications {
 						.initializers((context) -> context.getBeanFactory().registerSingleton("client", api.client()))
 						.run(ALONE, "--server.address=127.0.0.1", "--vr.discovery.dns=localhost",
 								"--spring.main.cloud-platform=kubernetes", "--vr.kubernetes.namespace=ns",
-								"--vr.bootstrap=first-rollout", "--vr.kubernetes.bootstrap-marker=vr-cluster"));
+								"--vr.bootstrap-date=" + LocalDate.now(ZoneOffset.UTC),
+								"--vr.kubernetes.bootstrap-marker=vr-cluster"));
 			awaitCondition(0, "There is no ConfigMap 'vr-cluster'");
 			api.createMarker(Map.of("state", "FORMED", "groupId", "lost"));
 			awaitCondition(0, "127.0.0.2:" + this.firstPort);

@@ -42,11 +42,15 @@ public final class Placement {
 	}
 
 	public boolean isClient() {
-		return "client".equalsIgnoreCase(this.binder.bind("vr.mode", String.class).orElse(""));
+		return hasMode("client");
 	}
 
 	public boolean isWitness() {
-		return "witness".equalsIgnoreCase(this.binder.bind("vr.mode", String.class).orElse(""));
+		return hasMode("witness");
+	}
+
+	private boolean hasMode(String mode) {
+		return mode.equalsIgnoreCase(this.binder.bind("vr.mode", String.class).orElse(""));
 	}
 
 	/**
@@ -60,7 +64,8 @@ public final class Placement {
 	 * Return whether this JVM runs several replicas.
 	 */
 	public boolean isEmbedded() {
-		return isSelfContained() && this.binder.bind("vr.embedded.replicas", Integer.class).orElse(0) > 1;
+		return isSelfContained() && !hasMode("single")
+				&& this.binder.bind("vr.embedded.replicas", Integer.class).orElse(0) > 1;
 	}
 
 	/**

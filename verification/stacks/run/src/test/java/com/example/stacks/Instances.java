@@ -78,7 +78,7 @@ final class Instances implements AutoCloseable {
 	ChildProcess start(int id) throws IOException {
 		int first = this.ownPort ? OWN_PORT : HTTP_PORT;
 		Launcher launcher = Launcher.java("-XX:+UseSerialGC", "-Xmx384m", "-Dserver.port=" + (HTTP_PORT + id),
-				"-Dvr.transport.secret=" + SECRET,
+				"-Dvr.transport.secret=" + SECRET, "-Dvr.storage.mode=memory",
 				"-Dvr.members=localhost:%s,localhost:%s,localhost:%s".formatted(first, first + 1, first + 2));
 		if (this.ownPort) {
 			launcher.arguments("-Dvr.transport.port=" + (OWN_PORT + id));

@@ -55,7 +55,7 @@ public record Program(Class<?> application, List<String> jvmOptions, String clas
 		Files.writeString(hosts, localhost + " localhost " + InetAddress.getLocalHost().getHostName() + "\n");
 		return Launcher
 			.java("-XX:+UnlockDiagnosticVMOptions", "-XX:-BytecodeVerificationRemote", "-Djdk.net.hosts.file=" + hosts,
-					"-Dmanagement.prometheus.metrics.export.enabled=false")
+					"-Dmanagement.prometheus.metrics.export.enabled=false", "-Dvr.transport.trusted-network=true")
 			.arguments(this.jvmOptions)
 			.arguments("-cp", this.classPath, Main.class.getName(), this.application.getName())
 			.arguments(arguments)

@@ -42,7 +42,7 @@ public record FormationSettings(VrProperties properties, Launch launch, List<Boo
 		}
 		StorageChoice storage = StorageChoice.of(this.properties.storage());
 		boolean namesStorage = this.properties.storage().mode() != null || storage.explicit();
-		if (!hasPeers && !single && !storage.holdsGroup()) {
+		if (!hasPeers && !single && this.properties.embedded().replicas() != 1 && !storage.holdsGroup()) {
 			String next = storage.durable() ? ConditionText.CHECK_MOUNT : "An empty value counts as unset";
 			throw new StartupException(
 					"This application does not say how its replica finds the others, so each instance would have its own data",

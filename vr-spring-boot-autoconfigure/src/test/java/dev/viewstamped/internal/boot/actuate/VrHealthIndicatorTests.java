@@ -33,8 +33,17 @@ class VrHealthIndicatorTests {
 	void healthWhenNormalWithQuorumIsUp() {
 		Health health = health(Reports.primary());
 		assertThat(health.getStatus()).isEqualTo(Status.UP);
-		assertThat(health.getDetails()).containsExactlyInAnyOrderEntriesOf(
-				Map.of("memberId", 0, "role", "primary", "status", "normal", "view", 6L, "epoch", 0L));
+		assertThat(health.getDetails())
+			.containsExactlyInAnyOrderEntriesOf(Map.of("memberId", 0, "role", "primary", "status", "normal", "view", 6L,
+					"epoch", 0L, "members", 3, "reachableMembers", 3, "toleratedFailures", 1));
+	}
+
+	@Test
+	void healthWithoutOneOfThreeIsUpButToleratesNoFailure() {
+		Health health = health(
+				Reports.replica(Role.PRIMARY, dev.viewstamped.internal.protocol.replica.report.Status.NORMAL, 2, null));
+		assertThat(health.getStatus()).isEqualTo(Status.UP);
+		assertThat(health.getDetails()).containsEntry("reachableMembers", 2).containsEntry("toleratedFailures", 0);
 	}
 
 	@Test

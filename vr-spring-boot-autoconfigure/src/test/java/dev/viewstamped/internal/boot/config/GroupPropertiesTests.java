@@ -24,7 +24,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
  */
 class GroupPropertiesTests {
 
-	private static final String FURTHER = "vr.groups.number=2 vr.groups.first=localhost:8001 ";
+	private static final String FURTHER = "vr.groups.number=2 vr.groups.first=localhost:8001 vr.transport.trusted-network=true ";
 
 	@ParameterizedTest
 	@CsvSource(delimiter = '|', quoteCharacter = '"',
@@ -36,7 +36,7 @@ class GroupPropertiesTests {
 					vr.groups.first=a:1                                  | 'vr.groups.first' has the value 'a:1': 'vr.groups.number' is 0
 					vr.groups.number=1 vr.groups.first=a                 | 'vr.groups.first' has the value 'a': the value is not a valid member address
 					vr.groups.number=1 vr.groups.first=localhost:9001    | 'localhost:9001' is a member of this group, which is group 1
-					vr.groups.number=1 vr.groups.first=192.0.2.1:1       | 'vr.transport.secret' is not set: member '192.0.2.1:1' is on another machine
+					vr.groups.number=1 vr.groups.first=192.0.2.1:1       | 'vr.transport.secret' is not set: this replica has peers
 					vr.mode=client vr.groups.number=1                    | 'vr.groups.number' has the value '1': with 'vr.mode=client'
 					vr.mode=client vr.groups.first=a:1                   | 'vr.groups.first' has the value 'a:1': with 'vr.mode=client'
 					vr.groups.number=1 vr.limits.command-size=1023KB     | 'vr.limits.command-size' has the value '1047552B'
@@ -64,8 +64,9 @@ class GroupPropertiesTests {
 
 	@Test
 	void witnessNeedsOnlyTheNumberOfItsGroup() {
-		GroupSettings settings = settings("vr.groups.number=1 vr.mode=witness vr.member-id=2 "
-				+ "vr.members=localhost:9001,localhost:9002,localhost:9003");
+		GroupSettings settings = settings(
+				"vr.groups.number=1 vr.mode=witness vr.member-id=2 vr.transport.trusted-network=true "
+						+ "vr.members=localhost:9001,localhost:9002,localhost:9003");
 		assertThat(settings.transport().group()).isEqualTo("shop-1");
 		assertThat(settings.links().first()).isNull();
 	}

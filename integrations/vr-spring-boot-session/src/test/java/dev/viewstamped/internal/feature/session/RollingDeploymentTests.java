@@ -49,7 +49,10 @@ class RollingDeploymentTests {
 
 	@Test
 	void sessionsSurviveRollingRestart() {
-		try (EmbeddedVrCluster cluster = EmbeddedVrCluster.of(CartApplication.class).timeout(TIMEOUT).build()) {
+		try (EmbeddedVrCluster cluster = EmbeddedVrCluster.of(CartApplication.class)
+			.property("vr.transport.trusted-network", true)
+			.timeout(TIMEOUT)
+			.build()) {
 			cluster.start();
 			try (ConfigurableApplicationContext client = startClient(cluster)) {
 				String clientUrl = "http://localhost:" + client.getEnvironment().getProperty("local.server.port");

@@ -112,6 +112,7 @@ class MapInspectionTests {
 
 	private static EmbeddedVrCluster start(Path directory, Class<?> release, int level) {
 		EmbeddedVrCluster started = EmbeddedVrCluster.of(Application.class, release)
+			.property("vr.transport.trusted-network", true)
 			.size(2)
 			.property("vr.group", "inspection")
 			.property("vr.client.secret", SECRET)

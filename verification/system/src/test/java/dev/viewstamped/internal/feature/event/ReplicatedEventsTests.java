@@ -57,6 +57,7 @@ class ReplicatedEventsTests {
 	void everyInstanceIsNotifiedInOrderAndOneInstanceDelivers() {
 		Mailer.mails.clear();
 		try (EmbeddedVrCluster cluster = EmbeddedVrCluster.of(ShopApplication.class)
+			.property("vr.transport.trusted-network", true)
 			.property("vr.group", "shop")
 			.property("vr.checkpoint.interval", 10)
 			.property("vr.log.max-entries", 0)

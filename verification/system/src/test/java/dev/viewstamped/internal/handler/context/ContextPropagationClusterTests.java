@@ -51,7 +51,9 @@ class ContextPropagationClusterTests {
 
 	private static final List<FinishedSpan> spans = new CopyOnWriteArrayList<>();
 
-	private static final EmbeddedVrCluster cluster = EmbeddedVrCluster.of(Application.class, Orders.class).build();
+	private static final EmbeddedVrCluster cluster = EmbeddedVrCluster.of(Application.class, Orders.class)
+		.property("vr.transport.trusted-network", true)
+		.build();
 
 	@BeforeAll
 	static void start() {
