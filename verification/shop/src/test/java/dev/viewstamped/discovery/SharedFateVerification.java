@@ -1,6 +1,7 @@
 package dev.viewstamped.discovery;
 
 import java.net.InetSocketAddress;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -124,6 +125,38 @@ class SharedFateVerification extends ShopProcesses {
 	}
 
 	@Test
+	void survivorThatMayLackWritesWaitsForTheOperator() throws Exception {
+		open(10, 11, 12);
+		int survivor = backups().get(0);
+		this.serving.remove(Integer.valueOf(survivor));
+		this.network.isolate(survivor);
+		this.load.endPhase("Without one instance");
+		this.load.verify();
+		List<Integer> others = List.copyOf(this.serving);
+		others.forEach(this::kill);
+		this.network.heal(survivor);
+		for (int host : others) {
+			start(host, NAME, "shop");
+		}
+		awaitCondition(survivor, "VR_ONSTATELOSS=continue");
+		for (int host : this.processes.keySet()) {
+			assertThat(this.operator.send(host, "GET", "/actuator/health/readiness").statusCode()).isEqualTo(503);
+		}
+	}
+
+	@Test
+	void groupOfTwoOutOfThreeSaysThatItCouldNotFormAgain() throws Exception {
+		open(10, 11, 12);
+		int backup = backups().get(0);
+		this.serving.remove(Integer.valueOf(backup));
+		process(backup).stop(Duration.ofMinutes(6));
+		kill(backup);
+		publishAll();
+		await(() -> assertThat(health(primary()).path("membersWarning").asString()).contains("too small to form again",
+				"VR_DISCOVERY_MININSTANCES=2"));
+	}
+
+	@Test
 	void proxyThatAnswers403StallsARollout() throws Exception {
 		open(10, 11, 12);
 		HttpServer proxy = HttpServer.create(new InetSocketAddress(PrivateNetwork.address(PrivateNetwork.TEST), 0), 0);
@@ -161,7 +194,7 @@ class SharedFateVerification extends ShopProcesses {
 		List<Integer> staging = new ArrayList<>(List.of(30, 31));
 		for (int host : staging) {
 			this.network.moveToStaging(host);
-			start(host, NAME, "staging");
+			start(host, NAME, "staging", "--vr.discovery.min-instances=2");
 		}
 		this.network.publish(Map.of(NAME, this.serving, NAME + ".staging", staging));
 		staging.forEach(this::awaitReady);

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -52,6 +53,9 @@ abstract class ShopProcesses {
 
 	final CounterLoad load = new CounterLoad(this.customer, this.serving);
 
+	/** Further arguments for each instance that starts from now on. */
+	final List<String> settings = new ArrayList<>();
+
 	private @Nullable Server database;
 
 	@BeforeEach
@@ -88,6 +92,7 @@ abstract class ShopProcesses {
 					"--management.endpoint.health.show-details=always", "--spring.application.version=1.0",
 					"--spring.datasource.url=" + databaseUrl(databaseName))
 			.arguments(storageOf(host))
+			.arguments(this.settings)
 			.arguments(arguments);
 		this.processes.put(host, this.network.start(host, shop));
 	}
@@ -149,6 +154,9 @@ abstract class ShopProcesses {
 	 * Start the given instances, wait for all to be ready, and start the load.
 	 */
 	void open(int... hosts) throws Exception {
+		if (hosts.length == 1 || hosts.length == 2) {
+			this.settings.add("--vr.discovery.min-instances=" + hosts.length);
+		}
 		for (int host : hosts) {
 			start(host, NAME, "shop");
 		}

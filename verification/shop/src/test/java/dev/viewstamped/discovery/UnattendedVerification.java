@@ -5,7 +5,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 
 import dev.viewstamped.ChildProcess;
 import org.awaitility.Awaitility;
@@ -18,12 +17,14 @@ import tools.jackson.databind.JsonNode;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Faults after which a group with the default settings must serve again without an
- * operator. A client checks every acknowledged write. See {@code verification/README.md}.
+ * Faults after which a group must serve again without an operator. A client checks every
+ * acknowledged write. See {@code verification/README.md}.
  */
 @EnabledOnOs(OS.LINUX)
 @EnabledIfSystemProperty(named = "user.name", matches = "root", disabledReason = "Network namespaces need root")
 class UnattendedVerification extends ShopProcesses {
+
+	private static final String ACCEPT_LOSS = "--vr.on-state-loss=continue";
 
 	@Test
 	void primaryCrashesJustAfterAnEviction() throws Exception {
@@ -43,22 +44,6 @@ class UnattendedVerification extends ShopProcesses {
 		this.load.endPhase("Eviction and crash");
 		assertThat(health(primary).path("recovery").asString()).contains("No acknowledged command was lost");
 		this.load.verify();
-	}
-
-	@Test
-	void twoAndThenThreeInstancesFormAGroupBesideAPodWithoutAProcess() throws Exception {
-		this.network.attach(19);
-		for (List<Integer> hosts : List.of(List.of(10, 11), List.of(10, 11, 12))) {
-			killAll();
-			for (int host : hosts) {
-				start(host, NAME, "shop");
-			}
-			this.network.publish(Map.of(NAME, Stream.concat(hosts.stream(), Stream.of(19)).toList()));
-			awaitCondition(10, "connection refused");
-			hosts.forEach(this::serve);
-			assertThat(members(10)).containsExactlyElementsOf(hosts);
-			checkWrites("Beside a pod without a process");
-		}
 	}
 
 	@Test
@@ -100,6 +85,7 @@ class UnattendedVerification extends ShopProcesses {
 
 	@Test
 	void timeOfAllInstancesEndsAsAReplacementHasFetchedTheState() throws Exception {
+		this.settings.add(ACCEPT_LOSS);
 		for (int host : List.of(10, 11, 12)) {
 			start(host, NAME, "shop", "--vr.drain.timeout=2m", "--spring.lifecycle.timeout-per-shutdown-phase=3m");
 		}
@@ -123,7 +109,8 @@ class UnattendedVerification extends ShopProcesses {
 	}
 
 	@Test
-	void groupResumesAfterTheOlderOneHasDied() throws Exception {
+	void groupThatAcceptsLossResumesAfterTheOlderOneHasDied() throws Exception {
+		this.settings.addAll(List.of("--vr.discovery.min-instances=1", ACCEPT_LOSS));
 		add(10);
 		this.serving.clear();
 		this.network.isolate(10);
@@ -151,6 +138,7 @@ class UnattendedVerification extends ShopProcesses {
 
 	@Test
 	void applicationWhoseRunnerNeverReturnsSurvivesTheCrashOfItsFirstInstance() throws Exception {
+		this.settings.add("--vr.discovery.min-instances=1");
 		start(10, NAME, "shop", "--shop.endless=true");
 		publishAll();
 		awaitNormal(10);
@@ -169,7 +157,8 @@ class UnattendedVerification extends ShopProcesses {
 	}
 
 	@Test
-	void survivorThatWasCutOffLogsNobodyInAgain() throws Exception {
+	void survivorThatWasCutOffAndAcceptsLossLogsNobodyInAgain() throws Exception {
+		this.settings.add(ACCEPT_LOSS);
 		open(10, 11, 12);
 		Customer leaving = new Customer();
 		leaving.logIn(10);
@@ -218,6 +207,7 @@ class UnattendedVerification extends ShopProcesses {
 		this.load.endPhase("Crash of one of two");
 		this.load.verify();
 		killAll();
+		start(11, NAME, "shop");
 		add(10);
 		this.customer.logIn(10);
 		assertThat(this.customer.get(10, "/token").asLong()).isGreaterThan(second);

@@ -29,8 +29,6 @@ class VolumesVerification extends ShopProcesses {
 	/** The directory of each host. */
 	private final Map<Integer, String> volumes = new HashMap<>();
 
-	private final List<String> settings = new ArrayList<>();
-
 	private String dnsName = "";
 
 	@Test
@@ -225,8 +223,8 @@ class VolumesVerification extends ShopProcesses {
 		this.volumes.putAll(instances);
 		long startNanos = System.nanoTime();
 		for (int host : instances.keySet()) {
-			List<String> arguments = new ArrayList<>(this.settings);
-			if (arguments.stream().anyMatch((it) -> it.startsWith("--vr.members"))) {
+			List<String> arguments = new ArrayList<>();
+			if (this.settings.stream().anyMatch((it) -> it.startsWith("--vr.members"))) {
 				arguments.add("--vr.member-id=" + (host - 10));
 			}
 			start(host, this.dnsName, "shop", arguments.toArray(String[]::new));

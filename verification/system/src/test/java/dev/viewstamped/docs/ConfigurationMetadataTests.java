@@ -27,12 +27,12 @@ class ConfigurationMetadataTests {
 			"vr.application.release", "vr.limits.state-size", "vr.idempotency.max-size", "vr.idempotency.scope-headers",
 			"vr.console.home-url", "vr.console.notice", "vr.groups.first", "vr.kubernetes.bootstrap-marker",
 			"vr.discovery.dns", "vr.discovery.min-instances", "vr.discovery.location", "vr.on-state-loss",
-			"vr.transport.port", "vr.cache.shared");
+			"vr.transport.port", "vr.cache.shared", "vr.bootstrap", "vr.bootstrap-date");
 
 	private static final Set<String> CONTRACT = Set.of("vr.enabled", "vr.mode", "vr.group", "vr.members", "vr.address",
-			"vr.member-id", "vr.join", "vr.bootstrap", "vr.witness.keep", "vr.restore.from", "vr.restore.reset-time",
-			"vr.restore.salvage", "vr.on-state-loss", "vr.embedded.replicas", "vr.backup.directory",
-			"vr.backup.interval", "vr.backup.retain", "vr.storage.mode", "vr.storage.directory",
+			"vr.member-id", "vr.join", "vr.bootstrap", "vr.bootstrap-date", "vr.witness.keep", "vr.restore.from",
+			"vr.restore.reset-time", "vr.restore.salvage", "vr.on-state-loss", "vr.embedded.replicas",
+			"vr.backup.directory", "vr.backup.interval", "vr.backup.retain", "vr.storage.mode", "vr.storage.directory",
 			"vr.timing.heartbeat-interval", "vr.timing.view-change-timeout", "vr.timing.request-timeout",
 			"vr.pipeline.max-requests", "vr.pipeline.max-batch", "vr.client.window", "vr.client.max-sessions",
 			"vr.client.secret", "vr.client.accepted-secret", "vr.transport.accepted-secret",

@@ -1,5 +1,9 @@
 package dev.viewstamped.embedded;
 
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Objects;
@@ -64,11 +68,12 @@ class LastBackupTests {
 			await(() -> NAMED_FILE.matcher(output.getAll()).find());
 		}
 		String file = NAMED_FILE.matcher(output.getAll()).results().findFirst().orElseThrow().group(1);
+		assertThat(Path.of(file)).content(StandardCharsets.ISO_8859_1).doesNotContain(sessionId);
 		try (EmbeddedVrCluster restored = builder().property("vr.restore.from", file).build()) {
 			restored.start();
 			assertThat(vr(restored).query(new Find("key"))).contains("last");
 			assertThat(sessions(restored).findById(sessionId)).isNull();
-			assertThat(cache(restored).putIfAbsent("token", "new")).isNull();
+			assertThat(cache(restored).get("token", String.class)).isEqualTo("valid");
 			assertThat(sessions(restored).findById(logIn(sessions(restored)))).isNotNull();
 		}
 		assertThat(NAMED_FILE.matcher(output.getAll()).results()).hasSize(1);
@@ -77,6 +82,17 @@ class LastBackupTests {
 			await(() -> output.getAll()
 				.lines()
 				.anyMatch((line) -> line.contains("backup of an earlier one") && line.contains(file)));
+		}
+	}
+
+	@Test
+	void scheduledBackupHasNoSessionId() throws IOException {
+		try (EmbeddedVrCluster cluster = builder().property("vr.backup.interval", "1s").build()) {
+			cluster.start();
+			String sessionId = logIn(sessions(cluster));
+			vr(cluster).execute(new Put("key", "after the login"));
+			await(() -> backups().contains("after the login"));
+			assertThat(backups()).doesNotContain(sessionId);
 		}
 	}
 
@@ -102,6 +118,16 @@ class LastBackupTests {
 			.property("vr.cache.enabled", true)
 			.property("vr.cache.shared.tokens.time-to-live", "1h")
 			.timeout(TIMEOUT);
+	}
+
+	private String backups() throws IOException {
+		StringBuilder contents = new StringBuilder();
+		try (DirectoryStream<Path> files = Files.newDirectoryStream(this.directory, "*.vrbackup")) {
+			for (Path file : files) {
+				contents.append(Files.readString(file, StandardCharsets.ISO_8859_1));
+			}
+		}
+		return contents.toString();
 	}
 
 	private static <S extends Session> String logIn(SessionRepository<S> sessions) {

@@ -135,6 +135,15 @@ class LocalOperatorTests {
 		assertThat(file).doesNotExist();
 	}
 
+	@Test
+	void commandForAPodRunsNothingInIt() {
+		try (ConfigurableApplicationContext context = start("spring.main.cloud-platform=kubernetes", "POD_NAME=shop-1",
+				"POD_NAMESPACE=sales", "vr.transport.secret=secret-of-the-members")) {
+			assertThat(backupCommand(context)).startsWith("`kubectl -n sales port-forward pod/shop-1 ")
+				.doesNotContain(" exec ");
+		}
+	}
+
 	private static ConfigurableApplicationContext start(String... properties) {
 		ConfigurableApplicationContext context = new SpringApplicationBuilder(Application.class)
 			.properties("server.port=0", "server.shutdown=immediate", "vr.drain.timeout=0s")

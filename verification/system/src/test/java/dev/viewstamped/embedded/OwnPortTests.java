@@ -111,14 +111,13 @@ class OwnPortTests {
 	}
 
 	@Test
-	void portWithoutASecretAcceptsOnlyLocalProcesses() throws IOException {
+	void portWithoutASecretHasNoEndpointForMembersOrClients() throws IOException {
 		int port;
 		try (ConfigurableApplicationContext worker = worker("--vr.transport.port=0")) {
 			port = port(worker);
-			assertThat(send(port, UPGRADE + "X-Forwarded-For: 192.0.2.1\r\n")).startsWith("HTTP/1.1 403");
-			assertThat(send(port, UPGRADE + "Origin: http://example.com\r\n")).startsWith("HTTP/1.1 403");
+			assertThat(send(port, UPGRADE)).startsWith("HTTP/1.1 404");
 			assertThat(send(port, "POST /vr/operator/backup HTTP/1.1\r\n")).contains("403", "VR-Secret");
-			assertThat(send(port, "GET /vr/client HTTP/1.1\r\n")).startsWith("HTTP/1.1 400");
+			assertThat(send(port, "GET /vr/client HTTP/1.1\r\n")).startsWith("HTTP/1.1 404");
 			assertThat(send(port, "GET /actuator HTTP/1.1\r\n")).startsWith("HTTP/1.1 404");
 		}
 		assertThatIOException().isThrownBy(() -> send(port, UPGRADE));

@@ -2,6 +2,8 @@ package dev.viewstamped.internal.boot.config;
 
 import dev.viewstamped.internal.spi.boot.StatefulSetPod;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import org.springframework.boot.Banner;
 import org.springframework.boot.SpringApplication;
@@ -59,9 +61,10 @@ class PodJoinsPostProcessorTests {
 		assertThat(this.environment.getProperty("vr.join")).isNull();
 	}
 
-	@Test
-	void podOfADeploymentIsLeftAlone() {
-		process("vr-7d4b9c-x2x9q", MEMBERS);
+	@ParameterizedTest
+	@ValueSource(strings = { "vr-7d4b9c-x2x9q", "vr-7d4b9c-24567" })
+	void podOfADeploymentIsLeftAlone(String name) {
+		process(name, MEMBERS);
 		assertThat(this.environment.getProperty("vr.join")).isNull();
 	}
 

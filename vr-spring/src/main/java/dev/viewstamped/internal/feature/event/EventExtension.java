@@ -190,6 +190,11 @@ public final class EventExtension implements GroupExtension {
 	}
 
 	@Override
+	public boolean isExpendable() {
+		return !this.listeners.usesOutbox();
+	}
+
+	@Override
 	public void start() {
 		this.listeners.start();
 		if (this.listeners.hasSubscribers()) {

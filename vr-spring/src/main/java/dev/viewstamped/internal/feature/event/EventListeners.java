@@ -277,6 +277,14 @@ final class EventListeners {
 		return !this.subscribers.isEmpty();
 	}
 
+	/**
+	 * Return whether an outbox listener is declared, or an event is stored for one.
+	 */
+	boolean usesOutbox() {
+		return !this.deliveries.isEmpty()
+				|| (this.outbox != null && this.outbox.events().size() + this.outbox.parked().size() > 0);
+	}
+
 	void start() {
 		if (!this.subscribers.isEmpty()) {
 			this.listenerThreads = new ListenerThreads(List.copyOf(this.subscribers.values()), this.recent.rings(),

@@ -27,6 +27,13 @@ class BootstrapMarkerTests {
 	}
 
 	@Test
+	void onlyAMarkerThatExistsAndRecordsNoGroupPermits() {
+		assertThat(marker(FakeCluster.with(new Marker(State.NEW, "", "1"))).permitsBootstrap(false)).isTrue();
+		assertThat(marker(FakeCluster.with(new Marker(State.FORMED, GROUP, "1"))).permitsBootstrap(true)).isFalse();
+		assertThat(marker(FakeCluster.with(null)).permitsBootstrap(true)).isFalse();
+	}
+
+	@Test
 	void bootstrapIsNotAllowedWhenApiFails() {
 		FakeCluster store = FakeCluster.with(null);
 		store.onRead = () -> {
