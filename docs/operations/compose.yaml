@@ -7,8 +7,10 @@ x-instance: &instance
     # The image must have these directories, owned by the user of the application.
     VR_STORAGE_DIRECTORY: /data
     VR_BACKUP_DIRECTORY: /backups
-    # For the first start or a restore, run: VR_BOOTSTRAPDATE=$(date +%F) docker compose up -d
+    # For the first start, run: VR_BOOTSTRAPDATE=$(date +%F) docker compose up -d
     VR_BOOTSTRAPDATE: ${VR_BOOTSTRAPDATE:-}
+    # For a restore, delete the data volumes, and add VR_RESTORE_FROM=/backups/<file> to that command.
+    VR_RESTORE_FROM: ${VR_RESTORE_FROM:-}
     VR_DISCOVERY_DNS: instances
     # The state may fill two fifths of the heap, which must leave 200 MB plus a tenth of mem_limit.
     JAVA_TOOL_OPTIONS: -Xmx704m -XX:+UseZGC -XX:ConcGCThreads=2 -XX:ParallelGCThreads=2 -XX:CICompilerCount=2 -XX:+ExitOnOutOfMemoryError

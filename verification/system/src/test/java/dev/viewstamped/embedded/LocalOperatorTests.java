@@ -139,7 +139,7 @@ class LocalOperatorTests {
 	void commandForAPodRunsNothingInIt() {
 		try (ConfigurableApplicationContext context = start("spring.main.cloud-platform=kubernetes", "POD_NAME=shop-1",
 				"POD_NAMESPACE=sales", "vr.transport.secret=secret-of-the-members")) {
-			assertThat(backupCommand(context)).startsWith("`kubectl -n sales port-forward pod/shop-1 ")
+			assertThat(backupCommand(context)).startsWith("`(kubectl -n sales port-forward pod/shop-1 ")
 				.doesNotContain(" exec ");
 		}
 	}

@@ -20,7 +20,8 @@ import dev.viewstamped.internal.protocol.replica.report.TransferReport;
 public final class ConditionText {
 
 	/** The way to the data of a directory that no replica can use. */
-	public static final String SAVE_DIRECTORY = "To get at the data of a storage directory, keep it or a copy, and start one instance without peers, with vr.mode=single, vr.bootstrap-date set to today, vr.restore.from set to its path and a new vr.storage.directory";
+	public static final String SAVE_DIRECTORY = "To get at the data of a storage directory, keep it or a copy, and start one instance without peers, with vr.restore.from set to its path, a new vr.storage.directory, "
+			+ SettingText.of("vr.mode", "single") + " and " + SettingText.BOOTSTRAP_DATE;
 
 	/** The first step after any start without data in durable mode. */
 	public static final String CHECK_MOUNT = "Unless this is the first start, check that the volume is mounted at vr.storage.directory on every instance, because the data may still be on it";
@@ -193,8 +194,10 @@ public final class ConditionText {
 					+ " discovery (normally vr.discovery.dns) lists all instances, because the data may still exist"
 					+ ". " + newGroupAdvice(subjects);
 			case TOO_FEW -> "The first group needs " + condition.needed() + " instances, and has only " + subjects
-					+ ". " + volumeAdvice() + "To form it, start more instances, or set "
-					+ SettingText.of("vr.discovery.min-instances", condition.subjects().size());
+					+ ". " + volumeAdvice()
+					+ "If other instances run, make discovery list them, because they may have the data. Otherwise, start more instances, or set "
+					+ SettingText.of("vr.discovery.min-instances", condition.subjects().size())
+					+ ". If the next one starts only once this one is ready, set " + this.permission;
 			case SILENT_REPLICAS -> "The last group's replicas at " + subjects
 					+ " do not answer, and may still serve or have the state. If they are gone for good, follow the condition of an instance that has kept a copy, or else restart this one";
 			case RETAINED -> subjects.isEmpty()

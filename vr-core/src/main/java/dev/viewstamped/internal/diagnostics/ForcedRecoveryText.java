@@ -16,7 +16,7 @@ import dev.viewstamped.internal.protocol.replica.report.ForcedRecoveryOutcome;
  */
 public final class ForcedRecoveryText {
 
-	private static final String RESTORE = "restore a backup with vr.restore.from and today's vr.bootstrap-date";
+	private static final String RESTORE = "restore a backup with vr.restore.from and " + SettingText.BOOTSTRAP_DATE;
 
 	private ForcedRecoveryText() {
 	}

@@ -7,6 +7,9 @@ import java.util.Locale;
  */
 public final class SettingText {
 
+	/** The permission to form a group, for messages that cannot know the day. */
+	public static final String BOOTSTRAP_DATE = of("vr.bootstrap-date", "<today, as yyyy-mm-dd>");
+
 	private SettingText() {
 	}
 

@@ -103,10 +103,6 @@ public abstract sealed class IdentitySource {
 		return true;
 	}
 
-	/** Called when an incarnation has ended so that the process can join a group. */
-	void onLeftFor(UUID groupId) {
-	}
-
 	/** Open the storage of an incarnation whose ID a group has assigned. */
 	abstract void openStorage(GroupLocation location, int memberId);
 
@@ -422,18 +418,6 @@ public abstract sealed class IdentitySource {
 		@Override
 		void openStorage(GroupLocation location, int memberId) {
 			this.storage.openReplacing(memberId);
-		}
-
-		/**
-		 * Give up a group that a successor has replaced, before that admits the process.
-		 * After a restart, the directory could otherwise complete a quorum of the old
-		 * group. Its files remain, and can be salvaged.
-		 */
-		@Override
-		void onLeftFor(UUID groupId) {
-			if (!groupId.equals(this.discovery.memory().history().storedGroup())) {
-				this.storage.discard();
-			}
 		}
 
 		/** The directory keeps its state until the next incarnation has stored one. */

@@ -176,6 +176,11 @@ public final class Node {
 		Decision decision = this.source.discovery()
 			.finishRound(round, this.state, nowNanos, this.time.wallClockNanos());
 		follow(decision.action());
+		if (decision.rule() == Decision.Rule.JOIN_SUCCESSOR) {
+			// The successor has the whole log. After a restart, the directory must not
+			// complete a quorum of the old group
+			this.storage.discard();
+		}
 		LocalState.Shutdown shutdown = this.source.discovery().shutdown();
 		if (this.state instanceof Suspended && shutdown != null
 				&& nowNanos - shutdown.sinceNanos() > PolicyTiming.SUSPENDED_DRAIN_NANOS) {
@@ -199,7 +204,7 @@ public final class Node {
 			case Action.Wait(var condition) -> waitFor(condition);
 			case Action.Join join -> {
 				leave(IncarnationEnd.REDIRECTED);
-				this.source.onLeftFor(join.groupId());
+
 				enter(joining(join.seeds()));
 			}
 			case Action.Form form -> {
@@ -460,7 +465,7 @@ public final class Node {
 
 	private void rejoinFor(GroupLocation location) {
 		rejoin();
-		this.source.onLeftFor(location.groupId());
+		this.storage.leaveFor(location, now());
 	}
 
 	private void onStopped(Replica replica) {

@@ -100,6 +100,17 @@ public final class NodeStorage {
 	}
 
 	/**
+	 * Give up the stored group if the process is about to join another. After a restart,
+	 * the directory could otherwise complete a quorum of the old group.
+	 */
+	void leaveFor(GroupLocation location, Instant now) {
+		if (this.log != null && !this.log.groupId().equals(location.groupId())) {
+			releaseTo(location, now);
+			discard();
+		}
+	}
+
+	/**
 	 * Close the open storage, and move its state into a subdirectory.
 	 * @return the path of the subdirectory
 	 */

@@ -1,5 +1,6 @@
 package dev.viewstamped.internal.node;
 
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -67,6 +68,18 @@ class NodeStorageTests {
 			storage.openIn(location(new UUID(3, 4), 0), 1);
 			assertThat(storage.current().readAhead()).isNull();
 		});
+	}
+
+	@Test
+	void stateIsSetAsideWhenTheProcessLeavesForAGroupThatLacksIt() {
+		writeStandbyState();
+		TestDisk.use(this.path, (storage, disk) -> {
+			storage.openFirst(1);
+			storage.readFirst();
+			storage.leaveFor(location(new UUID(3, 4), 0), Instant.EPOCH);
+			assertThat(storage.storedMember()).isEqualTo(Node.NO_MEMBER);
+		});
+		assertThat(this.path).isDirectoryContaining(Files::isDirectory);
 	}
 
 	@Test

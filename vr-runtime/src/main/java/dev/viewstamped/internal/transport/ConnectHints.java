@@ -8,9 +8,9 @@ import java.util.stream.Stream;
 
 import javax.net.ssl.SSLException;
 
-import org.jspecify.annotations.Nullable;
-
+import dev.viewstamped.internal.diagnostics.SettingText;
 import dev.viewstamped.internal.transport.websocket.TlsSocket.PlainResponseException;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Troubleshooting hints for the error message of an outbound connection whose WebSocket
@@ -44,7 +44,8 @@ final class ConnectHints {
 
 	private static String noEndpoint(String path) {
 		return ". That server has no endpoint at '" + path
-				+ "'. Check that it runs a replica with the same 'vr.transport.port', 'vr.transport.path' and context path, and that both sides have 'vr.transport.secret'";
+				+ "'. Check that it runs a replica with the same 'vr.transport.port', 'vr.transport.path' and context path, and that both sides have "
+				+ SettingText.of("vr.transport.secret", "<the same secret>");
 	}
 
 	/**

@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.Base64;
 import java.util.function.Function;
 
+import dev.viewstamped.internal.diagnostics.SettingText;
 import dev.viewstamped.internal.protocol.codec.ModelCodec;
 import dev.viewstamped.internal.protocol.discovery.Probe;
 import dev.viewstamped.internal.protocol.discovery.ProbeResult;
@@ -208,7 +209,8 @@ public final class Probes {
 				case OTHER_SECRET -> "has a different vr.transport.secret";
 				case OTHER_NAME -> "has a different vr.group";
 				case NO_DISCOVERY ->
-					"runs a replica without discovery, which may hold data. In memory mode, that data ends with the last such replica, so do not force this rollout. To keep it in that mode, stop the writers, save it with POST /actuator/vr/backup at that instance, stop all instances, and start the new ones with vr.restore.from and today's vr.bootstrap-date";
+					"runs a replica without discovery, which may hold data. In memory mode, that data ends with the last such replica, so do not force this rollout. To keep it in that mode, stop the writers, save it with POST /actuator/vr/backup at that instance, stop all instances, and start the new ones with vr.restore.from and "
+							+ SettingText.BOOTSTRAP_DATE;
 				case OTHER_PORT ->
 					"serves its group on another port. Either the address has the web server's port, or vr.transport.port differs between the instances";
 				case STARTING -> "is starting, or has yet to resolve vr.discovery.dns";

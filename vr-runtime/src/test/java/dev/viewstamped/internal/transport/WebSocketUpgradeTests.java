@@ -33,7 +33,7 @@ class WebSocketUpgradeTests {
 	@ParameterizedTest
 	@CsvSource(delimiter = '|', textBlock = """
 			ws  | 401 |                  | That server has no endpoint at '/shop/vr/peer'
-			wss | 404 |                  | that both sides have 'vr.transport.secret'
+			wss | 404 |                  | that both sides have vr.transport.secret=
 			ws  | 302 | /login           | That server has no endpoint at '/shop/vr/peer'
 			wss | 302 | https://a/login  | That server has no endpoint at '/shop/vr/peer'
 			ws  | 302 | https://a/vr     | set 'vr.transport.ssl-bundle' in this application

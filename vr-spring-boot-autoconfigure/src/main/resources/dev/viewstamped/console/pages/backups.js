@@ -63,7 +63,7 @@ function restoreCard() {
 		el('ol.card-body.instructions',
 			el('li', 'Stop all replicas of the old group, and copy the file to each member of the new one.'),
 			el('li', 'Start every member with an empty storage directory and the same file:', codeBlock('java -jar app.jar \\\n  --vr.bootstrap-date=$(date +%F) \\\n  --vr.restore.from=/path/to/backup')),
-			el('li', 'When the group serves, remove ', el('code', 'vr.restore.from'), '. Otherwise a group that loses its state returns to this file.'),
+			el('li', 'When the group serves, remove ', el('code', 'vr.restore.from'), '. Otherwise a group that loses its state may return to this file.'),
 			el('li', 'Expect timers to run again and events to be delivered again if they were pending in the file. Locks are not restored.')));
 }
 

@@ -59,7 +59,7 @@ class VolumeMutationTests {
 			new Mutation("resumes beside a larger group", "return this.own.isSmallerThan(other) ||", "return",
 					"strayInstanceDoesNotWinWhileProductionHasNoQuorum", "STORY"),
 			new Mutation("keeps its group after it has left for a successor",
-					"!groupId.equals(this.discovery.memory().history().storedGroup())", "false",
+					"decision.rule() == Decision.Rule.JOIN_SUCCESSOR", "false",
 					"voterThatHasLeftForASuccessorDoesNotResumeItsGroup", "STORY"));
 
 	private static final Mutation REPAIR_DELETES = new Mutation("repair deletes",

@@ -91,13 +91,13 @@ final class FirstGroup {
 		List<String> unsettled = addresses((it) -> (it.hasMemberId() && !founders.contains(it.address()))
 				|| !digest.equals(isSelf(it) ? this.memory.plan() : it.plan()));
 		if (this.heir != null && !isSelf(this.heir)) {
-			return soon(Rule.AWAIT_FOUNDERS, Reason.OTHER_COPY, founders);
+			return awaitGroup(Rule.AWAIT_FOUNDERS, Reason.OTHER_COPY, founders);
 		}
 		if (!unsettled.isEmpty()) {
-			return soon(Rule.AWAIT_AGREEMENT, Reason.UNSETTLED, unsettled);
+			return awaitGroup(Rule.AWAIT_AGREEMENT, Reason.UNSETTLED, unsettled);
 		}
 		if (!founders.contains(this.round.ownAddress())) {
-			return soon(Rule.AWAIT_FOUNDERS, Reason.OTHERS_FORM, founders);
+			return awaitGroup(Rule.AWAIT_FOUNDERS, Reason.OTHERS_FORM, founders);
 		}
 		if (this.heir != null) {
 			return new Decision(Rule.CONTINUE_FROM_COPY, new Action.Continue());
@@ -108,11 +108,11 @@ final class FirstGroup {
 	}
 
 	/**
-	 * Return the decision to wait for a group that is about to form. The instance reports
-	 * readiness meanwhile only on the bootstrap date, so that a rollout that adds this
-	 * library goes on.
+	 * Return the decision to wait for a group to form. The instance reports readiness
+	 * meanwhile only on the bootstrap date, so that a rollout that adds this library goes
+	 * on. On other days, it could replace a group that DNS does not list.
 	 */
-	private Decision soon(Rule rule, Reason reason, List<String> subjects) {
+	private Decision awaitGroup(Rule rule, Reason reason, List<String> subjects) {
 		return Decision.waiting(rule, new Discovering(this.seen.isBootstrapDate(), reason, subjects));
 	}
 
@@ -169,11 +169,12 @@ final class FirstGroup {
 		}
 		List<String> refusing = addresses((it) -> isSelf(it) ? this.memory.history().refuses() : it.refuses());
 		if (!refusing.isEmpty()) {
-			return Decision.waiting(Rule.REFUSE_TO_FORM, new Discovering(true, Reason.REFUSED, refusing));
+			return awaitGroup(Rule.REFUSE_TO_FORM, Reason.REFUSED, refusing);
 		}
 		int needed = this.seen.settings().minInstances(this.seen.autopilot());
-		return (this.participants.size() >= needed) ? null : Decision.waiting(Rule.AWAIT_MIN_INSTANCES,
-				new Discovering(true, Reason.TOO_FEW, List.copyOf(this.participants.keySet()), needed, null));
+		return (this.participants.size() >= needed) ? null
+				: Decision.waiting(Rule.AWAIT_MIN_INSTANCES, new Discovering(this.seen.isBootstrapDate(),
+						Reason.TOO_FEW, List.copyOf(this.participants.keySet()), needed, null));
 	}
 
 	/**
@@ -183,7 +184,7 @@ final class FirstGroup {
 		List<String> silent = this.memory.findings().awaited().stream().map(Member::address).toList();
 		if (!silent.isEmpty()) {
 			return Decision.waiting(Rule.AWAIT_SILENT_REPLICAS,
-					new Discovering(true, isSelf(holder) ? Reason.RETAINED : Reason.SILENT_REPLICAS, silent));
+					new Discovering(isSelf(holder), isSelf(holder) ? Reason.RETAINED : Reason.SILENT_REPLICAS, silent));
 		}
 		return (!isSelf(holder) || this.seen.local().mayLoseCommands()) ? null
 				: Decision.waiting(Rule.AWAIT_OPERATOR, new Discovering(true, Reason.RETAINED, List.of()));

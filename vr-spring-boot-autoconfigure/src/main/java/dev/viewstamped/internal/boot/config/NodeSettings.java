@@ -19,6 +19,7 @@ import dev.viewstamped.autoconfigure.VrProperties.Mode;
 import dev.viewstamped.autoconfigure.VrProperties.Witness.Keep;
 import dev.viewstamped.internal.boot.address.MemberEntry;
 import dev.viewstamped.internal.diagnostics.PolicyConflict;
+import dev.viewstamped.internal.diagnostics.SettingText;
 import dev.viewstamped.internal.feature.backup.RestoreFile;
 import dev.viewstamped.internal.feature.backup.RestoreSource;
 import dev.viewstamped.internal.feature.layout.StandardLayout;
@@ -294,7 +295,8 @@ class NodeSettings {
 		if (isOwnStorage(from)) {
 			throw StartupException.ofProperty("vr.restore.from", from,
 					"it is this replica's own 'vr.storage.directory'",
-					"To restore from it, give the new group today's 'vr.bootstrap-date' and another, empty 'vr.storage.directory'. To resume from it, remove 'vr.restore.from'.");
+					"To restore from it, give the new group " + SettingText.BOOTSTRAP_DATE
+							+ " and another, empty 'vr.storage.directory'. To resume from it, remove 'vr.restore.from'.");
 		}
 		return new RestoreSource(new RestoreFile(from.toAbsolutePath(), this.properties.groups().number(),
 				upgrades().build().newest(), this.heap, restore.resetTime()), restore.salvage(),

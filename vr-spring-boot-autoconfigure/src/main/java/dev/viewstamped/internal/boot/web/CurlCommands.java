@@ -20,7 +20,9 @@ public final class CurlCommands implements ShellCommands {
 
 	private static final String LOOPBACK = "127.0.0.1";
 
-	private static final int FORWARDED_PORT = 17640;
+	private static final int FIRST_LOCAL_PORT = 17_000;
+
+	private static final int LOCAL_PORTS = 10_000;
 
 	private final OperatorSecret secret;
 
@@ -67,10 +69,12 @@ public final class CurlCommands implements ShellCommands {
 		String kubectl = "kubectl" + (this.environment.containsProperty("POD_NAMESPACE")
 				? " -n " + this.environment.getProperty("POD_NAMESPACE") : "");
 		String pod = this.environment.getProperty("POD_NAME", this.environment.getProperty("HOSTNAME", "<pod>"));
-		return "`%s port-forward pod/%s %s:%s > /dev/null & %s | %s; kill $!` on your machine%s".formatted(kubectl, pod,
-				FORWARDED_PORT, port, this.secret.printCommand(kubectl + " exec " + pod + " -- "),
-				curl("--retry 5 --retry-connrefused " + options, LOOPBACK, FORWARDED_PORT, operation),
-				this.secret.prerequisite());
+		// A forward to another pod may still run, and must not get this request
+		int localPort = FIRST_LOCAL_PORT + Math.floorMod((kubectl + pod).hashCode(), LOCAL_PORTS);
+		return "`(%s port-forward pod/%s %s:%s > /dev/null & trap \"kill $!\" EXIT; %s | %s)` on your machine%s"
+			.formatted(kubectl, pod, localPort, port, this.secret.printCommand(kubectl + " exec " + pod + " -- "),
+					curl("--retry 5 --retry-connrefused " + options, LOOPBACK, localPort, operation),
+					this.secret.prerequisite());
 	}
 
 	private String curl(String options, String host, int port, String operation) {

@@ -86,7 +86,8 @@ public final class OperatorSecret implements AutoCloseable {
 
 	/** Return what that command needs on another machine, as the end of a sentence. */
 	String prerequisite() {
-		return (this.file != null) ? "" : ", with the group's secret in VR_TRANSPORT_SECRET";
+		return (this.file != null) ? " (for an image without cat, see docs/operations/kubernetes.md)"
+				: ", with the group's secret in VR_TRANSPORT_SECRET";
 	}
 
 	/**

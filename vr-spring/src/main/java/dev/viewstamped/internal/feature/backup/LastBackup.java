@@ -18,6 +18,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
 
 import dev.viewstamped.internal.diagnostics.ConditionText;
+import dev.viewstamped.internal.diagnostics.SettingText;
 import dev.viewstamped.internal.group.GroupSettings;
 import dev.viewstamped.internal.protocol.replica.ForcedRecoveryControl.Retained;
 import dev.viewstamped.internal.protocol.replica.Replica;
@@ -172,7 +173,8 @@ final class LastBackup {
 		else if (!earlier.isEmpty()) {
 			logger.warn("This group has formed empty, but the previous one has left the backup " + earlier.getFirst()
 					+ ". Later writes may be missing from it. "
-					+ "To continue with its data, stop all instances, and start them without state, with today's 'vr.bootstrap-date' and with 'vr.restore.from' set to that file"
+					+ "To continue with its data, stop all instances, and start them without state, with "
+					+ SettingText.BOOTSTRAP_DATE + " and with 'vr.restore.from' set to that file"
 					+ ((earlier.size() > 1) ? ". If that group had formed empty too, use the backup of an earlier one: "
 							+ String.join("; ", earlier.subList(1, earlier.size())) : ""));
 		}

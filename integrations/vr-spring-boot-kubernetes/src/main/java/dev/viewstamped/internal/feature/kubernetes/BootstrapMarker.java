@@ -95,8 +95,8 @@ public final class BootstrapMarker implements BootstrapGuard {
 		if (marker == null) {
 			this.refusal = "does not exist. Create it without data and restart the pods, or name the ConfigMap with "
 					+ SettingText.of("vr.kubernetes.bootstrap-marker", "<name>");
-			logger.warn("The " + this.name + " " + this.refusal
-					+ ". Until then, a new group needs today's vr.bootstrap-date");
+			logger.warn("The " + this.name + " " + this.refusal + ". Until then, a new group needs "
+					+ SettingText.BOOTSTRAP_DATE);
 		}
 		else if (marker.state() == State.FORMED) {
 			this.refusal = "records that a group was formed, but no member has its state. "

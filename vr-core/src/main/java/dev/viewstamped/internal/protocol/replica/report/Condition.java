@@ -177,9 +177,8 @@ public sealed interface Condition {
 	/**
 	 * The instance has no group, and is looking for one.
 	 *
-	 * @param noGroup whether a whole round of probes found no group, and none is about to
-	 * form. It is {@code false} while any address, such as a silent one, might belong to
-	 * a group
+	 * @param noGroup whether the instance has no state to fetch, and may report
+	 * readiness. It is {@code false} while a group might exist
 	 * @param reason what the instance is waiting for
 	 * @param subjects the addresses that the reason refers to, each with its problem if
 	 * any
