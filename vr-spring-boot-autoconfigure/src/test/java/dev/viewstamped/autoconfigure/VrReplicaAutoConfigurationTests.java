@@ -196,7 +196,7 @@ class VrReplicaAutoConfigurationTests {
 
 	@Test
 	void joiningReplicaHasNoMemberIdAndReportsWhatItIsWaitingFor(CapturedOutput output) {
-		this.webRunner.withPropertyValues("vr.join=localhost:1,localhost:2", "server.port=9004").run((context) -> {
+		this.trustedRunner.withPropertyValues("vr.join=localhost:1,localhost:2", "server.port=9004").run((context) -> {
 			VrNode node = context.getBean(VrNode.class);
 			Awaitility.await()
 				.atMost(Duration.ofMinutes(1))

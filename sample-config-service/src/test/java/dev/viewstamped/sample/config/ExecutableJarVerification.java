@@ -82,8 +82,8 @@ class ExecutableJarVerification {
 		String options = "-XX:TieredStopAtLevel=1 -Xlog:class+load:file=" + classes;
 		return Launcher.of("sh", "-e", "-c", script)
 			.directory(this.directory)
-			.environment(
-					Map.of("PATH", path, "JAVA_TOOL_OPTIONS", options, "SERVER_PORT", "0", "VR_EMBEDDED_REPLICAS", "0"))
+			.environment(Map.of("PATH", path, "JAVA_TOOL_OPTIONS", options, "SERVER_PORT", "0", "VR_MODE", "single",
+					"VR_BOOTSTRAP", "auto"))
 			.start(output);
 	}
 

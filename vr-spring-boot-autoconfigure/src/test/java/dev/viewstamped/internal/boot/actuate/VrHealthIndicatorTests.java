@@ -35,15 +35,14 @@ class VrHealthIndicatorTests {
 		assertThat(health.getStatus()).isEqualTo(Status.UP);
 		assertThat(health.getDetails())
 			.containsExactlyInAnyOrderEntriesOf(Map.of("memberId", 0, "role", "primary", "status", "normal", "view", 6L,
-					"epoch", 0L, "members", 3, "reachableMembers", 3, "toleratedFailures", 1));
+					"epoch", 0L, "members", 3, "reachableMembers", 2, "toleratedFailures", 0));
 	}
 
 	@Test
-	void healthWithoutOneOfThreeIsUpButToleratesNoFailure() {
+	void healthWithAllOfThreeToleratesOneFailure() {
 		Health health = health(
-				Reports.replica(Role.PRIMARY, dev.viewstamped.internal.protocol.replica.report.Status.NORMAL, 2, null));
-		assertThat(health.getStatus()).isEqualTo(Status.UP);
-		assertThat(health.getDetails()).containsEntry("reachableMembers", 2).containsEntry("toleratedFailures", 0);
+				Reports.replica(Role.PRIMARY, dev.viewstamped.internal.protocol.replica.report.Status.NORMAL, 3, null));
+		assertThat(health.getDetails()).containsEntry("reachableMembers", 3).containsEntry("toleratedFailures", 1);
 	}
 
 	@Test
