@@ -96,7 +96,7 @@ class JoinGroupTests {
 		assertThat(replica(3).role()).isEqualTo(Role.NONE);
 		assertThat(node(3).report().condition()).isNotNull();
 		assertThat(vr(3).execute(new Append("b"))).isEqualTo("ab");
-		String awaited = messageThatTheTutorialAwaits();
+		String awaited = messageThatTheManualAwaits();
 		Awaitility.await("the new replica logs '" + awaited + "'")
 			.atMost(TIMEOUT)
 			.until(() -> output.getOut().lines().anyMatch((it) -> it.contains("Member 3 ") && it.contains(awaited)));
@@ -224,10 +224,10 @@ class JoinGroupTests {
 		return Objects.requireNonNull(this.running.get(index));
 	}
 
-	private static String messageThatTheTutorialAwaits() throws IOException {
+	private static String messageThatTheManualAwaits() throws IOException {
 		Matcher step = Pattern.compile("the new replica logs `(.+?)`")
-			.matcher(Files.readString(Path.of("../docs/getting-started.md")));
-		assertThat(step.find()).as("the tutorial's step that waits for the new replica").isTrue();
+			.matcher(Files.readString(Path.of("../docs/operations/members.md")));
+		assertThat(step.find()).as("the manual's step that waits for the new replica").isTrue();
 		return step.group(1);
 	}
 

@@ -351,8 +351,9 @@ public final class ConditionText {
 		}
 		return "No member" + problem
 				+ "A member refuses if it lacks permission, or if it knows that the group has existed. "
-				+ volumeAdvice() + "If the group has moved to other members, restart " + refusing
-				+ " with vr.join set to a current member. " + newGroupAdvice(refusing);
+				+ volumeAdvice() + ((condition.size() > 1) ? "If the group has moved to other members, restart "
+						+ refusing + " with vr.join set to a current member. " : "")
+				+ newGroupAdvice(refusing);
 	}
 
 	private static String restoreBlocked(Condition.RestoreBlocked condition) {
@@ -403,10 +404,11 @@ public final class ConditionText {
 	}
 
 	private String newGroupAdvice(String refusing) {
-		return "Only if the data is gone or this is the first start, form a new group: restart " + refusing + " with "
-				+ this.permission + ", without vr.bootstrap=never"
+		return "Only if the data is gone, or for a first start or a restore, form a new group: restart " + refusing
+				+ " with " + this.permission + ", without vr.bootstrap=never"
 				+ (this.durable ? ", and with an empty vr.storage.directory" : "")
-				+ ". The new group is empty unless vr.restore.from is set" + saveDirectory();
+				+ ". An earlier date has no effect. The new group is empty unless vr.restore.from is set, so check for a leftover value"
+				+ saveDirectory();
 	}
 
 	private String volumeAdvice() {

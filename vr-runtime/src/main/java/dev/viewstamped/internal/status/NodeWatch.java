@@ -219,7 +219,7 @@ public final class NodeWatch {
 		this.log
 			.warn(("%s: Restored the backup of op %s, taken at %s, as the new group %s, which continues after op %s. %s"
 					+ "Commands that group %s executed after the backup are lost. Remove 'vr.restore.from' now. Otherwise the "
-					+ "group returns to this backup whenever all members %s%s")
+					+ "group can return to this backup once all members %s%s")
 				.formatted(name(report), backup.opNumber(), backup.takenAt(), Header.format(replica
 					.groupId()), restored.founding().opNumber(), (report.storage() != null)
 							? "If you did not mean to restore, check that the volume is mounted at vr.storage.directory. "

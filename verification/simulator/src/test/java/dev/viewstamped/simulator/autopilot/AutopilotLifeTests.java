@@ -192,8 +192,8 @@ class AutopilotLifeTests extends FleetStories {
 
 	@Test
 	void failedLookupDoesNotEndTheWaitForAStartingInstance() {
-		this.fleet.template().minInstances = null;
 		this.fleet.run(1, (fleet) -> {
+			fleet.template().minInstances = 1;
 			fleet.dns().setDown(true);
 			fleet.start();
 			Instance stopping = fleet.member(0);

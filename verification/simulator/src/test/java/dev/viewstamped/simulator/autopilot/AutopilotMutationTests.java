@@ -246,7 +246,7 @@ class AutopilotMutationTests {
 					"case ProbeResult.Unknown _ -> { }", "rolloutToAnotherPortStallsWhileAnOldPodIsLeft", "STORY"),
 			new Mutation("waits for replicas that have said that they have no state",
 					"ProbeResult.OtherInstallation _ -> true; case", "ProbeResult.OtherInstallation _,",
-					"twoInstancesThatCrashSecondsApartFormAnEmptyGroup", "L13-LIVENESS-SIZE"),
+					"groupReturnsFromTheCopyOfAStandbyIfTheSurvivorCrashes", "L13-LIVENESS-SIZE"),
 			new Mutation("forgets that a replica has had no state", "|| this.stateless.contains(replica)", "",
 					"recoveryDoesNotWaitForAnInstanceThatHasLeftWithoutState", "L13-LIVENESS-SIZE"),
 			new Mutation("overlooks that a replica has regained its state", "!hasQuorum && lacksState", "lacksState",

@@ -95,6 +95,7 @@ class AutopilotSettingsTests extends DefaultSettingsStories {
 	void platformListsAGroupThatDnsHides() {
 		this.fleet.template().peers = Peers.PLATFORM;
 		this.fleet.run(1, (fleet) -> {
+			fleet.template().minInstances = 1;
 			fleet.dns().hide(fleet.member(0));
 			fleet.isolate(fleet.member(0));
 			fleet.start();

@@ -5,6 +5,7 @@ import java.nio.file.Files;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.Consumer;
@@ -18,6 +19,7 @@ import dev.viewstamped.SourceTree;
 import dev.viewstamped.internal.node.NodeState;
 import dev.viewstamped.internal.protocol.message.Header;
 import dev.viewstamped.internal.protocol.message.IncarnationRequest;
+import dev.viewstamped.internal.protocol.message.Join;
 import dev.viewstamped.internal.protocol.message.NewState;
 import dev.viewstamped.internal.protocol.message.PeerMessage;
 import dev.viewstamped.internal.protocol.message.Ping;
@@ -291,6 +293,8 @@ class AutopilotWaitTests extends DefaultSettingsStories {
 			expect(!fleet.continuity().hasLostWrites(), "no write is lost");
 			expect(!fleet.continuity().isAnyoneLoggedIn(fleet.any(), first),
 					"nothing proves that, so the sessions end");
+			expect(Objects.requireNonNull(fleet.any().report().recovered()).succession().outOfContactNanos() < SECOND,
+					"it knows that its log is recent");
 		});
 	}
 
@@ -648,20 +652,23 @@ class AutopilotWaitTests extends DefaultSettingsStories {
 
 	@Test
 	void outdatedReportDoesNotUndoAnAnnouncedStop() {
-		this.fleet.run(3, (fleet) -> {
-			fleet.template().minInstances = 1;
+		this.fleet.run(4, (fleet) -> {
 			fleet.settle();
+			Instance heir = fleet.member(3);
 			Instance cutOff = fleet.member(2);
 			Instance[] others = { fleet.member(0), fleet.member(1) };
-			// The new instance only watches, and the third member hears no announcement
-			drop((packet) -> packet.to() == cutOff.host() || packet.from() == 3);
+			fleet.isolate(heir);
+			fleet.until("it is dismissed", () -> membership().standbys().isEmpty());
+			drop((packet) -> packet.message() instanceof Join);
+			fleet.heal();
+			fleet.until("it has only a copy", () -> !heir.hasState());
+			// The heir only watches, and the third member hears no announcement
+			drop((packet) -> packet.to() == cutOff.host() || packet.message() instanceof Join);
 			Stream.of(others).forEach(DefaultSettingsStories::announceStop);
 			announceStop(cutOff);
-			fleet.later(0.2);
-			fleet.start();
-			fleet.later(1);
+			fleet.later(4);
 			Stream.of(others).forEach(Instance::kill);
-			fleet.later(6);
+			fleet.later(4);
 			cutOff.kill();
 			fleet.packets().setFilter(null);
 			fleet.settle();
