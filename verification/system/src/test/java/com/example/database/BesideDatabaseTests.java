@@ -1,6 +1,8 @@
 package com.example.database;
 
 import java.time.Duration;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
@@ -69,7 +71,7 @@ class BesideDatabaseTests {
 	void firstInstanceWithTheStarterBecomesReady() {
 		try (ConfigurableApplicationContext first = SpringApplication.run(Application.class, "--server.port=0",
 				"--vr.members=localhost:1,localhost:2,localhost:3", "--vr.member-id=2",
-				"--" + READINESS + "=readinessState")) {
+				"--vr.transport.trusted-network=true", "--" + READINESS + "=readinessState")) {
 			await().atMost(PATIENCE).until(() -> isReady(first));
 		}
 	}
@@ -80,7 +82,8 @@ class BesideDatabaseTests {
 		List<String> addresses = new CopyOnWriteArrayList<>(List.of("127.0.0.1:1"));
 		try (ConfigurableApplicationContext context = new SpringApplicationBuilder(Application.class)
 			.initializers((it) -> it.getBeanFactory().registerSingleton("discovery", (VrDiscovery) () -> addresses))
-			.run("--server.port=0", "--vr.transport.trusted-network=true", "--" + READINESS + "=readinessState")) {
+			.run("--server.port=0", "--vr.transport.trusted-network=true",
+					"--vr.bootstrap-date=" + LocalDate.now(ZoneOffset.UTC), "--" + READINESS + "=readinessState")) {
 			addresses.add("127.0.0.1:" + context.getEnvironment().getProperty("local.server.port"));
 			await().atMost(PATIENCE)
 				.untilAsserted(() -> assertThat(context.getBean(GroupMonitor.class).status().condition()).asString()

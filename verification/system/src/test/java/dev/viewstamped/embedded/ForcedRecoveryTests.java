@@ -94,8 +94,9 @@ class ForcedRecoveryTests {
 	@Test
 	@Tag("thorough")
 	void severalGroupsCannotContinueOnStateLoss() {
-		SpringApplicationBuilder application = new SpringApplicationBuilder(Application.class)
-			.properties("server.port=0", "vr.groups.number=1", "vr.groups.first=localhost:1");
+		SpringApplicationBuilder application = new SpringApplicationBuilder(Application.class).properties(
+				"server.port=0", "vr.groups.number=1", "vr.groups.first=localhost:1",
+				"vr.transport.trusted-network=true");
 		assertThatException().isThrownBy(() -> application.run("--vr.on-state-loss=continue"))
 			.withStackTraceContaining(
 					"'vr.on-state-loss' has the value 'continue': the application has several groups");

@@ -77,7 +77,10 @@ class ReferenceFilesTests {
 			copy(zip.getPath("/"), copy);
 		}
 		try (ReferenceState state = new ReferenceState(copy, Map.of("broken", false, "vr.bootstrap", "never"))) {
+			// Backup files have no logins
+			assertThat(mapsWithoutAReference(state, state.group().service().snapshot(), true)).isEmpty();
 			state.assertLocksAndRateLimitsHold();
+			state.assertLoginsWork();
 			state.assertDataWorks();
 		}
 	}
@@ -89,14 +92,25 @@ class ReferenceFilesTests {
 			assertThat(LibraryTypes.of(state.group())).as("A stored or sent type has changed. See CONTRIBUTING.md")
 				.containsExactlyElementsOf(Files.readAllLines(files.resolve(TYPES)));
 			Snapshot stored = BackupFiles.read(backup, 0).checkpoint().snapshot();
-			List<TypedMap<?, ?>> maps = state.group().maps().all().stream().filter(TypedMap::isOfLibrary).toList();
-			assertThat(maps).map(TypedMap::name)
-				.filteredOn((name) -> !stored.mapNames().contains(name))
-				.as("the maps without a reference")
-				.isEqualTo(EMPTY_MAPS);
-			maps.forEach((map) -> assertEncodesAsStored(map, stored));
+			assertThat(mapsWithoutAReference(state, stored, false)).isEqualTo(EMPTY_MAPS);
+			state.assertLoginsHaveEnded();
 			state.assertDataWorks();
 		}
+	}
+
+	/**
+	 * Check the library's maps of logins, or its others, and return those that are empty.
+	 */
+	private static List<String> mapsWithoutAReference(ReferenceState state, Snapshot stored, boolean logins) {
+		List<TypedMap<?, ?>> maps = state.group()
+			.maps()
+			.all()
+			.stream()
+			.filter(TypedMap::isOfLibrary)
+			.filter((map) -> state.group().settings().layout().grantsAccess(map.name()) == logins)
+			.toList();
+		maps.forEach((map) -> assertEncodesAsStored(map, stored));
+		return maps.stream().map(TypedMap::name).filter((name) -> !stored.mapNames().contains(name)).toList();
 	}
 
 	private static <K, V> void assertEncodesAsStored(TypedMap<K, V> map, Snapshot stored) {

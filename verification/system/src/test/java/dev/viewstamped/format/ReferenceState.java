@@ -126,7 +126,6 @@ final class ReferenceState implements AutoCloseable {
 				new OrderId("ann", 2, Size.LARGE));
 		assertThat(shop.offers()).isEqualTo(CODES);
 		assertThat(CODES).map((code) -> cache("shared").get(code, String.class)).containsOnly("cached");
-		assertLoginsWork();
 		assertParkedWorkCanBeRetried(shop);
 		this.cluster.clock().advance(Duration.ofHours(2));
 		assertThat(shop.offers()).isEmpty();
@@ -136,7 +135,8 @@ final class ReferenceState implements AutoCloseable {
 		assertThat(shop.place("new")).isEqualTo(3);
 	}
 
-	private void assertLoginsWork() {
+	/** Use the logins, which only a restart keeps. */
+	void assertLoginsWork() {
 		ReplicatedSessionRepository sessions = bean(ReplicatedSessionRepository.class);
 		for (String user : CODES) {
 			assertThat(sessions.findByPrincipalName(user).values())
@@ -147,6 +147,12 @@ final class ReferenceState implements AutoCloseable {
 		assertThat(sessions.findByPrincipalName("early")).isEmpty();
 		assertThat(vr().query(new FindTokens("without a session", ID))).containsExactly(1);
 		assertThat(Objects.requireNonNull(vr().execute(new ConsumeOneTimeToken(ID))).user()).isEqualTo("ann");
+	}
+
+	void assertLoginsHaveEnded() {
+		assertThat(CODES).map(bean(ReplicatedSessionRepository.class)::findByPrincipalName).allMatch(Map::isEmpty);
+		assertThat(vr().query(new FindTokens("without a session", ID))).isNull();
+		assertThat(vr().execute(new ConsumeOneTimeToken(ID))).isNull();
 	}
 
 	private void assertParkedWorkCanBeRetried(Shop shop) {

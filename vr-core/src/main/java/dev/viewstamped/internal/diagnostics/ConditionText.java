@@ -186,7 +186,7 @@ public final class ConditionText {
 					+ ". On that day, an existing group that cannot be reached is replaced by an empty one";
 			case NO_VOLUME_TO_FORM -> subjects + ". This instance forms no group there. " + mountVolume(true);
 			case NO_VOLUME_TO_JOIN -> subjects + ". This instance does not join the group. " + mountVolume(false);
-			case OTHER_COPY -> "The group is lost, but " + subjects
+			case RETAINED_ELSEWHERE -> "The group is lost, but " + subjects
 					+ " has kept a copy of its state. If this lasts, follow the condition of that instance";
 			case REFUSED -> "No discovered instance has the state, and a new group is refused by " + subjects
 					+ ". An instance refuses if it lacks permission or a volume, or if it has had state. "

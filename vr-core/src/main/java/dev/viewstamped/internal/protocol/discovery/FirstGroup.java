@@ -91,7 +91,7 @@ final class FirstGroup {
 		List<String> unsettled = addresses((it) -> (it.hasMemberId() && !founders.contains(it.address()))
 				|| !digest.equals(isSelf(it) ? this.memory.plan() : it.plan()));
 		if (this.heir != null && !isSelf(this.heir)) {
-			return awaitGroup(Rule.AWAIT_FOUNDERS, Reason.OTHER_COPY, founders);
+			return awaitGroup(Rule.AWAIT_FOUNDERS, Reason.RETAINED_ELSEWHERE, founders);
 		}
 		if (!unsettled.isEmpty()) {
 			return awaitGroup(Rule.AWAIT_AGREEMENT, Reason.UNSETTLED, unsettled);

@@ -151,7 +151,7 @@ class DiscovererTests {
 		new Row(three().sees("c", withoutPlan("c", false, false)).rounds(99),                 Rule.AWAIT_AGREEMENT,       "wait UNSETTLED [c]"),
 		new Row(three().agreeing("d", true, null).rounds(99),                                 Rule.AWAIT_AGREEMENT,       "wait UNSETTLED [d]"),
 		new Row(empty().beside("1", "2", "3").rounds(5),                                      Rule.AWAIT_FOUNDERS,        "wait OTHERS_FORM [1, 2, 3]"),
-		new Row(heir().agreeing("b", false, new Viewstamp(0, 0, 9)).rounds(5),                Rule.AWAIT_FOUNDERS,        "wait OTHER_COPY [b]"),
+		new Row(heir().agreeing("b", false, new Viewstamp(0, 0, 9)).rounds(5),                Rule.AWAIT_FOUNDERS,        "wait RETAINED_ELSEWHERE [b]"),
 		new Row(afterLosingGroup(heir()).beside("b").rounds(5),                               Rule.CONTINUE_FROM_COPY,    "continue"),
 		new Row(afterLosingGroup(heirWithProof()).rounds(5),                                  Rule.CONTINUE_FROM_COPY,    "continue"),
 		new Row(three().beside("d").rounds(5),                                                Rule.FORM,                  "form [a, b, c]"),

@@ -2,7 +2,6 @@ package dev.viewstamped.internal.feature.kubernetes;
 
 import java.util.function.Supplier;
 
-import dev.viewstamped.internal.diagnostics.SettingText;
 import dev.viewstamped.internal.feature.kubernetes.Marker.State;
 import dev.viewstamped.internal.spi.log.NonBlockingLog;
 import dev.viewstamped.internal.spi.platform.BootstrapGuard;
@@ -93,10 +92,9 @@ public final class BootstrapMarker implements BootstrapGuard {
 			return false;
 		}
 		if (marker == null) {
-			this.refusal = "does not exist. Create it without data and restart the pods, or name the ConfigMap with "
-					+ SettingText.of("vr.kubernetes.bootstrap-marker", "<name>");
-			logger.warn("The " + this.name + " " + this.refusal + ". Until then, a new group needs "
-					+ SettingText.BOOTSTRAP_DATE);
+			this.refusal = "does not exist. Create it without data and restart the pods, or name the ConfigMap with vr.kubernetes.bootstrap-marker=<name> (VR_KUBERNETES_BOOTSTRAPMARKER=<name>)";
+			logger.warn("The " + this.name + " " + this.refusal
+					+ ". Until then, a new group needs vr.bootstrap-date=<today> (VR_BOOTSTRAPDATE=<today>)");
 		}
 		else if (marker.state() == State.FORMED) {
 			this.refusal = "records that a group was formed, but no member has its state. "

@@ -237,7 +237,7 @@ public sealed interface Condition {
 			RETAINED,
 
 			/** Another instance has kept its old state, and is to continue from it. */
-			OTHER_COPY,
+			RETAINED_ELSEWHERE,
 
 			/** No group exists, and the empty directory is not on a volume. */
 			NO_VOLUME_TO_FORM,
