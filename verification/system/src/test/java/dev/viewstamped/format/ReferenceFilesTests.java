@@ -77,9 +77,9 @@ class ReferenceFilesTests {
 			copy(zip.getPath("/"), copy);
 		}
 		try (ReferenceState state = new ReferenceState(copy, Map.of("broken", false, "vr.bootstrap", "never"))) {
+			state.assertLocksAndRateLimitsHold();
 			// Backup files have no logins
 			assertThat(mapsWithoutAReference(state, state.group().service().snapshot(), true)).isEmpty();
-			state.assertLocksAndRateLimitsHold();
 			state.assertLoginsWork();
 			state.assertDataWorks();
 		}

@@ -108,7 +108,7 @@ class ReplicatedShopTests extends SessionScenarios {
 		Browser root = browser().logIn("root");
 		HttpResponse<String> backup = root.post("/actuator/vr/backup");
 		assertThat(backup.headers().firstValue("Content-Disposition")).isPresent();
-		assertThat(backup.body()).contains("vr.sessions");
+		assertThat(backup.body()).startsWith("VRBKDATA").doesNotContain("vr.sessions");
 		assertThat(root.post("/actuator/vr/backup?consistency=eventual").statusCode()).isEqualTo(400);
 		assertThat(root.post("/actuator/vr/reconfiguration", "{\"member\":[]}").body())
 			.contains("unknown field 'member'");
