@@ -7,6 +7,7 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 
 import dev.viewstamped.internal.protocol.replica.options.PolicySettings;
 import dev.viewstamped.internal.protocol.replica.options.PolicySettings.Bootstrap;
@@ -273,22 +274,22 @@ public final class AutopilotRun {
 	}
 
 	/**
-	 * Let an instance that sees no others form a group, and let either side die soon
-	 * after the two have met.
+	 * Let instances that see no others form a group, and let either side die soon after
+	 * the two have met.
 	 */
 	private void formSecondGroup() {
-		if (this.template.fullCount() > 1) {
+		if (this.template.fullCount() > (this.fleet.options().durable() ? 1 : 3)) {
 			return;
 		}
 		List<Instance> first = this.fleet.instances();
 		first.forEach(this.fleet.dns()::hide);
-		Instance alone = this.fleet.start();
-		this.fleet.isolate(alone);
+		List<Instance> second = Stream.generate(this.fleet::start).limit(this.template.fullCount()).toList();
+		this.fleet.isolate(second.toArray(Instance[]::new));
 		this.fleet.later(25);
 		this.fleet.dns().repair();
 		this.fleet.heal();
 		this.fleet.later(this.random.nextDouble(8));
-		(this.random.nextBoolean() ? first : List.of(alone)).stream().filter(Instance::isUp).forEach(this::crash);
+		(this.random.nextBoolean() ? first : second).stream().filter(Instance::isUp).forEach(this::crash);
 	}
 
 	private void restart(Instance earlier) {
