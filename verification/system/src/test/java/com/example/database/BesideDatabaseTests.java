@@ -1,8 +1,6 @@
 package com.example.database;
 
 import java.time.Duration;
-import java.time.LocalDate;
-import java.time.ZoneOffset;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
@@ -82,8 +80,8 @@ class BesideDatabaseTests {
 		List<String> addresses = new CopyOnWriteArrayList<>(List.of("127.0.0.1:1"));
 		try (ConfigurableApplicationContext context = new SpringApplicationBuilder(Application.class)
 			.initializers((it) -> it.getBeanFactory().registerSingleton("discovery", (VrDiscovery) () -> addresses))
-			.run("--server.port=0", "--vr.transport.trusted-network=true",
-					"--vr.bootstrap-date=" + LocalDate.now(ZoneOffset.UTC), "--" + READINESS + "=readinessState")) {
+			.run("--server.port=0", "--vr.transport.trusted-network=true", "--vr.discovery.min-instances=1",
+					"--" + READINESS + "=readinessState")) {
 			addresses.add("127.0.0.1:" + context.getEnvironment().getProperty("local.server.port"));
 			await().atMost(PATIENCE)
 				.untilAsserted(() -> assertThat(context.getBean(GroupMonitor.class).status().condition()).asString()

@@ -197,7 +197,7 @@ public final class ConditionText {
 					+ ". " + volumeAdvice()
 					+ "If other instances run, make discovery list them, because they may have the data. Otherwise, start more instances, or set "
 					+ SettingText.of("vr.discovery.min-instances", condition.subjects().size())
-					+ ". If the next one starts only once this one is ready, set " + this.permission;
+					+ ". A StatefulSet needs podManagementPolicy: Parallel";
 			case SILENT_REPLICAS -> "The last group's replicas at " + subjects
 					+ " do not answer, and may still serve or have the state. If they are gone for good, follow the condition of an instance that has kept a copy, or else restart this one";
 			case RETAINED -> subjects.isEmpty()

@@ -107,13 +107,19 @@ final class FirstGroup {
 		return new Decision(Rule.FORM, new Action.Form(members, founders.indexOf(this.round.ownAddress())));
 	}
 
-	/**
-	 * Return the decision to wait for a group to form. The instance reports readiness
-	 * meanwhile only on the bootstrap date, so that a rollout that adds this library goes
-	 * on. On other days, it could replace a group that DNS does not list.
-	 */
 	private Decision awaitGroup(Rule rule, Reason reason, List<String> subjects) {
-		return Decision.waiting(rule, new Discovering(this.seen.isBootstrapDate(), reason, subjects));
+		return Decision.waiting(rule, new Discovering(replacesReleaseWithoutLibrary(), reason, subjects));
+	}
+
+	/**
+	 * Return whether this is the rollout that adds this library. Only then is an instance
+	 * ready without a group, so that the rollout goes on. Any other rollout could replace
+	 * a group that DNS does not list.
+	 */
+	private boolean replacesReleaseWithoutLibrary() {
+		return this.seen.isBootstrapDate() && this.round.answer()
+			.stream()
+			.anyMatch((address) -> this.round.result(address) instanceof ProbeResult.Unmarked);
 	}
 
 	/**
@@ -173,7 +179,7 @@ final class FirstGroup {
 		}
 		int needed = this.seen.settings().minInstances(this.seen.autopilot());
 		return (this.participants.size() >= needed) ? null
-				: Decision.waiting(Rule.AWAIT_MIN_INSTANCES, new Discovering(this.seen.isBootstrapDate(),
+				: Decision.waiting(Rule.AWAIT_MIN_INSTANCES, new Discovering(replacesReleaseWithoutLibrary(),
 						Reason.TOO_FEW, List.copyOf(this.participants.keySet()), needed, null));
 	}
 

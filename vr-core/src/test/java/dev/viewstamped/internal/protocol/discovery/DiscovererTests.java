@@ -140,6 +140,7 @@ class DiscovererTests {
 		new Row(waitingForOperator().withUsedDirectory(OLD).beside("b", "c").rounds(99),      Rule.REFUSE_TO_FORM,        "wait REFUSED [a]"),
 		new Row(three().sees("c", withoutPlan("c", false, true)).rounds(99),                  Rule.REFUSE_TO_FORM,        "wait REFUSED [c]"),
 		new Row(needing(2).rounds(99),                                                        Rule.AWAIT_MIN_INSTANCES,   "wait TOO_FEW [a]"),
+		new Row(empty().on(TODAY).rounds(99),                                                 Rule.AWAIT_MIN_INSTANCES,   "wait TOO_FEW [a]"),
 		new Row(empty().on(TODAY).sees("x", UNMARKED).rounds(99),                             Rule.AWAIT_MIN_INSTANCES,   "wait TOO_FEW [a], no group"),
 		new Row(afterLosingGroup(waitingForOperator()).beside("b").rounds(99),                Rule.AWAIT_MIN_INSTANCES,   "wait TOO_FEW [a, b]"),
 		new Row(empty().beside("b").rounds(99),                                               Rule.AWAIT_MIN_INSTANCES,   "wait TOO_FEW [a, b]"),
