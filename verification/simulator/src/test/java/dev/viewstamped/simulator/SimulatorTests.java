@@ -80,7 +80,7 @@ class SimulatorTests {
 	@ParameterizedTest
 	@Tag("slow")
 	@ValueSource(longs = { 367, 1139, 1389, 1752, 2164, 2833, 3019, 3964, 4090, 4931, 4935, 9245, 10127, 10394, 11746,
-			18779, 19442, 122159, 774430, 15010921, 15018055 })
+			18779, 19442, 122159, 774430, 15010921, 15018055, 32000437 })
 	@DisabledIfSystemProperty(named = "seed", matches = ".+")
 	@Tag("thorough")
 	void previouslyFailingRunIsSafeAndConverges(long seed) {

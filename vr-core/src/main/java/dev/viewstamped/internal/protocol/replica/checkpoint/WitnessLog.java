@@ -73,12 +73,20 @@ final class WitnessLog {
 			log.truncate(Math.min(stable, applied), 0, 0);
 		}
 		long maxBytes = this.state.options().checkpoints().maxLogBytes();
-		if (log.bytes() > maxBytes) {
+		if (log.bytes() > maxBytes && !isReplaced()) {
 			log.truncate(applied, Long.MAX_VALUE, maxBytes - maxBytes / OVERFLOW_DIVISOR - log.bytesAfter(applied));
 		}
 		if (log.base().opNumber() > before) {
 			store(log.base(), stable);
 		}
+	}
+
+	/**
+	 * A replaced witness gets no more entries, and the new members may still need those
+	 * that it has.
+	 */
+	private boolean isReplaced() {
+		return this.applier.appliedMembership().replaced().contains(this.state.self());
 	}
 
 	private void store(LogBase base, long stableOpNumber) {
