@@ -105,6 +105,8 @@ class UnattendedVerification extends ShopProcesses {
 		publishAll();
 		awaitLog(20, "An automatic recovery");
 		serve(20);
+		assertThat(this.customer.send(20, "GET", "/me").statusCode()).as("the login has ended").isIn(302, 401);
+		this.customer.logIn(20);
 		assertThat(this.customer.get(20, "/counter").asLong()).isEqualTo(counter);
 	}
 
