@@ -139,9 +139,7 @@ class SharedFateVerification extends ShopProcesses {
 			start(host, NAME, "shop");
 		}
 		awaitCondition(survivor, "VR_ONSTATELOSS=continue");
-		for (int host : this.processes.keySet()) {
-			assertThat(this.operator.send(host, "GET", "/actuator/health/readiness").statusCode()).isEqualTo(503);
-		}
+		assertThat(this.customer.send(survivor, "POST", "/counter").statusCode()).isEqualTo(503);
 	}
 
 	@Test
