@@ -102,17 +102,8 @@ public final class ServiceRule {
 	private boolean mayLackCommands() {
 		List<Instance> running = this.fleet.instances();
 		return running.stream().anyMatch((it) -> it.hasState() || it.hearsay().hasHadState()) && running.stream()
-			.filter(Instance::hasState)
-			.noneMatch((it) -> servesWithoutThoseThatHaveYielded(Objects.requireNonNull(it.group())));
-	}
-
-	private boolean servesWithoutThoseThatHaveYielded(GroupChecker group) {
-		long active = this.fleet.instances()
-			.stream()
-			.filter((it) -> it.group() == group && it.hasState() && it.state() instanceof NodeState.Active
-					&& group.voters().contains(it.memberId()))
-			.count();
-		return group.canServe() && active > group.voters().size() / 2;
+			.filter((it) -> it.hasState() && it.state() instanceof NodeState.Active)
+			.noneMatch((it) -> Objects.requireNonNull(it.group()).canServe());
 	}
 
 	private @Nullable Wait durableReason(Instance instance) {
