@@ -128,7 +128,6 @@ final class Incarnations {
 
 	Replica startFounder(Action.Form form) {
 		this.storage.openEmpty(form.memberId());
-
 		return startAmong(form.founders(), form.memberId(), newProcessId(), true);
 	}
 

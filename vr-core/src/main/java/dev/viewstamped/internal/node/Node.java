@@ -204,7 +204,6 @@ public final class Node {
 			case Action.Wait(var condition) -> waitFor(condition);
 			case Action.Join join -> {
 				leave(IncarnationEnd.REDIRECTED);
-
 				enter(joining(join.seeds()));
 			}
 			case Action.Form form -> {

@@ -48,7 +48,6 @@ final class FirstGroup {
 	FirstGroup(DiscoveryMemory memory, Observations seen) {
 		this.memory = memory;
 		this.seen = seen;
-
 		this.round = seen.round();
 		for (String address : this.round.answer()) {
 			if (this.round.result(address) instanceof ProbeResult.NoGroup it) {

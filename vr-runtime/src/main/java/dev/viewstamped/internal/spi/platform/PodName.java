@@ -15,7 +15,8 @@ import org.jspecify.annotations.Nullable;
 public record PodName(String set, int ordinal) {
 
 	/**
-	 * Five of these digits are the random suffix of a generated name, as in a Deployment.
+	 * Excludes five digits without 0, 1 and 3. Kubernetes uses those in the random suffix
+	 * of a Deployment's pod.
 	 */
 	private static final Pattern FORM = Pattern.compile("(.+)-(0|[1-9]\\d{0,8})(?<![24-9]{5})");
 

@@ -25,7 +25,6 @@ import org.jspecify.annotations.Nullable;
  * by ID
  * @param instancesToForm how many instances a new group needs after a full stop, or 0 in
  * durable mode
- *
  */
 public record AutopilotReport(AutopilotOptions options, SortedMap<Long, MembershipDecision> decisions, Drain drain,
 		@Nullable String domainOfMajority, boolean awaitsVote, Viewstamp logPosition,
