@@ -34,6 +34,9 @@ class PolicyCoverageTests {
 			"autopilot.AutopilotSettingsTests", "autopilot.AutopilotStateTests", "autopilot.VolumeStoryTests",
 			"autopilot.HandshakeStoryTests",
 			"autopilot.UnmountedVolumeStoryTests#repairOfEachInstanceInTurnKeepsTheData",
+			"autopilot.UnmountedVolumeStoryTests#instancesWithoutAVolumeNeitherFormNorJoinAGroup",
+			"autopilot.AutopilotContinuityTests#copyOfAMapWaitsForTheOperator",
+			"autopilot.AutopilotWaitTests#copyWaitsForASilentSurvivorUntilAnOperatorContinuesIt",
 			"autopilot.AutopilotWaitTests#groupResumesWithoutInstancesThatHaveStoppedMeanwhile",
 			"autopilot.AutopilotWaitTests#dismissedStandbyJoinsTheSuccessorByItself",
 			"autopilot.AutopilotStoryTests#replicasWhosePeersAreAllGoneJoinAgain", "recovery.RemovedMemberStoryTests");

@@ -149,10 +149,6 @@ public abstract sealed class IdentitySource {
 	void onLeaving(Replica replica, IncarnationEnd transition, long nowNanos) {
 	}
 
-	/** Called when the replica has stopped, and keeps its state for an operator. */
-	void onAwaitingRepair(@Nullable Condition cause) {
-	}
-
 	/**
 	 * The group knows each member by its address. The position in {@code vr.members} is
 	 * only a first guess at the ID, which the directory or the running group corrects.
@@ -465,16 +461,6 @@ public abstract sealed class IdentitySource {
 			super.onLeaving(replica, transition, nowNanos);
 			if (GroupSummary.of(replica.report()) != null) {
 				this.discovery.recordUsedDirectory(replica.report().groupId());
-			}
-		}
-
-		@Override
-		void onAwaitingRepair(@Nullable Condition cause) {
-			switch (cause) {
-				case Condition.Yielded it -> this.storage.fenceFile().write(ConflictText.whyYielded(it));
-				case Condition.Succeeded it -> this.storage.fenceFile().write(ConflictText.whySucceeded(it));
-				case null, default -> {
-				}
 			}
 		}
 

@@ -473,7 +473,7 @@ public final class Node {
 			enter(new Suspended(replica));
 		}
 		else if (ReplicaReports.isRepairable(replica.report())) {
-			this.source.onAwaitingRepair(replica.report().condition());
+			this.storage.fenceIfReplaced(replica.report().condition());
 			this.host.closeReplica();
 			this.host.resetConnections();
 			enter(new AwaitingRepair(replica));

@@ -14,6 +14,7 @@ import dev.viewstamped.internal.protocol.model.Membership;
 import dev.viewstamped.internal.protocol.replica.port.PersistentState;
 import dev.viewstamped.internal.protocol.replica.port.Storage;
 import dev.viewstamped.internal.protocol.replica.port.StoredState;
+import dev.viewstamped.internal.protocol.replica.report.Condition;
 import dev.viewstamped.internal.storage.FenceFile;
 import dev.viewstamped.internal.storage.SetAside;
 import dev.viewstamped.internal.storage.StorageDirectory;
@@ -49,7 +50,22 @@ public final class NodeStorage {
 		if (isDurable() && fenceFile().read() != null) {
 			throw new StorageException(
 					"The directory %s is fenced. %s".formatted(directory().location(), fenceFile().read()),
-					ConflictText.UNFENCE + ". " + ConditionText.SAVE_DIRECTORY, null);
+					"To join the running group, move the directory away. " + ConflictText.UNFENCE + ". "
+							+ ConditionText.SAVE_DIRECTORY,
+					null);
+		}
+	}
+
+	/**
+	 * Fence the directory if its replica has stopped in favor of another group. After a
+	 * restart, it could otherwise complete a quorum while that group is out of reach.
+	 */
+	void fenceIfReplaced(@Nullable Condition cause) {
+		switch (cause) {
+			case Condition.Yielded it when isDurable() -> fenceFile().write(ConflictText.whyYielded(it));
+			case Condition.Succeeded it when isDurable() -> fenceFile().write(ConflictText.whySucceeded(it));
+			case null, default -> {
+			}
 		}
 	}
 

@@ -83,6 +83,23 @@ class AutopilotContinuityTests extends DefaultSettingsStories {
 	}
 
 	@Test
+	void memberThatHasYieldedAloneJoinsItsGroupAgain() {
+		this.fleet.template().expendable = false;
+		this.fleet.run(1, (fleet) -> {
+			Instance older = fleet.member(0);
+			List<Instance> younger = formSecondGroup(older);
+			fleet.later(3);
+			fleet.heal();
+			cut(older, younger.get(0));
+			cut(older, younger.get(1));
+			fleet.until("it yields", () -> !younger.get(2).isReady());
+			older.kill();
+			fleet.later(60);
+			fleet.settle();
+		});
+	}
+
+	@Test
 	void survivorThatWasCutOffEndsAllSessions() {
 		continueAfterPartition((members) -> {
 		});

@@ -39,6 +39,26 @@ class UnmountedVolumeStoryTests extends FleetStories {
 	}
 
 	@Test
+	void instancesWithoutAVolumeNeitherFormNorJoinAGroup() {
+		this.fleet.run(0, (fleet) -> {
+			fleet.template().missingVolume = "The directory is on overlay";
+			List<Instance> without = List.of(fleet.start(), fleet.start(), fleet.start());
+			fleet.later(30);
+			expect(without.stream().noneMatch(Instance::hasState), "no group forms");
+			expectCondition(without.getFirst(), "is on overlay", "VR_STORAGE_MODE=memory");
+			without.forEach(Instance::kill);
+			fleet.template().missingVolume = null;
+			List.of(fleet.start(), fleet.start(), fleet.start()).forEach((it) -> fleet.until("it serves", it::isReady));
+			fleet.template().missingVolume = "The directory is on overlay";
+			Instance late = fleet.start();
+			fleet.later(30);
+			expect(!late.hasState(), "it does not join");
+			late.kill();
+			fleet.template().missingVolume = null;
+		});
+	}
+
+	@Test
 	void volumesThatAreMountedInTurnResume() {
 		this.fleet.run(0, (fleet) -> {
 			startWithoutVolumes();

@@ -319,6 +319,27 @@ class ForcedRecoveryStoryTests {
 	}
 
 	@Test
+	void predecessorThatHasMetItsSuccessorNeverServesAfterARestart() {
+		tell(RecoveryOptions.of(3).withDisks(), (world) -> {
+			world.machine(A).crash();
+			world.machine(B).crash();
+			assertRecovered(world.recover(C, A, B));
+			world.commit(C);
+			for (int returning : List.of(A, B)) {
+				world.start(returning);
+				world.until("it stops", () -> world.machine(returning).report().status() == Status.STOPPED);
+				world.machine(returning).crash();
+			}
+			world.isolate(C);
+			world.start(A, B);
+			world.later(5);
+			assertThat(world.machine(A).report().quorum().hasQuorum()).as("STORY").isFalse();
+			world.heal();
+			world.converge(A, B, C);
+		});
+	}
+
+	@Test
 	void repairedMemberOfThePredecessorJoinsTheSuccessor() {
 		tell(RecoveryOptions.of(3).withDisks(), (world) -> {
 			world.machine(A).crash();

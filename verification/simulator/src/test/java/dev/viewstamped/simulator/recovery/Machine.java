@@ -30,6 +30,7 @@ import dev.viewstamped.internal.protocol.replica.report.Ending;
 import dev.viewstamped.internal.protocol.replica.report.ReplicaReport;
 import dev.viewstamped.internal.protocol.state.WriteSet;
 import dev.viewstamped.internal.storage.DurableOptions;
+import dev.viewstamped.internal.storage.FenceFile;
 import dev.viewstamped.simulator.SimulatedTime;
 import dev.viewstamped.simulator.check.CheckedMember;
 import dev.viewstamped.simulator.check.InvariantViolation;
@@ -92,6 +93,10 @@ final class Machine implements SimulatedNode.Environment {
 	 * bootstrap.
 	 */
 	void start() {
+		if (this.disk.files().contains(FenceFile.NAME)) {
+			// The start would fail, and tell the operator to move the directory away
+			this.disk.loseDisk();
+		}
 		newProcess().startAsMember(settings());
 	}
 

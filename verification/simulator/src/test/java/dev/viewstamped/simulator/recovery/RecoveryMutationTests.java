@@ -23,6 +23,10 @@ class RecoveryMutationTests {
 					"keepsEntriesThatAreNotKnownToBeCommitted", "S30-WHOLE-LOG"),
 			new Mutation("lets automatic attempts interrupt an operator", NaiveRule.replace("servesOperator() ||", ""),
 					"automaticAttemptsDoNotInterruptAnOperator", "STORY"),
+			new Mutation("leaves a replaced directory unfenced",
+					NaiveRule.replace("Condition.Succeeded it when isDurable()",
+							"Condition.Succeeded it when false && isDurable()"),
+					"predecessorThatHasMetItsSuccessorNeverServesAfterARestart", "STORY"),
 			// Each transition of a node with fixed addresses, and what it does to the
 			// disk
 			new Mutation("discards the survivor's disk",

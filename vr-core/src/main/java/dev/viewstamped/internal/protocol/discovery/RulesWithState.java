@@ -89,11 +89,16 @@ record RulesWithState(DiscoveryMemory memory, Observations seen, GroupSummary lo
 				return new Decision(Rule.YIELD_FOR_GOOD, yieldTo(other, Yielded.Reason.PREDECESSOR));
 			}
 		}
-		if (!this.seen.round().rivalsOf(this.local).isEmpty() || !this.seen.local().mayLoseCommands()) {
+		GroupSummary own = bestInformed();
+		boolean mayResume = this.seen.local().mayLoseCommands();
+		// A replica that has not yielded has the whole log, so there is nothing to keep
+		boolean mayRejoin = !own.stopped() && own.logPosition().compareTo(this.local.logPosition()) >= 0;
+		if (!this.seen.round().rivalsOf(this.local).isEmpty() || !(mayResume || mayRejoin)) {
 			return Decision.carryOn(Rule.STAY_SUSPENDED);
 		}
-		return this.memory.onceLasted(Rule.RESUME, PolicyTiming.RESUME_NANOS, this.seen,
-				new Decision(Rule.RESUME, new Action.Resume()));
+		Decision decision = mayResume ? new Decision(Rule.RESUME, new Action.Resume())
+				: new Decision(Rule.REJOIN, this.seen.round().join(own));
+		return this.memory.onceLasted(decision.rule(), PolicyTiming.RESUME_NANOS, this.seen, decision);
 	}
 
 	/**

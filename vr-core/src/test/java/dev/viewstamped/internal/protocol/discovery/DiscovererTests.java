@@ -100,6 +100,7 @@ class DiscovererTests {
 		new Row(yielded(Yielded.Reason.NO_QUORUM).sees("x", successor(false)).rounds(1),      Rule.YIELD_FOR_GOOD,        "yield PREDECESSOR"),
 		new Row(yielded(Yielded.Reason.NO_QUORUM).sees("x", stalled(YOUNG)).rounds(99),       Rule.STAY_SUSPENDED,        "carry on"),
 		new Row(yielded(Yielded.Reason.NO_QUORUM).rounds(99),                                 Rule.STAY_SUSPENDED,        "carry on"),
+		new Row(yielded(Yielded.Reason.NO_QUORUM).sees("x", stalled(OLD)).rounds(61),         Rule.REJOIN,                "join [x]"),
 		new Row(yielded(Yielded.Reason.NO_QUORUM).expendable().rounds(60),                    Rule.RESUME,                "defer"),
 		new Row(yielded(Yielded.Reason.NO_QUORUM).expendable().rounds(61),                    Rule.RESUME,                "resume"),
 		new Row(member(serving(YOUNG)).sees("x", serving(OLD)).rounds(1),                     Rule.YIELD,                 "yield YOUNGER"),

@@ -64,7 +64,6 @@ public record FleetOptions(long seed, int members, long replaceAfterNanos, boole
 
 	/**
 	 * Return the settings of a process that has no group yet.
-	 *
 	 */
 	ReplicaOptions replicaOptions(Template template, String location, UUID processId) {
 		int release = template.release;
@@ -79,7 +78,7 @@ public record FleetOptions(long seed, int members, long replaceAfterNanos, boole
 			.withUpgrades(new UpgradeOptions(new Build(new Versions(Versions.NEWEST_PROTOCOL, release), release + ".0"),
 					2 * SECOND, true))
 			.withAutopilot(new AutopilotOptions(template.members, this.replaceAfterNanos, DRAIN_TIMEOUT_NANOS, location,
-					null, null))
+					template.missingVolume, null))
 			.withPolicy(template.policy());
 	}
 

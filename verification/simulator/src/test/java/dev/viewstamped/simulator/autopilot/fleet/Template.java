@@ -51,6 +51,9 @@ public final class Template {
 
 	public @Nullable LocalDate bootstrapDate;
 
+	/** Why an empty directory would not last, or {@code null} if it is on a volume. */
+	public @Nullable String missingVolume;
+
 	public Peers peers = Peers.DISCOVERED;
 
 	private final boolean durable;
