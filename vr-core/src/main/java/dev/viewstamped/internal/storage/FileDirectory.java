@@ -74,7 +74,7 @@ public final class FileDirectory implements StorageDirectory {
 
 	private FileDirectory(Path path) {
 		this.path = path;
-		this.shortage = new ResourceShortage(path.toString(), TIMEOUT_NANOS);
+		this.shortage = new ResourceShortage(path.toFile(), TIMEOUT_NANOS);
 		this.lock = lock(path, this.keys);
 	}
 

@@ -1,9 +1,14 @@
 package dev.viewstamped.internal.storage;
 
+import java.io.File;
 import java.io.IOException;
-import java.util.List;
+import java.nio.file.DirectoryStream;
+import java.nio.file.FileSystemException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.regex.Pattern;
 
 import dev.viewstamped.internal.spi.log.NonBlockingLog;
 import org.apache.commons.logging.Log;
@@ -15,15 +20,22 @@ import org.apache.commons.logging.Log;
  */
 final class ResourceShortage {
 
-	/** The operating system's messages for EMFILE, ENFILE, ENOSPC and EDQUOT. */
-	private static final List<String> MESSAGES = List.of("Too many open files", "No space left on device",
-			"Disk quota exceeded");
+	/**
+	 * The English messages of glibc and musl for EMFILE, ENFILE, ENOSPC and EDQUOT. They
+	 * also reveal a quota, and a shortage that has already ended.
+	 */
+	private static final Pattern MESSAGES = Pattern
+		.compile("Too many open files|No file descriptors|No space left|[Qq]uota exceeded");
+
+	private static final long MIN_USABLE_BYTES = 4 << 20;
+
+	private static final int MIN_DESCRIPTORS = 16;
 
 	private static final long RETRY_DELAY_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
 
 	private static final Log logger = NonBlockingLog.of(ResourceShortage.class);
 
-	private final String location;
+	private final File location;
 
 	private final long timeoutNanos;
 
@@ -31,10 +43,10 @@ final class ResourceShortage {
 
 	/**
 	 * Create a retry policy.
-	 * @param location the directory, for log messages
+	 * @param location the directory
 	 * @param timeoutNanos how long to keep retrying
 	 */
-	ResourceShortage(String location, long timeoutNanos) {
+	ResourceShortage(File location, long timeoutNanos) {
 		this.location = location;
 		this.timeoutNanos = timeoutNanos;
 	}
@@ -70,9 +82,23 @@ final class ResourceShortage {
 		}
 	}
 
-	private static boolean isShortage(IOException ex) {
-		String message = String.valueOf(ex.getMessage());
-		return MESSAGES.stream().anyMatch(message::contains);
+	/** Java reports no error code, and the system may translate its message. */
+	private boolean isShortage(IOException ex) {
+		if (MESSAGES.matcher(String.valueOf(ex.getMessage())).find()) {
+			return true;
+		}
+		boolean unexplained = ex.getClass() == IOException.class || ex.getClass() == FileSystemException.class;
+		return unexplained && this.location.isDirectory()
+				&& (this.location.getUsableSpace() < MIN_USABLE_BYTES || !canOpen(MIN_DESCRIPTORS));
+	}
+
+	private boolean canOpen(int descriptors) {
+		try (DirectoryStream<Path> _ = Files.newDirectoryStream(this.location.toPath())) {
+			return descriptors == 1 || canOpen(descriptors - 1);
+		}
+		catch (IOException _) {
+			return false;
+		}
 	}
 
 	/**

@@ -17,6 +17,7 @@ import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLHandshakeException;
 
+import dev.viewstamped.internal.transport.http.HttpHead;
 import dev.viewstamped.internal.transport.websocket.ChannelSocket;
 import dev.viewstamped.internal.transport.websocket.MemorySocket;
 import dev.viewstamped.internal.transport.websocket.TlsSocket;
@@ -55,6 +56,19 @@ class WebSocketUpgradeTests {
 		assertThatExceptionOfType(ConnectFailedException.class)
 			.isThrownBy(() -> upgrade(scheme).readResponse(input("HTTP/1.1 " + status + "\r\n\r\n")))
 			.withMessage("WebSocket upgrade failed: HTTP status " + status);
+	}
+
+	@Test
+	void interimResponsesAreSkipped() throws Exception {
+		WebSocketUpgrade upgrade = upgrade("ws");
+		String key = StandardCharsets.US_ASCII.decode(upgrade.request())
+			.toString()
+			.replaceAll("(?s).*Key: (\\S+).*", "$1");
+		WebSocketInput.Source in = input("HTTP/1.1 100 Continue\r\n\r\nHTTP/1.1 103 Early Hints\r\nLink: </a>\r\n\r\n"
+				+ "HTTP/1.1 101 Switching Protocols\r\nSec-WebSocket-Accept: " + WebSocketUpgrade.accept(key)
+				+ "\r\n\r\nrest");
+		upgrade.readResponse(in);
+		assertThat(HttpHead.readContent(in, 4)).asString().isEqualTo("rest");
 	}
 
 	@Test

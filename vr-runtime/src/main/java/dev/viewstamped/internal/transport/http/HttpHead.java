@@ -39,7 +39,13 @@ public record HttpHead(String methodOrStatus, String target, HttpHeaders headers
 
 	public static HttpHead readResponse(WebSocketInput.Source source) throws IOException {
 		Lines lines = new Lines(source, "response", MAX_RESPONSE_BYTES);
-		return new HttpHead(lines.first(STATUS_LINE).group(1), "", lines.headers());
+		HttpHead head;
+		// Skip interim responses, such as the early hints of a proxy
+		do {
+			head = new HttpHead(lines.first(STATUS_LINE).group(1), "", lines.headers());
+		}
+		while (head.methodOrStatus().startsWith("1") && !head.methodOrStatus().equals("101"));
+		return head;
 	}
 
 	/**

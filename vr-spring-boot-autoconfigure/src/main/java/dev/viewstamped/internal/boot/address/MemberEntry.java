@@ -1,5 +1,6 @@
 package dev.viewstamped.internal.boot.address;
 
+import java.net.InetAddress;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,7 +28,12 @@ public record MemberEntry(String text, String host, int port) {
 	private static final String REMEDY = "Use host:port or ws[s]://host:port[/path], for example 'localhost:8080'.";
 
 	public boolean hasSameAddress(MemberEntry other) {
-		return this.port == other.port && this.host.equals(other.host);
+		return this.port == other.port && canonicalHost().equals(other.canonicalHost());
+	}
+
+	/** Return the host, with an IPv6 address in the form that Java writes. */
+	public String canonicalHost() {
+		return (this.host.indexOf(':') < 0) ? this.host : InetAddress.ofLiteral(this.host).getHostAddress();
 	}
 
 	public String hostAndPort() {
@@ -42,7 +48,8 @@ public record MemberEntry(String text, String host, int port) {
 	 * Return whether the host is a loopback name or address, without a DNS lookup.
 	 */
 	public boolean isLoopback() {
-		return this.host.equals("localhost") || this.host.equals("::1") || LOOPBACK.matcher(this.host).matches();
+		return this.host.equals("localhost") || canonicalHost().equals("0:0:0:0:0:0:0:1")
+				|| LOOPBACK.matcher(this.host).matches();
 	}
 
 	/**
@@ -60,10 +67,19 @@ public record MemberEntry(String text, String host, int port) {
 			throw StartupException.ofProperty(property, text, "the port is not between 1 and 65535", REMEDY);
 		}
 		String host = (matcher.group("v6") != null) ? matcher.group("v6") : matcher.group("name");
-		if (matcher.group("v6") == null && !isHostName(host)) {
+		if ((matcher.group("v6") != null) ? !isAddress(host) : !isHostName(host)) {
 			throw StartupException.ofProperty(property, text, "'" + host + "' is not a valid host name", REMEDY);
 		}
 		return new MemberEntry(text, host.toLowerCase(Locale.ROOT), port);
+	}
+
+	private static boolean isAddress(String text) {
+		try {
+			return InetAddress.ofLiteral(text) != null;
+		}
+		catch (IllegalArgumentException _) {
+			return false;
+		}
 	}
 
 	/**

@@ -30,7 +30,7 @@ public final class LocalHosts {
 	static Set<String> find() {
 		Set<String> hosts = new TreeSet<>();
 		hosts.add(LOCALHOST);
-		hosts.add("::1");
+		hosts.add("0:0:0:0:0:0:0:1");
 		try {
 			NetworkInterface.networkInterfaces()
 				.flatMap(NetworkInterface::inetAddresses)

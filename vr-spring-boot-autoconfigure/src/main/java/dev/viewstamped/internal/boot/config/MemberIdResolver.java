@@ -118,7 +118,7 @@ record MemberIdResolver(Environment environment, Set<String> localHosts) {
 		List<Integer> found = new ArrayList<>();
 		for (int i = 0; i < members.size(); i++) {
 			MemberEntry member = members.get(i);
-			if (ownPort > 0 && member.port() == ownPort && this.localHosts.contains(member.host())) {
+			if (ownPort > 0 && member.port() == ownPort && this.localHosts.contains(member.canonicalHost())) {
 				found.add(i);
 			}
 		}

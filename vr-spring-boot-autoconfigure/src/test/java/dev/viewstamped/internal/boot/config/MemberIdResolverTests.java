@@ -1,5 +1,6 @@
 package dev.viewstamped.internal.boot.config;
 
+import java.net.InetAddress;
 import java.util.List;
 import java.util.Set;
 
@@ -27,6 +28,13 @@ class MemberIdResolverTests {
 		this.environment.setProperty("server.port", "9002");
 		assertThat(resolve("localhost:9001,localhost:9002,localhost:9003", null, null)).isEqualTo(1);
 		assertThat(resolve("other:9002,ws://MyHost:9002/vr,third:9002", null, null)).isEqualTo(1);
+	}
+
+	@Test
+	void resolveRecognizesEveryFormOfAnIpv6Address() {
+		this.environment.setProperty("server.port", "8080");
+		assertThat(resolve("[fd00::2]:8080,[FD00::1]:8080,[fd00::3]:8080", null, null)).isEqualTo(1);
+		assertThat(resolve("[fd00::2]:1,[fd00::4]:1", null, "[fd00:0::0004]:1")).isEqualTo(1);
 	}
 
 	@Test
@@ -127,7 +135,8 @@ class MemberIdResolverTests {
 	}
 
 	private MemberIdResolver resolver() {
-		return new MemberIdResolver(this.environment, Set.of("localhost", "myhost"));
+		return new MemberIdResolver(this.environment,
+				Set.of("localhost", "myhost", InetAddress.ofLiteral("fd00::1").getHostAddress()));
 	}
 
 }
