@@ -90,6 +90,7 @@ jobs:
           - { name: heaps, tests: 'BulkVerification,ContainerVerification' }
           - { name: alerts, tests: AlertVerification, packages: prometheus }
           - { name: overload, tests: OverloadVerification }
+          - { name: virtual-threads, tests: 'CrowdVerification,OverloadVerification,LockVerification,ScheduleVerification', virtual: true }
           - { name: groups, tests: 'Group*Verification,MapMigrationVerification' }
           - { name: disks, tests: 'DiskFaultVerification,ForcedRecoveryVerification' }
           - { name: brokers, tests: 'BrokersVerification,RabbitListenerVerification,*StreamVerification', packages: rabbitmq-server }
@@ -103,6 +104,8 @@ jobs:
       - if: matrix.packages
         run: sudo apt-get update && sudo apt-get install -y ${{ matrix.packages }}
       - run: ${{ matrix.root && 'sudo -E env "PATH=$PATH"' || '' }} mvn -B -ntp -Pprocesses verify -Dtest='${{ matrix.tests }}'
+        env:
+          SPRING_THREADS_VIRTUAL_ENABLED: ${{ matrix.virtual && 'true' || 'false' }}
       - if: failure()
         uses: actions/upload-artifact@v7
         with:

@@ -13,7 +13,7 @@ x-instance: &instance
     VR_RESTORE_FROM: ${VR_RESTORE_FROM:-}
     VR_DISCOVERY_DNS: instances
     # The state may fill two fifths of the heap, which must leave 200 MB plus a tenth of mem_limit.
-    JAVA_TOOL_OPTIONS: -Xmx704m -XX:+UseZGC -XX:ConcGCThreads=2 -XX:ParallelGCThreads=2 -XX:CICompilerCount=2 -XX:+ExitOnOutOfMemoryError
+    JAVA_TOOL_OPTIONS: -Xmx704m -XX:+UseZGC -XX:ConcGCThreads=2 -XX:ParallelGCThreads=2 -XX:CICompilerCount=2
     MALLOC_ARENA_MAX: 2
     # Not published, so only this network reaches it.
     VR_TRANSPORT_PORT: 7640

@@ -113,7 +113,7 @@ spec:
         # A recreated pod has a new IP address, and by default Java would cache the old one for 30 s.
         - name: JAVA_TOOL_OPTIONS
           value: >-
-            -Xmx704m -XX:+UseZGC -XX:ConcGCThreads=2 -XX:ParallelGCThreads=2 -XX:CICompilerCount=2 -XX:+ExitOnOutOfMemoryError
+            -Xmx704m -XX:+UseZGC -XX:ConcGCThreads=2 -XX:ParallelGCThreads=2 -XX:CICompilerCount=2
             -Dsun.net.inetaddr.ttl=2
         - name: MALLOC_ARENA_MAX
           value: "2"

@@ -216,6 +216,46 @@
 
 	<profiles>
 		<profile>
+			<!-- Repeats the tests of sessions, locks, jobs and a failover on virtual threads. -->
+			<id>virtual-threads</id>
+			<activation>
+				<property>
+					<name>thorough</name>
+				</property>
+			</activation>
+			<build>
+				<plugins>
+					<plugin>
+						<groupId>org.apache.maven.plugins</groupId>
+						<artifactId>maven-surefire-plugin</artifactId>
+						<executions>
+							<execution>
+								<id>virtual-threads</id>
+								<goals>
+									<goal>test</goal>
+								</goals>
+								<configuration>
+									<includes combine.self="override">
+										<include>SessionsTests</include>
+										<include>LoginStoresTests</include>
+										<include>LocksTests</include>
+										<include>LeasedLocksTests</include>
+										<include>PlannedStopTests</include>
+										<include>HoldFailoverTests</include>
+										<include>KillTests</include>
+									</includes>
+									<reportNameSuffix>virtual</reportNameSuffix>
+									<systemPropertyVariables>
+										<spring.threads.virtual.enabled>true</spring.threads.virtual.enabled>
+									</systemPropertyVariables>
+								</configuration>
+							</execution>
+						</executions>
+					</plugin>
+				</plugins>
+			</build>
+		</profile>
+		<profile>
 			<id>processes</id>
 			<dependencies>
 				<dependency>

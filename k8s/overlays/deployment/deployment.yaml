@@ -97,7 +97,7 @@ spec:
         - name: MANAGEMENT_ENDPOINT_HEALTH_GROUP_READINESS_INCLUDE
           value: readinessState
         - name: JAVA_TOOL_OPTIONS
-          value: -Xmx704m -XX:+UseZGC -XX:ConcGCThreads=2 -XX:ParallelGCThreads=2 -XX:CICompilerCount=2 -XX:+ExitOnOutOfMemoryError
+          value: -Xmx704m -XX:+UseZGC -XX:ConcGCThreads=2 -XX:ParallelGCThreads=2 -XX:CICompilerCount=2
         - name: MALLOC_ARENA_MAX
           value: "2"
         startupProbe:

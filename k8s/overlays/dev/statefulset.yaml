@@ -19,7 +19,7 @@ spec:
         # A heap of this size is too small for ZGC.
         - name: JAVA_TOOL_OPTIONS
           value: >-
-            -Xmx256m -XX:+UseG1GC -XX:MaxGCPauseMillis=10 -XX:ParallelGCThreads=2 -XX:CICompilerCount=2 -XX:+UseTransparentHugePages -XX:+ExitOnOutOfMemoryError
+            -Xmx256m -XX:+UseG1GC -XX:MaxGCPauseMillis=10 -XX:ParallelGCThreads=2 -XX:CICompilerCount=2 -XX:+UseTransparentHugePages
             -Dsun.net.inetaddr.ttl=2
         resources:
           requests:

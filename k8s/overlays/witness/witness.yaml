@@ -100,7 +100,7 @@ spec:
           value: 20s
         - name: JAVA_TOOL_OPTIONS
           value: >-
-            -Xmx704m -XX:+UseZGC -XX:ConcGCThreads=2 -XX:ParallelGCThreads=2 -XX:CICompilerCount=2 -XX:+ExitOnOutOfMemoryError
+            -Xmx704m -XX:+UseZGC -XX:ConcGCThreads=2 -XX:ParallelGCThreads=2 -XX:CICompilerCount=2
             -Dsun.net.inetaddr.ttl=2
         - name: MALLOC_ARENA_MAX
           value: "2"

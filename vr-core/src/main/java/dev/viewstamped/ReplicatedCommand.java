@@ -15,8 +15,8 @@ import java.lang.annotation.Target;
  * lacks one fails, unless the parameter is {@code @Nullable} or {@code Optional}, and
  * {@code @JsonAlias} keeps an old name.</li>
  * <li>The method takes a {@link Command} and, optionally, a {@link CommandContext}, and
- * returns the command's result. Callers pass the command to {@link VrOperations}. A bean
- * whose handlers all have this style gets no proxy.</li>
+ * returns the command's result. Callers pass the command to {@link VrOperations}. A
+ * direct call is never sent.</li>
  * </ul>
  * Called inside another command, the method joins it. If it throws, its changes are never
  * committed, even if the exception is caught. That can fail the whole command. Other

@@ -19,12 +19,13 @@ import dev.viewstamped.internal.boot.config.VrPropertiesCheck;
 import dev.viewstamped.internal.boot.config.WebStack;
 import dev.viewstamped.internal.boot.context.DrainLifecycle;
 import dev.viewstamped.internal.boot.context.EagerBeansPostProcessor;
-import dev.viewstamped.internal.boot.context.ExecutorPhasePostProcessor;
+import dev.viewstamped.internal.boot.context.ExecutorShutdown;
 import dev.viewstamped.internal.boot.context.GroupEventPublisher;
 import dev.viewstamped.internal.boot.context.GroupLifecycle;
 import dev.viewstamped.internal.boot.context.HandlerDiscovery;
 import dev.viewstamped.internal.boot.context.HiddenMethods;
 import dev.viewstamped.internal.boot.context.LivenessReporter;
+import dev.viewstamped.internal.boot.context.OutOfMemoryExit;
 import dev.viewstamped.internal.boot.context.ReplacedBeans;
 import dev.viewstamped.internal.boot.feature.BackupConfiguration;
 import dev.viewstamped.internal.boot.feature.CertificateConfiguration;
@@ -73,11 +74,17 @@ import org.springframework.boot.context.properties.EnableConfigurationProperties
 import org.springframework.boot.info.BuildProperties;
 import org.springframework.boot.ssl.SslBundles;
 import org.springframework.context.ApplicationContext;
+import org.springframework.context.ApplicationListener;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Import;
 import org.springframework.context.annotation.Role;
+import org.springframework.context.event.ApplicationContextEvent;
+import org.springframework.context.event.ContextPausedEvent;
+import org.springframework.context.event.ContextRestartedEvent;
+import org.springframework.context.support.DefaultLifecycleProcessor;
+import org.springframework.core.SpringProperties;
 import org.springframework.core.env.Environment;
 import org.springframework.util.ClassUtils;
 import org.springframework.web.socket.WebSocketHandler;
@@ -94,7 +101,7 @@ import org.springframework.web.socket.WebSocketHandler;
 @Import({ ErrorHandlingConfiguration.class, ContextPropagationConfiguration.class, ReactorConfiguration.class,
 		HandlerProxyRegistrar.class, BackupConfiguration.class, CertificateConfiguration.class,
 		EventConfiguration.class, IdempotencyConfiguration.class, LockConfiguration.class, MapConfiguration.class,
-		ReadinessConfiguration.class, RequestThreadConfiguration.class, TimerConfiguration.class })
+		ReadinessConfiguration.class, WebRequestConfiguration.class, TimerConfiguration.class })
 public final class VrAutoConfiguration {
 
 	private final VrProperties properties;
@@ -104,6 +111,7 @@ public final class VrAutoConfiguration {
 	VrAutoConfiguration(VrProperties properties, ObjectProvider<SslBundles> sslBundles, ApplicationContext context) {
 		new VrPropertiesCheck(properties).check(sslBundles.getIfAvailable());
 		refuseCacheWithoutItsModule(context);
+		refuseCheckpoint();
 		this.properties = properties;
 		this.context = context;
 	}
@@ -120,14 +128,24 @@ public final class VrAutoConfiguration {
 		}
 	}
 
+	private static void refuseCheckpoint() {
+		String name = DefaultLifecycleProcessor.CHECKPOINT_PROPERTY_NAME;
+		String value = SpringProperties.getProperty(name);
+		if (DefaultLifecycleProcessor.ON_REFRESH_VALUE.equalsIgnoreCase(value)) {
+			throw StartupException.ofProperty(name, value,
+					"all instances that are restored from one snapshot would have the same identity, and the group would mistake their commands for retries",
+					"Remove it. For a faster start, use the JVM's AOT cache.");
+		}
+	}
+
 	@Bean
 	static EagerBeansPostProcessor vrEagerBeansPostProcessor() {
 		return new EagerBeansPostProcessor();
 	}
 
 	@Bean
-	static ExecutorPhasePostProcessor vrExecutorPhasePostProcessor() {
-		return new ExecutorPhasePostProcessor();
+	static ExecutorShutdown vrExecutorShutdown(ConfigurableApplicationContext context) {
+		return new ExecutorShutdown(context);
 	}
 
 	@Bean
@@ -209,7 +227,11 @@ public final class VrAutoConfiguration {
 		}
 		features.orderedStream().forEach(builder::extension);
 		extensions.orderedStream().forEach((factory) -> builder.extension(factory::create));
-		return builder.build();
+		ReplicaGroup group = builder.build();
+		if (launch == Launch.DEPLOYED && group.hasReplica() && settings.heap().isWholeHeap()) {
+			group.threads().onOutOfMemory(new OutOfMemoryExit());
+		}
+		return group;
 	}
 
 	@Bean
@@ -245,6 +267,16 @@ public final class VrAutoConfiguration {
 	}
 
 	@Bean
+	ApplicationListener<ApplicationContextEvent> vrPauseListener(ReplicaGroup group) {
+		return (event) -> {
+			if (event.getApplicationContext() == this.context
+					&& (event instanceof ContextPausedEvent || event instanceof ContextRestartedEvent)) {
+				group.extensions().forEach((extension) -> extension.setPaused(event instanceof ContextPausedEvent));
+			}
+		};
+	}
+
+	@Bean
 	GroupLifecycle vrServiceLifecycle(ReplicaGroup group) {
 		return new GroupLifecycle(group, Stage.SERVICE);
 	}
@@ -252,7 +284,10 @@ public final class VrAutoConfiguration {
 	@Bean
 	@Conditional(OnReplicaCondition.class)
 	DrainLifecycle vrTrafficLifecycle(ReplicaGroup group, ObjectProvider<ConnectionDrain> connections) {
-		return new DrainLifecycle(group, this.context, connections.getIfAvailable());
+		boolean graceful = this.context.getEnvironment()
+			.getProperty("server.shutdown", "graceful")
+			.equalsIgnoreCase("graceful");
+		return new DrainLifecycle(group, this.context, graceful ? connections.getIfAvailable() : null);
 	}
 
 	@Bean

@@ -26,11 +26,7 @@ import dev.viewstamped.internal.transport.Probes;
 import dev.viewstamped.internal.transport.tomcat.GracefulProtocol;
 import dev.viewstamped.internal.transport.tomcat.TomcatSocketTakeover;
 import dev.viewstamped.internal.transport.websocket.SocketTakeover;
-import dev.viewstamped.internal.web.ConnectionDrain;
-import dev.viewstamped.internal.web.DrainFilter;
-import dev.viewstamped.internal.web.DrainWebFilter;
 import jakarta.servlet.Filter;
-import org.apache.catalina.connector.Connector;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.apache.coyote.ProtocolHandler;
@@ -44,25 +40,20 @@ import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
-import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnWebApplication;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnWebApplication.Type;
 import org.springframework.boot.health.actuate.endpoint.HealthEndpoint;
 import org.springframework.boot.health.actuate.endpoint.HealthEndpointGroups;
 import org.springframework.boot.ssl.SslBundles;
-import org.springframework.boot.tomcat.TomcatWebServer;
 import org.springframework.boot.tomcat.servlet.TomcatServletWebServerFactory;
 import org.springframework.boot.web.server.WebServerFactoryCustomizer;
-import org.springframework.boot.web.server.context.WebServerApplicationContext;
 import org.springframework.boot.web.servlet.FilterRegistrationBean;
-import org.springframework.context.ApplicationContext;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.core.Ordered;
 import org.springframework.core.env.Environment;
-import org.springframework.util.ClassUtils;
 import org.springframework.web.socket.server.support.DefaultHandshakeHandler;
 
 /**
@@ -78,9 +69,6 @@ import org.springframework.web.socket.server.support.DefaultHandshakeHandler;
 public final class VrWebSocketAutoConfiguration {
 
 	private static final Log logger = LogFactory.getLog(VrWebSocketAutoConfiguration.class);
-
-	private static final boolean TOMCAT_PRESENT = ClassUtils.isPresent(
-			"org.springframework.boot.tomcat.TomcatWebServer", VrWebSocketAutoConfiguration.class.getClassLoader());
 
 	@Bean
 	TransportEndpoints vrTransportEndpoints(VrProperties properties, ReplicaGroup group) {
@@ -187,20 +175,6 @@ public final class VrWebSocketAutoConfiguration {
 			return registration;
 		}
 
-		@Bean
-		@ConditionalOnProperty(name = "server.shutdown", havingValue = "graceful", matchIfMissing = true)
-		ConnectionDrain vrConnectionDrain(VrProperties properties, ApplicationContext context) {
-			boolean closesPort = TOMCAT_PRESENT && properties.transport().customizeTomcat();
-			return new ConnectionDrain(closesPort ? () -> TomcatConfiguration.closePort(context) : () -> {
-			});
-		}
-
-		@Bean
-		@ConditionalOnProperty(name = "server.shutdown", havingValue = "graceful", matchIfMissing = true)
-		DrainFilter vrDrainFilter(ConnectionDrain drain) {
-			return new DrainFilter(drain);
-		}
-
 	}
 
 	@Configuration(proxyBeanMethods = false)
@@ -210,19 +184,6 @@ public final class VrWebSocketAutoConfiguration {
 		@Bean
 		OtherPortWebFilter vrOtherPortWebFilter() {
 			return new OtherPortWebFilter();
-		}
-
-		@Bean
-		@ConditionalOnProperty(name = "server.shutdown", havingValue = "graceful", matchIfMissing = true)
-		ConnectionDrain vrConnectionDrain() {
-			return new ConnectionDrain(() -> {
-			});
-		}
-
-		@Bean
-		@ConditionalOnProperty(name = "server.shutdown", havingValue = "graceful", matchIfMissing = true)
-		DrainWebFilter vrDrainWebFilter(ConnectionDrain drain) {
-			return new DrainWebFilter(drain);
 		}
 
 	}
@@ -239,20 +200,6 @@ public final class VrWebSocketAutoConfiguration {
 			// inside setProtocol, which catches the LinkageError of an incompatible
 			// Tomcat
 			return (factory) -> setProtocol(factory, () -> new GracefulProtocol());
-		}
-
-		/**
-		 * Stop accepting new connections, but keep serving existing ones. Spring Boot's
-		 * graceful shutdown also pauses Tomcat, which then closes connections without
-		 * responding to requests that have just arrived.
-		 */
-		static void closePort(ApplicationContext context) {
-			if (context instanceof WebServerApplicationContext web
-					&& web.getWebServer() instanceof TomcatWebServer tomcat) {
-				for (Connector connector : tomcat.getTomcat().getService().findConnectors()) {
-					connector.getProtocolHandler().closeServerSocketGraceful();
-				}
-			}
 		}
 
 		/**

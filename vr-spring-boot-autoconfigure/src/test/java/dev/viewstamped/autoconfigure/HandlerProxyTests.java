@@ -143,12 +143,14 @@ class HandlerProxyTests {
 	}
 
 	@Test
-	void bothStylesReachTheSameHandlers() {
+	void recordIsSentOnlyByTheOperationsWhetherOrNotItsBeanHasAProxy() {
 		this.runner.withUserConfiguration(Notes.class, Records.class).run((context) -> {
 			VrOperations vr = context.getBean(VrOperations.class);
 			Notes notes = context.getBean(Notes.class);
 			vr.execute(new PutNote("a", "1"));
-			assertThat(notes.remove(new Remove("a"))).isTrue();
+			assertThatIllegalStateException().isThrownBy(() -> notes.remove(new Remove("a")))
+				.withMessageContaining("VrOperations");
+			assertThat(vr.execute(new Remove("a"))).isTrue();
 			assertThat(vr.execute(new Remove("a"))).isFalse();
 			assertThatExceptionOfType(CommandRejectedException.class).isThrownBy(() -> vr.execute(new Clear()))
 				.withMessageContaining("its name 'Clear' is already used by");

@@ -10,6 +10,7 @@ import java.util.function.Supplier;
 
 import dev.viewstamped.HeldLock;
 import dev.viewstamped.ReplicatedLocks;
+import dev.viewstamped.internal.spi.log.UserText;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.integration.support.locks.DistributedLock;
@@ -101,7 +102,7 @@ final class ReentrantReplicatedLock implements DistributedLock {
 
 	private boolean acquire(@Nullable Duration ttl, Request request) throws InterruptedException {
 		if (Thread.interrupted()) {
-			throw new InterruptedException("Interrupted before acquiring lock '" + this.name + "'");
+			throw new InterruptedException("Interrupted before acquiring lock '" + UserText.of(this.name) + "'");
 		}
 		Owner owner = owner();
 		Hold hold = this.holds.get(owner);
@@ -166,9 +167,10 @@ final class ReentrantReplicatedLock implements DistributedLock {
 	}
 
 	private ConcurrentModificationException lost(String consequence) {
-		return new ConcurrentModificationException("The lock '" + this.name + "' was lost before it was unlocked: "
-				+ "its lease expired, this process lost contact with the group, or an operator revoked it. "
-				+ consequence);
+		return new ConcurrentModificationException(
+				"The lock '" + UserText.of(this.name) + "' was lost before it was unlocked: "
+						+ "its lease expired, this process lost contact with the group, or an operator revoked it. "
+						+ consequence);
 	}
 
 	/**
@@ -178,15 +180,16 @@ final class ReentrantReplicatedLock implements DistributedLock {
 	 */
 	void renew(@Nullable Duration ttl) {
 		if (!hold().renew(ttl)) {
-			throw new IllegalStateException("Could not renew the lock '" + this.name + "' because it was lost");
+			throw new IllegalStateException(
+					"Could not renew the lock '" + UserText.of(this.name) + "' because it was lost");
 		}
 	}
 
 	Hold hold() {
 		Hold hold = this.holds.get(owner());
 		if (hold == null) {
-			throw new IllegalMonitorStateException(
-					"Thread " + Thread.currentThread().getName() + " does not own the lock '" + this.name + "'");
+			throw new IllegalMonitorStateException("Thread " + Thread.currentThread().getName()
+					+ " does not own the lock '" + UserText.of(this.name) + "'");
 		}
 		return hold;
 	}

@@ -8,6 +8,7 @@ import dev.viewstamped.HeldLock;
 import dev.viewstamped.ReplicatedLocks;
 import dev.viewstamped.VrException;
 import dev.viewstamped.internal.spi.log.NonBlockingLog;
+import dev.viewstamped.internal.spi.log.UserText;
 import net.javacrumbs.shedlock.core.AbstractSimpleLock;
 import net.javacrumbs.shedlock.core.ClockProvider;
 import net.javacrumbs.shedlock.core.ExtensibleLockProvider;
@@ -57,7 +58,7 @@ public final class ReplicatedLockProvider implements ExtensibleLockProvider {
 			Duration waited = Duration.between(requested, ClockProvider.now());
 			if (lock != null && isTooLate(waited, configuration.getLockAtLeastFor())) {
 				lock.release();
-				logger.warn("Job '" + configuration.getName() + "' skips this run, because its lock took "
+				logger.warn("Job '" + UserText.of(configuration.getName()) + "' skips this run, because its lock took "
 						+ waited.toMillis()
 						+ " ms, and another instance may have run it meanwhile. Raise lockAtLeastFor ("
 						+ configuration.getLockAtLeastFor() + ") to allow a longer wait");
@@ -102,7 +103,7 @@ public final class ReplicatedLockProvider implements ExtensibleLockProvider {
 				this.lock.releaseAfter(remaining);
 			}
 			catch (VrException ex) {
-				logger.warn("The lock of job '" + this.lockConfiguration.getName()
+				logger.warn("The lock of job '" + UserText.of(this.lockConfiguration.getName())
 						+ "' may remain held for the full lockAtMostFor (" + this.lockConfiguration.getLockAtMostFor()
 						+ ") unless the group responds before this application stops", ex);
 			}

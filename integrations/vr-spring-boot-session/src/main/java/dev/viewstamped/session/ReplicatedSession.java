@@ -21,12 +21,14 @@ import dev.viewstamped.internal.feature.session.SessionCommands.Loaded;
 import dev.viewstamped.internal.feature.session.SessionCommands.SaveResult;
 import dev.viewstamped.internal.feature.session.SessionCommands.SaveSession;
 import dev.viewstamped.internal.feature.session.StoredSession;
+import dev.viewstamped.internal.spi.log.UserText;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.session.FindByIndexNameSessionRepository;
 import org.springframework.session.PrincipalNameIndexResolver;
 import org.springframework.session.ReactiveFindByIndexNameSessionRepository;
 import org.springframework.session.Session;
+import org.springframework.util.Assert;
 
 /**
  * One request's working copy of an HTTP {@link Session}. It tracks changes so that only
@@ -34,6 +36,9 @@ import org.springframework.session.Session;
  * it from several threads.
  */
 public final class ReplicatedSession implements Session {
+
+	/** More would take seconds to serialize, only to exceed the limit of size. */
+	private static final int MAX_ATTRIBUTES = 20_000;
 
 	/** Each web stack has its own name for the index of users, and for its attribute. */
 	static final List<String> PRINCIPAL_INDEXES = List.of(FindByIndexNameSessionRepository.PRINCIPAL_NAME_INDEX_NAME,
@@ -141,7 +146,8 @@ public final class ReplicatedSession implements Session {
 
 	/**
 	 * Set an attribute.
-	 * @throws IllegalArgumentException if the value cannot be serialized and deserialized
+	 * @throws IllegalArgumentException if the value cannot be serialized and
+	 * deserialized, or if the session already has 20,000 attributes
 	 */
 	@Override
 	public void setAttribute(String name, @Nullable Object value) {
@@ -151,6 +157,9 @@ public final class ReplicatedSession implements Session {
 			this.provider = login;
 			return;
 		}
+		Assert.isTrue(value == null || this.attributes.size() < MAX_ATTRIBUTES || this.attributes.containsKey(name),
+				() -> "The session attribute '%s' was not set, because a session has at most %s. Keep related values in one collection"
+					.formatted(UserText.of(name), MAX_ATTRIBUTES));
 		this.attributes.computeIfAbsent(name, (absent) -> this.factory.attribute(absent, null)).set(value);
 		this.factory.listener().onChange(this, false);
 	}

@@ -9,6 +9,7 @@ import java.util.Objects;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 import dev.viewstamped.CommandFailedException;
 import dev.viewstamped.ReadOptions;
@@ -65,6 +66,16 @@ class ReplicatedSessionRepositoryTests {
 	void reset() {
 		this.repository.setSaveMode(SaveMode.ON_GET_ATTRIBUTE);
 		this.repository.setFlushMode(FlushMode.ON_SAVE);
+	}
+
+	@Test
+	void attributeBeyondTheLimitIsRefusedAsItIsSet() {
+		ReplicatedSession session = this.repository.createSession();
+		IntStream.range(0, 20_000).forEach((i) -> session.setAttribute("a" + i, i));
+		assertThatIllegalArgumentException().isThrownBy(() -> session.setAttribute("last", 1))
+			.withMessageContainingAll("'last'", "20000");
+		session.setAttribute("a0", 1);
+		assertThat(session.getAttributeNames()).hasSize(20_000);
 	}
 
 	@Test

@@ -13,7 +13,6 @@ import dev.viewstamped.ReplicatedState;
 import dev.viewstamped.ReplicatedValue;
 import dev.viewstamped.VrOperations;
 import dev.viewstamped.test.EmbeddedVrCluster;
-import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -64,7 +63,7 @@ class HarmfulCommandTests {
 	}
 
 	@ParameterizedTest
-	@EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "ALLOCATE")
+	@EnumSource
 	void otherCommandsSucceedWithoutFailover(Harm harm, CapturedOutput output) {
 		int primary = cluster.primary();
 		int other = (primary + 1) % cluster.size();
@@ -73,20 +72,8 @@ class HarmfulCommandTests {
 		assertThat(operations(other).execute(new Count())).isEqualTo(before + 1);
 		assertThat(harmful).failsWithin(TIMEOUT).withThrowableThat().withCauseInstanceOf(CommandFailedException.class);
 		assertThat(cluster.primary()).isEqualTo(primary);
+		assertThat(liveness(primary)).isEqualTo(LivenessState.CORRECT);
 		assertThat(output).contains("command 'Harmful'");
-	}
-
-	@Test
-	void primaryThatRunsOutOfMemoryStepsDownAndReportsBrokenLiveness() {
-		int primary = cluster.primary();
-		int other = (primary + 1) % cluster.size();
-		assertThatExceptionOfType(CommandFailedException.class)
-			.isThrownBy(() -> operations(other).execute(new Harmful(Harm.ALLOCATE)))
-			.satisfies((ex) -> assertThat(ex.getCode()).isEqualTo("out-of-memory"));
-		Awaitility.await().atMost(TIMEOUT).until(() -> cluster.primary() != primary);
-		assertThat(liveness(primary)).isEqualTo(LivenessState.BROKEN);
-		assertThat(liveness(other)).isEqualTo(LivenessState.CORRECT);
-		assertThat(operations(other).execute(new Count())).isPositive();
 	}
 
 	/**

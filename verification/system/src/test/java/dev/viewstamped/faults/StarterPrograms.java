@@ -57,6 +57,13 @@ final class StarterPrograms {
 				"-XX:SharedArchiveFile=" + ARCHIVE), classPath);
 	}
 
+	/** Return a program that counts as deployed, and has only the given JVM options. */
+	static Program deployed(Class<?> application, List<String> jvmOptions) throws IOException {
+		String development = of(application, "256m").classPath();
+		return new Program(application, jvmOptions,
+				development.substring(0, development.lastIndexOf(File.pathSeparator)));
+	}
+
 	/**
 	 * Select the dependencies, and pack the directories, which CDS does not support.
 	 */

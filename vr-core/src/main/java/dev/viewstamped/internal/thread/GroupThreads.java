@@ -41,8 +41,26 @@ public final class GroupThreads implements AutoCloseable {
 
 	private final Scheduler scheduler = new Scheduler((task) -> newThread("scheduler", task));
 
+	private volatile Runnable outOfMemoryListener = () -> {
+	};
+
 	private volatile Consumer<Throwable> fatalErrorListener = (_) -> {
 	};
+
+	/** Return whether the calling thread is one of the library's. */
+	public static boolean isCurrent() {
+		return Thread.currentThread().getName().startsWith(PREFIX) && !Thread.currentThread().isVirtual();
+	}
+
+	/** Set the listener for a heap that has run out. It must allocate nothing. */
+	public void onOutOfMemory(Runnable listener) {
+		this.outOfMemoryListener = listener;
+	}
+
+	/** Call that listener, because work of the library has ended for lack of memory. */
+	public void reportOutOfMemory() {
+		this.outOfMemoryListener.run();
+	}
 
 	/**
 	 * Set the listener for fatal errors, which are uncaught failures that ended work of
@@ -59,6 +77,9 @@ public final class GroupThreads implements AutoCloseable {
 	public void reportFatalError(Throwable failure) {
 		while (!this.scheduler.isShutdown()) {
 			try {
+				if (failure instanceof OutOfMemoryError) {
+					reportOutOfMemory();
+				}
 				this.fatalErrorListener.accept(failure);
 				return;
 			}

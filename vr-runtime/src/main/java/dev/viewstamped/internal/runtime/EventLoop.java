@@ -51,6 +51,8 @@ final class EventLoop {
 
 	private final long longPauseNanos;
 
+	private final GroupThreads threads;
+
 	private final Thread thread;
 
 	private volatile boolean running = true;
@@ -94,6 +96,7 @@ final class EventLoop {
 		this.handler = handler;
 		this.time = time;
 		this.longPauseNanos = longPauseNanos;
+		this.threads = threads;
 		this.thread = threads.newThread(name, this::run);
 	}
 
@@ -171,6 +174,9 @@ final class EventLoop {
 		catch (Throwable ex) {
 			this.running = false;
 			failure = ex;
+			if (ex instanceof OutOfMemoryError) {
+				this.threads.reportOutOfMemory();
+			}
 		}
 		try {
 			this.handler.onStop(this.mailbox, failure);

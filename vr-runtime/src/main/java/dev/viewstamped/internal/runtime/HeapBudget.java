@@ -52,6 +52,8 @@ public record HeapBudget(long bytes) {
 
 	private static final int HEAP_PER_CALLS = 16;
 
+	private static final int HEAP_PER_REQUESTS = 6;
+
 	private static final int HEAP_PER_BUFFER = 32;
 
 	private static final long MIN_QUEUE_BYTES = 8 * MEGABYTE;
@@ -210,6 +212,13 @@ public record HeapBudget(long bytes) {
 	 */
 	public long callBytes(int maxCommandBytes) {
 		return queueBytes(Math.min(MAX_CALL_BYTES, this.bytes / HEAP_PER_CALLS), maxCommandBytes);
+	}
+
+	/**
+	 * Return the limit for the HTTP requests that wait for the group.
+	 */
+	public long requestBytes() {
+		return this.bytes / HEAP_PER_REQUESTS;
 	}
 
 	/** A queue holds at least two commands of the largest size. */

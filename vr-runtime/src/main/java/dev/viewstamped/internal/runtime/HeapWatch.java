@@ -2,6 +2,7 @@ package dev.viewstamped.internal.runtime;
 
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.concurrent.TimeUnit;
 
 import dev.viewstamped.internal.status.JvmMemory;
 import org.apache.commons.logging.Log;
@@ -36,6 +37,9 @@ public final class HeapWatch {
 	/** A single full collection may find a large command. */
 	private static final int FULL_COLLECTIONS = 2;
 
+	/** A crowd of requests, as during a failover, has passed within this time. */
+	private static final long CROWD_NANOS = TimeUnit.MINUTES.toNanos(1);
+
 	private final HeapBudget heap;
 
 	private final @Nullable Collector collector;
@@ -47,6 +51,8 @@ public final class HeapWatch {
 	private boolean warnedOfCollector;
 
 	private int crowdedCollections;
+
+	private long crowdedSinceNanos;
 
 	/** What the replica had replaced at each collection whose garbage may remain. */
 	private final Deque<Long> replacedBytes = new ArrayDeque<>();
@@ -105,7 +111,12 @@ public final class HeapWatch {
 					- garbageBytes;
 			this.crowdedCollections = (applicationBytes > roomBytes) ? this.crowdedCollections + 1 : 0;
 			int needed = (this.collector == Collector.G1) ? G1_COLLECTIONS : FULL_COLLECTIONS;
-			if (this.crowdedCollections >= (fresh ? 1 : needed)) {
+			if (this.crowdedCollections <= 1) {
+				this.crowdedSinceNanos = sample.nanos();
+			}
+			boolean lasting = this.crowdedCollections >= needed
+					&& sample.nanos() - this.crowdedSinceNanos >= CROWD_NANOS;
+			if (lasting || (fresh && this.crowdedCollections > 0)) {
 				warnOfApplication(applicationBytes, sample.quotaBytes());
 			}
 		}
@@ -144,7 +155,7 @@ public final class HeapWatch {
 	 * @param hasSnapshots whether anything may hold old pages of the state
 	 */
 	public record Sample(long usedBytes, long uncertainBytes, boolean includedOld, long stateBytes, long writtenBytes,
-			boolean hasSnapshots, long logBytes, long quotaBytes) {
+			boolean hasSnapshots, long logBytes, long quotaBytes, long nanos) {
 
 		long replacedBytes() {
 			return this.writtenBytes - this.stateBytes;

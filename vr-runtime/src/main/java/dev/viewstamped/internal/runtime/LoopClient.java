@@ -20,6 +20,7 @@ import dev.viewstamped.internal.protocol.message.OperatorRequest;
 import dev.viewstamped.internal.protocol.message.QueryReply;
 import dev.viewstamped.internal.protocol.message.Reply;
 import dev.viewstamped.internal.protocol.replica.port.Time;
+import dev.viewstamped.internal.thread.GroupThreads;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -98,7 +99,7 @@ final class LoopClient implements VrClient {
 
 	@Override
 	public CompletableFuture<Reply> submit(byte[] command, Duration timeout, BooleanSupplier awaited) {
-		return put(command.length, timeout, awaited,
+		return put(command.length, timeout, true, awaited,
 				(sessions, nanos, call) -> (this.secondSession ? sessions.second() : sessions.forCommand(command))
 					.submit(command, nanos, call));
 	}
@@ -106,7 +107,8 @@ final class LoopClient implements VrClient {
 	@Override
 	public CompletableFuture<QueryReply> query(byte[] query, Consistency consistency, long afterOpNumber,
 			Duration timeout) {
-		return put(query.length, timeout, () -> false,
+		// A stale read has room of its own, and needs no quorum
+		return put(query.length, timeout, consistency != Consistency.STALE, () -> false,
 				(sessions, nanos, call) -> (this.secondSession ? sessions.second() : sessions.first()).query(query,
 						consistency, afterOpNumber, nanos, call));
 	}
@@ -121,7 +123,7 @@ final class LoopClient implements VrClient {
 	CompletableFuture<OperatorReply> operate(OperatorCommand command, long expectedEpoch, List<String> members,
 			int replicationQuorumMax, Duration timeout) {
 		List<String> copy = List.copyOf(members);
-		return put(0, timeout, () -> false, (sessions, nanos, call) -> sessions.first()
+		return put(0, timeout, false, () -> false, (sessions, nanos, call) -> sessions.first()
 			.operate(command, expectedEpoch, copy, replicationQuorumMax, nanos, call));
 	}
 
@@ -140,11 +142,14 @@ final class LoopClient implements VrClient {
 		return this.time.monotonicNanos() + nanos - Math.min(nanos / LEAD_DIVISOR, MAX_LEAD_NANOS);
 	}
 
-	private <T> CompletableFuture<T> put(int bytes, Duration timeout, BooleanSupplier awaited, Start<T> start) {
+	private <T> CompletableFuture<T> put(int bytes, Duration timeout, boolean queues, BooleanSupplier awaited,
+			Start<T> start) {
 		QueuedCall<T> call = new QueuedCall<>(bytes, deadline(timeout), awaited, start);
-		if (!this.allowance.tryAcquire(bytes, this.secondSession)) {
+		boolean waits = queues && this.completions == null && !this.secondSession && !GroupThreads.isCurrent();
+		if (!(waits ? this.allowance.acquire(bytes, call.deadlineNanos, this.time)
+				: this.allowance.tryAcquire(bytes, this.secondSession))) {
 			return CompletableFuture.failedFuture(new CommandRejectedException(
-					"The pending calls of this instance fill their limit of %s MB, so this call was not executed. Try again later, or make fewer calls at once"
+					"The pending calls of this instance fill their queue or their limit of %s MB, so this call was not executed. Try again later, or make fewer calls at once"
 						.formatted(this.allowance.maxBytes() >> 20),
 					true));
 		}

@@ -241,7 +241,7 @@ class DurableRuntimeTests {
 		return new ReplicaRuntime(
 				new RuntimeSettings(options, client, transport, () -> List.of(URI.create("ws://localhost:8080/vr")),
 						opener, null, null),
-				service, new CallAllowance(1 << 24), new SystemTime(Clock.systemUTC()), new SecureRandom(),
+				service, new CallAllowance(1 << 24, 8192), new SystemTime(Clock.systemUTC()), new SecureRandom(),
 				this.threads, () -> this.onFatalError.run());
 	}
 

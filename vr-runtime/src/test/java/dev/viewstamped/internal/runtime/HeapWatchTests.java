@@ -1,5 +1,6 @@
 package dev.viewstamped.internal.runtime;
 
+import java.time.Duration;
 import java.util.stream.IntStream;
 
 import dev.viewstamped.internal.runtime.HeapWatch.Collector;
@@ -30,6 +31,10 @@ class HeapWatchTests {
 	private long replacedMegabytes;
 
 	private long uncertainMegabytes;
+
+	private Duration interval = Duration.ofMinutes(1);
+
+	private long nanos;
 
 	@Test
 	void heapThatLeavesNoReserveIsNamedWithTheLargestThatDoes() {
@@ -115,6 +120,19 @@ class HeapWatchTests {
 	}
 
 	@Test
+	void passingCrowdIsNotTheApplication() {
+		this.watch = new HeapWatch(HEAP, Collector.ZGC, this.log);
+		this.interval = Duration.ofSeconds(1);
+		collect(40, true, 0);
+		IntStream.range(0, 40).forEach((index) -> collect(200, true, 0));
+		collect(40, true, 0);
+		IntStream.range(0, 40).forEach((index) -> collect(200, true, 0));
+		verifyNoInteractions(this.log);
+		IntStream.range(0, 40).forEach((index) -> collect(200, true, 0));
+		assertThat(this.watch.warning()).contains("about 200 MB");
+	}
+
+	@Test
 	void whatIsAllocatedDuringACycleOfZgcIsNotTheApplication() {
 		this.watch = new HeapWatch(HEAP, Collector.ZGC, this.log);
 		this.uncertainMegabytes = 150;
@@ -129,7 +147,7 @@ class HeapWatchTests {
 	private void collect(long usedMegabytes, boolean includedOld, long stateMegabytes) {
 		this.watch.onCollection(new HeapWatch.Sample(usedMegabytes << 20, this.uncertainMegabytes << 20, includedOld,
 				stateMegabytes << 20, (stateMegabytes + this.replacedMegabytes) << 20, this.hasSnapshots, 0,
-				this.quotaBytes));
+				this.quotaBytes, this.nanos += this.interval.toNanos()));
 	}
 
 }

@@ -4,7 +4,9 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
@@ -37,7 +39,7 @@ class LoopClientTests {
 	private final EventLoop loop = new EventLoop("test-loop", new Mailbox(1 << 20), new NoHandler(),
 			new EventLoop.CachedTime(this.time), 1, new GroupThreads());
 
-	private final CallAllowance allowance = new CallAllowance(40_000);
+	private final CallAllowance allowance = new CallAllowance(40_000, 8);
 
 	@AfterEach
 	void stopLoop() {
@@ -89,6 +91,22 @@ class LoopClientTests {
 			.withMessageContaining("pending calls");
 		queued.get(0).reject("Stopped");
 		assertThat(this.allowance.usedBytes()).isZero();
+	}
+
+	@Test
+	void blockingCallerWaitsForRoom() throws InterruptedException {
+		this.loop.start();
+		BlockingQueue<LoopEvent.Call> queued = new LinkedBlockingQueue<>();
+		VrClient client = client(queued::add).waiting();
+		IntStream.range(0, 6).forEach((_) -> client.submit(new byte[1], TIMEOUT));
+		Thread caller = Thread.ofVirtual().start(() -> client.submit(new byte[1], TIMEOUT));
+		while (caller.getState() != Thread.State.TIMED_WAITING && caller.isAlive()) {
+			Thread.onSpinWait();
+		}
+		assertThat(queued).hasSize(6);
+		queued.take().reject("Stopped");
+		caller.join();
+		assertThat(queued).hasSize(6);
 	}
 
 	/** The waiting calls may need such a call to release a lock. */

@@ -324,7 +324,7 @@ class ReplicaRuntimeTests {
 		return new ReplicaRuntime(
 				new RuntimeSettings(options, client, transport, () -> List.of(URI.create("ws://localhost:8080/vr")),
 						null, null, null),
-				service, new CallAllowance(1 << 24), new SystemTime(Clock.systemUTC()), random, threads,
+				service, new CallAllowance(1 << 24, 8192), new SystemTime(Clock.systemUTC()), random, threads,
 				() -> this.onFatalError.run());
 	}
 

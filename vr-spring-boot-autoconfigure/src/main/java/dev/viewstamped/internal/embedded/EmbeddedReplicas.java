@@ -27,6 +27,8 @@ import org.springframework.boot.web.server.context.WebServerApplicationContext;
 import org.springframework.context.ApplicationListener;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.SmartLifecycle;
+import org.springframework.context.event.ContextPausedEvent;
+import org.springframework.context.event.ContextRestartedEvent;
 import org.springframework.context.support.DefaultLifecycleProcessor;
 
 /**
@@ -74,7 +76,15 @@ public final class EmbeddedReplicas
 		this.first = first;
 		this.demo = withDemo ? new Demo(this, this.executor, this.threads.scheduler(), System::nanoTime) : null;
 		addDemo(first);
-
+		// Any member may be the primary, so the others pause with a test's context
+		first.addApplicationListener((event) -> {
+			if (event instanceof ContextPausedEvent paused && paused.getApplicationContext() == first) {
+				this.contexts.running().forEach(ConfigurableApplicationContext::pause);
+			}
+			else if (event instanceof ContextRestartedEvent restarted && restarted.getApplicationContext() == first) {
+				this.contexts.running().forEach(ConfigurableApplicationContext::restart);
+			}
+		});
 	}
 
 	private void addDemo(ConfigurableApplicationContext context) {

@@ -114,7 +114,7 @@ public final class HeapExtension implements GroupExtension {
 			ReplicaStatistics statistics = report.statistics();
 			this.watch.onCollection(new HeapWatch.Sample(usedBytes(), uncertainBytes, includedOld,
 					statistics.quota().used().totalBytes(), this.oldPages.position(), this.oldPages.hasHolders(),
-					statistics.logBytes(), statistics.quota().quotaBytes()));
+					statistics.logBytes(), statistics.quota().quotaBytes(), System.nanoTime()));
 		}
 	}
 

@@ -122,7 +122,8 @@ public final class ReplicaGroup implements GroupContext, AutoCloseable {
 		this.departure = departure;
 		this.timeShift = timeShift;
 		this.observer = observer;
-		this.allowance = new CallAllowance(settings.heap().callBytes(settings.transport().maxCommandBytes()));
+		this.allowance = new CallAllowance(settings.heap().callBytes(settings.transport().maxCommandBytes()),
+				settings.client().maxQueued());
 		LocalReplica replica = settings.replica();
 		this.maps = new ReplicatedMaps(mapper);
 		this.handlers = new HandlerRegistry(mapper, replica != null);
@@ -160,6 +161,7 @@ public final class ReplicaGroup implements GroupContext, AutoCloseable {
 				this.settings.discovery());
 		ReplicaRuntime created = new ReplicaRuntime(runtimeSettings, this.timeShift.applyTo(this.service),
 				this.allowance, this.time, new SecureRandom(), this.threads, onFatalError);
+		this.service.onFatalError(this.threads::reportOutOfMemory);
 		this.service.onFatalError(created::transferLeadership);
 		this.service.onFatalError(onFatalError);
 		return created;

@@ -13,6 +13,7 @@ import dev.viewstamped.internal.protocol.model.Entry;
 import dev.viewstamped.internal.spi.HandlerRefusal;
 import dev.viewstamped.internal.spi.log.NonBlockingLog;
 import dev.viewstamped.internal.spi.log.ThrottledLog;
+import dev.viewstamped.internal.support.HeapGauge;
 import dev.viewstamped.internal.support.OversizedChangesException;
 import org.apache.commons.logging.Log;
 import org.jspecify.annotations.Nullable;
@@ -28,6 +29,8 @@ public final class HandlerFailures {
 
 	private static final String HOW_TO_REFUSE = ". If the exception is an intended refusal, declare it with 'throws', "
 			+ "so that it reaches the caller as itself";
+
+	private static final int FULL_PERCENT = 90;
 
 	private final FailureTranslator translator;
 
@@ -70,10 +73,13 @@ public final class HandlerFailures {
 			onError.accept(failure);
 			return FailureTranslator.toFailure(refusal).encode();
 		}
-		if (failure instanceof OutOfMemoryError) {
-			reportFatalError();
-		}
 		try {
+			// One oversized allocation is the call's own failure
+			if (failure instanceof OutOfMemoryError
+					&& (String.valueOf(failure.getMessage()).matches("Metaspace|Compressed class space")
+							|| (HeapGauge.JVM.estimate() >= FULL_PERCENT && HeapGauge.JVM.collect() >= FULL_PERCENT))) {
+				reportFatalError();
+			}
 			Failure own = describeOwn(call, failure);
 			boolean refusal = own == null && this.translator.isRefusal(failure, call.handler().signature().method());
 			byte[] result = (own != null) ? encode(call, own)

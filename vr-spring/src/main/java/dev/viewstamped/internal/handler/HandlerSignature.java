@@ -3,6 +3,7 @@ package dev.viewstamped.internal.handler;
 import java.lang.reflect.Method;
 
 import dev.viewstamped.Command;
+import dev.viewstamped.IdempotencyKey;
 import dev.viewstamped.Query;
 import dev.viewstamped.ReadOptions;
 import dev.viewstamped.ReplicatedCommand;
@@ -26,7 +27,7 @@ public record HandlerSignature(String name, MessageType type, Method method, Rea
 		@Nullable Unboxed unboxedResult) {
 
 	/** Convert what the method has returned to the result of the call. */
-	@Nullable Object toResult(@Nullable Object returned) {
+	public @Nullable Object toResult(@Nullable Object returned) {
 		if (this.unboxedResult == null) {
 			return returned;
 		}
@@ -56,6 +57,13 @@ public record HandlerSignature(String name, MessageType type, Method method, Rea
 		}
 		Class<?> first = ResolvableType.forMethodParameter(method, 0, beanType).toClass();
 		return Command.class.isAssignableFrom(first) || Query.class.isAssignableFrom(first);
+	}
+
+	/** Return whether a handler method takes a command object with an idempotency key. */
+	public static boolean takesKeyedObject(Method method, Class<?> beanType) {
+		return takesObject(method, beanType) && !KeyAnnotations
+			.onFields(ResolvableType.forMethodParameter(method, 0, beanType).toClass(), IdempotencyKey.class)
+			.isEmpty();
 	}
 
 }

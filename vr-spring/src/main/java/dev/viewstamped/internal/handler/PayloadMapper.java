@@ -14,11 +14,14 @@ import dev.viewstamped.internal.handler.failure.Failure;
 import dev.viewstamped.internal.handler.failure.FailureTranslator;
 import dev.viewstamped.internal.json.JsonType;
 import dev.viewstamped.internal.json.PayloadCodec;
+import dev.viewstamped.internal.json.RenamedPropertyException;
 import dev.viewstamped.internal.json.UnreadableJsonException;
 import dev.viewstamped.internal.json.UnwritableJsonException;
 import dev.viewstamped.internal.json.check.RoundTripCheck;
 import dev.viewstamped.internal.json.mapper.ExactJson;
 import dev.viewstamped.internal.map.ValueMappers;
+import dev.viewstamped.internal.spi.HandlerRefusal;
+import dev.viewstamped.internal.spi.codec.SizeLimitException;
 import dev.viewstamped.internal.support.FrameworkClasses;
 import dev.viewstamped.internal.support.LibraryNames;
 import org.jspecify.annotations.Nullable;
@@ -200,13 +203,14 @@ public final class PayloadMapper implements ValueMappers {
 		return message;
 	}
 
+	/** A suspected rename does not count, because {@link #lossInCommand} reports it. */
 	public boolean canDecode(byte[] payload, MessageType type) {
 		try {
 			decode(payload, type);
 			return true;
 		}
-		catch (UnreadableJsonException _) {
-			return false;
+		catch (UnreadableJsonException ex) {
+			return ex.getCause() instanceof RenamedPropertyException;
 		}
 	}
 
@@ -233,22 +237,12 @@ public final class PayloadMapper implements ValueMappers {
 				: canDecodeFully(payload, type) ? null : "The handler has no parameter for a stored property";
 	}
 
-	/**
-	 * Describe the JSON properties of a stored result that this release would ignore.
-	 * @see JsonType#lossIn
-	 */
-	public @Nullable String lossInResult(byte[] result, MessageType type) {
-		try {
-			return (result.length > 1 && type.result() instanceof JsonType json) ? json.lossIn(result, 1) : null;
-		}
-		catch (JacksonException ex) {
-			return type.result().simpleName() + " cannot be read from JSON" + describePath(ex);
-		}
-	}
-
 	private static @Nullable Object read(byte[] bytes, int start, PayloadCodec type) {
 		try {
 			return type.read(bytes, start);
+		}
+		catch (RenamedPropertyException ex) {
+			throw new UnreadableJsonException(ex.getOriginalMessage(), ex);
 		}
 		catch (JacksonException ex) {
 			throw new UnreadableJsonException(type.simpleName() + " cannot be read from JSON" + describePath(ex));
@@ -267,6 +261,12 @@ public final class PayloadMapper implements ValueMappers {
 			return type.result().writeLossless(SUCCESS, value, RoundTripCheck.Purpose.READ);
 		}
 		catch (UnwritableJsonException ex) {
+			if (ex.getCause() instanceof SizeLimitException && type.kind() == HandlerKind.QUERY) {
+				throw new HandlerRefusal(
+						"The result of the query was refused, because %s. Return it in pages, with a CursorPage or queryAllInPages"
+							.formatted(ex.getReason()),
+						CommandRejectedException.Reason.TOO_LARGE);
+			}
 			throw new UnwritableResultException(ex.getReason(), ex);
 		}
 		catch (RuntimeException ex) {

@@ -76,11 +76,6 @@ public final class BinaryType<V> implements ValueCodec<V>, PayloadCodec {
 	}
 
 	@Override
-	public V decodeAll(byte[] bytes) {
-		return decode(bytes);
-	}
-
-	@Override
 	public V decodeExact(byte[] bytes) {
 		return decode(bytes);
 	}

@@ -11,6 +11,7 @@ import java.util.OptionalDouble;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.function.Supplier;
 
 import dev.viewstamped.internal.json.check.RoundTripCheck;
 import dev.viewstamped.internal.json.direct.DirectCodec;
@@ -26,6 +27,7 @@ import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
 import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.JavaType;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.ObjectReader;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -163,7 +165,10 @@ public final class JsonArguments implements PayloadCodec {
 				parser.nextToken();
 				Integer index = this.indexes.get(name);
 				if (index != null) {
-					values[index] = this.arguments.get(index).read(parser, unknown);
+					String written = name;
+					values[index] = this.arguments.get(index)
+						.read(this.mapper, parser, unknown,
+								() -> this.mapper.readTree(bytes, start, bytes.length - start).path(written));
 					present[index] = true;
 				}
 				else {
@@ -224,15 +229,15 @@ public final class JsonArguments implements PayloadCodec {
 			}
 		}
 
-		@Nullable Object read(JsonParser parser, @Nullable Set<String> unknown) {
+		@Nullable Object read(JsonMapper mapper, JsonParser parser, @Nullable Set<String> unknown, Supplier<JsonNode> json) {
 			if (parser.hasToken(JsonToken.VALUE_NULL) && this.parameter.type().isPrimitive()) {
 				throw new UnreadableJsonException(
 						"The argument '%s' is null, but its parameter is primitive".formatted(this.parameter.name()));
 			}
 			try {
-				ObjectReader collecting = (unknown != null) ? JsonType.collectingUnknown(this.reader, unknown)
-						: this.reader;
-				return this.parameter.unbox(collecting.readValue(parser));
+				return this.parameter.unbox((unknown != null)
+						? JsonType.collectingUnknown(this.reader, unknown).readValue(parser) : UnreadProperties
+							.read(mapper, this.reader, (collecting) -> collecting.readValue(parser), json));
 			}
 			catch (JacksonException ex) {
 				throw ex.prependPath(Object[].class, this.parameter.name());

@@ -1,6 +1,8 @@
 package dev.viewstamped.internal.json;
 
+import java.io.OutputStream;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Supplier;
@@ -15,6 +17,8 @@ import dev.viewstamped.internal.json.direct.JsonInput;
 import dev.viewstamped.internal.json.direct.JsonOutput;
 import dev.viewstamped.internal.json.mapper.ExactJson;
 import dev.viewstamped.internal.json.mapper.UnknownPropertyHandler;
+import dev.viewstamped.internal.protocol.message.QueryReply;
+import dev.viewstamped.internal.spi.codec.SizeLimitException;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonParser;
@@ -26,6 +30,7 @@ import tools.jackson.databind.ObjectWriter;
 import tools.jackson.databind.ValueDeserializer;
 import tools.jackson.databind.json.JsonMapper;
 
+import org.springframework.core.NestedExceptionUtils;
 import org.springframework.util.ClassUtils;
 import org.springframework.util.function.SingletonSupplier;
 
@@ -106,21 +111,37 @@ public final class JsonType implements PayloadCodec {
 	 * @return those bytes, followed by the JSON
 	 */
 	public byte[] write(byte[] prefix, Object value) {
-		byte[] json = codecs().writer().writeValueAsBytes(value);
-		if (prefix.length == 0) {
-			return json;
-		}
-		byte[] bytes = new byte[prefix.length + json.length];
-		System.arraycopy(prefix, 0, bytes, 0, prefix.length);
-		System.arraycopy(json, 0, bytes, prefix.length, json.length);
-		return bytes;
+		return write(prefix, value, maxBytes(Purpose.STORE));
+	}
+
+	private byte[] write(byte[] prefix, Object value, int maxBytes) {
+		JsonOutput out = new JsonOutput(prefix, maxBytes);
+		codecs().writer().writeValue(new OutputStream() {
+
+			@Override
+			public void write(int next) {
+				out.writeByte(next);
+			}
+
+			@Override
+			public void write(byte[] bytes, int start, int length) {
+				out.writeRaw(bytes, start, length);
+			}
+
+		}, value);
+		return out.finish();
+	}
+
+	/** A result may be far larger than the heap has room for, so end it early. */
+	private static int maxBytes(Purpose purpose) {
+		return (purpose == Purpose.READ) ? QueryReply.MAX_RESULT_BYTES : Integer.MAX_VALUE - Long.BYTES;
 	}
 
 	@Override
 	public byte[] writeLossless(byte[] prefix, Object value, Purpose purpose) {
 		byte[] json = writeDirect(prefix, value, purpose);
 		return (json != null) ? json : translatingFailures(() -> {
-			byte[] bytes = write(prefix, value);
+			byte[] bytes = write(prefix, value, maxBytes(purpose));
 			check(value, bytes, prefix.length, purpose);
 			return bytes;
 		});
@@ -153,9 +174,15 @@ public final class JsonType implements PayloadCodec {
 		try {
 			return step.get();
 		}
-		catch (JacksonException | StackOverflowError ex) {
-			throw new UnwritableJsonException(this, ExactJson.explain(ex), ex);
+		catch (JacksonException | SizeLimitException | StackOverflowError ex) {
+			throw (NestedExceptionUtils.getMostSpecificCause(ex) instanceof SizeLimitException limit) ? tooLarge(limit)
+					: new UnwritableJsonException(this, ExactJson.explain(ex), ex);
 		}
+	}
+
+	private UnwritableJsonException tooLarge(SizeLimitException cause) {
+		return new UnwritableJsonException(this,
+				"it exceeds the fixed limit of %s bytes".formatted(QueryReply.MAX_RESULT_BYTES), cause);
 	}
 
 	/**
@@ -170,9 +197,12 @@ public final class JsonType implements PayloadCodec {
 		if (direct == null) {
 			return null;
 		}
-		JsonOutput out = new JsonOutput(prefix);
+		JsonOutput out = new JsonOutput(prefix, maxBytes(purpose));
 		try {
 			return (compare(value, direct.write(value, out), purpose) == null) ? out.finish() : null;
+		}
+		catch (SizeLimitException ex) {
+			throw tooLarge(ex);
 		}
 		catch (Exception | StackOverflowError _) {
 			return null;
@@ -211,7 +241,8 @@ public final class JsonType implements PayloadCodec {
 	}
 
 	public @Nullable Object readWithJackson(byte[] bytes, int start, int end) {
-		return reader().readValue(bytes, start, end - start);
+		return UnreadProperties.read(this.mapper, reader(), (reader) -> reader.readValue(bytes, start, end - start),
+				() -> this.mapper.readTree(bytes, start, end - start));
 	}
 
 	/**
@@ -233,6 +264,10 @@ public final class JsonType implements PayloadCodec {
 		catch (Exception | StackOverflowError _) {
 			return null;
 		}
+	}
+
+	List<UnreadProperties.Rename> renamesIn(byte[] json) {
+		return UnreadProperties.renamesIn(this.mapper, reader(), json);
 	}
 
 	@Override
@@ -263,7 +298,7 @@ public final class JsonType implements PayloadCodec {
 					.formatted(simpleName(), lost);
 	}
 
-	Set<String> writtenButNotRead(Object value) {
+	private Set<String> writtenButNotRead(Object value) {
 		try {
 			return unknownProperties(codecs().writer().writeValueAsBytes(value), 0);
 		}

@@ -70,6 +70,9 @@ final class JsonValueCodec<V> implements ValueCodec<V> {
 			Assert.notNull(value, () -> "null is not a valid " + this.type);
 			return (V) value;
 		}
+		catch (RenamedPropertyException ex) {
+			throw new IllegalArgumentException(ex.getOriginalMessage(), ex);
+		}
 		catch (JacksonException | StackOverflowError ex) {
 			String reason = (ex instanceof JacksonException jackson) ? ExactJson.describe(jackson)
 					: "reading it requires a larger thread stack (-Xss)";
@@ -80,14 +83,6 @@ final class JsonValueCodec<V> implements ValueCodec<V> {
 						.formatted(this.type, reason),
 					ex);
 		}
-	}
-
-	@Override
-	public V decodeAll(byte[] bytes) {
-		V value = decode(bytes);
-		String loss = this.type.lossIn(bytes, 0);
-		Assert.isTrue(loss == null, () -> String.valueOf(loss));
-		return value;
 	}
 
 	@Override

@@ -11,4 +11,8 @@ public class UnreadableJsonException extends RuntimeException {
 		super(message);
 	}
 
+	public UnreadableJsonException(String message, RenamedPropertyException cause) {
+		super(message, cause);
+	}
+
 }

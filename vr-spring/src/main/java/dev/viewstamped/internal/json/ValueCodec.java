@@ -57,14 +57,6 @@ public sealed interface ValueCodec<V> extends RangeDecoder<V> permits JsonValueC
 	boolean hasTypeOf(ValueCodec<?> other);
 
 	/**
-	 * Variant of {@link #decode(byte[])} for JSON that is discarded after it has been
-	 * read, so that its unknown properties would be lost.
-	 * @throws IllegalArgumentException if there are any
-	 * @see JsonType#lossIn
-	 */
-	V decodeAll(byte[] bytes);
-
-	/**
 	 * Decode a value if its JSON has exactly the properties that this release writes.
 	 * @return a new value, or {@code null} if {@link #decode} is required
 	 */

@@ -4,11 +4,15 @@ import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import dev.viewstamped.internal.json.RenamedProperties;
+import dev.viewstamped.internal.json.RenamedPropertyException;
 import dev.viewstamped.internal.json.mapper.ExactJson;
 import dev.viewstamped.internal.protocol.model.StateCheck;
 import dev.viewstamped.internal.protocol.state.Cursor;
@@ -30,6 +34,8 @@ public final class EntryCheck<V> {
 
 	private static final long SAMPLE_BYTES = 8 << 20;
 
+	private static final long FIRST_BYTES = 64 << 10;
+
 	private final TypedMap<?, V> map;
 
 	private final StateView state;
@@ -40,39 +46,53 @@ public final class EntryCheck<V> {
 
 	private final boolean lacksMigration;
 
+	private final boolean awaitsMigration;
+
 	private long checked;
+
+	private long checkedBytes;
 
 	private long unreadable;
 
 	/** Where the first unreadable value fails, or an empty string. */
 	private String unreadableProperty = "";
 
+	private @Nullable String suspectedRename;
+
 	private long hidden;
 
 	private byte @Nullable [] unreadableKey;
 
-	private EntryCheck(TypedMap<?, V> map, StateView state, long stride, byte @Nullable [] included) {
+	private EntryCheck(TypedMap<?, V> map, StateView state, long stride, byte @Nullable [] included, long maxBytes) {
 		this.map = map;
 		this.state = state;
 		this.lacksMigration = map.missingMigration(state) != null;
+		this.awaitsMigration = Stream.concat(map.migrations().stream(), map.requiredMigrations().stream())
+			.anyMatch((migration) -> !migration.isComplete(state));
 		if (map.isOfLibrary() || map.keyProblem(state) != null || this.lacksMigration) {
 			return;
 		}
 		ExpiryTimes expiry = state.expiry(map);
 		Ownership ownership = state.ownership();
-		boolean migrated = !awaitsMigration();
+
 		// Choose at random, because a fixed stride can miss a pattern in the keys
 		SplittableRandom random = new SplittableRandom(0);
-		for (Cursor cursor = state.tree(map.name()).cursor(null, null); cursor.next();) {
+		for (Cursor cursor = state.tree(map.name()).cursor(null, null); this.checkedBytes < maxBytes
+				&& cursor.next();) {
 			if ((random.nextLong(stride) == 0 || (included != null && Arrays.equals(included, cursor.key())))
 					&& !expiry.isExpired(cursor.key()) && !ownership.isForeign(map.partitionAt(cursor.key()))) {
-				check(cursor.key(), cursor.value(), migrated);
+				check(cursor.key(), cursor.value());
 			}
 		}
 	}
 
 	public static EntryCheck<?> ofAll(TypedMap<?, ?> map, StateView state) {
-		return new EntryCheck<>(map, state, 1, null);
+		return new EntryCheck<>(map, state, 1, null, Long.MAX_VALUE);
+	}
+
+	/** Check as many entries as a call can afford. */
+	static EntryCheck<?> ofFirst(TypedMap<?, ?> map, StateView state) {
+		return new EntryCheck<>(map, state, 1, null, FIRST_BYTES);
 	}
 
 	/**
@@ -82,7 +102,8 @@ public final class EntryCheck<V> {
 	public static EntryCheck<?> ofSample(TypedMap<?, ?> map, StateView state, byte @Nullable [] included) {
 		Tree entries = state.tree(map.name());
 		return new EntryCheck<>(map, state,
-				1 + Math.max(entries.size() / SAMPLE_ENTRIES, entries.sizeBytes() / SAMPLE_BYTES), included);
+				1 + Math.max(entries.size() / SAMPLE_ENTRIES, entries.sizeBytes() / SAMPLE_BYTES), included,
+				Long.MAX_VALUE);
 	}
 
 	public String mapName() {
@@ -91,12 +112,12 @@ public final class EntryCheck<V> {
 
 	/** Return whether the entries may have an old form, so they are only read. */
 	public boolean awaitsMigration() {
-		return Stream.concat(this.map.migrations().stream(), this.map.requiredMigrations().stream())
-			.anyMatch((migration) -> !migration.isComplete(this.state));
+		return this.awaitsMigration;
 	}
 
-	private void check(byte[] key, byte[] stored, boolean migrated) {
+	private void check(byte[] key, byte[] stored) {
 		this.checked++;
+		this.checkedBytes += key.length + stored.length;
 		V value;
 		try {
 			this.map.keyCodec().decode(key);
@@ -104,6 +125,9 @@ public final class EntryCheck<V> {
 		}
 		catch (IllegalArgumentException ex) {
 			this.unreadableKey = key;
+			if (ex.getCause() instanceof RenamedPropertyException) {
+				this.suspectedRename = ex.getMessage();
+			}
 			if (this.unreadable++ == 0 && ex.getCause() instanceof JacksonException cause) {
 				this.unreadableProperty = ExactJson.propertyOf(cause);
 			}
@@ -113,7 +137,7 @@ public final class EntryCheck<V> {
 			this.hidden++;
 			this.unreadableKey = key;
 		}
-		if (!migrated) {
+		if (this.awaitsMigration) {
 			return;
 		}
 		this.renamed.add(this.map.valueCodec(), stored);
@@ -138,9 +162,20 @@ public final class EntryCheck<V> {
 	public Stream<String> changedIndexes() {
 		return this.disagreements.entrySet()
 			.stream()
-			.map((found) -> ("The function of the %s disagrees with the stored index for %s of %s checked entries, so lookups "
-					+ "miss them. If the function has changed, give the index a new name, so that it is built again")
+			.map((found) -> ("The function of the %s disagrees with the stored index for %s of %s checked entries, so its calls are "
+					+ "rejected until the primary has rebuilt it. An instance does that once for each start. Make sure that the function "
+					+ "depends only on the value. If you change it, give the index a new name, so that the old release can still use its own")
 				.formatted(found.getKey(), found.getValue(), this.checked));
+	}
+
+	public Set<String> disagreeingTrees() {
+		return this.disagreements.keySet().stream().map(MapIndex::treeName).collect(Collectors.toSet());
+	}
+
+	/** Return the message about entries that a rename has made unreadable, if any. */
+	public @Nullable String suspectedRename() {
+		return (this.suspectedRename != null) ? "This release cannot read entries of '%s', which are still stored. %s"
+			.formatted(this.map.name(), this.suspectedRename) : null;
 	}
 
 	public Stream<String> renamedProperties() {
@@ -166,7 +201,8 @@ public final class EntryCheck<V> {
 		String misses = "This release cannot find %s of %s checked entries of '%s'. %s".formatted(this.hidden,
 				this.checked, this.map.name(), CHANGED_KEY);
 		return Stream
-			.of(Stream.ofNullable((this.unreadable > 0) ? failures : null),
+			.of(Stream
+				.ofNullable((this.unreadable > 0) ? Objects.requireNonNullElse(suspectedRename(), failures) : null),
 					Stream.ofNullable((this.hidden > 0) ? misses : null), renamedProperties(), changedIndexes())
 			.flatMap(Function.identity());
 	}

@@ -75,7 +75,7 @@ final class EntryScan<V> {
 	}
 
 	<K> K key(KeyCodec<K> codec) {
-		return this.throughIndex ? codec.decode(key()) : this.cursor.key(codec);
+		return this.view.counted(this.map, this.throughIndex ? codec.decode(key()) : this.cursor.key(codec), 0);
 	}
 
 	V value() {

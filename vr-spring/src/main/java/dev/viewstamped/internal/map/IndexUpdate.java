@@ -58,7 +58,7 @@ final class IndexUpdate<V> {
 		});
 		for (MapIndex<?, ?, V> index : this.map.indexes()) {
 			Phase phase = index.phase(this.view);
-			if (index.isUnique() && phase != Phase.COMPLETE
+			if (index.isUnique() && !index.isUsable(this.view)
 					&& this.changes.stream().anyMatch((change) -> addsIndexKey(index, change))) {
 				throw index.refusal();
 			}

@@ -18,6 +18,7 @@ import dev.viewstamped.internal.protocol.state.Cursor;
 import dev.viewstamped.internal.protocol.state.Tree;
 import dev.viewstamped.internal.protocol.state.WriteSetWriter;
 import dev.viewstamped.internal.spi.HandlerRefusal;
+import dev.viewstamped.internal.spi.log.UserText;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -266,7 +267,7 @@ final class ManagedMap<V> {
 		}
 		catch (IllegalArgumentException ex) {
 			throw new LossyValueException("The value of key '%s' in '%s' cannot be stored: %s"
-				.formatted(this.map.keyCodec().decode(key), this.map.name(), ex.getMessage()), ex);
+				.formatted(UserText.of(this.map.keyCodec().decode(key)), this.map.name(), ex.getMessage()), ex);
 		}
 	}
 

@@ -19,6 +19,7 @@ import dev.viewstamped.internal.map.key.KeyCodec;
 import dev.viewstamped.internal.map.key.KeyRange;
 import dev.viewstamped.internal.map.key.Partition;
 import dev.viewstamped.internal.spi.HandlerRefusal;
+import dev.viewstamped.internal.spi.log.UserText;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.util.Assert;
@@ -91,7 +92,11 @@ public final class MapIndex<I, K, V> implements ReplicatedIndex<I, K, V> {
 	@Override
 	public boolean isComplete() {
 		StateView view = this.map.forReading();
-		return phase(viewOf(view, partition())) == Phase.COMPLETE;
+		return isUsable(viewOf(view, partition()));
+	}
+
+	boolean isUsable(StateView view) {
+		return phase(view) == Phase.COMPLETE && !this.map.indexGuard().refuses(this, view);
 	}
 
 	@Override
@@ -148,7 +153,7 @@ public final class MapIndex<I, K, V> implements ReplicatedIndex<I, K, V> {
 	 */
 	HandlerRefusal refusal() {
 		return new HandlerRefusal(
-				("The %s is not complete yet. It is built when the primary runs a release that "
+				("The %s is not complete yet, or its function has changed. It is built when the primary runs a release that "
 						+ "declares it. Retry later, and see /actuator/vr/indexes for the progress")
 					.formatted(this),
 				CommandRejectedException.Reason.INDEX_INCOMPLETE);
@@ -176,7 +181,7 @@ public final class MapIndex<I, K, V> implements ReplicatedIndex<I, K, V> {
 		KeyRange selected = (partition != null) ? IndexTree.within(partition.prefix(), positions) : positions;
 		return new SelectedRange<>(this.map, selected, (root, range) -> {
 			StateView view = viewOf(root, partition);
-			if (phase(view) != Phase.COMPLETE) {
+			if (!isUsable(view)) {
 				throw refusal();
 			}
 			return view.scan(this, range);
@@ -222,8 +227,9 @@ public final class MapIndex<I, K, V> implements ReplicatedIndex<I, K, V> {
 			byte[] other = tree.find(indexKey, (owner) -> !Arrays.equals(owner, key) && isLive.test(owner));
 			if (other != null) {
 				throw new UniqueIndexViolationException(this.map.name(), this.name,
-						"The entries with the keys '%s' and '%s' have the same value in the %s"
-							.formatted(this.map.keyCodec().decode(other), this.map.keyCodec().decode(key), this));
+						"The entries with the keys '%s' and '%s' have the same value in the %s".formatted(
+								UserText.of(this.map.keyCodec().decode(other)),
+								UserText.of(this.map.keyCodec().decode(key)), this));
 			}
 		}
 	}

@@ -7,6 +7,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 import dev.viewstamped.CallerContext;
+import dev.viewstamped.CommandRejectedException.Reason;
 import dev.viewstamped.internal.map.key.KeyRange;
 import dev.viewstamped.internal.map.key.Partition;
 import dev.viewstamped.internal.protocol.model.Versions;
@@ -15,6 +16,10 @@ import dev.viewstamped.internal.protocol.state.MergedCursor;
 import dev.viewstamped.internal.protocol.state.PageTree;
 import dev.viewstamped.internal.protocol.state.ReadSnapshot;
 import dev.viewstamped.internal.protocol.state.Tree;
+import dev.viewstamped.internal.spi.HandlerRefusal;
+import dev.viewstamped.internal.spi.log.UserText;
+import dev.viewstamped.internal.support.HeapGauge;
+import dev.viewstamped.internal.support.OversizedChangesException;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.util.Assert;
@@ -36,6 +41,8 @@ public class StateView {
 	private final Versions versions;
 
 	private final @Nullable ReadSnapshot snapshot;
+
+	private final ReadMeter meter = new ReadMeter(HeapGauge.JVM);
 
 	private Scope scope = Scope.GLOBAL;
 
@@ -69,6 +76,13 @@ public class StateView {
 		this.state = state;
 		this.timeNanos = timeNanos;
 		this.versions = versions;
+	}
+
+	/** Return a view of the same snapshot for another read. */
+	public final StateView forAnotherRead() {
+		StateView view = new StateView(this.state, this.snapshot, this.timeNanos, this.versions);
+		view.restrictTo(this.scope);
+		return view;
 	}
 
 	public final void restrictTo(Scope newScope) {
@@ -173,7 +187,8 @@ public class StateView {
 
 	<V> @Nullable V get(TypedMap<?, V> map, byte[] key) {
 		byte[] value = tree(map.name()).get(key);
-		return (value != null && !expiry(map).isExpired(key)) ? decode(map, key, value) : null;
+		return (value != null && !expiry(map).isExpired(key)) ? counted(map, decode(map, key, value), value.length)
+				: null;
 	}
 
 	/**
@@ -212,12 +227,25 @@ public class StateView {
 	}
 
 	<V> V valueOf(TypedMap<?, V> map, byte[] key, byte[] value) {
-		return decode(map, key, value);
+		return counted(map, decode(map, key, value), value.length);
+	}
+
+	/** Return a decoded key or value, unless the call keeps too many. */
+	final <T> T counted(TypedMap<?, ?> map, T decoded, int encodedBytes) {
+		if (this.root.meter.add(decoded, encodedBytes)) {
+			return decoded;
+		}
+		String problem = ("it would exhaust the heap with what it keeps of '%s', after reading %s MB. "
+				+ "Read the entries in pages, with page(cursor, size)")
+			.formatted(map.name(), this.root.meter.bytes() >> 20);
+		throw (this.root instanceof UnitOfWork work && !work.isReadOnly()) ? new OversizedChangesException(problem)
+				: new HandlerRefusal("The read was ended, because " + problem, Reason.TOO_LARGE);
 	}
 
 	<V> V valueAt(TypedMap<?, V> map, MergedCursor<?> cursor) {
 		try {
-			return cursor.stored(map.valueCodec());
+			return cursor
+				.stored((bytes, start, end) -> counted(map, map.valueCodec().decode(bytes, start, end), end - start));
 		}
 		catch (IllegalArgumentException ex) {
 			throw unreadable(map, cursor.key(), ex);
@@ -236,7 +264,7 @@ public class StateView {
 	static IllegalStateException unreadable(TypedMap<?, ?> map, byte[] key, IllegalArgumentException cause) {
 		return new IllegalStateException(("The value of key '%s' in '%s' cannot be read: %s. "
 				+ "The value is still stored, and a release with compatible classes can read it")
-			.formatted(map.keyCodec().decode(key), map.name(), cause.getMessage()), cause);
+			.formatted(UserText.of(map.keyCodec().decode(key)), map.name(), cause.getMessage()), cause);
 	}
 
 	/**

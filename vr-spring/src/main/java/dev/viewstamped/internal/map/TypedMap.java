@@ -52,6 +52,8 @@ public sealed class TypedMap<K, V> implements ReplicatedMap<K, V> permits TypedP
 
 	private final KeyGuard keyGuard;
 
+	private final IndexGuard indexGuard = new IndexGuard(this);
+
 	private final List<MapIndex<?, K, V>> indexes = new CopyOnWriteArrayList<>();
 
 	private volatile List<Migration<?, ?>> migrations = List.of();
@@ -211,6 +213,10 @@ public sealed class TypedMap<K, V> implements ReplicatedMap<K, V> permits TypedP
 
 	int partitionOffset() {
 		return this.partitionOffset;
+	}
+
+	public IndexGuard indexGuard() {
+		return this.indexGuard;
 	}
 
 	/**

@@ -42,10 +42,10 @@ public final class HandlerAdvisor extends StaticMethodMatcherPointcutAdvisor imp
 	@Override
 	public boolean matches(Method method, Class<?> targetClass) {
 		Method specific = HandlerMethods.mostSpecific(method, targetClass);
-		// Skip methods that take a CommandContext. Only a running command has one to
-		// pass, so their calls are never sent to the group
+		// Calls that take a CommandContext are never sent, but their key must be honored
 		return HandlerSignature.isHandler(specific)
-				&& !List.of(method.getParameterTypes()).contains(CommandContext.class);
+				&& (!List.of(method.getParameterTypes()).contains(CommandContext.class)
+						|| HandlerSignature.takesKeyedObject(specific, targetClass));
 	}
 
 	/**

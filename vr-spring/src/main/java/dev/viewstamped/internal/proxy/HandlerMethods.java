@@ -27,8 +27,8 @@ final class HandlerMethods {
 
 	/**
 	 * Return the handler methods of a class.
-	 * @return all of them, or none if they all take a command or query object, because
-	 * the class then needs no proxy
+	 * @return all of them, or none if they all take a command or query object, and no key
+	 * needs a proxy
 	 */
 	static List<Method> toProxy(Class<?> type) {
 		return CACHE.computeIfAbsent(type, HandlerMethods::find);
@@ -39,7 +39,13 @@ final class HandlerMethods {
 			.flatMap((annotation) -> BeanMethod.annotatedMethods(type, annotation).stream())
 			.sorted(Comparator.comparing(Method::toGenericString))
 			.toList();
-		return methods.stream().allMatch((method) -> HandlerSignature.takesObject(method, type)) ? List.of() : methods;
+		if (!methods.stream().allMatch((method) -> HandlerSignature.takesObject(method, type))) {
+			return methods;
+		}
+		// Only a proxy sees the key when another handler makes the call
+		boolean keyed = methods.stream().anyMatch((method) -> HandlerSignature.takesKeyedObject(method, type));
+		return (keyed && methods.stream().allMatch((method) -> ProxyTypePostProcessor.isOverridable(method, type)))
+				? methods : List.of();
 	}
 
 	/**

@@ -65,6 +65,10 @@ public final class ProxyTypePostProcessor implements MergedBeanDefinitionPostPro
 			.anyMatch((declared) -> HandlerMethods.mostSpecific(declared, type).equals(method));
 	}
 
+	static boolean isOverridable(Method method, Class<?> type) {
+		return (method.getModifiers() & (Modifier.PRIVATE | Modifier.STATIC)) == 0 && obstacle(method, type) == null;
+	}
+
 	/**
 	 * Return why a subclass cannot override the method, or {@code null} if it can.
 	 */

@@ -28,7 +28,7 @@ public final class RollbackAdvisor extends StaticMethodMatcherPointcutAdvisor {
 
 	public RollbackAdvisor(CurrentHandler current) {
 		super((MethodInterceptor) (invocation) -> current.isRunningCommand()
-				? ((CallContext) current.command()).rollback().run(invocation) : invocation.proceed());
+				? ((CallContext) current.command()).rollback().run(invocation::proceed) : invocation.proceed());
 	}
 
 	@Override

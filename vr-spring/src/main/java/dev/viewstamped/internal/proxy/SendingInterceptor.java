@@ -9,6 +9,8 @@ import java.util.function.Supplier;
 import dev.viewstamped.internal.group.ReplicaGroup;
 import dev.viewstamped.internal.handler.HandlerKind;
 import dev.viewstamped.internal.handler.HandlerSignature;
+import dev.viewstamped.internal.handler.MessageType;
+import dev.viewstamped.internal.handler.execution.CallContext;
 import dev.viewstamped.internal.map.CurrentHandler;
 import dev.viewstamped.internal.spi.CandidateBean;
 import org.aopalliance.intercept.MethodInterceptor;
@@ -38,24 +40,27 @@ final class SendingInterceptor implements MethodInterceptor {
 	public @Nullable Object invoke(MethodInvocation invocation) throws Throwable {
 		ReplicaGroup group = this.group.get();
 		CurrentHandler current = group.maps().handlers();
-		if (current.isRunningCommand() && !group.template().validates()) {
-			return invocation.proceed();
-		}
 		Object target = Objects.requireNonNull(invocation.getThis());
 		HandlerSignature signature = signatureOf(invocation.getMethod(), target);
+		MessageType type = signature.type();
+		@Nullable Object[] arguments = invocation.getArguments();
 		if (!current.isRunning()) {
-			return group.template().invoke(signature, target, invocation.getArguments());
+			// A record is sent only by VrOperations, whether or not its bean has a proxy
+			return type.isArguments() ? group.template().invoke(signature, target, arguments) : invocation.proceed();
 		}
-		if (signature.type().kind() == HandlerKind.COMMAND && !current.isRunningCommand()) {
+		if (type.kind() == HandlerKind.COMMAND && !current.isRunningCommand()) {
 			throw new IllegalStateException(("The command '%s' cannot be called inside a query or a read, which cannot "
 					+ "change the state. Call it afterwards, or make the caller a @ReplicatedCommand")
 				.formatted(signature.name()));
 		}
 		// Validate only nested calls. The outermost call was validated before it was sent
-		if (!current.isExecuting(signature.name())) {
-			group.template().validate(signature, target, invocation.getArguments());
+		if (group.template().validates() && !current.isExecuting(signature.name())) {
+			group.template().validate(signature, target, arguments);
 		}
-		return invocation.proceed();
+		Object message = type.isArguments() ? arguments : arguments[0];
+		return (type.key() != null && message != null)
+				? ((CallContext) current.command()).join(signature, message, invocation::proceed)
+				: invocation.proceed();
 	}
 
 	private HandlerSignature signatureOf(Method method, Object target) {

@@ -5,7 +5,6 @@ import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
@@ -13,6 +12,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 import dev.viewstamped.VrException;
+import dev.viewstamped.internal.spi.thread.Futures;
 import dev.viewstamped.internal.thread.ThreadScopedValue;
 import org.jspecify.annotations.Nullable;
 
@@ -85,7 +85,7 @@ public abstract class CallRetry {
 		AtomicBoolean awaited = new AtomicBoolean(true);
 		CompletableFuture<T> reply = command.apply(awaited::get);
 		try {
-			reply.get(timeout.toNanos(), TimeUnit.NANOSECONDS);
+			Futures.get(reply, timeout.toNanos());
 		}
 		catch (TimeoutException _) {
 			retry.awaitReply(reply);

@@ -50,6 +50,13 @@ public interface GroupExtension {
 	}
 
 	/**
+	 * Suspend or resume the background work, as a test framework does for a context that
+	 * it has cached.
+	 */
+	default void setPaused(boolean paused) {
+	}
+
+	/**
 	 * Abandon all work without waiting, because the group was killed. A call to
 	 * {@link #stop()} follows.
 	 */

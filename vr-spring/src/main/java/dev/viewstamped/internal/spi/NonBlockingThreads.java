@@ -3,6 +3,7 @@ package dev.viewstamped.internal.spi;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 
+import dev.viewstamped.internal.spi.log.UserText;
 import reactor.core.scheduler.Schedulers;
 
 import org.springframework.util.ClassUtils;
@@ -41,7 +42,7 @@ public final class NonBlockingThreads {
 			throw new IllegalStateException(("The %s '%s' was not called, because it would block the thread %s. "
 					+ "Use ReactiveVrOperations: execute() and query() for a command or query object, "
 					+ "and call() for an annotated method, a read or a lock")
-				.formatted(kind, name, Thread.currentThread().getName()));
+				.formatted(kind, UserText.of(name), Thread.currentThread().getName()));
 		}
 	}
 

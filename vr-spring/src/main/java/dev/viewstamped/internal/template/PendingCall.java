@@ -20,6 +20,7 @@ import dev.viewstamped.internal.handler.failure.Violations;
 import dev.viewstamped.internal.spi.log.NonBlockingLog;
 import dev.viewstamped.internal.support.LibraryNames;
 import org.apache.commons.logging.Log;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Client-side handle for an in-flight command or query. Delivers the result, either by
@@ -43,6 +44,8 @@ final class PendingCall<A, T> {
 
 	private final long startedNanos = System.nanoTime();
 
+	private RequestThreads.Wait wait = RequestThreads.Wait.UNCOUNTED;
+
 	private final CompletableFuture<A> reply;
 
 	private final Function<A, T> result;
@@ -50,20 +53,24 @@ final class PendingCall<A, T> {
 	/**
 	 * Start a call. The caller must then invoke either {@link #future} or {@link #await}.
 	 * @param scope is closed when the call has an outcome
+	 * @param requests counts the call and may refuse it, unless it is exempt
 	 * @param start submits the call to the client; an exception from it fails the call
 	 */
 	PendingCall(HandlerKind kind, String name, CommandObserver observer, CallScope scope,
-			Supplier<CompletableFuture<A>> start, Function<A, T> result) {
+			@Nullable WaitingRequests requests, Supplier<CompletableFuture<A>> start, Function<A, T> result) {
 		this.kind = kind;
 		this.name = name;
 		this.observer = observer;
 		this.scope = scope;
-		this.reply = replyOf(start);
+		this.reply = replyOf(requests, start);
 		this.result = result;
 	}
 
-	private static <A> CompletableFuture<A> replyOf(Supplier<CompletableFuture<A>> start) {
+	private CompletableFuture<A> replyOf(@Nullable WaitingRequests requests, Supplier<CompletableFuture<A>> start) {
 		try {
+			if (requests != null) {
+				this.wait = requests.enter(this.name);
+			}
 			return start.get();
 		}
 		catch (RuntimeException ex) {
@@ -174,6 +181,7 @@ final class PendingCall<A, T> {
 	}
 
 	private void observe(String outcome) {
+		this.wait.end();
 		this.scope.close();
 		try {
 			this.observer.completed(this.name, outcome, System.nanoTime() - this.startedNanos);

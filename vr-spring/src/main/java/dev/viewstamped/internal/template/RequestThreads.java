@@ -69,7 +69,9 @@ public final class RequestThreads {
 		}
 		long startNanos = this.nanoTime.getAsLong();
 		if (mustRefuse(name, startNanos)) {
-			throw new Refusal(name, this.limit);
+			throw new Refusal(
+					"The call '%s' was not sent and was not applied, because slow calls already block %s request threads of this instance. Try again later"
+						.formatted(name, this.limit));
 		}
 		boolean crowded = this.blocked.incrementAndGet() > this.limit / 2;
 		return () -> {
@@ -102,11 +104,10 @@ public final class RequestThreads {
 	}
 
 	@SuppressWarnings("serial")
-	private static final class Refusal extends CommandRejectedException {
+	static final class Refusal extends CommandRejectedException {
 
-		Refusal(String name, int limit) {
-			super("The call '%s' was not sent and was not applied, because slow calls already block %s request threads of this instance. Try again later"
-				.formatted(name, limit), true);
+		Refusal(String message) {
+			super(message, true);
 		}
 
 	}

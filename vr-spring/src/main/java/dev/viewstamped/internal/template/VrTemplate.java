@@ -92,6 +92,8 @@ public class VrTemplate implements VrOperations {
 
 	private final RequestThreads requestThreads;
 
+	private final WaitingRequests waitingRequests = new WaitingRequests();
+
 	/**
 	 * Create a template.
 	 * @param router sends each call to its group
@@ -123,6 +125,10 @@ public class VrTemplate implements VrOperations {
 
 	public RequestThreads requestThreads() {
 		return this.requestThreads;
+	}
+
+	public WaitingRequests waitingRequests() {
+		return this.waitingRequests;
 	}
 
 	public boolean validates() {
@@ -265,7 +271,8 @@ public class VrTemplate implements VrOperations {
 	private QueryReply awaitReply(String name, byte[] query, Consistency consistency, @Nullable ReadToken after,
 			Duration timeout) {
 		return new PendingCall<QueryReply, QueryReply>(HandlerKind.QUERY, name, this.observer, CallScope.NONE,
-				() -> this.router.local().query(name, query, consistency, after, timeout, true), Function.identity())
+				this.waitingRequests, () -> this.router.local().query(name, query, consistency, after, timeout, true),
+				Function.identity())
 			.await(this.threads, timeout.plus(MARGIN));
 	}
 
@@ -363,7 +370,7 @@ public class VrTemplate implements VrOperations {
 	}
 
 	private <A, T> PendingCall<A, T> refused(Call call, RuntimeException reason) {
-		return new PendingCall<>(call.kind(), call.name(), this.observer, CallScope.NONE,
+		return new PendingCall<>(call.kind(), call.name(), this.observer, CallScope.NONE, null,
 				() -> CompletableFuture.<A>failedFuture(reason), (_) -> {
 					throw reason;
 				});
@@ -398,13 +405,16 @@ public class VrTemplate implements VrOperations {
 		Footprint footprint = call.type().partitions().footprintOf(call.name(), call.message());
 		OutgoingCall outgoing = this.propagation.send(call.kind(), call.name());
 		byte[] payload = encode(outgoing, call.name(), call.type(), call.message());
-		return new PendingCall<>(call.kind(), call.name(), this.observer, outgoing.scope(), () -> {
-			if (call.method() == null) {
-				this.registry.checkName(call.kind(), call.message().getClass(), call.name());
-			}
-			PayloadMapper.checkSize(call.kind(), call.name(), payload, this.maxCommandBytes);
-			return transmit.apply(payload, footprint);
-		}, result);
+		// A long poll waits for an event, and an essential call ends the waits of others
+		boolean counted = !(call.message() instanceof LongPoll || call.message() instanceof Essential);
+		return new PendingCall<>(call.kind(), call.name(), this.observer, outgoing.scope(),
+				counted ? this.waitingRequests : null, () -> {
+					if (call.method() == null) {
+						this.registry.checkName(call.kind(), call.message().getClass(), call.name());
+					}
+					PayloadMapper.checkSize(call.kind(), call.name(), payload, this.maxCommandBytes);
+					return transmit.apply(payload, footprint);
+				}, result);
 	}
 
 	private <R extends @Nullable Object> CommandResult<R> result(String name, MessageType type, Reply reply) {

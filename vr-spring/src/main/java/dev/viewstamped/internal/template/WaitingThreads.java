@@ -9,6 +9,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 
+import dev.viewstamped.internal.spi.thread.Futures;
+
 /**
  * Blocks calling threads on futures, and enforces their timeouts with one shared periodic
  * timer. A coarse timer is sufficient, because the futures normally time out by
@@ -49,7 +51,7 @@ final class WaitingThreads {
 		this.deadlines.put(future, System.nanoTime() + timeout.toNanos());
 		scheduleCheck(SHORT_PERIOD_NANOS);
 		try {
-			return future.get();
+			return Futures.get(future);
 		}
 		catch (ExecutionException ex) {
 			if (ex.getCause() instanceof TimeoutException timedOut) {

@@ -4,6 +4,8 @@ import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
+import org.jspecify.annotations.Nullable;
+
 /**
  * Drains HTTP keep-alive connections before shutdown by adding {@code Connection: close}
  * to each response. Otherwise the web server would close the connections as it stops,
@@ -40,17 +42,24 @@ public final class ConnectionDrain {
 
 	/**
 	 * Count a request.
-	 * @param upgrade whether the request asks to keep its connection for another protocol
-	 * @param closeConnection adds {@code Connection: close} to the response
+	 * @param protocol the {@code Upgrade} header of the request, if it has one
+	 * @param closeConnection adds {@code Connection: close} to the response, or is
+	 * {@code null} if the protocol forbids that header, as HTTP/2 does
 	 * @return the callback to run once when the request has ended
 	 */
-	Runnable onRequest(boolean upgrade, Runnable closeConnection) {
-		if (this.draining && !upgrade) {
+	Runnable onRequest(@Nullable String protocol, @Nullable Runnable closeConnection) {
+		// The JDK's client offers h2c with every ordinary request
+		boolean upgrade = protocol != null && !protocol.equalsIgnoreCase("h2c");
+		if (this.draining && !upgrade && closeConnection != null) {
 			closeConnection.run();
 			return this.closing.begin();
 		}
 		return upgrade ? () -> {
 		} : this.persistent.begin();
+	}
+
+	public int openRequests() {
+		return this.persistent.inFlight.get() + this.closing.inFlight.get();
 	}
 
 	/**

@@ -29,8 +29,9 @@ public final class DrainFilter implements Filter, Ordered {
 	@Override
 	public void doFilter(ServletRequest request, ServletResponse response, FilterChain chain)
 			throws IOException, ServletException {
-		Runnable end = this.drain.onRequest(((HttpServletRequest) request).getHeader(HttpHeaders.UPGRADE) != null,
-				() -> ((HttpServletResponse) response).setHeader(HttpHeaders.CONNECTION, "close"));
+		Runnable end = this.drain.onRequest(((HttpServletRequest) request).getHeader(HttpHeaders.UPGRADE),
+				isHttp1(request) ? () -> ((HttpServletResponse) response).setHeader(HttpHeaders.CONNECTION, "close")
+						: null);
 		try {
 			chain.doFilter(request, response);
 		}
@@ -42,6 +43,11 @@ public final class DrainFilter implements Filter, Ordered {
 				end.run();
 			}
 		}
+	}
+
+	/** Return whether a request of the Servlet API, or any other, may be HTTP/1. */
+	static boolean isHttp1(Object request) {
+		return !(request instanceof ServletRequest servlet) || servlet.getProtocol().startsWith("HTTP/1");
 	}
 
 	@Override

@@ -125,7 +125,7 @@ public final class ReactiveExchange implements Exchange {
 		ServerHttpResponse response = this.exchange.getResponse();
 		response.setStatusCode(HttpStatusCode.valueOf(status));
 		response.getHeaders().putAll(headers);
-		if (!complete) {
+		if (!complete && DrainWebFilter.mayClose(this.exchange)) {
 			response.getHeaders().setConnection("close");
 		}
 		this.content.success(DataBufferUtils.readByteChannel(this.pipe::source, response.bufferFactory(), BUFFER_BYTES)

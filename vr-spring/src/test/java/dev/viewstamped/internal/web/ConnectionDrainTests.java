@@ -37,6 +37,14 @@ class ConnectionDrainTests {
 	}
 
 	@Test
+	void requestThatOffersHttp2CountsAsAnOrdinaryOne() {
+		this.request.addHeader("Upgrade", "h2c");
+		this.drain.start();
+		filter((_, _) -> assertThat(this.drain.openRequests()).isOne());
+		assertThat(this.response.getHeader("Connection")).isEqualTo("close");
+	}
+
+	@Test
 	void peerConnectionIsAcceptedDuringDrain() throws Exception {
 		this.request.addHeader("Upgrade", "websocket");
 		this.drain.start();

@@ -1,5 +1,7 @@
 package dev.viewstamped.messaging.autoconfigure;
 
+import java.lang.reflect.Method;
+
 import dev.viewstamped.GroupMonitor;
 import dev.viewstamped.internal.feature.messaging.Broker;
 import dev.viewstamped.messaging.ListenerContainerConfigurer;
@@ -7,6 +9,10 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
+import org.springframework.amqp.listener.adapter.HandlerAdapter;
+import org.springframework.amqp.rabbit.listener.SimpleMessageListenerContainer;
+import org.springframework.amqp.rabbit.listener.adapter.MessagingMessageListenerAdapter;
+import org.springframework.aop.support.AopUtils;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.test.context.FilteredClassLoader;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
@@ -14,6 +20,7 @@ import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.jms.annotation.JmsListener;
 import org.springframework.jms.listener.DefaultMessageListenerContainer;
+import org.springframework.messaging.handler.invocation.InvocableHandlerMethod;
 import org.springframework.scheduling.annotation.Async;
 import org.springframework.scheduling.annotation.EnableAsync;
 
@@ -46,6 +53,21 @@ class VrMessagingAutoConfigurationTests {
 	void backsOffForOwnConfigurer() {
 		this.runner.withBean(ListenerContainerConfigurer.class, () -> mock(ListenerContainerConfigurer.class))
 			.run((context) -> assertThat(context).doesNotHaveBean(Broker.class));
+	}
+
+	@Test
+	void rabbitContainerStillKnowsHowItsAdapterSettlesMessages() {
+		this.runner.run((context) -> {
+			Method method = Listeners.class.getDeclaredMethod("now", String.class);
+			SimpleMessageListenerContainer container = new SimpleMessageListenerContainer();
+			MessagingMessageListenerAdapter listener = new MessagingMessageListenerAdapter(new Listeners(), method);
+			listener.setHandlerAdapter(new HandlerAdapter(new InvocableHandlerMethod(new Listeners(), method)));
+			container.setMessageListener(listener);
+			context.getBean(ListenerContainerConfigurer.class).configure(container);
+			assertThat(AopUtils.isAopProxy(container.getMessageListener())).isTrue();
+			assertThat(container.getMessageListener()).isInstanceOfSatisfying(MessagingMessageListenerAdapter.class,
+					(adapter) -> assertThat(adapter.maySettleDelivery()).isFalse());
+		});
 	}
 
 	@Test

@@ -51,7 +51,7 @@ class DiscriminatorTests {
 		byte[] json = payments.encode(new Card("card", 5));
 		assertThat(json).asString().isEqualTo("{\"payment_kind\":\"card\",\"cents\":5}");
 		assertThat(payments.encode(new Card(null, 5))).isEqualTo(json);
-		assertThat(payments.decodeAll(json)).isEqualTo(new Card("card", 5));
+		assertThat(payments.decode(json)).isEqualTo(new Card("card", 5));
 	}
 
 	@Test

@@ -116,7 +116,7 @@ class OtherFormTests {
 	void ignoredPropertyIsNoLossInAnyPosition() {
 		byte[] json = "{\"first\":1,\"kept\":2,\"last\":3}".getBytes(StandardCharsets.UTF_8);
 		MAPPERS.forEach(
-				(mapper) -> assertThat(ValueCodec.of(Reduced.class, mapper).decodeAll(json)).isEqualTo(new Reduced(2)));
+				(mapper) -> assertThat(ValueCodec.of(Reduced.class, mapper).decode(json)).isEqualTo(new Reduced(2)));
 	}
 
 	private static void assertUnreadable(String sample, String json) {

@@ -52,7 +52,7 @@ class ValueFormatTests {
 	void recordedFormIsRead(Sample sample) {
 		for (JsonMapper mapper : MAPPERS) {
 			Object read = ValueCodec.of(sample.type(), mapper)
-				.decodeAll(REFERENCE.form(sample.name()).getBytes(StandardCharsets.UTF_8));
+				.decode(REFERENCE.form(sample.name()).getBytes(StandardCharsets.UTF_8));
 			assertThat(read).matches(sample::isSameAs);
 		}
 	}

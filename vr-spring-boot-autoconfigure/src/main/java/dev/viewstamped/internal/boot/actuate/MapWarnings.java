@@ -93,6 +93,8 @@ public final class MapWarnings {
 	public @Nullable String obstacle() {
 		String keys = this.maps.keyWatch().problem();
 		String problem = (keys != null) ? keys : missingMigration();
+		problem = (problem != null) ? problem
+				: this.group.extension(ReleaseCheck.class).map(ReleaseCheck::obstacle).orElse(null);
 		return (problem != null) ? problem : awaitedIndex();
 	}
 

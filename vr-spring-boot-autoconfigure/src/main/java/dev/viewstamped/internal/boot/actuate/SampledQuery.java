@@ -12,6 +12,7 @@ import dev.viewstamped.VrException;
 import dev.viewstamped.internal.group.ReplicaGroup;
 import dev.viewstamped.internal.spi.Stage;
 import dev.viewstamped.internal.spi.log.NonBlockingLog;
+import dev.viewstamped.internal.spi.thread.Futures;
 import org.apache.commons.logging.Log;
 import org.jspecify.annotations.Nullable;
 
@@ -58,7 +59,7 @@ public final class SampledQuery<R> {
 				this.call = this.group.operations().submitQuery(this.query, ReadOptions.stale());
 			}
 			long leftNanos = INTERVAL_NANOS - (System.nanoTime() - this.sentNanos);
-			this.latest = this.call.get(leftNanos, TimeUnit.NANOSECONDS).value();
+			this.latest = Futures.get(this.call, leftNanos).value();
 		}
 		catch (TimeoutException _) {
 			logger.debug("Using the previous result of " + this.query + ", because the replica has not responded yet");

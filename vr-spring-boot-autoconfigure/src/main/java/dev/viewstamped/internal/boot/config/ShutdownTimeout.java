@@ -10,8 +10,6 @@ import org.springframework.core.env.Environment;
 /**
  * Determines how long the library waits for running work on shutdown, before it stops the
  * replica. The timeout covers the await-termination periods of Spring's task executors.
- * Their own wait comes too late for work that needs the group, for example to release a
- * lock, because the replica has stopped by then.
  */
 public final class ShutdownTimeout {
 

@@ -36,7 +36,7 @@ public final class MapConfiguration {
 			if (!group.hasFullReplica()) {
 				return null;
 			}
-			return new ReleaseCheck(group.maps(), group.operations(), group.monitor(),
+			return new ReleaseCheck(group.service(), group.operations(), group.monitor(),
 					() -> group.node().report().replica(), group.replica()::onStateChecked, group.threads());
 		};
 	}

@@ -2,8 +2,11 @@ package dev.viewstamped.internal.boot.feature;
 
 import dev.viewstamped.internal.boot.context.EligibilityReporter;
 import dev.viewstamped.internal.boot.context.GroupReadyPublisher;
+import dev.viewstamped.internal.boot.context.KeepAlive;
 import dev.viewstamped.internal.group.BuiltInFeature;
 
+import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnNotWebApplication;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -21,6 +24,15 @@ public final class ReadinessConfiguration {
 	BuiltInFeature vrEligibilityExtension(ApplicationContext context) {
 		return (group) -> group.isWitness() ? null
 				: new EligibilityReporter(group.hasReplica() ? group.replica() : null, group.threads(), context);
+	}
+
+	/** It starts first and stops last, so that the JVM outlasts the group's own stop. */
+	@Bean
+	@Order(0)
+	@ConditionalOnNotWebApplication
+	@ConditionalOnBooleanProperty(name = "spring.main.keep-alive", matchIfMissing = true)
+	BuiltInFeature vrKeepAliveExtension() {
+		return KeepAlive::new;
 	}
 
 	@Bean

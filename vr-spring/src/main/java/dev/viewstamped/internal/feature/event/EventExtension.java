@@ -57,6 +57,8 @@ public final class EventExtension implements GroupExtension {
 
 	private boolean killed;
 
+	private volatile boolean paused;
+
 	/**
 	 * Create the extension.
 	 * @param serving tells whether the group has been started, and neither stopped nor
@@ -73,7 +75,7 @@ public final class EventExtension implements GroupExtension {
 		this.handlers.add(new RemoteSubscriptions(maps, changes, recent));
 		Outbox outbox = (settings.replica() != null) ? new Outbox(maps, settings.maxParked()) : null;
 		this.listeners = new EventListeners(maps, service, EventPublisher.plugInto(service), recent, outbox,
-				calls.routed(), locks, () -> node.monitor().status().isPrimary(), threads);
+				calls.routed(), locks, () -> !this.paused && node.monitor().status().isPrimary(), threads);
 		this.pollers = new ChangePollers(calls, maps, recent, threads, settings.replica() == null);
 		this.node = node;
 		this.serving = serving;
@@ -200,6 +202,12 @@ public final class EventExtension implements GroupExtension {
 		if (this.listeners.hasSubscribers()) {
 			this.pollers.start();
 		}
+	}
+
+	@Override
+	public void setPaused(boolean paused) {
+		this.paused = paused;
+		this.listeners.setPaused(paused);
 	}
 
 	@Override

@@ -204,6 +204,13 @@ final class EventListeners {
 		});
 	}
 
+	void setPaused(boolean paused) {
+		if (this.listenerThreads != null) {
+			this.listenerThreads.setPaused(paused);
+		}
+		wakeDeliveries();
+	}
+
 	void wakeDeliveries() {
 		this.deliveries.values().forEach(OutboxDelivery::wake);
 	}

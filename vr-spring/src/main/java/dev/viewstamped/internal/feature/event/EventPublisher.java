@@ -117,15 +117,6 @@ public final class EventPublisher implements Publisher {
 		return codecFor(type, event).decode(event.json().getBytes(StandardCharsets.UTF_8));
 	}
 
-	/**
-	 * Variant of {@link #read} that fails if the JSON has a property that this release
-	 * does not know. An outbox event is deleted after delivery, so that data would be
-	 * lost.
-	 */
-	Object readAll(Class<?> type, Event event) {
-		return codecFor(type, event).decodeAll(event.json().getBytes(StandardCharsets.UTF_8));
-	}
-
 	private ValueCodec<Object> codecFor(Class<?> type, Event event) {
 		Class<?> own = classOf(event);
 		Class<?> target = (own != null && type.isAssignableFrom(own)) ? own : type;

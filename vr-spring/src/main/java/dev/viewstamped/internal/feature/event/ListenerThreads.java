@@ -40,6 +40,8 @@ final class ListenerThreads {
 
 	private volatile boolean stopped;
 
+	private volatile boolean paused;
+
 	ListenerThreads(List<Subscriber> subscribers, ChangeRings rings, GroupThreads threads) {
 		this.subscribers = subscribers;
 		this.rings = rings;
@@ -49,6 +51,10 @@ final class ListenerThreads {
 
 	void start() {
 		this.thread.start();
+	}
+
+	void setPaused(boolean paused) {
+		this.paused = paused;
 	}
 
 	private void dispatch() {
@@ -62,7 +68,7 @@ final class ListenerThreads {
 
 			for (Subscriber subscriber : this.subscribers) {
 
-				if (subscriber.isDue()) {
+				if (!this.paused && subscriber.isDue()) {
 					subscriber.markQueued();
 					this.due.add(subscriber);
 				}

@@ -146,10 +146,10 @@ final class OutboxDelivery implements Runnable {
 
 	/**
 	 * Deserialize an event for the listener.
-	 * @throws IllegalArgumentException if this release cannot read all of the event
+	 * @throws IllegalArgumentException if this release cannot read the event
 	 */
 	Object decode(StoredEvent stored) {
-		return this.publisher.readAll(this.listener.eventClass(), stored.event());
+		return this.publisher.read(this.listener.eventClass(), stored.event());
 	}
 
 	/**

@@ -1,11 +1,13 @@
 package dev.viewstamped.internal.feature.idempotency;
 
+import java.lang.ScopedValue.CallableOp;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.UUID;
@@ -18,6 +20,7 @@ import dev.viewstamped.CommandRejectedException.Reason;
 import dev.viewstamped.IdempotencyKey;
 import dev.viewstamped.IdempotencyKeyReusedException;
 import dev.viewstamped.internal.handler.Handler;
+import dev.viewstamped.internal.handler.HandlerSignature;
 import dev.viewstamped.internal.handler.KeyDeclaration;
 import dev.viewstamped.internal.handler.PayloadMapper;
 import dev.viewstamped.internal.handler.execution.CallContext;
@@ -25,7 +28,9 @@ import dev.viewstamped.internal.handler.execution.CallIds;
 import dev.viewstamped.internal.handler.execution.ChangeFeed;
 import dev.viewstamped.internal.handler.execution.Deduplicator;
 import dev.viewstamped.internal.handler.execution.ServiceStateMachine;
+import dev.viewstamped.internal.json.UnreadableJsonException;
 import dev.viewstamped.internal.map.ExpiryTimes;
+import dev.viewstamped.internal.map.Footprint;
 import dev.viewstamped.internal.map.ReplicatedMaps;
 import dev.viewstamped.internal.map.StateView;
 import dev.viewstamped.internal.map.TypedMap;
@@ -36,8 +41,6 @@ import dev.viewstamped.internal.spi.HandlerRefusal;
 import dev.viewstamped.internal.spi.log.NonBlockingLog;
 import org.apache.commons.logging.Log;
 import org.jspecify.annotations.Nullable;
-
-import org.springframework.util.Assert;
 
 /**
  * Runs the commands that have an {@link IdempotencyKey}, and remembers their results in a
@@ -107,9 +110,53 @@ public final class IdempotencyStore implements Deduplicator {
 			checkNoKeyIsIgnored(handler, context);
 			return invoke(handler, message, context);
 		}
+		context.keys().add(key);
+		return once(handler.signature(), message, key, context.work().scope().footprint().first(), context, (id) -> {
+			context.identifyBy(id);
+			return invoke(handler, message, context);
+		}, context::markReplayed);
+	}
+
+	@Override
+	public @Nullable Object join(HandlerSignature inner, Object message, CallContext context,
+			CallableOp<@Nullable Object, Throwable> call) throws Throwable {
+		KeyDeclaration declaration = Objects.requireNonNull(inner.type().key());
+		String key = (declaration.accessor().apply(message) != null) ? declaration.keyIn(inner.name(), message) : null;
+		if (key == null || !context.keys().add(key)) {
+			return call.call();
+		}
+		Footprint own = inner.type().partitions().footprintOf(inner.name(), message);
+		Partition owner = (own.partitions().isEmpty() ? context.work().scope().footprint() : own).first();
+		List<@Nullable Object> returned = new ArrayList<>(1);
+		try {
+			byte[] reply = once(inner, message, key, owner, context, (_) -> {
+				returned.add(call.call());
+				return this.mapper.encodeResult(inner.type(), inner.toResult(returned.getFirst()));
+			}, () -> {
+			});
+			return returned.isEmpty() ? replay(inner, reply) : returned.getFirst();
+		}
+		finally {
+			context.keys().remove(key);
+		}
+	}
+
+	private @Nullable Object replay(HandlerSignature inner, byte[] reply) {
+		try {
+			return inner.toReturned(this.mapper.decodeResult(reply, inner.type()));
+		}
+		catch (UnreadableJsonException ex) {
+			throw new IdempotencyKeyReusedException(
+					"The command '%s' has already succeeded with this idempotency key, but its result cannot be read: %s"
+						.formatted(inner.name(), ex.getMessage()));
+		}
+	}
+
+	/** Return the remembered reply to a call, or else make the call and remember it. */
+	private byte[] once(HandlerSignature handler, Object message, String key, @Nullable Partition owner,
+			CallContext context, FirstCall firstCall, Runnable onReplay) throws Throwable {
 		UnitOfWork work = context.work();
-		Partition owner = work.scope().footprint().first();
-		UUID id = idOf(handler.name(), key, declaration, context, owner);
+		UUID id = idOf(handler.name(), key, Objects.requireNonNull(handler.type().key()), context, owner);
 		StateView view = (owner != null) ? work.scope().viewOf(owner, PARTITIONED_MAP, work) : work;
 		RememberedCall first = this.calls.handlers()
 			.read(view,
@@ -117,13 +164,15 @@ public final class IdempotencyStore implements Deduplicator {
 							: this.calls.get(id)))
 			.orElse(null);
 		if (first != null) {
-			return replay(first, handler, message, context);
+			checkArguments(first, handler, message);
+			onReplay.run();
+			this.replays.incrementAndGet();
+			return first.reply();
 		}
 		checkCapacity(view, owner, context);
 		// Compute the fingerprint first, because the handler may modify its arguments
 		byte[] fingerprint = this.fingerprints.of(handler.type().message(), message);
-		context.identifyBy(id);
-		byte[] reply = invoke(handler, message, context);
+		byte[] reply = firstCall.make(id);
 		RememberedCall call = new RememberedCall(fingerprint, reply);
 		return this.calls.handlers().read(view, () -> {
 			if (owner != null) {
@@ -140,20 +189,13 @@ public final class IdempotencyStore implements Deduplicator {
 		return this.mapper.encodeResult(handler.type(), handler.invoke(message, context));
 	}
 
-	private byte[] replay(RememberedCall first, Handler handler, Object message, CallContext context) {
+	private void checkArguments(RememberedCall first, HandlerSignature handler, Object message) {
 		if (!this.fingerprints.matches(first.fingerprint(), handler.type().message(), message)) {
 			throw new IdempotencyKeyReusedException(("The idempotency key of the command '%s' was already used with "
 					+ "other arguments, or with names that a release has changed since. That call has succeeded. "
 					+ "Use a new key for a new request")
 				.formatted(handler.name()));
 		}
-		context.markReplayed();
-		String loss = this.mapper.lossInResult(first.reply(), handler.type());
-		Assert.state(loss == null,
-				() -> "The command '%s' has already succeeded with this idempotency key, but its result cannot be read: %s"
-					.formatted(handler.name(), loss));
-		this.replays.incrementAndGet();
-		return first.reply();
 	}
 
 	private static void checkNoKeyIsIgnored(Handler handler, CallContext context) {
@@ -262,6 +304,13 @@ public final class IdempotencyStore implements Deduplicator {
 	 * @param reply its encoded result
 	 */
 	record RememberedCall(byte[] fingerprint, byte[] reply) {
+	}
+
+	@FunctionalInterface
+	private interface FirstCall {
+
+		byte[] make(UUID id) throws Throwable;
+
 	}
 
 	private record PartitionedId(Partition owner, UUID id) {

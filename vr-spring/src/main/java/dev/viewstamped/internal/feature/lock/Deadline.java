@@ -1,8 +1,7 @@
 package dev.viewstamped.internal.feature.lock;
 
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.Future;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
 
@@ -15,6 +14,7 @@ import dev.viewstamped.ReplicaUnavailableException;
 import dev.viewstamped.VrOperations;
 import dev.viewstamped.internal.protocol.replica.port.Time;
 import dev.viewstamped.internal.spi.Essential;
+import dev.viewstamped.internal.spi.thread.Futures;
 import dev.viewstamped.internal.template.RequestThreads;
 import dev.viewstamped.internal.template.VrTemplate;
 
@@ -69,7 +69,7 @@ final class Deadline {
 	 * Make a call and wait for it, unless too many request threads wait for the group.
 	 * The template counts only the threads that it blocks itself.
 	 */
-	<T> T awaitGroup(VrOperations operations, Supplier<Future<T>> call) throws InterruptedException {
+	<T> T awaitGroup(VrOperations operations, Supplier<CompletableFuture<T>> call) throws InterruptedException {
 		RequestThreads.Wait wait = (operations instanceof VrTemplate template)
 				? template.requestThreads().enter("vr.lock.claim") : RequestThreads.Wait.UNCOUNTED;
 		try {
@@ -89,9 +89,9 @@ final class Deadline {
 	 * @throws ReplicaUnavailableException if the deadline expires first; the call remains
 	 * in flight
 	 */
-	<T> T await(Future<T> call) throws InterruptedException {
+	<T> T await(CompletableFuture<T> call) throws InterruptedException {
 		try {
-			return this.bounded ? call.get(remainingNanos(), TimeUnit.NANOSECONDS) : call.get();
+			return this.bounded ? Futures.get(call, remainingNanos()) : Futures.get(call);
 		}
 		catch (TimeoutException _) {
 			this.timedOut = true;

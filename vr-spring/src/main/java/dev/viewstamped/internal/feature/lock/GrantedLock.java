@@ -8,6 +8,7 @@ import java.util.stream.Stream;
 
 import dev.viewstamped.HeldLock;
 import dev.viewstamped.internal.spi.NonBlockingThreads;
+import dev.viewstamped.internal.spi.log.UserText;
 
 /**
  * {@link HeldLock} implementation: the client-side handle for one acquisition of a
@@ -117,7 +118,7 @@ final class GrantedLock implements HeldLock {
 
 	@Override
 	public String toString() {
-		return "Lock '%s' with fencing token %s, held for another %s ms".formatted(name(), fencingToken(),
+		return "Lock '%s' with fencing token %s, held for another %s ms".formatted(UserText.of(name()), fencingToken(),
 				remaining().toMillis());
 	}
 

@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.BooleanSupplier;
 
 import dev.viewstamped.CommandFailedException;
 import dev.viewstamped.CommandRejectedException;
@@ -21,7 +22,10 @@ import dev.viewstamped.internal.feature.lock.LockResponse.Outcome;
 import dev.viewstamped.internal.protocol.replica.port.Time;
 import dev.viewstamped.internal.spi.NonBlockingThreads;
 import dev.viewstamped.internal.spi.log.NonBlockingLog;
+import dev.viewstamped.internal.spi.log.UserText;
+import dev.viewstamped.internal.spi.thread.Futures;
 import dev.viewstamped.internal.template.RequestThreads;
+import dev.viewstamped.internal.template.VrTemplate;
 import org.apache.commons.logging.Log;
 import org.jspecify.annotations.Nullable;
 
@@ -58,7 +62,16 @@ final class LeasedLocks implements ReplicatedLocks {
 
 	private final Time time;
 
-	LeasedLocks(LocalLockRequests requests, VrOperations operations, Time time) {
+	private final BooleanSupplier available;
+
+	private final LockWaiters waiters = new LockWaiters();
+
+	/**
+	 * Create the locks of a process.
+	 * @param available whether the local replica, if any, follows the group
+	 */
+	LeasedLocks(LocalLockRequests requests, VrOperations operations, BooleanSupplier available, Time time) {
+		this.available = available;
 		this.requests = requests;
 		this.operations = operations;
 		this.time = time;
@@ -100,7 +113,7 @@ final class LeasedLocks implements ReplicatedLocks {
 			throws InterruptedException {
 		if (name.isEmpty() || name.length() > MAX_NAME_LENGTH) {
 			throw new IllegalArgumentException("'name' must have 1 to %s characters, but '%s' has %s"
-				.formatted(MAX_NAME_LENGTH, name, name.length()));
+				.formatted(MAX_NAME_LENGTH, UserText.of(name), name.length()));
 		}
 		NonBlockingThreads.refuse("lock", name);
 		checkInterrupt(name);
@@ -108,6 +121,18 @@ final class LeasedLocks implements ReplicatedLocks {
 		if (cached != null) {
 			return cached;
 		}
+		RequestThreads.Wait wait = (this.operations instanceof VrTemplate template)
+				? template.waitingRequests().enter("vr.lock.claim") : RequestThreads.Wait.UNCOUNTED;
+		try {
+			return acquireFromGroup(name, waitNanos, explicitLease);
+		}
+		finally {
+			wait.end();
+		}
+	}
+
+	private @Nullable HeldLock acquireFromGroup(String name, long waitNanos, @Nullable Duration explicitLease)
+			throws InterruptedException {
 		long endNanos = this.time.monotonicNanos() + waitNanos;
 		Deadline deadline = (waitNanos > 0 && waitNanos < FOREVER) ? Deadline.after(waitNanos + GRACE_NANOS, this.time)
 				: Deadline.none(this.time);
@@ -133,7 +158,8 @@ final class LeasedLocks implements ReplicatedLocks {
 				if (!this.requests.isRunning() || remainingNanos(endNanos) <= 0 || deadline.hasExpired()) {
 					throw unavailable(name, ex);
 				}
-				logger.debug("The group did not respond to the request for lock '" + name + "'; retrying", ex);
+				logger.debug("The group did not respond to the request for lock '" + UserText.of(name) + "'; retrying",
+						ex);
 				TimeUnit.MILLISECONDS.sleep(RETRY_MILLIS);
 			}
 		}
@@ -145,7 +171,7 @@ final class LeasedLocks implements ReplicatedLocks {
 	 */
 	private static ReplicaUnavailableException unavailable(String lock, VrException cause) {
 		ReplicaUnavailableException unavailable = new ReplicaUnavailableException(
-				"Lock '%s' was not acquired: %s".formatted(lock, cause.getMessage()));
+				"Lock '%s' was not acquired: %s".formatted(UserText.of(lock), cause.getMessage()));
 		unavailable.addSuppressed(cause);
 		return unavailable;
 	}
@@ -156,7 +182,7 @@ final class LeasedLocks implements ReplicatedLocks {
 
 	private static void checkInterrupt(String lock) throws InterruptedException {
 		if (Thread.interrupted()) {
-			throw new InterruptedException("Interrupted while waiting for lock '" + lock + "'");
+			throw new InterruptedException("Interrupted while waiting for lock '" + UserText.of(lock) + "'");
 		}
 	}
 
@@ -181,7 +207,14 @@ final class LeasedLocks implements ReplicatedLocks {
 							(explicitLease != null) ? explicitLease.toMillis() : 0));
 			LockResponse response = result.value();
 			if (response.isWaiting()) {
-				response = await(request, response, result.viewstamp().opNumber(), endNanos, deadline);
+				QueueKey place = new QueueKey(request.lock(), result.viewstamp().opNumber());
+				this.waiters.add(place, request);
+				try {
+					response = await(request, response, place, endNanos, deadline);
+				}
+				finally {
+					this.waiters.remove(place);
+				}
 				// If the caller asked for a lease of its own, start it now with a
 				// renewal, so that the time spent waiting does not count against it
 				granted = response.isGranted() && this.requests.granted(request, response, false)
@@ -212,19 +245,17 @@ final class LeasedLocks implements ReplicatedLocks {
 	 */
 	private void awaitRelease(LocalLockRequest request, Deadline deadline) throws InterruptedException {
 		try {
-			this.requests.abandon(request)
-				.get(Math.min(RESPONSE_NANOS, deadline.remainingNanos()), TimeUnit.NANOSECONDS);
+			Futures.get(this.requests.abandon(request), Math.min(RESPONSE_NANOS, deadline.remainingNanos()));
 		}
 		catch (ExecutionException | TimeoutException ex) {
-			logger.debug(
-					"The group has not yet confirmed the cancellation of the request for lock '" + request.lock() + "'",
-					ex);
+			logger.debug("The group has not yet confirmed the cancellation of the request for lock '"
+					+ UserText.of(request.lock()) + "'", ex);
 		}
 	}
 
-	private LockResponse await(LocalLockRequest request, LockResponse first, long opNumber, long endNanos,
+	private LockResponse await(LocalLockRequest request, LockResponse claimed, QueueKey place, long endNanos,
 			Deadline deadline) throws InterruptedException {
-		LockResponse latest = first;
+		LockResponse latest = claimed;
 		long confirmedNanos = this.time.monotonicNanos();
 		while (latest.isWaiting() && request.session().isOpen() && this.requests.isRunning()) {
 			long remainingNanos = remainingNanos(endNanos);
@@ -234,9 +265,17 @@ final class LeasedLocks implements ReplicatedLocks {
 			}
 			long waitNanos = (remainingNanos > 0) ? Math.min(remainingNanos, RESPONSE_NANOS) : POLL_NANOS;
 			boolean listening = this.requests.watcher().isListening();
-			LockResponse notified = listening ? request.awaitChange(waitNanos) : null;
+			// Only the first waiter asks the group, and not even that one while the local
+			// replica reports the changes
+			boolean first = this.waiters.isFirst(place);
+			boolean asks = remainingNanos <= 0 || (first && !(listening && this.available.getAsBoolean()));
+			LockResponse notified = (listening || !asks)
+					? request.awaitChange((first || asks) ? waitNanos : remainingNanos) : null;
 			if (notified != null) {
 				latest = notified.isWaiting() ? latest : notified;
+				continue;
+			}
+			if (!asks && !request.takeRestored() && remainingNanos(endNanos) > 0) {
 				continue;
 			}
 			// The queried replica may be cut off from the group, so read linearizably
@@ -247,7 +286,7 @@ final class LeasedLocks implements ReplicatedLocks {
 				QueryResult<LockResponse> found = deadline.query(this.operations,
 						new FindClaim(request.id(), waitMillis),
 						linearizable ? ReadOptions.linearizable() : ReadOptions.stale());
-				boolean stale = found.opNumber() < opNumber;
+				boolean stale = found.opNumber() < place.opNumber();
 				latest = stale ? latest : found.value();
 				confirmedNanos = linearizable ? this.time.monotonicNanos()
 						: stale ? confirmedNanos - RESPONSE_NANOS : confirmedNanos;
@@ -257,9 +296,8 @@ final class LeasedLocks implements ReplicatedLocks {
 				if (!isTransient(ex)) {
 					throw ex;
 				}
-				logger.debug(
-						"Failed to check whether lock '" + request.lock() + "' is free; the request remains queued",
-						ex);
+				logger.debug("Failed to check whether lock '" + UserText.of(request.lock())
+						+ "' is free; the request remains queued", ex);
 				TimeUnit.MILLISECONDS.sleep(RETRY_MILLIS);
 			}
 		}

@@ -66,6 +66,8 @@ final class LocalLockRequest {
 	/** Whether the lock is cached and not in use. */
 	private final AtomicBoolean free = new AtomicBoolean();
 
+	private final AtomicBoolean restored = new AtomicBoolean();
+
 	private volatile boolean contended;
 
 	private volatile boolean lost;
@@ -141,7 +143,13 @@ final class LocalLockRequest {
 	 */
 	void onRestored() {
 		this.latest.set(null);
+		this.restored.set(true);
 		wake();
+	}
+
+	/** Return whether a notification may have been missed since the last call. */
+	boolean takeRestored() {
+		return this.restored.getAndSet(false);
 	}
 
 	void wake() {

@@ -23,6 +23,8 @@ import dev.viewstamped.internal.handler.execution.ChangeFeed;
 import dev.viewstamped.internal.protocol.replica.port.Time;
 import dev.viewstamped.internal.spi.NonBlockingThreads;
 import dev.viewstamped.internal.spi.log.NonBlockingLog;
+import dev.viewstamped.internal.spi.log.UserText;
+import dev.viewstamped.internal.spi.thread.Futures;
 import org.apache.commons.logging.Log;
 import org.jspecify.annotations.Nullable;
 
@@ -197,7 +199,8 @@ final class LocalLockRequests {
 		else if (!request.isAbandoned()) {
 			this.operations.submit(new UseLock(request.id())).whenComplete((used, failure) -> {
 				if (failure != null) {
-					logger.debug("Failed to notify the group that lock '" + request.lock() + "' is in use", failure);
+					logger.debug("Failed to notify the group that lock '" + UserText.of(request.lock()) + "' is in use",
+							failure);
 				}
 				else if (!used.value() && !request.isAbandoned()) {
 					lose(request);
@@ -263,7 +266,8 @@ final class LocalLockRequests {
 			this.requests.remove(request.id());
 		}
 		else {
-			logger.debug("The group has not yet confirmed the release of lock '" + request.lock() + "'", failure);
+			logger.debug("The group has not yet confirmed the release of lock '" + UserText.of(request.lock()) + "'",
+					failure);
 			request.onReleaseFailed();
 		}
 	}
@@ -297,7 +301,7 @@ final class LocalLockRequests {
 		}
 		// Put the timeout on a copy of the future. Completing the original would skip the
 		// callback in sendRelease, which retries a failed release
-		return released.copy().completeOnTimeout(held, RELEASE_MILLIS, TimeUnit.MILLISECONDS).join();
+		return Futures.join(released.copy().completeOnTimeout(held, RELEASE_MILLIS, TimeUnit.MILLISECONDS));
 	}
 
 	private boolean retain(LocalLockRequest request) {
@@ -405,6 +409,14 @@ final class LocalLockRequests {
 			this.requests.remove(request.id());
 			request.notifyLoss();
 		}
+		else if (!request.session().isOpen() && !this.session.isStopped()) {
+			// A waiter learns that its session has ended, and the group that a job still
+			// runs
+			request.wake();
+			if (request.outlastsSession() && request.lock().startsWith(LockTable.JOB_PREFIX)) {
+				request.session().reportLoss();
+			}
+		}
 	}
 
 	/**
@@ -453,7 +465,7 @@ final class LocalLockRequests {
 			.stream()
 			.filter(LocalLockRequest::isBusy)
 			.filter(filter)
-			.map(LocalLockRequest::lock)
+			.map((request) -> UserText.of(request.lock()))
 			.distinct()
 			.toList();
 	}

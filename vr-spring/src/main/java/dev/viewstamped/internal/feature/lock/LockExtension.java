@@ -52,7 +52,8 @@ public final class LockExtension implements GroupExtension {
 			LocalLockRequests created = new LocalLockRequests(operations, settings.lease(), settings.process(), time,
 					UUID::randomUUID, scheduler, lossCallbacks);
 			this.requests.add(created);
-			return new LeasedLocks(created, operations, time);
+			return new LeasedLocks(created, operations, () -> replica != null && replica.monitor().status().available(),
+					time);
 		};
 		this.groupLocks = create.apply(calls.local());
 		this.locks = (calls.local() != calls.routed()) ? create.apply(calls.routed()) : this.groupLocks;
@@ -85,8 +86,8 @@ public final class LockExtension implements GroupExtension {
 
 	/**
 	 * Wait for the locks in use to be released, and release the rest while the group is
-	 * still reachable. The wait is needed because a {@code @Scheduled} task may still
-	 * hold a lock: Spring waits for such tasks only after the group has stopped.
+	 * still reachable. The wait is needed because a thread that Spring does not wait for
+	 * may still hold a lock.
 	 */
 	@Override
 	public void stop() {

@@ -125,6 +125,19 @@ final class LockSession {
 			});
 	}
 
+	/** Tell the group from time to time that the process outlives this session. */
+	void reportLoss() {
+		long nowNanos = this.time.monotonicNanos();
+		if (nowNanos - this.sentNanos >= this.lease.toNanos() / RENEWALS_PER_LEASE) {
+			this.sentNanos = nowNanos;
+			this.operations.submit(lossCommand()).whenComplete((_, failure) -> {
+				if (failure != null) {
+					logger.debug("Failed to report that this instance still runs a job; retrying", failure);
+				}
+			});
+		}
+	}
+
 	private synchronized void extend(LeaseDeadline next) {
 		if (next.sinceNanos() - this.leaseDeadline.sinceNanos() > 0) {
 			this.leaseDeadline = next;

@@ -60,7 +60,7 @@ public final class LockTable {
 	static final String RECALLED_REQUESTS = "vr.lock.recalled";
 
 	/** The prefix that the ShedLock provider gives to the names of its locks. */
-	private static final String JOB_PREFIX = "shedlock:";
+	static final String JOB_PREFIX = "shedlock:";
 
 	/**
 	 * The maximum number of requests that one command removes, so that it does not hold
@@ -85,6 +85,8 @@ public final class LockTable {
 
 	private final RecoveryPause pause;
 
+	private final Duration sessionLease;
+
 	private final TimeShift timeShift;
 
 	private final transient RecentHolders recent = new RecentHolders();
@@ -100,6 +102,7 @@ public final class LockTable {
 
 	LockTable(ReplicatedState state, Duration lease, TimeShift timeShift) {
 		this.pause = new RecoveryPause(state, lease);
+		this.sessionLease = lease;
 		this.timeShift = timeShift;
 		this.queues = state.map("vr.locks", QueueKey.class, LockRequestId.class);
 		this.requests = state.map(REQUESTS, LockRequestId.class, LockRequest.class);
@@ -146,7 +149,7 @@ public final class LockTable {
 	 * because their processes may hold locks that were granted in lost log entries.
 	 */
 	private boolean hasEnded(LockLease session) {
-		return session.ended() || this.pause.follows(session.renewed());
+		return session.ended() || session.lateUpTo() == Long.MAX_VALUE || this.pause.follows(session.renewed());
 	}
 
 	@ReplicatedCommand("vr.lock.claim")
@@ -258,6 +261,9 @@ public final class LockTable {
 				command.last() ? RequestState.LEAVING : RequestState.HELD);
 		this.requests.put(command.id(), renewed);
 		lease(command.id(), renewed.owner(), command.leaseMillis(), context);
+		if (isRunningJob(renewed) && !this.leases.containsKey(LockRequestId.ofSession(command.id().session()))) {
+			watchLostSession(command.id().session(), context);
+		}
 		if (command.last()) {
 			// This is a delayed release. Schedule a replicated timer for it, because
 			// LeaseWatch starts counting from zero when a replica restarts. The timer may
@@ -307,26 +313,54 @@ public final class LockTable {
 			return false;
 		}
 		LockLease lease = this.leases.get(command.id());
+		boolean lost = command.renewed() == EndLease.LOST;
 		boolean renewedSince = lease != null && command.renewed() > 0 && command.renewed() != lease.renewed();
-		if (lease == null || (renewedSince && !lease.ended())) {
+		if ((lease == null && !lost) || (lease != null && renewedSince && !lease.ended())) {
 			return false;
 		}
+		UUID session = command.id().session();
 		if (command.id().number() != 0) {
-			expireRequest(command.id(), context);
+			// A clock step can fire the timer early, and the holder may have returned
+			if (!InternalCommandContext.of(context).isScheduled() || !isRunningJob(request(command.id()))
+					|| !this.leases.containsKey(LockRequestId.ofSession(session))) {
+				expireRequest(command.id(), context);
+			}
 			return false;
 		}
-		if (!lease.ended() && command.renewed() != EndLease.LOST) {
-			scheduleEndOfJobLocks(command.id().session(), context);
-		}
-		boolean more = endSession(command.id().session(), context);
-		if (more) {
+		if (lease != null && endSession(session, context)) {
 			this.leases.put(command.id(), lease.end());
+			return true;
+		}
+		if (lost && runningJobsOf(session).findAny().isPresent()) {
+			watchLostSession(session, context);
 		}
 		else {
+			scheduleEndOfJobLocks(session, context);
 			this.leases.remove(command.id());
-			this.recalled.remove(command.id().session());
+			this.recalled.remove(session);
 		}
-		return more;
+		return false;
+	}
+
+	/**
+	 * Keep the lease of a lost session only as a sign that its jobs are still running. It
+	 * admits no requests, and the process renews it by reporting the loss again.
+	 */
+	private void watchLostSession(UUID session, CommandContext context) {
+		LockLease job = Objects
+			.requireNonNull(this.leases.get(runningJobsOf(session).findFirst().orElseThrow().getKey()));
+		this.leases.put(LockRequestId.ofSession(session),
+				new LockLease(job.holder(), this.sessionLease.toMillis(), context.opNumber(), Long.MAX_VALUE, false));
+	}
+
+	private Stream<Map.Entry<LockRequestId, LockRequest>> runningJobsOf(UUID session) {
+		return requestsOf(session).filter((entry) -> isRunningJob(entry.getValue()));
+	}
+
+	/** A delayed release has a timer of its own, which includes the margin. */
+	private static boolean isRunningJob(LockRequest request) {
+		return request.leaseMillis() > 0 && request.state() == RequestState.HELD
+				&& request.lock().startsWith(JOB_PREFIX);
 	}
 
 	private void expireRequest(LockRequestId id, CommandContext context) {
@@ -348,19 +382,14 @@ public final class LockTable {
 	 * clock step does no harm, because nobody uses them.
 	 */
 	private void scheduleEndOfJobLocks(UUID session, CommandContext context) {
-		requestsOf(session)
-			.filter((entry) -> entry.getValue().outlastsSession() && entry.getValue().lock().startsWith(JOB_PREFIX))
-			// A delayed release has a timer of its own, which includes the margin
-			.filter((entry) -> entry.getValue().state() == RequestState.HELD)
-			.limit(MAX_REMOVED)
-			.forEach((entry) -> {
-				LockLease lease = Objects.requireNonNull(this.leases.get(entry.getKey()));
-				LockRequest request = entry.getValue();
-				// Format 1 may lack the time at which a lease was extended
-				boolean undated = request.renewals() > 0 && request.leaseMillis() == lease.millis();
-				context.schedule(undated ? context.time().plusMillis(lease.millis()) : request.leaseEnd(),
-						new EndLease(entry.getKey(), lease.renewed()));
-			});
+		runningJobsOf(session).limit(MAX_REMOVED).forEach((entry) -> {
+			LockLease lease = Objects.requireNonNull(this.leases.get(entry.getKey()));
+			LockRequest request = entry.getValue();
+			// Format 1 may lack the time at which a lease was extended
+			boolean undated = request.renewals() > 0 && request.leaseMillis() == lease.millis();
+			context.schedule(undated ? context.time().plusMillis(lease.millis()) : request.leaseEnd(),
+					new EndLease(entry.getKey(), lease.renewed()));
+		});
 	}
 
 	private Stream<Map.Entry<LockRequestId, LockRequest>> requestsOf(UUID session) {

@@ -14,6 +14,7 @@ import dev.viewstamped.internal.feature.lock.LockResponse.Outcome;
 import dev.viewstamped.internal.handler.execution.ChangeFeed;
 import dev.viewstamped.internal.handler.execution.ChangeListener;
 import dev.viewstamped.internal.spi.log.NonBlockingLog;
+import dev.viewstamped.internal.spi.log.UserText;
 import org.apache.commons.logging.Log;
 import org.jspecify.annotations.Nullable;
 
@@ -186,7 +187,8 @@ final class LockWatcher implements ChangeListener<LockRequestId, LockRequest> {
 				this.operations.submitQuery(new FindClaim(request.id(), 0), ReadOptions.linearizable())
 					.whenComplete((found, failure) -> {
 						if (failure != null) {
-							logger.debug("Failed to query the holder of lock '" + request.lock() + "'", failure);
+							logger.debug("Failed to query the holder of lock '" + UserText.of(request.lock()) + "'",
+									failure);
 						}
 						else {
 							handle(request, found.value());

@@ -29,6 +29,7 @@ import dev.viewstamped.internal.protocol.state.Tree;
 import dev.viewstamped.internal.spi.HandlerRefusal;
 import dev.viewstamped.internal.spi.InternalCommandContext;
 import dev.viewstamped.internal.spi.log.NonBlockingLog;
+import dev.viewstamped.internal.spi.log.UserText;
 import org.apache.commons.logging.Log;
 import org.jspecify.annotations.Nullable;
 
@@ -223,6 +224,12 @@ public final class MaintenanceCommands {
 	}
 
 	@ReplicatedCommand
+	void rebuild(Rebuild command, CommandContext context) {
+		InternalCommandContext.of(context).exemptFromQuota();
+		setStatus(this.maps.handlers().forWriting(command.job().map()), command.job(), IndexStatus.of(Phase.STALE));
+	}
+
+	@ReplicatedCommand
 	void record(RecordFailure command, CommandContext context) {
 		InternalCommandContext.of(context).exemptFromQuota();
 		Job job = command.job();
@@ -269,7 +276,7 @@ public final class MaintenanceCommands {
 	}
 
 	private static String describe(TypedMap<?, ?> map, byte[] key, RuntimeException ex) {
-		return "The entry with the key '%s' caused %s".formatted(map.keyCodec().decode(key), ex);
+		return "The entry with the key '%s' caused %s".formatted(UserText.of(map.keyCodec().decode(key)), ex);
 	}
 
 	private static String truncate(String failure) {
@@ -288,6 +295,13 @@ public final class MaintenanceCommands {
 		/** The result of a batch that had to stop because a partition is locked. */
 		static final int BLOCKED = -1;
 
+	}
+
+	/**
+	 * Discards an index, so that it is built again.
+	 */
+	@ReplicatedName("vr.maps.rebuild")
+	public record Rebuild(Job job) implements Command<Void> {
 	}
 
 	/**

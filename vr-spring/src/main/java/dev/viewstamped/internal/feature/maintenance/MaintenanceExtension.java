@@ -72,6 +72,8 @@ public final class MaintenanceExtension implements GroupExtension {
 	/** The commands besides builds and migrations, up to the last round of batches. */
 	private long otherCommands;
 
+	private volatile boolean paused;
+
 	public MaintenanceExtension(ServiceStateMachine service, GroupSettings.@Nullable LocalReplica replica,
 			VrOperations operations, GroupMonitor monitor, LongSupplier groupTimeNanos, GroupThreads threads) {
 		this.service = service;
@@ -133,6 +135,12 @@ public final class MaintenanceExtension implements GroupExtension {
 	}
 
 	@Override
+	public void setPaused(boolean paused) {
+		this.paused = paused;
+		this.worker.unpark();
+	}
+
+	@Override
 	public void stop() {
 		this.worker.stop();
 	}
@@ -143,7 +151,7 @@ public final class MaintenanceExtension implements GroupExtension {
 		try {
 			// Do not sleep if the job list must be recomputed: runDue blocks, and so may
 			// have consumed the unpark that announced the change
-			if (!runDue() && !(this.outdated && this.monitor.status().isPrimary())) {
+			if (!runDue() && !(this.outdated && !this.paused && this.monitor.status().isPrimary())) {
 				LockSupport.parkNanos(Math.min(MAX_SLEEP_NANOS, nextAttemptNanos() - this.groupTimeNanos.getAsLong()));
 				startNanos = System.nanoTime();
 			}
@@ -204,7 +212,7 @@ public final class MaintenanceExtension implements GroupExtension {
 	}
 
 	private void findJobs() {
-		if (!this.monitor.status().isPrimary()) {
+		if (this.paused || !this.monitor.status().isPrimary()) {
 			reset();
 			return;
 		}

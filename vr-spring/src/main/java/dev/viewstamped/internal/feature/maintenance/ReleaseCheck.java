@@ -1,10 +1,12 @@
 package dev.viewstamped.internal.feature.maintenance;
 
+import java.nio.charset.StandardCharsets;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
@@ -16,13 +18,16 @@ import dev.viewstamped.GroupMonitor;
 import dev.viewstamped.ReadOptions;
 import dev.viewstamped.VrException;
 import dev.viewstamped.VrOperations;
+import dev.viewstamped.internal.handler.execution.ServiceStateMachine;
 import dev.viewstamped.internal.map.EntryCheck;
 import dev.viewstamped.internal.map.KeyWatch;
 import dev.viewstamped.internal.map.MapStatus;
 import dev.viewstamped.internal.map.ReplicatedMaps;
 import dev.viewstamped.internal.map.StateView;
+import dev.viewstamped.internal.map.TypedMap;
 import dev.viewstamped.internal.protocol.model.StateCheck;
 import dev.viewstamped.internal.protocol.replica.report.ReplicaReport;
+import dev.viewstamped.internal.spi.CandidateBean;
 import dev.viewstamped.internal.spi.GroupExtension;
 import dev.viewstamped.internal.spi.log.NonBlockingLog;
 import dev.viewstamped.internal.spi.thread.Worker;
@@ -43,7 +48,11 @@ public final class ReleaseCheck implements GroupExtension {
 
 	private static final long REPEAT_MILLIS = 60_000;
 
+	private final ServiceStateMachine service;
+
 	private final ReplicatedMaps maps;
+
+	private final IndexCheck indexes;
 
 	private final VrOperations operations;
 
@@ -60,6 +69,11 @@ public final class ReleaseCheck implements GroupExtension {
 
 	private volatile List<String> warnings = List.of();
 
+	/** Why another release than the primary's must not become ready, if it must not. */
+	private volatile @Nullable String obstacle = "The entries have not been checked yet";
+
+	private volatile boolean wasPrimary;
+
 	private List<String> loggedWaits = List.of();
 
 	private boolean hasSkippedMaps;
@@ -70,25 +84,53 @@ public final class ReleaseCheck implements GroupExtension {
 
 	private final Consumer<StateCheck> announcer;
 
-	private final Semaphore keysChanged = new Semaphore(0);
+	private final Semaphore changed = new Semaphore(0);
 
-	public ReleaseCheck(ReplicatedMaps maps, VrOperations operations, GroupMonitor monitor,
+	public ReleaseCheck(ServiceStateMachine service, VrOperations operations, GroupMonitor monitor,
 			Supplier<@Nullable ReplicaReport> replica, Consumer<StateCheck> announcer, GroupThreads threads) {
 		this.replica = replica;
-		this.maps = maps;
+		this.service = service;
+		this.maps = service.maps();
+		this.indexes = new IndexCheck(this.maps, operations);
 		this.operations = operations;
 		this.monitor = monitor;
 		this.worker = new Worker(threads, "release-check");
 		this.announcer = announcer;
 		announce();
-		maps.keyWatch().onChange(() -> {
+		this.maps.keyWatch().onChange(() -> {
 			announce();
-			this.keysChanged.release();
+			this.changed.release();
 		});
 	}
 
 	private synchronized void announce() {
 		this.announcer.accept((this.maps.keyWatch().problem() != null) ? StateCheck.REFUSED : this.entriesResult);
+	}
+
+	@Override
+	public void register(List<CandidateBean> beans) {
+		this.indexes.doubtAll();
+		this.service.changes().onReplaced(this::checkAgain);
+		this.service.changes().watch(MapStatus.MAP, (key) -> {
+			String name = new String(key, StandardCharsets.UTF_8);
+			if (!MapStatus.in(this.service::appliedTree, name).hasUnfinishedJob()
+					&& this.indexes.expire(this.maps.find(name))) {
+				this.changed.release();
+			}
+		});
+		// The previous primary may have indexed entries with another function
+		this.monitor.addListener((_) -> {
+			boolean primary = this.monitor.status().isPrimary();
+			if (primary && !this.wasPrimary) {
+				checkAgain();
+			}
+			this.wasPrimary = primary;
+		});
+	}
+
+	private void checkAgain() {
+		this.indexes.doubtAll();
+		this.changed.release();
 	}
 
 	@Override
@@ -106,15 +148,28 @@ public final class ReleaseCheck implements GroupExtension {
 		return this.warnings;
 	}
 
+	/**
+	 * Return why this instance must not become ready beside a primary of another release,
+	 * so that a rollout with a renamed property stops at its first instance.
+	 */
+	public @Nullable String obstacle() {
+		ReplicaReport report = this.replica.get();
+		boolean differs = report != null && report.peers()
+			.stream()
+			.anyMatch((peer) -> peer.memberId() == report.primary()
+					&& !peer.build().release().equals(report.membership().upgrade().build().release()));
+		return differs ? this.obstacle : null;
+	}
+
 	private void run() throws InterruptedException {
 		whenAvailable(this::reportInventory);
 		while (true) {
-			this.keysChanged.drainPermits();
+			this.changed.drainPermits();
 			whenAvailable(this::checkKeys);
 			whenAvailable(this::checkEntries);
 			// A migration may end, and the application may correct the entries
 			boolean repeats = this.hasSkippedMaps || !this.warnings.isEmpty();
-			this.keysChanged.tryAcquire(repeats ? REPEAT_MILLIS : Long.MAX_VALUE, TimeUnit.MILLISECONDS);
+			this.changed.tryAcquire(repeats ? REPEAT_MILLIS : Long.MAX_VALUE, TimeUnit.MILLISECONDS);
 			whenAvailable(() -> reportWaits(readInventory()));
 		}
 	}
@@ -146,16 +201,17 @@ public final class ReleaseCheck implements GroupExtension {
 	}
 
 	private void checkEntries() {
-		List<EntryCheck<?>> checks = this.operations.read(ReadOptions.stale(), () -> {
-			StateView state = this.maps.handlers().forReading(MapStatus.MAP);
-			List<EntryCheck<?>> all = this.maps.all()
-				.stream()
-				.filter((map) -> !map.isRefused())
-				.<EntryCheck<?>>map((map) -> EntryCheck.ofSample(map, state, this.unreadableKeys.get(map.name())))
-				.toList();
-			this.hasSkippedMaps = all.stream().anyMatch(EntryCheck::awaitsMigration);
-			return all;
-		});
+		List<EntryCheck<?>> checks = this.maps.all()
+			.stream()
+			.filter((map) -> !map.isRefused())
+			.<EntryCheck<?>>map(this::check)
+			.toList();
+		this.hasSkippedMaps = checks.stream().anyMatch(EntryCheck::awaitsMigration);
+		this.obstacle = checks.stream()
+			.map(EntryCheck::suspectedRename)
+			.filter(Objects::nonNull)
+			.findFirst()
+			.orElse(null);
 		for (EntryCheck<?> check : checks) {
 			this.unreadableKeys.compute(check.mapName(), (_, _) -> check.unreadableKey());
 			if (check.warnings().findAny().isPresent() && this.loggedMaps.add(check.mapName())) {
@@ -170,6 +226,12 @@ public final class ReleaseCheck implements GroupExtension {
 				.orElse(StateCheck.PASSED);
 			announce();
 		}
+	}
+
+	private EntryCheck<?> check(TypedMap<?, ?> map) {
+		EntryCheck<?> all = this.indexes.runIfDue(map, this.monitor.status().isPrimary());
+		return (all != null) ? all : this.operations.read(ReadOptions.stale(), () -> EntryCheck.ofSample(map,
+				this.maps.handlers().forReading(MapStatus.MAP), this.unreadableKeys.get(map.name())));
 	}
 
 	private static Stream<String> warningsOf(EntryCheck<?> check) {

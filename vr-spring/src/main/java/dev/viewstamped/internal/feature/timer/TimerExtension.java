@@ -31,11 +31,13 @@ public final class TimerExtension implements GroupExtension {
 
 	private final Worker worker;
 
+	private volatile boolean paused;
+
 	public TimerExtension(ServiceStateMachine service, GroupSettings settings, NodeRuntime node,
 			LongSupplier groupTimeNanos, GroupThreads threads) {
 		this.timers = Timers.plugInto(service);
 		this.dispatcher = (settings.replica() != null) ? new TimerDispatcher(node.client(), settings.requestTimeout(),
-				() -> node.monitor().status().isPrimary(), groupTimeNanos) : null;
+				() -> !this.paused && node.monitor().status().isPrimary(), groupTimeNanos) : null;
 		if (this.dispatcher != null) {
 			this.timers.onChanged(this.dispatcher);
 		}
@@ -81,6 +83,11 @@ public final class TimerExtension implements GroupExtension {
 		if (this.dispatcher != null) {
 			this.worker.startRepeating(this::dispatch);
 		}
+	}
+
+	@Override
+	public void setPaused(boolean paused) {
+		this.paused = paused;
 	}
 
 	@Override

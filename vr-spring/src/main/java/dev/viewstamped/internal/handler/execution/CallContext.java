@@ -1,8 +1,11 @@
 package dev.viewstamped.internal.handler.execution;
 
+import java.lang.ScopedValue.CallableOp;
 import java.time.Instant;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.UUID;
 import java.util.function.Consumer;
 
@@ -10,6 +13,7 @@ import dev.viewstamped.CallerPrincipal;
 import dev.viewstamped.Command;
 import dev.viewstamped.CommandContext;
 import dev.viewstamped.internal.handler.CallEnvelope;
+import dev.viewstamped.internal.handler.HandlerSignature;
 import dev.viewstamped.internal.map.Footprint;
 import dev.viewstamped.internal.map.UnitOfWork;
 import dev.viewstamped.internal.map.key.Partition;
@@ -57,6 +61,8 @@ public final class CallContext implements InternalCommandContext, JobContext {
 
 	/** The ID derived from the call's idempotency key, if it has one. */
 	private @Nullable UUID keyedId;
+
+	private @Nullable Set<String> keys;
 
 	private boolean replayed;
 
@@ -238,6 +244,24 @@ public final class CallContext implements InternalCommandContext, JobContext {
 
 	boolean isReplayed() {
 		return this.replayed;
+	}
+
+	/** Return the idempotency keys of the calls that are running in this command. */
+	public Set<String> keys() {
+		if (this.keys == null) {
+			this.keys = new HashSet<>();
+		}
+		return this.keys;
+	}
+
+	/**
+	 * Call a handler that declares an idempotency key from within this command. A timer
+	 * ignores keys, because it has no caller that could retry.
+	 */
+	public @Nullable Object join(HandlerSignature inner, Object message, CallableOp<@Nullable Object, Throwable> call)
+			throws Throwable {
+		return isScheduled() ? call.call()
+				: this.rollback.run(() -> this.environment.plugins().deduplicator().join(inner, message, this, call));
 	}
 
 	public void identifyBy(UUID idOfKey) {

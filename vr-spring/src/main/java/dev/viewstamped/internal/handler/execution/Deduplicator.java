@@ -1,11 +1,14 @@
 package dev.viewstamped.internal.handler.execution;
 
+import java.lang.ScopedValue.CallableOp;
+
 import dev.viewstamped.internal.handler.Handler;
+import dev.viewstamped.internal.handler.HandlerSignature;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Runs commands that have an idempotency key at most once for each key.
  */
-@FunctionalInterface
 public interface Deduplicator {
 
 	/**
@@ -14,5 +17,13 @@ public interface Deduplicator {
 	 * @return the reply for the caller
 	 */
 	byte[] execute(Handler handler, Object message, CallContext context) throws Throwable;
+
+	/**
+	 * Make a handler's call of another one that declares a key, unless a call with that
+	 * key has already succeeded. The key of a call that is still running is ignored.
+	 * @return what the inner handler returns, or has returned
+	 */
+	@Nullable Object join(HandlerSignature inner, Object message, CallContext context,
+			CallableOp<@Nullable Object, Throwable> call) throws Throwable;
 
 }

@@ -81,7 +81,7 @@ public final class LocalSnapshots {
 			throws E {
 		Runnable close = snapshot.view().open();
 		try {
-			return this.handlers.read(snapshot.view(), read);
+			return this.handlers.read(snapshot.view().forAnotherRead(), read);
 		}
 		finally {
 			close.run();

@@ -1,7 +1,8 @@
 package dev.viewstamped.internal.handler.execution;
 
+import java.lang.ScopedValue.CallableOp;
+
 import dev.viewstamped.internal.map.UnitOfWork;
-import org.aopalliance.intercept.Invocation;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,12 +40,12 @@ public final class RollbackScope {
 	/**
 	 * Call a handler method or its advice, and discard its changes if it throws.
 	 */
-	public @Nullable Object run(Invocation call) throws Throwable {
+	public @Nullable Object run(CallableOp<@Nullable Object, Throwable> call) throws Throwable {
 		checkCommittable();
 		long writes = this.work.writes();
 		boolean first = writes == 0 && !this.work.hasMutableValues();
 		try {
-			Object result = call.proceed();
+			Object result = call.call();
 			checkCommittable();
 			return result;
 		}

@@ -2,14 +2,21 @@ package dev.viewstamped.internal.json.check;
 
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
+import java.time.Month;
+import java.time.temporal.TemporalAccessor;
 import java.util.Arrays;
+import java.util.Calendar;
+import java.util.Date;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.Iterator;
 import java.util.Map;
 import java.util.Set;
 import java.util.WeakHashMap;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
+import com.fasterxml.jackson.annotation.JsonFormat;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import dev.viewstamped.internal.json.form.ConvertingDeserializer;
 import dev.viewstamped.internal.json.form.ValueClass;
@@ -59,6 +66,9 @@ public final class JsonCheck {
 	/** Limits the types visited, because generic types can expand indefinitely. */
 	private static final int MAX_TYPES = 1000;
 
+	/** The fields of a date pattern whose text comes from the JDK's locale data. */
+	private static final Pattern LOCALIZED_FIELD = Pattern.compile("[zvEaBG]|([MLQqec])\\1\\1");
+
 	private final JsonMapper mapper;
 
 	private final Set<JavaType> visited = new HashSet<>();
@@ -103,7 +113,11 @@ public final class JsonCheck {
 
 	/** Return the suggested fix for a failure of Jackson. */
 	public static String remedyFor(Exception failure) {
-		return String.valueOf(failure.getMessage()).contains("Key deserializer") ? MAP_KEY_REMEDY : REMEDY;
+		String message = String.valueOf(failure.getMessage());
+		if (message.contains(SubtypeNames.CLASH)) {
+			return SubtypeNames.REMEDY;
+		}
+		return message.contains("Key deserializer") ? MAP_KEY_REMEDY : REMEDY;
 	}
 
 	private @Nullable Problem find(JavaType type) {
@@ -168,10 +182,35 @@ public final class JsonCheck {
 			SettableBeanProperty property = properties.next();
 			boolean customized = property.getAnnotation(JsonDeserialize.class) != null
 					|| property.getAnnotation(JsonTypeInfo.class) != null;
-			Problem problem = (customized || property.isIgnorable()) ? null : problemOf(property);
+			Problem problem = property.isIgnorable() ? null : problemWithFormat(property);
+			if (problem == null && !customized && !property.isIgnorable()) {
+				problem = problemOf(property);
+			}
 			if (problem != null) {
 				return problem;
 			}
+		}
+		return null;
+	}
+
+	/** Refuse a format of a time that another JDK or Jackson may be unable to read. */
+	private @Nullable Problem problemWithFormat(SettableBeanProperty property) {
+		JavaType type = property.getType();
+		while (type.getContentType() != null && !type.getContentType().isTypeOrSubTypeOf(type.getRawClass())) {
+			type = type.getContentType();
+		}
+		JsonFormat.Value format = property.findPropertyFormat(this.mapper.deserializationConfig(), type.getRawClass());
+		if (type.hasRawClass(Month.class) && (format.getShape().isNumeric() || format.getShape().isStructured())) {
+			this.remedy = "Remove that shape from its @JsonFormat. Without one, a Month is stored as a number";
+			return new Problem(property.getName(), "Jackson cannot read a Month with the shape " + format.getShape());
+		}
+		boolean time = Stream.of(TemporalAccessor.class, Date.class, Calendar.class).anyMatch(type::isTypeOrSubTypeOf);
+		if (time && LOCALIZED_FIELD.matcher(format.getPattern().replaceAll("'[^']*'", " ")).find()) {
+			this.remedy = "Use only numeric fields, with VV or XXX for a zone, or remove the pattern. "
+					+ "If values are already stored, declare the property as a String, which reads them";
+			return new Problem(property.getName(),
+					"the pattern '%s' writes names that another JDK may be unable to read"
+						.formatted(format.getPattern()));
 		}
 		return null;
 	}

@@ -5,6 +5,7 @@ import java.nio.charset.StandardCharsets;
 import dev.viewstamped.internal.json.mapper.NotDirectException;
 import dev.viewstamped.internal.protocol.model.Versions;
 import dev.viewstamped.internal.spi.codec.ByteWriter;
+import dev.viewstamped.internal.spi.codec.SizeLimitException;
 
 /**
  * Buffer into which a {@link DirectCodec} writes one JSON document.
@@ -36,12 +37,20 @@ public final class JsonOutput extends ByteWriter {
 	 * @param prefix the bytes that precede the JSON
 	 */
 	public JsonOutput(byte[] prefix) {
-		this(SPARE.get());
+		this(prefix, Integer.MAX_VALUE - Long.BYTES);
+	}
+
+	/**
+	 * Start a document.
+	 * @param maxBytes the size beyond which a write throws {@link SizeLimitException}
+	 */
+	public JsonOutput(byte[] prefix, int maxBytes) {
+		this(SPARE.get(), maxBytes);
 		writeRaw(prefix);
 	}
 
-	private JsonOutput(byte[][] spare) {
-		super((spare[0] != null) ? spare[0] : new byte[INITIAL_BYTES], Versions.NEWEST_PROTOCOL);
+	private JsonOutput(byte[][] spare, int maxBytes) {
+		super((spare[0] != null) ? spare[0] : new byte[INITIAL_BYTES], maxBytes, Versions.NEWEST_PROTOCOL);
 		this.spare = spare;
 		spare[0] = null;
 	}

@@ -8,6 +8,7 @@ import java.util.Base64;
 import java.util.UUID;
 import java.util.function.Function;
 
+import dev.viewstamped.internal.json.mapper.LimitedNumbers;
 import dev.viewstamped.internal.json.mapper.NotDirectException;
 import org.jspecify.annotations.Nullable;
 
@@ -63,6 +64,12 @@ enum ScalarCodec implements DirectCodec {
 	},
 
 	DECIMAL(BigDecimal.class) {
+		@Override
+		void format(Object value, JsonOutput out) throws NotDirectException {
+			NotDirectException.require(((BigDecimal) value).precision() <= LimitedNumbers.MAX_DIGITS);
+			super.format(value, out);
+		}
+
 		@Override
 		public Object read(JsonInput in) throws NotDirectException {
 			return readLiteral(in, BigDecimal::new);
@@ -144,6 +151,7 @@ enum ScalarCodec implements DirectCodec {
 	 */
 	static <T> T readLiteral(JsonInput in, Function<String, T> parser) throws NotDirectException {
 		String text = in.readLiteral();
+		NotDirectException.require(text.length() <= LimitedNumbers.MAX_DIGITS);
 		T value = parser.apply(text);
 		NotDirectException.require(text.equals(value.toString()));
 		return value;

@@ -20,6 +20,7 @@ import com.fasterxml.jackson.annotation.JsonTypeInfo.Id;
 import dev.viewstamped.internal.json.check.Discriminators;
 import dev.viewstamped.internal.json.check.ForeignClasses;
 import dev.viewstamped.internal.json.check.RoundTripCheck;
+import dev.viewstamped.internal.json.check.SubtypeNames;
 import dev.viewstamped.internal.json.form.ConvertedType;
 import dev.viewstamped.internal.json.form.KotlinConstructors;
 import org.jspecify.annotations.Nullable;
@@ -56,17 +57,22 @@ public final class ExactAnnotations extends JacksonAnnotationIntrospector {
 	@Override
 	public JsonTypeInfo.@Nullable Value findPolymorphicTypeInfo(MapperConfig<?> config, Annotated annotated) {
 		JsonTypeInfo.Value declared = super.findPolymorphicTypeInfo(config, annotated);
-		if (!(annotated instanceof AnnotatedClass)) {
+		if (!(annotated instanceof AnnotatedClass base)) {
 			return declared;
 		}
 		Class<?> type = annotated.getRawType();
 		if (declared != null) {
+			SubtypeNames.check(config, base, declared.getIdType());
 			String name = declared.getPropertyName();
 			return (declared.getInclusionType() == As.PROPERTY && name != null && Discriminators.isLikelyIn(type, name))
 					? declared.withIdVisible(true) : declared;
 		}
 		// An enum is also sealed if one of its constants has a body
-		return (type.isSealed() && !type.isEnum() && !ForeignClasses.of(config).isPlatform(type)) ? SIMPLE_NAME : null;
+		if (!type.isSealed() || type.isEnum() || ForeignClasses.of(config).isPlatform(type)) {
+			return null;
+		}
+		SubtypeNames.check(config, base, Id.SIMPLE_NAME);
+		return SIMPLE_NAME;
 	}
 
 	/**

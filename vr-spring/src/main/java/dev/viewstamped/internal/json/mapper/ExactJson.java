@@ -20,6 +20,7 @@ import dev.viewstamped.internal.json.form.ConversionModule;
 import dev.viewstamped.internal.support.FrameworkClasses;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.StreamReadConstraints;
+import tools.jackson.core.StreamReadFeature;
 import tools.jackson.core.StreamWriteConstraints;
 import tools.jackson.core.TokenStreamFactory;
 import tools.jackson.core.TokenStreamLocation;
@@ -48,9 +49,9 @@ import org.springframework.util.function.SingletonSupplier;
 /**
  * Factory for the library's own Jackson mapper, which is configured for lossless round
  * trips of replicated values, commands, queries and results. The application's mapper is
- * not used, because it is tailored to web clients and may change. This mapper imposes no
- * length limits, writes enum constants by name, writes numbers and times with full
- * precision, and writes all fields of an object, whether or not they have getters.
+ * not used, because it is tailored to web clients and may change. This mapper reads texts
+ * and numbers of any length, writes enum constants by name, writes numbers and times with
+ * full precision, and writes all fields of an object, whether or not they have getters.
  */
 public final class ExactJson {
 
@@ -139,6 +140,8 @@ public final class ExactJson {
 				.maxStringLength(Integer.MAX_VALUE)
 				.build())
 			.streamWriteConstraints(StreamWriteConstraints.builder().maxNestingDepth(MAX_DEPTH).build())
+			.enable(StreamReadFeature.USE_FAST_BIG_NUMBER_PARSER)
+			.addDecorator((_, generator) -> new LimitedNumbers(generator))
 			// Many hash collisions among the keys of a map must not cause a failure
 			.disable(TokenStreamFactory.Feature.FAIL_ON_SYMBOL_HASH_OVERFLOW)
 			// Thread-local buffers are cheaper than a shared pool
@@ -208,6 +211,9 @@ public final class ExactJson {
 	 * Explain why a value cannot be serialized, and how to fix it.
 	 */
 	public static String explain(Throwable failure) {
+		if (failure instanceof LimitedNumbers.TooManyDigitsException ex) {
+			return describe(ex);
+		}
 		if (failure instanceof JacksonException ex && !(failure instanceof StreamConstraintsException)) {
 			JavaType type = (ex instanceof InvalidDefinitionException definition) ? definition.getType() : null;
 			String missingNames = (type != null) ? JsonCheck.missingNames(type.getRawClass()) : "";

@@ -36,7 +36,8 @@ import org.springframework.util.MultiValueMap;
  * <p>
  * An object with an unknown property gains no property that it lacked and that is
  * unchanged. The unknown property may be its old name, and a stored default would hide
- * the old value from an alias that is added later.
+ * the old value from an alias that is added later. Any other object that gains a property
+ * gets all that it lacked, so that an earlier release suspects no rename.
  *
  * @param names the names of all properties that some class did not know
  * @param aliases the aliases of the properties of those classes, by property name
@@ -104,12 +105,14 @@ public record UnknownProperties(Set<String> names, MultiValueMap<String, String>
 			.filter((name) -> !known.has(name) && !this.names.contains(name))
 			.map(stored::get)
 			.toList();
+		boolean gains = !hasUnknown && changed.propertyStream()
+			.anyMatch((it) -> !stored.has(it.getKey()) && !it.getValue().equals(known.get(it.getKey())));
 		changed.forEachEntry((name, value) -> {
 			boolean absentAndUnchanged = !stored.has(name) && value.equals(known.get(name));
 			boolean omit = (hasUnknown && this.omitted != Omitted.NONE)
 					? this.aliases.getOrDefault(name, List.of()).stream().noneMatch(stored::has)
 					: omits(value, aliased);
-			if (!absentAndUnchanged || !omit) {
+			if (!absentAndUnchanged || !omit || gains) {
 				merged.set(name, merge(stored.has(name) ? stored.get(name) : underAlias(value, aliased),
 						known.path(name), value));
 			}
@@ -130,6 +133,11 @@ public record UnknownProperties(Set<String> names, MultiValueMap<String, String>
 	private boolean omits(JsonNode value, List<JsonNode> aliased) {
 		boolean empty = value.isNull() || (isZeroOrFalse(value) && !aliased.contains(value));
 		return this.omitted != Omitted.NONE && (empty || (this.omitted == Omitted.ALL && aliased.isEmpty()));
+	}
+
+	/** Return whether a value is the one that a property without a default has. */
+	public static boolean isEmpty(JsonNode value) {
+		return value.isNull() || isZeroOrFalse(value);
 	}
 
 	private static boolean isZeroOrFalse(JsonNode value) {

@@ -6,6 +6,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.UUID;
 
 import dev.viewstamped.internal.spi.codec.ByteWriter;
+import dev.viewstamped.internal.spi.log.UserText;
 
 /**
  * Writes the components of a replicated map's key in a self-delimiting binary encoding
@@ -58,7 +59,7 @@ final class KeyOutput {
 			throw new IllegalArgumentException(("The string '%s' cannot be used in a key because it contains an "
 					+ "unpaired surrogate. Split strings only at character boundaries, for example with "
 					+ "BreakIterator")
-				.formatted(string));
+				.formatted(UserText.of(string)));
 		}
 		return bytes;
 	}

@@ -247,7 +247,7 @@ class IdempotencyStoreTests {
 	}
 
 	@Test
-	void rememberedResultNeverLosesAProperty() {
+	void replayOfAResultThatThisReleaseCannotReadIsNoFailure() {
 		ServiceReplica first = new ServiceReplica((state) -> new Object() {
 
 			@ReplicatedCommand("bill")
@@ -267,8 +267,7 @@ class IdempotencyStoreTests {
 		byte[] call = this.mapper.encode("bill", this.mapper.typeOf(HandlerKind.COMMAND, Bill.class), new Bill("a"));
 		first.commit(1, call);
 		renamed.service().restore(1, first.service().snapshot());
-		assertThat(this.mapper.failureIn(renamed.commit(2, call))).hasMessageContainingAll("has already succeeded",
-				"Receipt does not know the stored properties [cents]");
+		assertThat(this.mapper.failureIn(renamed.commit(2, call))).isNull();
 	}
 
 	@Test

@@ -256,6 +256,34 @@ class LockTableTests {
 	}
 
 	@Test
+	void jobLockEndsOnTimeOnceAHolderThatHadLostItsSessionIsGone() {
+		requestForHours(JOB, 6);
+		run(new EndLease(LockRequestId.ofSession(SHOP), EndLease.LOST));
+		passHours(2);
+		run(new EndLease(LockRequestId.ofSession(SHOP), renewed(SHOP)));
+		assertLockEndsAfterHours(4);
+	}
+
+	@Test
+	void jobLockEndsOnTimeOnceAHolderThatExtendedItWithoutASessionIsGone() {
+		requestForHours(JOB, 6);
+		run(new EndLease(LockRequestId.ofSession(SHOP), renewed(SHOP)));
+		passHours(1);
+		run(new RenewLock(new LockRequestId(SHOP, 1), 1, TimeUnit.HOURS.toMillis(9), false, false));
+		run(new EndLease(LockRequestId.ofSession(SHOP), renewed(SHOP)));
+		assertLockEndsAfterHours(9);
+	}
+
+	@Test
+	void jobLockOutlastsAClockStepOnceItsSilentHolderHasReturned() {
+		requestForHours(JOB, 6);
+		run(new EndLease(LockRequestId.ofSession(SHOP), renewed(SHOP)));
+		run(new EndLease(LockRequestId.ofSession(SHOP), EndLease.LOST));
+		passHours(7);
+		assertThat(locks()).hasSize(1);
+	}
+
+	@Test
 	void extensionByAHolderThatWasCutOffKeepsTheJobLock() {
 		requestForHours(JOB, 6);
 		run(new EndLease(LockRequestId.ofSession(SHOP), renewed(SHOP)));

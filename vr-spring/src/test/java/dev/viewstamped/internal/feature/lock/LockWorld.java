@@ -201,7 +201,7 @@ final class LockWorld {
 			if (feed != null) {
 				this.requests.listen(feed, shared);
 			}
-			this.locks = new LeasedLocks(this.requests, this, this.time);
+			this.locks = new LeasedLocks(this.requests, this, () -> false, this.time);
 			this.watch = new LeaseWatch(this, () -> this.primary, this.time, () -> this.clockLead,
 					new Background(this));
 			this.watch.listen(LockWorld.this.group.service().changes(), shared);

@@ -12,6 +12,7 @@ import java.util.Locale;
 import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
@@ -23,6 +24,7 @@ import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import dev.viewstamped.Command;
+import dev.viewstamped.CommandFailedException;
 import dev.viewstamped.CommandRejectedException;
 import dev.viewstamped.ReplicatedCommand;
 import dev.viewstamped.ReplicatedMap;
@@ -354,7 +356,75 @@ class ChangedModelTests {
 		assertThat(warnings()).singleElement()
 			.asString()
 			.containsPattern("@JsonAlias\\(\"(mail|item)\"")
-			.containsPattern("\\[(email|product)]");
+			.containsPattern("['\\[](email|product)['\\]]");
+	}
+
+	@Test
+	void suspectedRenameLeavesTheEntryIntact() {
+		store(1, new User("ann", "a@b", List.of(new Line("ann", "tea"))));
+		ReplicatedMap<Object, Object> renamed = deploy(1, RenamedInList.class);
+		assertThat(EntryCheck.ofAll((TypedMap<?, ?>) renamed, this.service.view()).result())
+			.isEqualTo(StateCheck.UNREADABLE);
+		assertThatExceptionOfType(CommandFailedException.class)
+			.isThrownBy(() -> this.service.command(() -> renamed.compute(1, (id, user) -> user)))
+			.withMessageContaining("@JsonAlias(\"item\")");
+		ReplicatedMap<Object, Object> original = deploy(1, User.class);
+		assertThat(this.service.query(() -> original.get(1)))
+			.isEqualTo(new User("ann", "a@b", List.of(new Line("ann", "tea"))));
+	}
+
+	@Test
+	void changedIndexAdmitsNoDuplicateAndIsRebuiltOnce() {
+		ReplicatedMap<Integer, String> before = deployIndex("mail", (mail) -> mail);
+		this.service.command(() -> before.put(1, "Ann"));
+		ReplicatedMap<Integer, String> after = deployIndex("mail", (mail) -> mail.toLowerCase(Locale.ROOT));
+		assertIndexIncomplete(() -> after.put(2, "ann"));
+		checkIndexes(after, false);
+		assertThat(this.service.jobs()).as("at a backup").isEmpty();
+		checkIndexes(after, true);
+		this.service.settle();
+		checkIndexes(after, true);
+		assertThatExceptionOfType(CommandFailedException.class)
+			.isThrownBy(() -> this.service.command(() -> after.put(2, "ann")))
+			.withMessageContaining("the same value");
+		this.service.command(() -> after.put(2, "Bob"));
+	}
+
+	@Test
+	void oneEntryOfManyRevealsAChangedIndexAlsoToANewPrimary() {
+		ReplicatedMap<Integer, String> before = deployIndex("mail", (mail) -> mail);
+		this.service
+			.command(() -> IntStream.range(0, 9000).forEach((i) -> before.put(i, ((i == 8765) ? "A" : "a") + i)));
+		ReplicatedMap<Integer, String> after = deployIndex("mail", (mail) -> mail.toLowerCase(Locale.ROOT));
+		checkIndexes(after, false);
+		new IndexCheck(this.service.replica().maps(), this.service.operations()).doubtAll();
+		assertIndexIncomplete(() -> after.put(-1, "a8765"));
+	}
+
+	@Test
+	void indexThatNeverAgreesIsNotRebuiltAgain() {
+		AtomicInteger calls = new AtomicInteger();
+		ReplicatedMap<Integer, String> map = deployIndex("mail", (mail) -> mail + calls.incrementAndGet());
+		this.service.command(() -> map.put(1, "Ann"));
+		IndexCheck check = new IndexCheck(this.service.replica().maps(), this.service.operations());
+		for (boolean rebuilds : List.of(true, false)) {
+			check.doubtAll();
+			check.runIfDue((TypedMap<?, ?>) map, true);
+			assertThat(this.service.settle() > 0).isEqualTo(rebuilds);
+		}
+		assertIndexIncomplete(() -> map.put(2, "Bob"));
+	}
+
+	private void checkIndexes(ReplicatedMap<?, ?> map, boolean primary) {
+		IndexCheck check = new IndexCheck(this.service.replica().maps(), this.service.operations());
+		check.doubtAll();
+		check.runIfDue((TypedMap<?, ?>) map, primary);
+	}
+
+	private void assertIndexIncomplete(Runnable command) {
+		assertThatExceptionOfType(CommandRejectedException.class).isThrownBy(() -> this.service.command(command))
+			.extracting(CommandRejectedException::getReason)
+			.isEqualTo(CommandRejectedException.Reason.INDEX_INCOMPLETE);
 	}
 
 	@Test
@@ -499,6 +569,7 @@ class ChangedModelTests {
 	record Account(String mail, int visits, boolean active, String note) {
 	}
 
+	@JsonInclude(JsonInclude.Include.NON_DEFAULT)
 	record RenamedAccount(String email, int logins, boolean enabled, String note) {
 	}
 
@@ -589,7 +660,7 @@ class ChangedModelTests {
 	record User(String name, String mail, List<Line> lines) {
 	}
 
-	record RenamedMail(String name, String email, List<Line> lines) {
+	record RenamedMail(String name, @Nullable String email, List<Line> lines) {
 	}
 
 	@JsonIgnoreProperties(ignoreUnknown = true)

@@ -50,7 +50,6 @@ import org.springframework.beans.DirectFieldAccessor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
-import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
 /**
@@ -207,7 +206,7 @@ class ReleaseTableTests {
 
 	@Test
 	@Row("Adds a property")
-	void addedPropertyMakesTimersAndRememberedResultsUnreadableUnlessItIsNull() {
+	void addedPropertyParksTimersUnlessItIsNullAndLeavesResultsReadable() {
 		deployHandlers(new StringOrders());
 		this.service.operations().execute(new StringOrders.Order("with", "a"));
 		this.service.operations().execute(new StringOrders.Order("without", null));
@@ -218,17 +217,15 @@ class ReleaseTableTests {
 		assertTimersLeft(0, 1);
 		assertThat(this.service.operations().execute(new BareOrders.Order("without", null)))
 			.isEqualTo(new BareItem("first"));
-		assertThatExceptionOfType(CommandFailedException.class)
-			.isThrownBy(() -> this.service.operations().execute(new BareOrders.Order("with", "a")))
-			.withMessageContaining("its result cannot be read");
+		assertThat(this.service.operations().execute(new BareOrders.Order("with", "a")))
+			.isEqualTo(new BareItem("first"));
 	}
 
 	@Test
 	@Row("Adds a property")
-	void addedPropertyMakesEventsUnreadableUnlessItIsNull() {
+	void addedPropertyLeavesEventsReadable() {
 		assertThat(readAsEvent(new StringItem("note", null), BareItem.class)).isEqualTo(new BareItem("note"));
-		assertThatIllegalArgumentException().isThrownBy(() -> readAsEvent(new StringItem("note", "a"), BareItem.class))
-			.withMessageContaining("does not know the stored properties [value]");
+		assertThat(readAsEvent(new StringItem("note", "a"), BareItem.class)).isEqualTo(new BareItem("note"));
 	}
 
 	@ParameterizedTest
@@ -724,7 +721,7 @@ class ReleaseTableTests {
 	/** Read an event in the way that the outbox does. */
 	private static Object readAsEvent(StringItem event, Class<?> type) {
 		byte[] json = ValueCodec.<StringItem>of(StringItem.class, ExactJson.mapper()).encode(event);
-		return ValueCodec.of(type, ExactJson.mapper()).decodeAll(json);
+		return ValueCodec.of(type, ExactJson.mapper()).decode(json);
 	}
 
 	/** Let each timer try to run, and check how many remain. */

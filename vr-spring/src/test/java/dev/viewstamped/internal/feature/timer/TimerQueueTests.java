@@ -158,7 +158,7 @@ class TimerQueueTests {
 		});
 		this.group.makePrimary(1);
 		assertThat(runTimers(1)).isEmpty();
-		assertThat(output).contains("is parked", "RenamedFresh does not know the stored properties [text]");
+		assertThat(output).contains("is parked", "RenamedFresh", "@JsonAlias");
 	}
 
 	@Test

@@ -105,7 +105,8 @@ public final class LocalOperations implements VrOperations {
 
 	@Override
 	public <T extends @Nullable Object> QueryResult<T> readForResult(ReadOptions options, Supplier<T> read) {
-		throw new UnsupportedOperationException("These operations only send commands and queries");
+		ServiceStateMachine service = this.queryTarget.service();
+		return new QueryResult<>(service.maps().handlers().read(service.view(), read::get), 0, "");
 	}
 
 	@Override

@@ -85,7 +85,13 @@ class ServiceStateMachineTests {
 	}
 
 	@Test
-	void outOfMemoryInCommandIsReportedAsFatalError() {
+	void oversizedAllocationFailsOnlyItsCommand() {
+		assertFails(new Fail("allocation"), "out-of-memory", "The command 'Fail' ran out of memory");
+		assertThat(this.replica.fatalErrors).hasValue(0);
+	}
+
+	@Test
+	void exhaustedMemoryInCommandIsReportedAsFatalError() {
 
 		assertFails(new Fail("memory"), "out-of-memory", "The command 'Fail' ran out of memory");
 		assertThat(this.replica.fatalErrors).hasValue(1);
@@ -341,7 +347,8 @@ class ServiceStateMachineTests {
 			entries().put("a", "changed");
 			switch (command.how()) {
 				case "checked" -> throw new IOException();
-				case "memory" -> throw new OutOfMemoryError("thrown by a test");
+				case "memory" -> throw new OutOfMemoryError("Metaspace");
+				case "allocation" -> throw new OutOfMemoryError("Java heap space");
 				default -> {
 					List<Object> itself = new ArrayList<>();
 					itself.add(itself);

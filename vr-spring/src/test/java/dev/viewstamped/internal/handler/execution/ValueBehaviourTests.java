@@ -28,6 +28,7 @@ import dev.viewstamped.ReplicatedQuery;
 import dev.viewstamped.internal.json.ValueCodec;
 import dev.viewstamped.internal.json.check.RoundTripCheck.Purpose;
 import dev.viewstamped.internal.json.mapper.ExactJson;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -252,7 +253,7 @@ class ValueBehaviourTests {
 	record Couple(Person first, Person second) {
 	}
 
-	record Release1(String mail, String status) {
+	record Release1(@Nullable String mail, String status) {
 	}
 
 	record Release2(@JsonProperty("mail") @JsonAlias("email") String email, String status) {

@@ -13,6 +13,7 @@ import com.fasterxml.jackson.annotation.JsonAlias;
 import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.viewstamped.internal.json.ValueCodec;
 import dev.viewstamped.internal.json.check.RoundTripCheck;
 import dev.viewstamped.internal.json.check.RoundTripCheck.Purpose;
@@ -204,6 +205,7 @@ class ValueUpdateTests {
 	}
 
 	@JsonIgnoreProperties(ignoreUnknown = true)
+	@JsonInclude(JsonInclude.Include.NON_DEFAULT)
 	record Item(@Nullable String name, int price) {
 
 	}
@@ -307,7 +309,7 @@ class ValueUpdateTests {
 
 	}
 
-	record Titled(String title) {
+	record Titled(@Nullable String title) {
 
 	}
 

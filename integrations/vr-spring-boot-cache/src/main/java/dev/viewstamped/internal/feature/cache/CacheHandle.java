@@ -9,6 +9,7 @@ import java.util.function.Supplier;
 
 import dev.viewstamped.internal.feature.cache.LocalCache.Key;
 import dev.viewstamped.internal.spi.NonBlockingThreads;
+import dev.viewstamped.internal.spi.thread.Futures;
 import org.jspecify.annotations.NullUnmarked;
 import org.jspecify.annotations.Nullable;
 
@@ -161,7 +162,7 @@ final class CacheHandle extends CaffeineCache {
 			if (!other.isDone()) {
 				NonBlockingThreads.refuse("cache", getName());
 			}
-			if (other.handle((_, failure) -> failure == null).join()) {
+			if (Futures.join(other.handle((_, failure) -> failure == null))) {
 				return other.join();
 			}
 		}

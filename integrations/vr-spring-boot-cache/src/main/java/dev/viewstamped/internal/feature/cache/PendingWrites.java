@@ -12,9 +12,9 @@ import dev.viewstamped.CommandRejectedException.Reason;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The writes to a shared cache that their callers could not wait for. Later operations on
- * the same key wait for them instead, so that an instance sees its writes in their order.
- * A {@code null} key stands for all keys.
+ * The writes to a reloadable shared cache that their callers could not wait for. Later
+ * operations on the same key wait for them instead, so that an instance sees its writes
+ * in their order. A {@code null} key stands for all keys.
  */
 final class PendingWrites {
 

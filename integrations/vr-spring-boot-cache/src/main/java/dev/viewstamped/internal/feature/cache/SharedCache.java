@@ -23,6 +23,7 @@ import dev.viewstamped.internal.spi.CallRetry;
 import dev.viewstamped.internal.spi.JavaSerialization;
 import dev.viewstamped.internal.spi.NonBlockingThreads;
 import dev.viewstamped.internal.spi.log.NonBlockingLog;
+import dev.viewstamped.internal.spi.thread.Futures;
 import org.apache.commons.logging.Log;
 import org.jspecify.annotations.NullUnmarked;
 import org.jspecify.annotations.Nullable;
@@ -31,6 +32,7 @@ import org.springframework.cache.interceptor.CacheErrorHandler;
 import org.springframework.cache.support.AbstractValueAdaptingCache;
 import org.springframework.core.NestedExceptionUtils;
 import org.springframework.core.serializer.support.SerializationFailedException;
+import org.springframework.util.Assert;
 
 /**
  * A cache whose entries are in the {@link CacheStore}. Like Spring's {@code RedisCache},
@@ -249,6 +251,11 @@ public final class SharedCache extends AbstractValueAdaptingCache {
 
 	private void writeLater(@Nullable UUID key, int bytes, Supplier<CompletableFuture<?>> write,
 			BiConsumer<CacheErrorHandler, RuntimeException> onFailure) {
+		Assert.state(this.settings.reloadable(),
+				() -> ("The shared cache '%s' was not changed, because the thread %s cannot wait until the write is stored. "
+						+ "Call the Cache itself inside ReactiveVrOperations.call, or give @Cacheable the attribute sync = true. "
+						+ "If the values can be loaded again, set vr.cache.shared.%1$s.reloadable=true instead")
+					.formatted(this.name, Thread.currentThread().getName()));
 		if (this.warned.compareAndSet(false, true)) {
 			logger
 				.warn(("A write to the shared cache '%s' cannot wait on a non-blocking thread, so other instances see "
@@ -272,7 +279,7 @@ public final class SharedCache extends AbstractValueAdaptingCache {
 
 	private void awaitPending(@Nullable UUID key) {
 		NonBlockingThreads.refuse("shared cache", this.name);
-		this.pending.before(key).join();
+		Futures.join(this.pending.before(key));
 	}
 
 	/** Send a call after the pending writes, and complete off the library's threads. */

@@ -69,6 +69,7 @@ import org.springframework.transaction.support.TransactionTemplate;
 import static dev.viewstamped.internal.feature.cache.Catalog.NOTHING;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
 /**
  * Tests for {@link ReplicatedCaches} on a real group. The tests move the time, and decide
@@ -428,7 +429,7 @@ class ReplicatedCachesTests {
 	@ParameterizedTest
 	@ValueSource(booleans = { false, true })
 	void largeSharedCacheIsClearedInBatches(boolean blocking) {
-		Cache cache = shared("large", 1 << 20);
+		Cache cache = new Instance("large", 1 << 20, true).caches.getCache("large");
 		int count = 2 * CacheStore.MAX_REMOVED + 1;
 		onEventLoop(() -> IntStream.range(0, count).forEach((key) -> cache.put(key, key)));
 		assertThat(IntStream.range(0, count)).allMatch((key) -> key.equals(cache.get(key, Integer.class)));
@@ -444,7 +445,7 @@ class ReplicatedCachesTests {
 
 	@Test
 	void instanceSeesItsWritesInOrderWithoutWaitingForThem() {
-		Instance instance = new Instance("ordered", 1 << 20);
+		Instance instance = new Instance("ordered", 1 << 20, true);
 		Cache cache = instance.caches.getCache("ordered");
 		CompletableFuture<Void> network = new CompletableFuture<>();
 		instance.delay = network;
@@ -464,7 +465,7 @@ class ReplicatedCachesTests {
 		network.complete(null);
 		assertThat(reads.get(0).join()).isNull();
 		assertThat(((Cache.ValueWrapper) reads.get(1).join()).get()).isEqualTo("kept");
-		Awaitility.await().until(() -> instance.errors.contains("handleCachePutError"));
+		assertThat(cache.get("c")).isNull();
 	}
 
 	@Test
@@ -484,8 +485,20 @@ class ReplicatedCachesTests {
 	}
 
 	@Test
+	void writeThatCannotWaitIsRefusedUnlessTheCacheIsReloadable() {
+		Cache cache = shared("revoked", 10_000);
+		cache.put("old", true);
+		for (Runnable write : List.<Runnable>of(() -> cache.put("new", true), () -> cache.evict("old"), cache::clear)) {
+			assertThatIllegalStateException().isThrownBy(() -> onEventLoop(write))
+				.withMessageContaining("ReactiveVrOperations.call");
+		}
+		assertThat(cache.get("new")).isNull();
+		assertThat(cache.get("old")).isNotNull();
+	}
+
+	@Test
 	void sharedWriteOnAnEventLoopThrowsDuringAnOutage() {
-		Instance instance = new Instance("refused", 10_000);
+		Instance instance = new Instance("refused", 10_000, true);
 		instance.delay = CompletableFuture.failedFuture(new ReplicaUnavailableException("partitioned"));
 		assertThatExceptionOfType(ReplicaUnavailableException.class)
 			.isThrownBy(() -> onEventLoop(() -> instance.caches.getCache("refused").put("token", true)));

@@ -51,7 +51,7 @@ public @interface TwoProcesses {
 			SystemTime time = new SystemTime(Clock.systemUTC());
 			LocalLockRequests requests = new LocalLockRequests(operations, Duration.ofSeconds(10), () -> "remote", time,
 					UUID::randomUUID, remoteThread, (task) -> new Thread(task).start());
-			return new LeasedLocks(requests, operations, time);
+			return new LeasedLocks(requests, operations, () -> true, time);
 		}
 
 	}

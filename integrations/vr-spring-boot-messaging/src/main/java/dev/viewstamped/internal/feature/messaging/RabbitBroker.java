@@ -1,6 +1,7 @@
 package dev.viewstamped.internal.feature.messaging;
 
 import java.io.IOException;
+import java.lang.reflect.Modifier;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
@@ -12,6 +13,8 @@ import org.springframework.amqp.ImmediateRequeueAmqpException;
 import org.springframework.amqp.core.MessageListener;
 import org.springframework.amqp.rabbit.listener.AbstractMessageListenerContainer;
 import org.springframework.amqp.rabbit.listener.RabbitListenerEndpointRegistry;
+import org.springframework.amqp.rabbit.listener.adapter.AbstractAdaptableMessageListener;
+import org.springframework.aop.framework.ProxyFactory;
 import org.springframework.beans.factory.ListableBeanFactory;
 
 /**
@@ -54,7 +57,12 @@ public final class RabbitBroker implements Broker {
 
 		@Override
 		public void install(Object listener, WaitingListener advice) {
-			this.container.setupMessageListener((MessageListener) advice.proxyFactory(listener).getProxy());
+			ProxyFactory factory = advice.proxyFactory(listener);
+			// The container asks an adapter how it settles messages, and lets it trace
+			// replies
+			factory.setProxyTargetClass(listener instanceof AbstractAdaptableMessageListener
+					&& !Modifier.isFinal(listener.getClass().getModifiers()));
+			this.container.setupMessageListener((MessageListener) factory.getProxy());
 		}
 
 		/**

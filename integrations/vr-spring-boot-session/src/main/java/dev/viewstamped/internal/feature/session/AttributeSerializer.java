@@ -7,6 +7,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import dev.viewstamped.internal.spi.JavaSerialization;
 import dev.viewstamped.internal.spi.JavaSerialization.Decoded;
 import dev.viewstamped.internal.spi.log.NonBlockingLog;
+import dev.viewstamped.internal.spi.log.UserText;
 import org.apache.commons.logging.Log;
 import org.jspecify.annotations.Nullable;
 
@@ -43,7 +44,7 @@ public final class AttributeSerializer {
 			throw new IllegalArgumentException(("The session attribute '%s' of type %s cannot be serialized: %s. "
 					+ "Make it and everything it references Serializable or, if you use a "
 					+ "'springSessionConversionService' bean, make sure that the bean supports it")
-				.formatted(name, value.getClass().getName(), causeOf(ex)), ex);
+				.formatted(UserText.of(name), value.getClass().getName(), causeOf(ex)), ex);
 		}
 	}
 
@@ -59,7 +60,7 @@ public final class AttributeSerializer {
 			throw new IllegalArgumentException(("The session attribute '%s' cannot be stored because the serializer "
 					+ "cannot read back its own output: %s. Change the attribute's type, or configure the "
 					+ "serializer (the 'springSessionConversionService' bean, if there is one) to read it")
-				.formatted(name, causeOf(ex)), ex);
+				.formatted(UserText.of(name), causeOf(ex)), ex);
 		}
 	}
 
@@ -99,7 +100,7 @@ public final class AttributeSerializer {
 				: "Its class or the serializer has probably changed since it was stored";
 		String message = ("The session attribute '%s' cannot be deserialized and is treated as absent; if it holds a "
 				+ "login, the user has to log in again. %s: %s")
-			.formatted(name, reason, cause);
+			.formatted(UserText.of(name), reason, cause);
 		if (this.reportedCauses.size() < MAX_WARNINGS && this.reportedCauses.add(cause)) {
 			logger.warn(message, failure);
 		}

@@ -157,6 +157,24 @@ class OverloadTests {
 	}
 
 	@Test
+	void callThatKeepsTimingOutShedsNoHealthyCallOfItsKind() {
+		for (int round = 0; round < 8; round++) {
+			this.story.submitAt(B, 1950, "order");
+			this.story.later(0.01);
+			IntStream.range(0, 3).forEach((i) -> this.slow.add(this.story.submitAt(C, 1, "order")));
+			this.story.later(2.1);
+		}
+		assertThat(count(Outcome.OK)).as("healthy calls").isEqualTo(this.slow.size());
+	}
+
+	@Test
+	@Tag("mutation")
+	void estimateBeyondTheLimitOfACommandIsCaught() {
+		NaiveRule.replace("Math.max(this.highNanos, this.limitNanos)", "Long.MAX_VALUE")
+			.isCaughtBy(getClass(), "callThatKeepsTimingOutShedsNoHealthyCallOfItsKind", "healthy calls");
+	}
+
+	@Test
 	void burstThatDoesNotFitIsRefusedLongBeforeItsTimeout() {
 		for (int i = 0; i < 200; i++) {
 			this.slow.add(this.story.submitAt(B, SLOW_MILLIS));

@@ -73,8 +73,8 @@ public final class Backpressure {
 		this.parked = new ParkedRequests(state.limits().maxRequestsInFlight(), state.options().maxUncommittedBytes());
 		long maxQueuedBytes = Math.max(state.options().maxUncommittedBytes(),
 				HeapSize.ofArray(state.limits().maxCommandBytes()));
-		this.queue = new CommandQueue(state.limits().maxRequestsInFlight(), maxQueuedBytes, this.parked::count,
-				this::isHeld, state.nowNanos());
+		this.queue = new CommandQueue(state.limits().maxRequestsInFlight(), maxQueuedBytes,
+				state.limits().commandTimeoutNanos(), this.parked::count, this::isHeld, state.nowNanos());
 	}
 
 	/**

@@ -42,6 +42,13 @@ final class CommandCost {
 	/** For how long the executions have been much slower than that. */
 	private long slowerNanos;
 
+	/** The time after which a command is aborted. */
+	private final long limitNanos;
+
+	CommandCost(long limitNanos) {
+		this.limitNanos = limitNanos;
+	}
+
 	void record(long nanos, long now) {
 		expire(now);
 		this.recordedNanos = now;
@@ -94,7 +101,7 @@ final class CommandCost {
 	 * Return a high estimate of the execution time, or 0 if it is not known yet.
 	 */
 	long pessimisticNanos() {
-		return 2 * this.highNanos - this.typicalNanos;
+		return Math.min(2 * this.highNanos - this.typicalNanos, Math.max(this.highNanos, this.limitNanos));
 	}
 
 }

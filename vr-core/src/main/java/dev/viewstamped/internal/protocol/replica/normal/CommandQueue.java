@@ -65,6 +65,8 @@ final class CommandQueue {
 
 	private final long maxBytes;
 
+	private final long commandTimeoutNanos;
+
 	private final ToIntFunction<String> parked;
 
 	private final BiPredicate<String, Boolean> held;
@@ -97,10 +99,11 @@ final class CommandQueue {
 	 * @param held whether a kind of command must not run now, given whether its next
 	 * request may hold locks
 	 */
-	CommandQueue(int maxRequests, long maxBytes, ToIntFunction<String> parked, BiPredicate<String, Boolean> held,
-			long now) {
+	CommandQueue(int maxRequests, long maxBytes, long commandTimeoutNanos, ToIntFunction<String> parked,
+			BiPredicate<String, Boolean> held, long now) {
 		this.maxRequests = maxRequests;
 		this.maxBytes = maxBytes;
+		this.commandTimeoutNanos = commandTimeoutNanos;
 		this.parked = parked;
 		this.held = held;
 		this.busyUntilNanos = now;
@@ -342,11 +345,11 @@ final class CommandQueue {
 	/**
 	 * The queued requests of one kind of command.
 	 */
-	private static final class Lane {
+	private final class Lane {
 
 		private final String commandName;
 
-		private final CommandCost cost = new CommandCost();
+		private final CommandCost cost = new CommandCost(CommandQueue.this.commandTimeoutNanos);
 
 		private final Queue<Slot> resumed = new PriorityQueue<>(Slot::compareUrgency);
 

@@ -15,7 +15,8 @@ class CommandQueueTests {
 
 	private static final long COST_NANOS = 10_000_000;
 
-	private final CommandQueue queue = new CommandQueue(1000, Long.MAX_VALUE, (name) -> 0, (name, locks) -> false, 0);
+	private final CommandQueue queue = new CommandQueue(1000, Long.MAX_VALUE, Long.MAX_VALUE, (name) -> 0,
+			(name, locks) -> false, 0);
 
 	private final List<String> executed = new ArrayList<>();
 

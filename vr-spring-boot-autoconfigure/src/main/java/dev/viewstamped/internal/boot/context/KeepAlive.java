@@ -1,0 +1,92 @@
+package dev.viewstamped.internal.boot.context;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Stream;
+
+import dev.viewstamped.CommandContext;
+import dev.viewstamped.LeaderLifecycle;
+import dev.viewstamped.ReplicatedCommand;
+import dev.viewstamped.ReplicatedEventListener;
+import dev.viewstamped.internal.group.ReplicaGroup;
+import dev.viewstamped.internal.handler.BeanMethod;
+import dev.viewstamped.internal.spi.CandidateBean;
+import dev.viewstamped.internal.spi.GroupExtension;
+import dev.viewstamped.internal.spi.Stage;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.util.ClassUtils;
+import org.springframework.util.ReflectionUtils;
+import org.springframework.util.StreamUtils;
+
+/**
+ * Keeps the JVM of an application without a web server running if the group has work for
+ * it, as a message listener does. All other threads of the library are daemons.
+ */
+public final class KeepAlive implements GroupExtension {
+
+	private final ReplicaGroup group;
+
+	private boolean needed;
+
+	private @Nullable Thread thread;
+
+	public KeepAlive(ReplicaGroup group) {
+		this.group = group;
+		this.needed = group.isWitness();
+	}
+
+	@Override
+	public void register(List<CandidateBean> beans) {
+		this.needed = beans.stream().map(CandidateBean::type).anyMatch(this::hasWork);
+	}
+
+	private boolean hasWork(Class<?> type) {
+		return LeaderLifecycle.class.isAssignableFrom(type)
+				|| !BeanMethod.annotatedMethods(type, ReplicatedEventListener.class).isEmpty()
+				|| (this.group.hasReplica() && usesContext(type)
+						&& Stream
+							.<Class<?>>iterate(type, (each) -> each != Object.class && each != null,
+									Class::getSuperclass)
+							.anyMatch(KeepAlive::schedules));
+	}
+
+	private static boolean usesContext(Class<?> beanClass) {
+		return !BeanMethod.annotatedMethods(beanClass, ReplicatedCommand.class).isEmpty()
+				|| ReflectionUtils.findField(beanClass, null, CommandContext.class) != null;
+	}
+
+	/** Nothing declares a timer, so look for the name of the method in the class file. */
+	private static boolean schedules(Class<?> type) {
+		try (InputStream file = type.getResourceAsStream(ClassUtils.getClassFileName(type))) {
+			String content = StreamUtils.copyToString(file, StandardCharsets.ISO_8859_1);
+			return content.contains("dev/viewstamped/CommandContext") && content.contains("\0\bschedule");
+		}
+		catch (IOException ex) {
+			throw new UncheckedIOException("Cannot read the class file of " + type.getName(), ex);
+		}
+	}
+
+	@Override
+	public void start() {
+		if (this.needed) {
+			this.thread = Thread.ofPlatform().name("vr-keep-alive").daemon(false).start(() -> {
+				while (!Thread.currentThread().isInterrupted()) {
+					LockSupport.park();
+				}
+			});
+		}
+	}
+
+	@Override
+	public void stop() {
+		if (this.thread != null) {
+			this.thread.interrupt();
+		}
+	}
+
+}

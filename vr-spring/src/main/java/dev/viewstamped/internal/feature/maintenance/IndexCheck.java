@@ -1,0 +1,88 @@
+package dev.viewstamped.internal.feature.maintenance;
+
+import java.util.HashSet;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+
+import dev.viewstamped.ReadOptions;
+import dev.viewstamped.VrOperations;
+import dev.viewstamped.internal.feature.maintenance.MaintenanceCommands.Rebuild;
+import dev.viewstamped.internal.map.EntryCheck;
+import dev.viewstamped.internal.map.MapStatus;
+import dev.viewstamped.internal.map.ReplicatedMaps;
+import dev.viewstamped.internal.map.TypedMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Compares all entries of a map with its index functions whenever another release may
+ * have written the indexes, and has the primary rebuild those that disagree. It does so
+ * once for each index, because a function that is not deterministic would never agree.
+ */
+final class IndexCheck {
+
+	private final ReplicatedMaps maps;
+
+	private final VrOperations operations;
+
+	private final Set<String> due = ConcurrentHashMap.newKeySet();
+
+	private final Set<String> rebuilt = new HashSet<>();
+
+	IndexCheck(ReplicatedMaps maps, VrOperations operations) {
+		this.maps = maps;
+		this.operations = operations;
+	}
+
+	/**
+	 * Forget what is known about a map's indexes, which may have been rebuilt. Any thread
+	 * may call this.
+	 * @return whether it has any
+	 */
+	boolean expire(@Nullable TypedMap<?, ?> map) {
+		if (map == null || !hasIndexes(map)) {
+			return false;
+		}
+		this.due.add(map.name());
+		map.indexGuard().record(null);
+		return true;
+	}
+
+	/** Have all indexes checked again. Any thread may call this. */
+	void doubtAll() {
+		this.maps.all().stream().filter(IndexCheck::hasIndexes).forEach((map) -> {
+			this.due.add(map.name());
+			map.indexGuard().doubt();
+		});
+	}
+
+	private static boolean hasIndexes(TypedMap<?, ?> map) {
+		return !map.indexes().isEmpty() && !map.isOfLibrary();
+	}
+
+	/** Check a map in full if that is due, and return the result. */
+	@Nullable EntryCheck<?> runIfDue(TypedMap<?, ?> map, boolean primary) {
+		if (!this.due.remove(map.name())) {
+			return null;
+		}
+		boolean settled = false;
+		try {
+			EntryCheck<?> check = this.operations.read(ReadOptions.stale(),
+					() -> EntryCheck.ofAll(map, this.maps.handlers().forReading(MapStatus.MAP)));
+			map.indexGuard().record(check.disagreeingTrees());
+			for (String tree : check.disagreeingTrees()) {
+				if (primary && !this.rebuilt.contains(tree)) {
+					this.operations.execute(new Rebuild(new Job(Job.Kind.INDEX, map.name(), tree)));
+					this.rebuilt.add(tree);
+				}
+			}
+			settled = check.disagreeingTrees().isEmpty();
+			return check;
+		}
+		finally {
+			if (!settled) {
+				this.due.add(map.name());
+			}
+		}
+	}
+
+}
