@@ -20,7 +20,6 @@ import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.context.annotation.Import;
 
 import static dev.viewstamped.simulator.check.InvariantViolation.check;
-import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /**
@@ -73,9 +72,9 @@ class ChangedModelCheckTests {
 	class WithARenamedProperty {
 
 		@Test
-		void onlyWarns(@Autowired VrBackupCheck check) {
-			check.assertReadable(backup);
-			assertThat(check.inspect(backup).warnings()).singleElement().asString().contains("@JsonAlias(\"mail\")");
+		void fails(@Autowired VrBackupCheck check) {
+			assertThatExceptionOfType(AssertionError.class).isThrownBy(() -> check.assertReadable(backup))
+				.withMessageContaining("@JsonAlias(\"mail\")");
 		}
 
 	}

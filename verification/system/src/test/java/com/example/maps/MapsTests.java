@@ -86,7 +86,7 @@ class MapsTests {
 		long kept = blog.publish(new Blog.Post("b", "ann", Set.of()));
 		IntStream.range(0, 501).forEach((i) -> blog.comment(deleted, "c" + i));
 		blog.comment(kept, "kept");
-		blog.delete(new Blog.DeletePost(deleted));
+		vr.execute(new Blog.DeletePost(deleted));
 		clock.advance(Duration.ofSeconds(1));
 		assertThat(vr.read(() -> blog.comments(deleted, null)).content()).isEmpty();
 		assertThat(vr.read(() -> blog.comments(kept, null)).content()).containsExactly("kept");

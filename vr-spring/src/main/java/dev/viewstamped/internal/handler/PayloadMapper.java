@@ -263,7 +263,7 @@ public final class PayloadMapper implements ValueMappers {
 		catch (UnwritableJsonException ex) {
 			if (ex.getCause() instanceof SizeLimitException && type.kind() == HandlerKind.QUERY) {
 				throw new HandlerRefusal(
-						"The result of the query was refused, because %s. Return it in pages, with a CursorPage or queryAllInPages"
+						"The result of the query was refused, because %s. Return it in pages, as a CursorPage. Send it with queryAllInPages if it reads all partitions"
 							.formatted(ex.getReason()),
 						CommandRejectedException.Reason.TOO_LARGE);
 			}

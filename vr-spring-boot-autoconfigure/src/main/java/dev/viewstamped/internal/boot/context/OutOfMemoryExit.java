@@ -1,8 +1,6 @@
 package dev.viewstamped.internal.boot.context;
 
-import java.io.PrintStream;
 import java.lang.management.ManagementFactory;
-import java.nio.charset.StandardCharsets;
 
 import dev.viewstamped.internal.spi.log.NonBlockingLog;
 import org.apache.commons.logging.Log;
@@ -23,12 +21,7 @@ public final class OutOfMemoryExit implements Runnable {
 	/** The status with which that option exits. */
 	private static final int STATUS = 3;
 
-	private final byte[] message = "The replica has run out of memory, so this process exits\n"
-		.getBytes(StandardCharsets.US_ASCII);
-
 	private final Runtime runtime = Runtime.getRuntime();
-
-	private final PrintStream errors = System.err;
 
 	public OutOfMemoryExit() {
 		// Catching this error must not ask the class loader, which would need memory
@@ -39,14 +32,10 @@ public final class OutOfMemoryExit implements Runnable {
 		}
 	}
 
+	/** Exit without a message, which would need memory and could block. */
 	@Override
 	public void run() {
-		try {
-			this.errors.write(this.message, 0, this.message.length);
-		}
-		finally {
-			this.runtime.halt(STATUS);
-		}
+		this.runtime.halt(STATUS);
 	}
 
 }

@@ -6,7 +6,7 @@ import java.util.concurrent.ConcurrentHashMap;
 
 import dev.viewstamped.ReadOptions;
 import dev.viewstamped.VrOperations;
-import dev.viewstamped.internal.feature.maintenance.MaintenanceCommands.Rebuild;
+import dev.viewstamped.internal.feature.maintenance.MaintenanceCommands.RunBatch;
 import dev.viewstamped.internal.map.EntryCheck;
 import dev.viewstamped.internal.map.MapStatus;
 import dev.viewstamped.internal.map.ReplicatedMaps;
@@ -70,8 +70,8 @@ final class IndexCheck {
 					() -> EntryCheck.ofAll(map, this.maps.handlers().forReading(MapStatus.MAP)));
 			map.indexGuard().record(check.disagreeingTrees());
 			for (String tree : check.disagreeingTrees()) {
-				if (primary && !this.rebuilt.contains(tree)) {
-					this.operations.execute(new Rebuild(new Job(Job.Kind.INDEX, map.name(), tree)));
+				RunBatch restart = new RunBatch(new Job(Job.Kind.INDEX, map.name(), tree), RunBatch.RESTART);
+				if (primary && !this.rebuilt.contains(tree) && this.operations.execute(restart) > 0) {
 					this.rebuilt.add(tree);
 				}
 			}

@@ -83,6 +83,11 @@ public final class MaintenanceCommands {
 			return 0;
 		}
 		map.checkStoredForm(work);
+		if (command.maxEntries() == RunBatch.RESTART) {
+			InternalCommandContext.of(context).exemptFromQuota();
+			setStatus(work, job, IndexStatus.of(Phase.STALE));
+			return 1;
+		}
 		Batch batch = startBatch(
 				Math.min(command.maxEntries(), this.affordableEntries.getOrDefault(job, Integer.MAX_VALUE)));
 		switch (job.kind()) {
@@ -224,12 +229,6 @@ public final class MaintenanceCommands {
 	}
 
 	@ReplicatedCommand
-	void rebuild(Rebuild command, CommandContext context) {
-		InternalCommandContext.of(context).exemptFromQuota();
-		setStatus(this.maps.handlers().forWriting(command.job().map()), command.job(), IndexStatus.of(Phase.STALE));
-	}
-
-	@ReplicatedCommand
 	void record(RecordFailure command, CommandContext context) {
 		InternalCommandContext.of(context).exemptFromQuota();
 		Job job = command.job();
@@ -295,13 +294,12 @@ public final class MaintenanceCommands {
 		/** The result of a batch that had to stop because a partition is locked. */
 		static final int BLOCKED = -1;
 
-	}
+		/**
+		 * The size of a batch that discards an index, so that it is built again. Its
+		 * result is 0 if the primary's release does not know it, and has done nothing.
+		 */
+		static final int RESTART = -1;
 
-	/**
-	 * Discards an index, so that it is built again.
-	 */
-	@ReplicatedName("vr.maps.rebuild")
-	public record Rebuild(Job job) implements Command<Void> {
 	}
 
 	/**
