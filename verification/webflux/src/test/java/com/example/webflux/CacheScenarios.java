@@ -233,7 +233,7 @@ abstract class CacheScenarios {
 		assertThat(onEventLoop(() -> accounts(1).roles("roles").collectList())).containsExactly("a", "b");
 		assertThat(onEventLoop(() -> accounts(2).roles("roles").collectList())).containsExactly("a", "b");
 		assertThat(LOADS).hasValue(2);
-		onEventLoop(() -> accounts(2).forget("ann"));
+		accounts(2).forget("ann").block();
 		await().until(() -> store(0).get("ann") == null);
 	}
 
@@ -279,7 +279,7 @@ abstract class CacheScenarios {
 			return User.withUsername(name).password("{noop}secret").build();
 		}
 
-		@Cacheable
+		@Cacheable(sync = true)
 		public Mono<String> name(String user) {
 			return Mono.fromSupplier(() -> user + LOADS.incrementAndGet());
 		}

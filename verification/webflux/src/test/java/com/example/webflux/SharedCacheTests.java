@@ -200,6 +200,8 @@ class SharedCacheTests extends CacheScenarios {
 		assertThatIllegalStateException()
 			.isThrownBy(() -> onEventLoop(() -> Mono.justOrEmpty(store(0).putIfAbsent("a", "b"))))
 			.withMessageContaining("would block");
+		assertThatIllegalStateException().isThrownBy(() -> onEventLoop(() -> accounts(0).forget("ann")))
+			.withMessageContaining("ReactiveVrOperations.call");
 		String thread = onEventLoop(() -> accounts(0).name("ann").map((name) -> Thread.currentThread().getName()));
 		assertThat(thread).startsWith("parallel-");
 	}
@@ -243,7 +245,7 @@ class SharedCacheTests extends CacheScenarios {
 			assertThatExceptionOfType(VrException.class).isThrownBy(() -> cache.putIfAbsent("b", "c"));
 			Accounts accounts = restored.replica(0).getBean(Accounts.class);
 			assertThatExceptionOfType(VrException.class).isThrownBy(() -> onEventLoop(() -> accounts.name("ann")));
-			assertThatExceptionOfType(VrException.class).isThrownBy(() -> onEventLoop(() -> accounts.forget("ann")));
+			assertThatExceptionOfType(VrException.class).isThrownBy(() -> accounts.forget("ann").block());
 		}
 	}
 
