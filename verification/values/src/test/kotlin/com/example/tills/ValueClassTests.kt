@@ -40,7 +40,7 @@ class ValueClassTests @Autowired constructor(private val till: Till, private val
 	@Test
 	fun commandReturnsAValueClass() {
 		assertThat(vr.execute(Sell(Name("ann"), Cents(5)))).isEqualTo(Cents(5))
-		assertThat(till.sell(Sell(Name("ann"), Cents(2)))).isEqualTo(Cents(7))
+		assertThat(vr.execute(Sell(Name("ann"), Cents(2)))).isEqualTo(Cents(7))
 		assertThat(vr.query(FirstCustomer())).isEqualTo(Name("ann"))
 	}
 
@@ -52,7 +52,7 @@ class ValueClassTests @Autowired constructor(private val till: Till, private val
 	@Test
 	fun nullableResultMayBeNull() {
 		assertThat(vr.query(FirstCustomer())).isNull()
-		assertThat(till.firstCustomer(FirstCustomer())).isNull()
+		assertThat(vr.read { till.firstCustomer(FirstCustomer()) }).isNull()
 	}
 
 	@Test
