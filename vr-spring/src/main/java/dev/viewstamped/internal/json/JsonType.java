@@ -134,7 +134,7 @@ public final class JsonType implements PayloadCodec {
 
 	/** A result may be far larger than the heap has room for, so end it early. */
 	private static int maxBytes(Purpose purpose) {
-		return (purpose == Purpose.READ) ? QueryReply.MAX_RESULT_BYTES : Integer.MAX_VALUE - Long.BYTES;
+		return (purpose == Purpose.READ) ? QueryReply.MAX_RESULT_BYTES : JsonOutput.MAX_BYTES;
 	}
 
 	@Override

@@ -110,7 +110,7 @@ public final class IdempotencyStore implements Deduplicator {
 			checkNoKeyIsIgnored(handler, context);
 			return invoke(handler, message, context);
 		}
-		context.keys().add(key);
+		context.runningKeys().add(key);
 		return once(handler.signature(), message, key, context.work().scope().footprint().first(), context, (id) -> {
 			context.identifyBy(id);
 			return invoke(handler, message, context);
@@ -122,7 +122,7 @@ public final class IdempotencyStore implements Deduplicator {
 			CallableOp<@Nullable Object, Throwable> call) throws Throwable {
 		KeyDeclaration declaration = Objects.requireNonNull(inner.type().key());
 		String key = (declaration.accessor().apply(message) != null) ? declaration.keyIn(inner.name(), message) : null;
-		if (key == null || !context.keys().add(key)) {
+		if (key == null || !context.runningKeys().add(key)) {
 			return call.call();
 		}
 		Footprint own = inner.type().partitions().footprintOf(inner.name(), message);
@@ -137,7 +137,7 @@ public final class IdempotencyStore implements Deduplicator {
 			return returned.isEmpty() ? replay(inner, reply) : returned.getFirst();
 		}
 		finally {
-			context.keys().remove(key);
+			context.runningKeys().remove(key);
 		}
 	}
 

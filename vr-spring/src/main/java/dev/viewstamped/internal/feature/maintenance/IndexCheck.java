@@ -38,7 +38,7 @@ final class IndexCheck {
 	 * may call this.
 	 * @return whether it has any
 	 */
-	boolean expire(@Nullable TypedMap<?, ?> map) {
+	boolean forget(@Nullable TypedMap<?, ?> map) {
 		if (map == null || !hasIndexes(map)) {
 			return false;
 		}

@@ -114,7 +114,7 @@ public final class ReleaseCheck implements GroupExtension {
 		this.service.changes().watch(MapStatus.MAP, (key) -> {
 			String name = new String(key, StandardCharsets.UTF_8);
 			if (!MapStatus.in(this.service::appliedTree, name).hasUnfinishedJob()
-					&& this.indexes.expire(this.maps.find(name))) {
+					&& this.indexes.forget(this.maps.find(name))) {
 				this.changed.release();
 			}
 		});

@@ -62,7 +62,7 @@ public final class CallContext implements InternalCommandContext, JobContext {
 	/** The ID derived from the call's idempotency key, if it has one. */
 	private @Nullable UUID keyedId;
 
-	private @Nullable Set<String> keys;
+	private @Nullable Set<String> runningKeys;
 
 	private boolean replayed;
 
@@ -247,11 +247,11 @@ public final class CallContext implements InternalCommandContext, JobContext {
 	}
 
 	/** Return the idempotency keys of the calls that are running in this command. */
-	public Set<String> keys() {
-		if (this.keys == null) {
-			this.keys = new HashSet<>();
+	public Set<String> runningKeys() {
+		if (this.runningKeys == null) {
+			this.runningKeys = new HashSet<>();
 		}
-		return this.keys;
+		return this.runningKeys;
 	}
 
 	/**

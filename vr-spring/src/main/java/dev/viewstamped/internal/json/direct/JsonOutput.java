@@ -13,6 +13,9 @@ import dev.viewstamped.internal.spi.codec.SizeLimitException;
 @SuppressWarnings("NullAway")
 public final class JsonOutput extends ByteWriter {
 
+	/** The size of the largest array that every JVM allocates. */
+	public static final int MAX_BYTES = Integer.MAX_VALUE - Long.BYTES;
+
 	/** Deeper values are left to Jackson, which also reports cycles. */
 	static final int MAX_DEPTH = 64;
 
@@ -37,7 +40,7 @@ public final class JsonOutput extends ByteWriter {
 	 * @param prefix the bytes that precede the JSON
 	 */
 	public JsonOutput(byte[] prefix) {
-		this(prefix, Integer.MAX_VALUE - Long.BYTES);
+		this(prefix, MAX_BYTES);
 	}
 
 	/**
