@@ -439,8 +439,9 @@ public record VrProperties(@DefaultValue("true") boolean enabled, @DefaultValue(
 	 * replica, defaults to 'server.ssl.bundle', unless 'server.ssl.enabled' is false. If
 	 * it has a key, it also secures 'vr.transport.port'.
 	 * @param customizeTomcat Whether the library may change the application's embedded
-	 * Tomcat: replace its default protocol handler, close its port early during a
-	 * graceful shutdown, and take over the sockets of the group's own connections.
+	 * Tomcat: replace its default protocol handler, fit its limits to the heap, close its
+	 * port early during a graceful shutdown, and take over the sockets of the group's own
+	 * connections.
 	 */
 	public record Transport(@Nullable Integer port, @DefaultValue("/vr") String path, @Nullable String secret,
 			@Nullable String acceptedSecret, @DefaultValue("false") boolean trustedNetwork, @Nullable String sslBundle,

@@ -18,9 +18,11 @@ import dev.viewstamped.internal.boot.web.OperatorSecret;
 import dev.viewstamped.internal.boot.web.OtherPortFilter;
 import dev.viewstamped.internal.boot.web.OtherPortWebFilter;
 import dev.viewstamped.internal.boot.web.OwnPort;
+import dev.viewstamped.internal.boot.web.TomcatLimits;
 import dev.viewstamped.internal.boot.web.TransportEndpoints;
 import dev.viewstamped.internal.boot.web.TransportFilter;
 import dev.viewstamped.internal.group.ReplicaGroup;
+import dev.viewstamped.internal.runtime.HeapBudget;
 import dev.viewstamped.internal.transport.ConnectionUpgradeStrategy;
 import dev.viewstamped.internal.transport.Probes;
 import dev.viewstamped.internal.transport.tomcat.GracefulProtocol;
@@ -42,6 +44,7 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProp
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnWebApplication;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnWebApplication.Type;
+import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.health.actuate.endpoint.HealthEndpoint;
 import org.springframework.boot.health.actuate.endpoint.HealthEndpointGroups;
 import org.springframework.boot.ssl.SslBundles;
@@ -200,6 +203,16 @@ public final class VrWebSocketAutoConfiguration {
 			// inside setProtocol, which catches the LinkageError of an incompatible
 			// Tomcat
 			return (factory) -> setProtocol(factory, () -> new GracefulProtocol());
+		}
+
+		/**
+		 * This follows Spring Boot's customizers, which set the limit and the executor.
+		 */
+		@Bean
+		static WebServerFactoryCustomizer<TomcatServletWebServerFactory> vrTomcatLimits(Environment environment) {
+			boolean unset = !Binder.get(environment).bind("server.tomcat.max-connections", Integer.class).isBound();
+			return (factory) -> factory
+				.addConnectorCustomizers(new TomcatLimits(HeapBudget.sharedBy(1).requestBytes(), unset));
 		}
 
 		/**

@@ -2,6 +2,7 @@ package dev.viewstamped.autoconfigure;
 
 import dev.viewstamped.internal.boot.web.RequestThreadMarker;
 import dev.viewstamped.internal.group.ReplicaGroup;
+import dev.viewstamped.internal.runtime.HeapBudget;
 import dev.viewstamped.internal.web.ConnectionDrain;
 import dev.viewstamped.internal.web.DrainFilter;
 import dev.viewstamped.internal.web.DrainWebFilter;
@@ -41,9 +42,6 @@ class WebRequestConfiguration {
 		/** The default size of the request thread pool in both Tomcat and Jetty. */
 		private static final int DEFAULT_REQUEST_THREADS = 200;
 
-		/** The buffers and the stack of a request in Tomcat. */
-		private static final int REQUEST_BYTES = 120 * 1024;
-
 		private static final boolean TOMCAT_PRESENT = ClassUtils
 			.isPresent("org.springframework.boot.tomcat.TomcatWebServer", ServletConfiguration.class.getClassLoader());
 
@@ -61,7 +59,7 @@ class WebRequestConfiguration {
 
 		@Bean
 		SmartInitializingSingleton vrRequestLimit(ReplicaGroup group, ConnectionDrain drain) {
-			return limitRequests(group, drain, REQUEST_BYTES);
+			return limitRequests(group, drain, HeapBudget.SERVLET_REQUEST_BYTES);
 		}
 
 		@Bean

@@ -57,6 +57,44 @@ class NestedKeyTests {
 		});
 	}
 
+	@Test
+	void keyThatNoProxyCanSeeFailsTheStartOnlyIfACommandMayPassIt() {
+		WebApplicationContextRunner withTips = this.runner.withUserConfiguration(Tips.class, TipJar.class);
+		withTips.run((context) -> assertThat(context).hasNotFailed());
+		withTips.withUserConfiguration(Waiter.class)
+			.run((context) -> assertThat(context).getFailure()
+				.hasMessageContainingAll("Waiter", "idempotency key", "Remove 'final'"));
+	}
+
+	record Tip(@IdempotencyKey String key) implements Command<Void> {
+	}
+
+	static final class Tips {
+
+		@ReplicatedCommand
+		void tip(Tip command) {
+		}
+
+	}
+
+	record TipJar(Tips tips) {
+	}
+
+	static class Waiter {
+
+		private final TipJar jar;
+
+		Waiter(TipJar jar) {
+			this.jar = jar;
+		}
+
+		@ReplicatedCommand("serve")
+		void serve(String key) {
+			this.jar.tips().tip(new Tip(key));
+		}
+
+	}
+
 	static class Payments {
 
 		private final ReplicatedValue<Long> total;

@@ -1,12 +1,16 @@
 package dev.viewstamped.embedded;
 
 import java.util.Objects;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 
 import dev.viewstamped.ReadOptions;
 import dev.viewstamped.VrOperations;
 import dev.viewstamped.embedded.EmbeddedVrClusterTests.CounterApplication;
 import dev.viewstamped.embedded.EmbeddedVrClusterTests.ReadAll;
 import dev.viewstamped.embedded.EmbeddedVrClusterTests.Write;
+import dev.viewstamped.internal.boot.web.TomcatLimits;
 import dev.viewstamped.internal.transport.tomcat.GracefulProtocol;
 import dev.viewstamped.internal.transport.tomcat.TomcatSocketTakeover;
 import dev.viewstamped.internal.transport.websocket.SocketTakeover;
@@ -14,6 +18,7 @@ import dev.viewstamped.internal.web.ConnectionDrain;
 import dev.viewstamped.test.EmbeddedVrCluster;
 import org.apache.catalina.connector.Connector;
 import org.apache.coyote.http11.Http11NioProtocol;
+import org.apache.tomcat.util.threads.VirtualThreadExecutor;
 import org.assertj.core.api.AbstractObjectAssert;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -40,6 +45,37 @@ class TomcatCustomizationTests {
 			assertThat(connector(replica).getProtocolHandler()).isInstanceOf(GracefulProtocol.class);
 			assertTakeover(replica).isInstanceOf(TomcatSocketTakeover.class);
 			assertThat(portAfterDrain(replica)).isEqualTo(-1);
+		}
+	}
+
+	@Test
+	void connectionsAndVirtualThreadsFitTheHeap() throws InterruptedException {
+		Connector connector = new Connector();
+		Http11NioProtocol protocol = (Http11NioProtocol) connector.getProtocolHandler();
+		protocol.setExecutor(new VirtualThreadExecutor("request-"));
+		new TomcatLimits(20 << 20, true).customize(connector);
+		assertThat(protocol.getMaxConnections()).isEqualTo(1024);
+		assertThat(protocol.getMaxConnections() + protocol.getAcceptCount()).isEqualTo(8192 + 100);
+
+		Semaphore started = new Semaphore(0);
+		Semaphore ended = new Semaphore(0);
+		IntStream.range(0, 300).forEach((_) -> protocol.getExecutor().execute(() -> {
+			started.release();
+			ended.acquireUninterruptibly();
+		}));
+		started.acquire(200);
+		assertThat(started.tryAcquire(100, TimeUnit.MILLISECONDS)).isFalse();
+		ended.release(300);
+		started.acquire(100);
+	}
+
+	@Test
+	void applicationKeepsItsOwnLimitOfConnections() {
+		try (ConfigurableApplicationContext replica = startSingleReplica("server.tomcat.max-connections=900000",
+				"spring.threads.virtual.enabled=true")) {
+			Http11NioProtocol protocol = (Http11NioProtocol) connector(replica).getProtocolHandler();
+			assertThat(protocol.getMaxConnections()).isEqualTo(900_000);
+			assertThat(protocol.getExecutor().getClass().getName()).contains("TomcatLimits");
 		}
 	}
 

@@ -57,9 +57,10 @@ class CrowdVerification {
 				IntStream.range(0, 10).forEach((_) -> get(primary, "/do/add"));
 			}
 			int backup = (primary + 1) % LocalGroup.MEMBERS;
-			for (String query : List.of("all", "page", "read", "lines")) {
+			for (String query : List.of("all", "page", "read")) {
 				assertThat(timed(backup, "/do/" + query).body()).contains("pages");
 			}
+			assertThat(timed(backup, "/do/lines").status()).as("a query that keeps derived objects").isEqualTo(503);
 			assertThat(timed(backup, "/total").status()).isEqualTo(200);
 			assertThat(timed(backup, "/do/allocate").body()).contains("ran out of memory");
 			assertThat(get(backup, "/do/allocate-later").status()).isEqualTo(200);

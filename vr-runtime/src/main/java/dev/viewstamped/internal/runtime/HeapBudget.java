@@ -15,6 +15,9 @@ import dev.viewstamped.internal.protocol.state.OldPages;
  */
 public record HeapBudget(long bytes) {
 
+	/** The buffers and the stack of a request in Tomcat. */
+	public static final int SERVLET_REQUEST_BYTES = 120 * 1024;
+
 	private static final long MEGABYTE = 1 << 20;
 
 	private static final int HEAP_PER_APPLICATION = 6;
@@ -52,7 +55,7 @@ public record HeapBudget(long bytes) {
 
 	private static final int HEAP_PER_CALLS = 16;
 
-	private static final int HEAP_PER_REQUESTS = 6;
+	private static final int HEAP_PER_REQUESTS = 8;
 
 	private static final int HEAP_PER_BUFFER = 32;
 

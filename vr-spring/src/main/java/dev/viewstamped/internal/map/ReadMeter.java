@@ -8,9 +8,9 @@ import dev.viewstamped.internal.support.HeapGauge;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Ends a call that keeps so much of what it reads that the heap would run out. Only the
- * heap can tell that from a scan that keeps nothing, so a large read looks at it from
- * time to time. Not thread-safe.
+ * Ends a call that keeps so much of what it reads that the heap would run out. Only a
+ * collection can tell that from a scan that keeps nothing. So a call has one as soon as
+ * it has read a share of the heap, and whenever the heap is nearly full. Not thread-safe.
  */
 final class ReadMeter {
 
@@ -21,7 +21,13 @@ final class ReadMeter {
 
 	private static final long CHECK_BYTES = 256 << 10;
 
-	/** How full the heap may be if the call still refers to one of its first objects. */
+	/** A call is large once it has read the heap's size divided by this. */
+	private static final int HEAP_PER_LARGE_READ = 16;
+
+	/** How much more heap the objects of typical values take than their JSON. */
+	private static final int EXPANSION = 4;
+
+	/** How full the heap may get if the call still refers to one of its first objects. */
 	private static final int KEEPING_PERCENT = 75;
 
 	private static final int MAX_PERCENT = 85;
@@ -39,6 +45,11 @@ final class ReadMeter {
 
 	private int collectAtPercent = KEEPING_PERCENT + STEP_PERCENT;
 
+	/** How full the heap has been during this call, at the least. */
+	private int lowestPercent;
+
+	private boolean large;
+
 	private @Nullable WeakReference<Object> sample;
 
 	ReadMeter(HeapGauge heap) {
@@ -47,35 +58,49 @@ final class ReadMeter {
 
 	/**
 	 * Count a decoded key or value.
-	 * @return whether the call may go on
+	 * @return whether the call must ask if it {@link #hasRoom has room}
 	 */
-	boolean add(Object decoded, int encodedBytes) {
+	boolean add(int encodedBytes) {
 		this.bytes += OBJECT_BYTES + encodedBytes;
-		return this.bytes < this.checkAtBytes || hasRoom(decoded);
+		return this.bytes >= this.checkAtBytes;
 	}
 
-	private boolean hasRoom(Object decoded) {
+	/**
+	 * Return whether the call may go on.
+	 * @param decoded the latest key or value
+	 * @param mapBytes the size of its map
+	 */
+	boolean hasRoom(Object decoded, long mapBytes) {
 		this.checkAtBytes = this.bytes + CHECK_BYTES;
 		if (this.sample == null) {
 			// The JVM keeps constants and small numbers, whatever the call does
 			boolean shared = decoded instanceof Number || decoded instanceof Boolean || decoded instanceof Enum;
 			this.sample = new WeakReference<>(shared ? null : decoded);
+			this.lowestPercent = this.heap.estimate();
 			return true;
 		}
-		if (this.heap.estimate() < this.collectAtPercent) {
+		// Collections of a heap that is filling up would take longer than callers wait
+		boolean foresees = !this.large && this.bytes >= this.heap.maxBytes() / HEAP_PER_LARGE_READ;
+		this.large |= foresees;
+		long restPercent = (foresees && !this.sample.refersTo(null))
+				? 100 * EXPANSION * Math.max(0, mapBytes - this.bytes) / this.heap.maxBytes() : 0;
+		if (this.heap.estimate() + restPercent < this.collectAtPercent) {
 			return true;
 		}
 		int percent = this.heap.collect();
-		if (percent >= KEEPING_PERCENT && !this.sample.refersTo(null)) {
+		if (percent + restPercent >= KEEPING_PERCENT && !this.sample.refersTo(null)) {
 			return false;
 		}
-		if (percent >= MAX_PERCENT) {
+		// A call that has found the heap nearly full may take half of the rest
+		this.lowestPercent = Math.min(this.lowestPercent, percent);
+		int maxPercent = Math.max(MAX_PERCENT, (this.lowestPercent + 100) / 2);
+		if (percent >= maxPercent) {
 			// Another call may be the cause, so give it the time to fail
 			LockSupport.parkNanos(YIELD_NANOS);
 			percent = this.heap.collect();
 		}
-		this.collectAtPercent = Math.max(KEEPING_PERCENT, percent) + STEP_PERCENT;
-		return percent < MAX_PERCENT;
+		this.collectAtPercent = Math.min(maxPercent, Math.max(KEEPING_PERCENT, percent) + STEP_PERCENT);
+		return percent < maxPercent;
 	}
 
 	long bytes() {

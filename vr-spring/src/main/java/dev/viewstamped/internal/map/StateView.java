@@ -232,7 +232,7 @@ public class StateView {
 
 	/** Return a decoded key or value, unless the call keeps too many. */
 	final <T> T counted(TypedMap<?, ?> map, T decoded, int encodedBytes) {
-		if (this.root.meter.add(decoded, encodedBytes)) {
+		if (!this.root.meter.add(encodedBytes) || this.root.meter.hasRoom(decoded, tree(map.name()).sizeBytes())) {
 			return decoded;
 		}
 		String problem = ("it would exhaust the heap with what it keeps of '%s', after reading %s MB. "

@@ -34,11 +34,15 @@ final class HandlerMethods {
 		return CACHE.computeIfAbsent(type, HandlerMethods::find);
 	}
 
-	private static List<Method> find(Class<?> type) {
-		List<Method> methods = Stream.of(ReplicatedCommand.class, ReplicatedQuery.class)
+	static List<Method> all(Class<?> type) {
+		return Stream.of(ReplicatedCommand.class, ReplicatedQuery.class)
 			.flatMap((annotation) -> BeanMethod.annotatedMethods(type, annotation).stream())
 			.sorted(Comparator.comparing(Method::toGenericString))
 			.toList();
+	}
+
+	private static List<Method> find(Class<?> type) {
+		List<Method> methods = all(type);
 		if (!methods.stream().allMatch((method) -> HandlerSignature.takesObject(method, type))) {
 			return methods;
 		}

@@ -2,15 +2,21 @@ package dev.viewstamped.internal.proxy;
 
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.stream.Stream;
 
+import dev.viewstamped.ReplicatedCommand;
 import dev.viewstamped.internal.handler.BeanMethod;
+import dev.viewstamped.internal.handler.HandlerSignature;
 import dev.viewstamped.internal.spi.CandidateBean;
 import org.jspecify.annotations.Nullable;
 
+import org.springframework.aop.framework.AopProxyUtils;
 import org.springframework.aop.framework.autoproxy.AutoProxyUtils;
+import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.config.BeanDefinition;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.beans.factory.support.MergedBeanDefinitionPostProcessor;
@@ -22,7 +28,7 @@ import org.springframework.util.ClassUtils;
  * Selects a JDK or CGLIB proxy for a bean if only that type can intercept its handlers,
  * and fails startup if neither can. Other beans get the application's default type.
  */
-public final class ProxyTypePostProcessor implements MergedBeanDefinitionPostProcessor {
+public final class ProxyTypePostProcessor implements MergedBeanDefinitionPostProcessor, SmartInitializingSingleton {
 
 	private final ConfigurableListableBeanFactory beanFactory;
 
@@ -56,6 +62,44 @@ public final class ProxyTypePostProcessor implements MergedBeanDefinitionPostPro
 			throw new BeanMethod(bean, blocked, "a handler")
 				.invalid("its calls are sent by a proxy, but " + obstacle.reason(), obstacle.action());
 		}
+	}
+
+	/**
+	 * Refuse a bean whose key no proxy can see, if another bean's command may call it.
+	 */
+	@Override
+	public void afterSingletonsInstantiated() {
+		for (String name : this.beanFactory.getSingletonNames()) {
+			Class<?> type = typeOf(name);
+			List<Method> keyed = HandlerMethods.toProxy(type).isEmpty() ? HandlerMethods.all(type)
+				.stream()
+				.filter((method) -> HandlerSignature.takesKeyedObject(method, type))
+				.toList() : List.of();
+			String caller = keyed.isEmpty() ? null : commandBeanThatUses(name, new HashSet<>(Set.of(name)));
+			if (caller != null) {
+				throw new BeanMethod(new CandidateBean(name, type, () -> true, () -> this.beanFactory.getBean(name)),
+						keyed.getFirst(), "a handler")
+					.invalid(
+							"its bean cannot have a proxy, so a call from a command of the bean '%s' would ignore its idempotency key"
+								.formatted(caller),
+							"Remove 'final' from the class and its handlers, or declare them 'open' in Kotlin");
+			}
+		}
+	}
+
+	private @Nullable String commandBeanThatUses(String name, Set<String> seen) {
+		return Stream.of(this.beanFactory.getDependentBeans(name))
+			.filter(seen::add)
+			.map((user) -> BeanMethod.annotatedMethods(typeOf(user), ReplicatedCommand.class).isEmpty()
+					? commandBeanThatUses(user, seen) : user)
+			.filter(Objects::nonNull)
+			.findFirst()
+			.orElse(null);
+	}
+
+	private Class<?> typeOf(String name) {
+		Object bean = this.beanFactory.getSingleton(name);
+		return (bean != null) ? AopProxyUtils.ultimateTargetClass(bean) : Object.class;
 	}
 
 	private static boolean isInInterface(Method method, Class<?> type) {

@@ -24,7 +24,8 @@ public interface HeapGauge {
 		public int estimate() {
 			long usedBytes = 0;
 			for (MemoryPoolMXBean pool : this.pools) {
-				MemoryUsage usage = pool.getUsage();
+				// So is the young generation of ZGC, which may take the whole heap
+				MemoryUsage usage = pool.getName().contains("Young") ? pool.getCollectionUsage() : pool.getUsage();
 				if (usage.getMax() > Runtime.getRuntime().maxMemory() / 2
 						&& usage.getUsed() > usage.getMax() / 10 * 9) {
 					return total();
@@ -49,6 +50,10 @@ public interface HeapGauge {
 		}
 
 	};
+
+	default long maxBytes() {
+		return Runtime.getRuntime().maxMemory();
+	}
 
 	/** Return a cheap estimate, which may include garbage. */
 	int estimate();

@@ -2,6 +2,7 @@ package dev.viewstamped.internal.map;
 
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.List;
 import java.util.stream.IntStream;
 
 import dev.viewstamped.internal.support.HeapGauge;
@@ -20,7 +21,14 @@ class ReadMeterTests {
 
 	private int estimate = 60;
 
+	private long mapBytes;
+
 	private final ReadMeter meter = new ReadMeter(new HeapGauge() {
+
+		@Override
+		public long maxBytes() {
+			return 1000L * VALUE_BYTES;
+		}
 
 		@Override
 		public int estimate() {
@@ -57,7 +65,8 @@ class ReadMeterTests {
 	void sumOfSmallNumbersKeepsNothing() {
 		this.estimate = 80;
 		this.livePercents.add(78);
-		assertThat(IntStream.range(0, 100).allMatch((_) -> this.meter.add(1L, VALUE_BYTES))).isTrue();
+		this.mapBytes = 300L * VALUE_BYTES;
+		assertThat(read(100, 1L)).isTrue();
 	}
 
 	@Test
@@ -67,8 +76,44 @@ class ReadMeterTests {
 		assertThat(read(14)).isFalse();
 	}
 
+	@Test
+	void sumGoesOnInAHeapThatAnotherCallHasFilled() {
+		this.estimate = 87;
+		this.livePercents.add(87);
+		assertThat(read(100, 1L)).isTrue();
+	}
+
+	@Test
+	void readThatKeepsOtherObjectsEndsOnceItHasFilledTheHeap() {
+		assertThat(read(14, 1L)).isTrue();
+		this.estimate = 86;
+		this.livePercents.addAll(List.of(86, 86));
+		assertThat(read(5, 1L)).isFalse();
+	}
+
+	@Test
+	void largeReadEndsEarlyIfTheRestOfItsMapWouldNotFit() {
+		this.estimate = 45;
+		this.livePercents.add(45);
+		this.mapBytes = 250L * VALUE_BYTES;
+		assertThat(read(60)).isTrue();
+		assertThat(read(5)).isFalse();
+	}
+
+	@Test
+	void largeReadGoesOnIfTheRestOfItsMapFits() {
+		this.estimate = 45;
+		this.mapBytes = 100L * VALUE_BYTES;
+		assertThat(read(100)).isTrue();
+	}
+
 	private boolean read(int values) {
-		return IntStream.range(0, values).allMatch((_) -> this.meter.add(this, VALUE_BYTES));
+		return read(values, this);
+	}
+
+	private boolean read(int values, Object value) {
+		return IntStream.range(0, values)
+			.allMatch((_) -> !this.meter.add(VALUE_BYTES) || this.meter.hasRoom(value, this.mapBytes));
 	}
 
 }

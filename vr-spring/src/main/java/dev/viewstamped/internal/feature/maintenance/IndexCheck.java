@@ -55,7 +55,7 @@ final class IndexCheck {
 		});
 	}
 
-	private static boolean hasIndexes(TypedMap<?, ?> map) {
+	static boolean hasIndexes(TypedMap<?, ?> map) {
 		return !map.indexes().isEmpty() && !map.isOfLibrary();
 	}
 

@@ -44,6 +44,8 @@ public final class ReleaseCheck implements GroupExtension {
 
 	private static final Log logger = NonBlockingLog.of(ReleaseCheck.class);
 
+	private static final String UNCHECKED = "The entries have not been checked yet";
+
 	private static final long RETRY_MILLIS = 100;
 
 	private static final long REPEAT_MILLIS = 60_000;
@@ -70,7 +72,7 @@ public final class ReleaseCheck implements GroupExtension {
 	private volatile List<String> warnings = List.of();
 
 	/** Why another release than the primary's must not become ready, if it must not. */
-	private volatile @Nullable String obstacle = "The entries have not been checked yet";
+	private volatile @Nullable String obstacle = UNCHECKED;
 
 	private volatile boolean wasPrimary;
 
@@ -149,10 +151,14 @@ public final class ReleaseCheck implements GroupExtension {
 	}
 
 	/**
-	 * Return why this instance must not become ready beside a primary of another release,
-	 * so that a rollout with a renamed property stops at its first instance.
+	 * Return why this instance must not become ready. A rollout with a renamed property
+	 * stops at its first instance, and no request precedes the check of the indexes.
 	 */
 	public @Nullable String obstacle() {
+		if (UNCHECKED.equals(this.obstacle) && this.monitor.status().available()
+				&& this.maps.all().stream().anyMatch(IndexCheck::hasIndexes)) {
+			return UNCHECKED;
+		}
 		ReplicaReport report = this.replica.get();
 		boolean differs = report != null && report.peers()
 			.stream()
