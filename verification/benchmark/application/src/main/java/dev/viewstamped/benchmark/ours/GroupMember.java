@@ -39,8 +39,8 @@ public final class GroupMember {
 		System.setProperty("vr.group", GROUP);
 		Settings.delay(id);
 		System.setProperty("vr.members", Settings.members());
-System.setProperty("vr.transport.trusted-network", "true");
-System.setProperty("vr.bootstrap", "auto");
+		System.setProperty("vr.transport.trusted-network", "true");
+		System.setProperty("vr.bootstrap", "auto");
 		System.setProperty("vr.member-id", Integer.toString(id));
 		// The arguments of a durable row override the mode
 		System.setProperty("vr.storage.mode", "memory");

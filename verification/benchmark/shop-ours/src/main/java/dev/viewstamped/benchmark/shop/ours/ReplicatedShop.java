@@ -29,8 +29,8 @@ public class ReplicatedShop {
 		System.setProperty("vr.group", "shop");
 		Settings.delay(Integer.parseInt(args[0]));
 		System.setProperty("vr.members", Settings.members());
-System.setProperty("vr.transport.trusted-network", "true");
-System.setProperty("vr.bootstrap", "auto");
+		System.setProperty("vr.transport.trusted-network", "true");
+		System.setProperty("vr.bootstrap", "auto");
 		System.setProperty("vr.member-id", args[0]);
 		// The arguments of a durable row override the mode
 		System.setProperty("vr.storage.mode", "memory");
