@@ -87,7 +87,7 @@ class ApplicationLifeTests {
 	}
 
 	@ParameterizedTest
-	@ValueSource(classes = { Ticker.class, Listener.class, Leader.class })
+	@ValueSource(classes = { Ticker.class, Delegator.class, Listener.class, Leader.class })
 	void workerWithWorkStaysUp(Class<?> bean) {
 		assertThat(keepsJvmAlive(worker(Counter.class, bean))).isTrue();
 	}
@@ -191,6 +191,23 @@ class ApplicationLifeTests {
 	}
 
 	record Ticked() {
+	}
+
+	record Order() {
+
+		void place(CommandContext context) {
+			context.schedule(context.time(), new Tick(false));
+		}
+
+	}
+
+	static class Delegator {
+
+		@ReplicatedCommand
+		void tick(Tick command, CommandContext context) {
+			new Order().place(context);
+		}
+
 	}
 
 	static class Ticker {

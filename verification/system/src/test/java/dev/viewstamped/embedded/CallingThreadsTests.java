@@ -133,6 +133,27 @@ class CallingThreadsTests {
 	}
 
 	@Test
+	void crowdForALockIsNotShed() throws InterruptedException {
+		MeterRegistry meters = cluster.replica(0).getBean(MeterRegistry.class);
+		VrOperations vr = cluster.replica(0).getBean(VrOperations.class);
+		try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor(); HeldLock _ = locks.lock("crowd")) {
+			for (int i = 0; i < 2000; i++) {
+				threads.submit(() -> {
+					locks.tryLock("crowd", Duration.ofMinutes(2)).close();
+					return null;
+				});
+			}
+			Awaitility.await()
+				.atMost(Duration.ofMinutes(1))
+				.ignoreExceptions()
+				.until(() -> vr.query(new ListLocks("crowd", 1)).getFirst().waiting() == 2000);
+		}
+		assertThat(meters.find("vr.request").tag("command", "vr.lock.claim").timers())
+			.extracting((timer) -> timer.getId().getTag("outcome"))
+			.containsOnly("success");
+	}
+
+	@Test
 	void nameOfALockStaysShortAndOnOneLine() {
 		assertThatIllegalArgumentException().isThrownBy(() -> locks.lock("a\nb".repeat(3_000_000)))
 			.extracting(Throwable::getMessage)

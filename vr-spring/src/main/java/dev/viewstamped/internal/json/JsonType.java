@@ -241,8 +241,7 @@ public final class JsonType implements PayloadCodec {
 	}
 
 	public @Nullable Object readWithJackson(byte[] bytes, int start, int end) {
-		return UnreadProperties.read(this.mapper, reader(), (reader) -> reader.readValue(bytes, start, end - start),
-				() -> this.mapper.readTree(bytes, start, end - start));
+		return UnreadProperties.read(this.mapper, reader(), bytes, start, end);
 	}
 
 	/**

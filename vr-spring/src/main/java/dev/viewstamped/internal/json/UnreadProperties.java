@@ -14,6 +14,9 @@ import java.util.stream.Stream;
 import com.fasterxml.jackson.annotation.JsonFormat;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import dev.viewstamped.internal.json.check.JsonCheck;
+import dev.viewstamped.internal.json.mapper.SkippedProperties;
 import dev.viewstamped.internal.json.mapper.UnknownProperties;
 import dev.viewstamped.internal.json.mapper.UnknownPropertyHandler;
 import org.jspecify.annotations.Nullable;
@@ -28,6 +31,7 @@ import tools.jackson.databind.ValueDeserializer;
 import tools.jackson.databind.annotation.JsonDeserialize;
 import tools.jackson.databind.deser.SettableBeanProperty;
 import tools.jackson.databind.deser.bean.BeanDeserializerBase;
+import tools.jackson.databind.exc.UnrecognizedPropertyException;
 import tools.jackson.databind.introspect.AnnotatedMember;
 import tools.jackson.databind.introspect.AnnotatedParameter;
 import tools.jackson.databind.json.JsonMapper;
@@ -60,8 +64,37 @@ final class UnreadProperties extends UnknownPropertyHandler {
 	static @Nullable Object read(JsonMapper mapper, ObjectReader reader, Function<ObjectReader, @Nullable Object> read,
 			Supplier<JsonNode> stored) {
 		UnreadProperties collector = new UnreadProperties(mapper);
-		Object value = read.apply(reader.withHandler(collector));
-		for (Rename rename : collector.renames(value, stored)) {
+		return collector.check(read.apply(reader.withHandler(collector)), stored);
+	}
+
+	/** Variant for JSON that can be read again, as unwrapped properties need. */
+	static @Nullable Object read(JsonMapper mapper, ObjectReader reader, byte[] bytes, int start, int end) {
+		Supplier<JsonNode> stored = () -> mapper.readTree(bytes, start, end - start);
+		try {
+			return read(mapper, SkippedProperties.failing(reader), (it) -> it.readValue(bytes, start, end - start),
+					stored);
+		}
+		catch (UnrecognizedPropertyException _) {
+			UnreadProperties collector = new UnreadProperties(mapper);
+			SkippedProperties.in(stored.get(), reader)
+				.forEach((name, type) -> collector.unread.add(new Unread(type, name, collector.flattened(type))));
+			return collector.check(reader.withHandler(collector).readValue(bytes, start, end - start), stored);
+		}
+	}
+
+	/** Return the properties of a class, and those that it unwraps. */
+	private List<SettableBeanProperty> flattened(Class<?> type) {
+		List<SettableBeanProperty> declared = new ArrayList<>(JsonCheck.propertiesOf(this.mapper, type));
+		ReflectionUtils.doWithFields(type, (field) -> {
+			JsonUnwrapped unwrapped = field.getAnnotation(JsonUnwrapped.class);
+			flattened(field.getType()).forEach((property) -> declared
+				.add(property.withSimpleName(unwrapped.prefix() + property.getName() + unwrapped.suffix())));
+		}, (field) -> field.isAnnotationPresent(JsonUnwrapped.class) && field.getType() != type);
+		return declared;
+	}
+
+	private @Nullable Object check(@Nullable Object value, Supplier<JsonNode> stored) {
+		for (Rename rename : renames(value, stored)) {
 			if (rename.suspected()) {
 				throw new RenamedPropertyException(rename.type(), rename.stored(), rename.declared());
 			}
@@ -102,7 +135,8 @@ final class UnreadProperties extends UnknownPropertyHandler {
 				Predicate<JsonNode> lacks = (object) -> object.hasNonNull(found.name())
 						&& names.stream().noneMatch(object::has);
 				List<JsonNode> lacking = stored.stream().filter(lacks).toList();
-				if (!lacking.isEmpty() && lacking.size() > written.get().stream().filter(lacks).count()) {
+				if (!lacking.isEmpty() && lacking.size() > written.get().stream().filter(lacks).count()
+						&& !valuesOf(found.name(), written.get()).equals(valuesOf(found.name(), stored))) {
 					boolean suspected = (written.get().isEmpty()
 							|| countEmpty(written.get(), names) > countEmpty(stored, names)) && !isOptional(property)
 							&& lacking.stream().anyMatch((object) -> reads(property, object.get(found.name())));
@@ -111,6 +145,15 @@ final class UnreadProperties extends UnknownPropertyHandler {
 			}
 		}
 		return List.copyOf(renames);
+	}
+
+	/** Nothing is lost of a property that its class computes again. */
+	private static List<String> valuesOf(String name, List<JsonNode> objects) {
+		return objects.stream()
+			.filter((object) -> object.hasNonNull(name))
+			.map((object) -> object.get(name).toString())
+			.sorted()
+			.toList();
 	}
 
 	private List<JsonNode> objectsOf(@Nullable Object value) {

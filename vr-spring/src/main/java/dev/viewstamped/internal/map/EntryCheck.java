@@ -95,6 +95,20 @@ public final class EntryCheck<V> {
 		return new EntryCheck<>(map, state, 1, null, FIRST_BYTES);
 	}
 
+	/** Check the entries with the given keys, as far as they exist. */
+	static EntryCheck<?> ofKeys(TypedMap<?, ?> map, StateView state, List<byte[]> keys) {
+		EntryCheck<?> check = new EntryCheck<>(map, state, 1, null, 0);
+		Tree entries = state.tree(map.name());
+		ExpiryTimes expiry = state.expiry(map);
+		for (byte[] key : keys) {
+			byte[] value = entries.get(key);
+			if (value != null && !expiry.isExpired(key) && !state.ownership().isForeign(map.partitionAt(key))) {
+				check.check(key, value);
+			}
+		}
+		return check;
+	}
+
 	/**
 	 * Check some of the entries.
 	 * @param included a key to check in any case

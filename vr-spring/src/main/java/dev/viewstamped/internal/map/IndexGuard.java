@@ -1,7 +1,12 @@
 package dev.viewstamped.internal.map;
 
+import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 
@@ -11,10 +16,15 @@ import org.jspecify.annotations.Nullable;
  */
 public final class IndexGuard {
 
+	private static final int MAX_CHANGED = 50_000;
+
 	private final TypedMap<?, ?> map;
 
 	/** The trees of those indexes, or {@code null} until a check has ended. */
 	private volatile @Nullable Set<String> disagreeing;
+
+	/** The keys of unchecked entries that another primary has changed, oldest first. */
+	private final BlockingQueue<byte[]> changed = new LinkedBlockingQueue<>(MAX_CHANGED);
 
 	IndexGuard(TypedMap<?, ?> map) {
 		this.map = map;
@@ -30,7 +40,58 @@ public final class IndexGuard {
 			known = EntryCheck.ofFirst(this.map, view).disagreeingTrees();
 			recordUnlessKnown(known);
 		}
+		if (Set.of().equals(known) && view instanceof UnitOfWork && !view.isRemote() && !this.changed.isEmpty()) {
+			// This replica has just become the primary
+			checkChanged(changedKeys(), view);
+			known = this.disagreeing;
+		}
 		return known != null && known.contains(index.treeName());
+	}
+
+	/**
+	 * Note that another primary has changed an entry, perhaps with another function.
+	 * @return whether the key is kept. If not, all entries need a check
+	 */
+	public boolean onChanged(byte[] key) {
+		return this.changed.offer(key);
+	}
+
+	public List<byte[]> changedKeys() {
+		return List.copyOf(this.changed);
+	}
+
+	/**
+	 * Check changed entries. Their keys are kept until they agree, so that no check of an
+	 * earlier state can clear an index.
+	 * @param view a state that includes those changes
+	 * @return whether they agree
+	 */
+	public boolean checkChanged(List<byte[]> keys, StateView view) {
+		Set<String> trees = EntryCheck.ofKeys(this.map, view, keys).disagreeingTrees();
+		synchronized (this) {
+			if (trees.isEmpty()) {
+				keys.forEach(this::removeIfOldest);
+			}
+			else {
+				this.disagreeing = Stream
+					.concat(trees.stream(), Stream.ofNullable(this.disagreeing).flatMap(Set::stream))
+					.collect(Collectors.toSet());
+			}
+		}
+		return trees.isEmpty();
+	}
+
+	/** A concurrent check may have removed the key already. */
+	private void removeIfOldest(byte[] key) {
+		if (this.changed.peek() == key) {
+			this.changed.remove();
+		}
+	}
+
+	/** Return whether any index is known to disagree. */
+	public boolean hasDisagreed() {
+		Set<String> known = this.disagreeing;
+		return known != null && !known.isEmpty();
 	}
 
 	private synchronized void recordUnlessKnown(Set<String> trees) {

@@ -4,8 +4,11 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 import dev.viewstamped.CommandContext;
@@ -16,7 +19,6 @@ import dev.viewstamped.internal.group.ReplicaGroup;
 import dev.viewstamped.internal.handler.BeanMethod;
 import dev.viewstamped.internal.spi.CandidateBean;
 import dev.viewstamped.internal.spi.GroupExtension;
-import dev.viewstamped.internal.spi.Stage;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.util.ClassUtils;
@@ -28,6 +30,8 @@ import org.springframework.util.StreamUtils;
  * it, as a message listener does. All other threads of the library are daemons.
  */
 public final class KeepAlive implements GroupExtension {
+
+	private static final String CONTEXT = "dev/viewstamped/CommandContext";
 
 	private final ReplicaGroup group;
 
@@ -52,7 +56,8 @@ public final class KeepAlive implements GroupExtension {
 						&& Stream
 							.<Class<?>>iterate(type, (each) -> each != Object.class && each != null,
 									Class::getSuperclass)
-							.anyMatch(KeepAlive::schedules));
+							.anyMatch((each) -> schedules(each,
+									ClassUtils.convertClassNameToResourcePath(each.getName()), new HashSet<>())));
 	}
 
 	private static boolean usesContext(Class<?> beanClass) {
@@ -60,14 +65,22 @@ public final class KeepAlive implements GroupExtension {
 				|| ReflectionUtils.findField(beanClass, null, CommandContext.class) != null;
 	}
 
-	/** Nothing declares a timer, so look for the name of the method in the class file. */
-	private static boolean schedules(Class<?> type) {
-		try (InputStream file = type.getResourceAsStream(ClassUtils.getClassFileName(type))) {
+	/**
+	 * Nothing declares a timer, so look for the name of the method in the class file, and
+	 * in those of the application's classes to which it may pass the context.
+	 */
+	private static boolean schedules(Class<?> bean, String className, Set<String> seen) {
+		if (!seen.add(className) || className.equals(CONTEXT) || className.startsWith("dev/viewstamped/internal/")) {
+			return false;
+		}
+		try (InputStream file = bean.getResourceAsStream("/" + className + ".class")) {
 			String content = StreamUtils.copyToString(file, StandardCharsets.ISO_8859_1);
-			return content.contains("dev/viewstamped/CommandContext") && content.contains("\0\bschedule");
+			Pattern related = Pattern.compile(Pattern.quote(className.split("/")[0]) + "/[\\w$/]+");
+			return content.contains(CONTEXT) && (content.contains("\0\bschedule")
+					|| related.matcher(content).results().anyMatch((found) -> schedules(bean, found.group(), seen)));
 		}
 		catch (IOException ex) {
-			throw new UncheckedIOException("Cannot read the class file of " + type.getName(), ex);
+			throw new UncheckedIOException("Cannot read the class file of " + className, ex);
 		}
 	}
 

@@ -2,6 +2,7 @@ package dev.viewstamped.internal.feature.lock;
 
 import java.time.Duration;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
@@ -38,6 +39,8 @@ final class LeasedLocks implements ReplicatedLocks {
 
 	private static final Log logger = NonBlockingLog.of(LeasedLocks.class);
 
+	private static final int MAX_CLAIMS = 256;
+
 	private static final long FOREVER = Long.MAX_VALUE / 2;
 
 	/** How long to wait for another process to report whether it uses a cached lock. */
@@ -65,6 +68,11 @@ final class LeasedLocks implements ReplicatedLocks {
 	private final BooleanSupplier available;
 
 	private final LockWaiters waiters = new LockWaiters();
+
+	/**
+	 * Paces a crowd, whose claims the group would shed, and then see in another order.
+	 */
+	private final Semaphore claims = new Semaphore(MAX_CLAIMS, true);
 
 	/**
 	 * Create the locks of a process.
@@ -123,23 +131,23 @@ final class LeasedLocks implements ReplicatedLocks {
 		}
 		RequestThreads.Wait wait = (this.operations instanceof VrTemplate template)
 				? template.waitingRequests().enter("vr.lock.claim") : RequestThreads.Wait.UNCOUNTED;
-		try {
-			return acquireFromGroup(name, waitNanos, explicitLease);
+		long endNanos = this.time.monotonicNanos() + waitNanos;
+		Deadline deadline = (waitNanos > 0 && waitNanos < FOREVER) ? Deadline.after(waitNanos + GRACE_NANOS, this.time)
+				: Deadline.none(this.time);
+		try (Turn turn = new Turn(waitNanos)) {
+			return acquireFromGroup(name, explicitLease, endNanos, deadline, turn);
 		}
 		finally {
 			wait.end();
 		}
 	}
 
-	private @Nullable HeldLock acquireFromGroup(String name, long waitNanos, @Nullable Duration explicitLease)
-			throws InterruptedException {
-		long endNanos = this.time.monotonicNanos() + waitNanos;
-		Deadline deadline = (waitNanos > 0 && waitNanos < FOREVER) ? Deadline.after(waitNanos + GRACE_NANOS, this.time)
-				: Deadline.none(this.time);
+	private @Nullable HeldLock acquireFromGroup(String name, @Nullable Duration explicitLease, long endNanos,
+			Deadline deadline, Turn turn) throws InterruptedException {
 		while (true) {
 			try {
 				LocalLockRequest request = this.requests.open(name, explicitLease, deadline);
-				Outcome outcome = request(request, explicitLease, endNanos, deadline);
+				Outcome outcome = request(request, explicitLease, endNanos, deadline, turn);
 				if (outcome == Outcome.GRANTED) {
 					return this.requests.use(request);
 				}
@@ -197,7 +205,7 @@ final class LeasedLocks implements ReplicatedLocks {
 	 * {@code PAUSED} or {@code NONE} if the request must be repeated
 	 */
 	private Outcome request(LocalLockRequest request, @Nullable Duration explicitLease, long endNanos,
-			Deadline deadline) throws InterruptedException {
+			Deadline deadline, Turn turn) throws InterruptedException {
 		boolean granted = false;
 		try {
 			boolean recallable = explicitLease == null && this.requests.mayCache();
@@ -205,6 +213,7 @@ final class LeasedLocks implements ReplicatedLocks {
 					new ClaimLock(request.id(), request.lock(), Thread.currentThread().getName(),
 							remainingNanos(endNanos) > 0, recallable,
 							(explicitLease != null) ? explicitLease.toMillis() : 0));
+			turn.end();
 			LockResponse response = result.value();
 			if (response.isWaiting()) {
 				QueueKey place = new QueueKey(request.lock(), result.viewstamp().opNumber());
@@ -302,6 +311,32 @@ final class LeasedLocks implements ReplicatedLocks {
 			}
 		}
 		return latest.isWaiting() ? LockResponse.of(Outcome.NO_SESSION) : latest;
+	}
+
+	/**
+	 * A caller's share of the claims in flight, until the group has answered its own. A
+	 * caller whose time is up goes on without one, because its claim joins no queue.
+	 */
+	private final class Turn implements AutoCloseable {
+
+		private boolean held;
+
+		Turn(long waitNanos) throws InterruptedException {
+			this.held = LeasedLocks.this.claims.tryAcquire(waitNanos, TimeUnit.NANOSECONDS);
+		}
+
+		@Override
+		public void close() {
+			end();
+		}
+
+		void end() {
+			if (this.held) {
+				this.held = false;
+				LeasedLocks.this.claims.release();
+			}
+		}
+
 	}
 
 }

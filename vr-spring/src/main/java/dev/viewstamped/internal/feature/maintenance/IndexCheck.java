@@ -1,13 +1,17 @@
 package dev.viewstamped.internal.feature.maintenance;
 
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BooleanSupplier;
 
 import dev.viewstamped.ReadOptions;
 import dev.viewstamped.VrOperations;
 import dev.viewstamped.internal.feature.maintenance.MaintenanceCommands.RunBatch;
+import dev.viewstamped.internal.handler.execution.ChangeFeed;
 import dev.viewstamped.internal.map.EntryCheck;
+import dev.viewstamped.internal.map.IndexGuard;
 import dev.viewstamped.internal.map.MapStatus;
 import dev.viewstamped.internal.map.ReplicatedMaps;
 import dev.viewstamped.internal.map.TypedMap;
@@ -25,6 +29,9 @@ final class IndexCheck {
 	private final VrOperations operations;
 
 	private final Set<String> due = ConcurrentHashMap.newKeySet();
+
+	/** The maps of which more entries have changed than their guards keep. */
+	private final Set<String> overflowed = ConcurrentHashMap.newKeySet();
 
 	private final Set<String> rebuilt = new HashSet<>();
 
@@ -57,6 +64,41 @@ final class IndexCheck {
 
 	static boolean hasIndexes(TypedMap<?, ?> map) {
 		return !map.indexes().isEmpty() && !map.isOfLibrary();
+	}
+
+	/**
+	 * Follow the entries that other primaries change, so that a promotion finds them
+	 * checked.
+	 * @param onChanged called on the replica's loop
+	 */
+	void watch(ChangeFeed changes, BooleanSupplier primary, Runnable onChanged) {
+		this.maps.all().stream().filter(IndexCheck::hasIndexes).forEach((map) -> changes.watch(map.name(), (key) -> {
+			if (!primary.getAsBoolean()) {
+				if (!map.indexGuard().onChanged(key)) {
+					this.overflowed.add(map.name());
+				}
+				onChanged.run();
+			}
+		}));
+	}
+
+	/**
+	 * Check the entries that other primaries have changed.
+	 * @return whether that has made a check of all entries due
+	 */
+	boolean checkChanged() {
+		boolean found = false;
+		for (TypedMap<?, ?> map : this.maps.all()) {
+			IndexGuard guard = map.indexGuard();
+			List<byte[]> keys = (guard.hasDisagreed() || map.isRefused()) ? List.of() : guard.changedKeys();
+			if (!keys.isEmpty() && (!this.operations.read(ReadOptions.linearizable(),
+					() -> guard.checkChanged(keys, this.maps.handlers().forReading(MapStatus.MAP)))
+					|| this.overflowed.remove(map.name()))) {
+				this.due.add(map.name());
+				found = true;
+			}
+		}
+		return found;
 	}
 
 	/** Check a map in full if that is due, and return the result. */

@@ -64,6 +64,8 @@ public final class ReleaseCheck implements GroupExtension {
 
 	private final Worker worker;
 
+	private final Worker follower;
+
 	private final Set<String> loggedMaps = new HashSet<>();
 
 	/** An unreadable entry of each map, which the next sample could miss. */
@@ -88,6 +90,8 @@ public final class ReleaseCheck implements GroupExtension {
 
 	private final Semaphore changed = new Semaphore(0);
 
+	private final Semaphore entriesChanged = new Semaphore(0);
+
 	public ReleaseCheck(ServiceStateMachine service, VrOperations operations, GroupMonitor monitor,
 			Supplier<@Nullable ReplicaReport> replica, Consumer<StateCheck> announcer, GroupThreads threads) {
 		this.replica = replica;
@@ -97,6 +101,7 @@ public final class ReleaseCheck implements GroupExtension {
 		this.operations = operations;
 		this.monitor = monitor;
 		this.worker = new Worker(threads, "release-check");
+		this.follower = new Worker(threads, "index-check");
 		this.announcer = announcer;
 		announce();
 		this.maps.keyWatch().onChange(() -> {
@@ -120,6 +125,8 @@ public final class ReleaseCheck implements GroupExtension {
 				this.changed.release();
 			}
 		});
+		this.indexes.watch(this.service.changes(), () -> this.monitor.status().isPrimary(),
+				this.entriesChanged::release);
 		// The previous primary may have indexed entries with another function
 		this.monitor.addListener((_) -> {
 			boolean primary = this.monitor.status().isPrimary();
@@ -138,11 +145,15 @@ public final class ReleaseCheck implements GroupExtension {
 	@Override
 	public void start() {
 		this.worker.startResuming(this::run);
+		if (this.maps.all().stream().anyMatch(IndexCheck::hasIndexes)) {
+			this.follower.startResuming(this::followEntries);
+		}
 	}
 
 	@Override
 	public void stop() {
 		this.worker.stop();
+		this.follower.stop();
 	}
 
 	/** Return what the latest sample of the entries has shown. */
@@ -177,6 +188,20 @@ public final class ReleaseCheck implements GroupExtension {
 			boolean repeats = this.hasSkippedMaps || !this.warnings.isEmpty();
 			this.changed.tryAcquire(repeats ? REPEAT_MILLIS : Long.MAX_VALUE, TimeUnit.MILLISECONDS);
 			whenAvailable(() -> reportWaits(readInventory()));
+		}
+	}
+
+	private void followEntries() throws InterruptedException {
+		while (true) {
+			this.entriesChanged.acquire();
+			// Collect a batch, which shares one read
+			Thread.sleep(RETRY_MILLIS);
+			this.entriesChanged.drainPermits();
+			whenAvailable(() -> {
+				if (this.indexes.checkChanged()) {
+					this.changed.release();
+				}
+			});
 		}
 	}
 

@@ -4,12 +4,14 @@ import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.time.Month;
 import java.time.temporal.TemporalAccessor;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Calendar;
 import java.util.Date;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.Iterator;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.WeakHashMap;
@@ -109,6 +111,16 @@ public final class JsonCheck {
 				? "In place of a Pageable, use a PageRequest, or a cursor and a limit. "
 						+ "In place of a Page or Slice, use a CursorPage, a List or a record of your own"
 				: this.remedy;
+	}
+
+	/** Return the properties that Jackson reads for a class. */
+	public static List<SettableBeanProperty> propertiesOf(JsonMapper mapper, Class<?> type) {
+		List<SettableBeanProperty> properties = new ArrayList<>();
+		if (mapper._deserializationContext()
+			.findRootValueDeserializer(mapper.constructType(type)) instanceof BeanDeserializerBase bean) {
+			bean.properties().forEachRemaining(properties::add);
+		}
+		return properties;
 	}
 
 	/** Return the suggested fix for a failure of Jackson. */

@@ -3,6 +3,7 @@ package dev.viewstamped.internal.json.mapper;
 import java.lang.annotation.Annotation;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Field;
+import java.time.ZonedDateTime;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -11,6 +12,7 @@ import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 
 import com.fasterxml.jackson.annotation.JacksonAnnotation;
+import com.fasterxml.jackson.annotation.JsonFormat;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
@@ -114,6 +116,18 @@ public final class ExactAnnotations extends JacksonAnnotationIntrospector {
 				&& !member.getDeclaringClass().isRecord();
 		return mayBeAbsent ? JsonInclude.Value.empty().withValueInclusion(JsonInclude.Include.NON_NULL)
 				: JsonInclude.Value.empty();
+	}
+
+	/**
+	 * Write a {@link ZonedDateTime} with the pattern that reads it. Without this shape,
+	 * Jackson would write its ISO form.
+	 */
+	@Override
+	public JsonFormat.@Nullable Value findFormat(MapperConfig<?> config, Annotated annotated) {
+		JsonFormat.Value declared = super.findFormat(config, annotated);
+		return (declared != null && declared.hasPattern() && !declared.hasShape()
+				&& annotated.getRawType() == ZonedDateTime.class) ? declared.withShape(JsonFormat.Shape.STRING)
+						: declared;
 	}
 
 	/**

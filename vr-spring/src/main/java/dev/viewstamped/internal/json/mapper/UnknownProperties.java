@@ -63,6 +63,7 @@ public record UnknownProperties(Set<String> names, MultiValueMap<String, String>
 			}
 
 		}).readValue(stored);
+		found.names.addAll(SkippedProperties.in(reader.readTree(stored), reader).keySet());
 		return found;
 	}
 

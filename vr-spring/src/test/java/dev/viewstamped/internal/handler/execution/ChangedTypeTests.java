@@ -17,9 +17,11 @@ import com.fasterxml.jackson.annotation.JsonAlias;
 import com.fasterxml.jackson.annotation.JsonFormat;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import com.fasterxml.jackson.annotation.JsonTypeName;
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import dev.viewstamped.internal.json.ValueCodec;
 import dev.viewstamped.internal.json.mapper.ExactJson;
 import org.jspecify.annotations.Nullable;
@@ -46,7 +48,8 @@ class ChangedTypeTests {
 
 	static Stream<Arguments> renames() {
 		return Stream.of(Arguments.of(Account.class, CENTS), Arguments.of(AccountBean.class, CENTS),
-				Arguments.of(DecimalAccount.class, CENTS),
+				Arguments.of(DecimalAccount.class, CENTS), Arguments.of(FlatAccount.class, CENTS),
+				Arguments.of(CompatibleAccount.class, CENTS),
 				Arguments.of(Bank.class, "{\"cents\":1,\"accounts\":[{\"id\":\"b\",\"balance\":0}," + CENTS + "]}"),
 				Arguments.of(Holding.class, "{\"@type\":\"Cash\",\"cents\":5000}"));
 	}
@@ -118,12 +121,60 @@ class ChangedTypeTests {
 			.isEqualTo(new Numeric(LocalDate.of(2027, 1, 2)));
 	}
 
+	@Test
+	void computedPropertyIsNoOldNameOfAnAddedOne() {
+		assertThat(decode(Person.class, "{\"first\":\"Ann\",\"display\":\"Dear Ann\"}"))
+			.isEqualTo(new Person("Ann", null));
+	}
+
+	@Test
+	void classWithAnUnwrappedPropertyKeepsWhatALaterReleaseHasAdded() {
+		byte[] stored = "{\"id\":\"a\",\"balance\":1,\"note\":\"kept\"}".getBytes(StandardCharsets.UTF_8);
+		assertThat(ValueCodec.of(FlatAccount.class, MAPPER).update(stored, new FlatAccount("a", new Money(2))))
+			.asString()
+			.contains("kept", "2");
+	}
+
+	@Test
+	void zoneIsStoredWithTheAdvisedPattern() {
+		ValueCodec<Zoned> codec = ValueCodec.of(Zoned.class, MAPPER);
+		Zoned value = new Zoned(ZonedDateTime.parse("2020-01-01T10:00+01:00[Europe/Berlin]"));
+		assertThat(codec.decode(codec.encode(value))).isEqualTo(value);
+	}
+
 	private static Object decode(Class<?> type, String json) {
 		return ValueCodec.of(type, MAPPER).decode(json.getBytes(StandardCharsets.UTF_8));
 	}
 
 	@JsonInclude(JsonInclude.Include.NON_NULL)
 	record Account(String id, long balance) {
+	}
+
+	record FlatAccount(String id, @JsonUnwrapped Money money) {
+	}
+
+	record Money(long balance) {
+	}
+
+	record CompatibleAccount(String id, long balance) {
+
+		@JsonProperty
+		long cents() {
+			return this.balance;
+		}
+
+	}
+
+	record Person(String first, String last) {
+
+		@JsonProperty
+		String display() {
+			return "Dear " + this.first;
+		}
+
+	}
+
+	record Zoned(@JsonFormat(pattern = "yyyy-MM-dd HH:mm VV") ZonedDateTime value) {
 	}
 
 	static class AccountBean {
