@@ -3,12 +3,13 @@ package dev.viewstamped.internal.boot.context;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
+import java.lang.classfile.ClassFile;
+import java.lang.classfile.constantpool.MemberRefEntry;
+import java.lang.classfile.constantpool.PoolEntry;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.locks.LockSupport;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 import dev.viewstamped.CommandContext;
@@ -23,7 +24,6 @@ import org.jspecify.annotations.Nullable;
 
 import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
-import org.springframework.util.StreamUtils;
 
 /**
  * Keeps the JVM of an application without a web server running if the group has work for
@@ -66,18 +66,25 @@ public final class KeepAlive implements GroupExtension {
 	}
 
 	/**
-	 * Nothing declares a timer, so look for the name of the method in the class file, and
-	 * in those of the application's classes to which it may pass the context.
+	 * Nothing declares a timer, so look for the call in the class file, and in those of
+	 * the classes to which it passes the context.
 	 */
 	private static boolean schedules(Class<?> bean, String className, Set<String> seen) {
-		if (!seen.add(className) || className.equals(CONTEXT) || className.startsWith("dev/viewstamped/internal/")) {
+		if (!seen.add(className) || className.startsWith("dev/viewstamped/internal/")) {
 			return false;
 		}
 		try (InputStream file = bean.getResourceAsStream("/" + className + ".class")) {
-			String content = StreamUtils.copyToString(file, StandardCharsets.ISO_8859_1);
-			Pattern related = Pattern.compile(Pattern.quote(className.split("/")[0]) + "/[\\w$/]+");
-			return content.contains(CONTEXT) && (content.contains("\0\bschedule")
-					|| related.matcher(content).results().anyMatch((found) -> schedules(bean, found.group(), seen)));
+			if (file == null) {
+				return false;
+			}
+			for (PoolEntry entry : ClassFile.of().parse(file.readAllBytes()).constantPool()) {
+				if (entry instanceof MemberRefEntry member && (member.owner().name().equalsString(CONTEXT)
+						? member.name().equalsString("schedule") : member.type().stringValue().contains(CONTEXT)
+								&& schedules(bean, member.owner().asInternalName(), seen))) {
+					return true;
+				}
+			}
+			return false;
 		}
 		catch (IOException ex) {
 			throw new UncheckedIOException("Cannot read the class file of " + className, ex);
