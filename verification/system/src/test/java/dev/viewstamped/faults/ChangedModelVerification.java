@@ -56,8 +56,8 @@ class ChangedModelVerification {
 	void changesAreReportedAndLoseNothing(int instances) throws Exception {
 		fill(instances);
 		changeKeyType();
-		changeAndRollBack("index", "give the index a new name");
-		changeAndRollBack("property", "@JsonAlias");
+		changeIndexFunction();
+		renameProperty();
 		followRecipe();
 	}
 
@@ -172,14 +172,21 @@ class ChangedModelVerification {
 		assertIntact();
 	}
 
-	private void changeAndRollBack(String release, String message) throws IOException {
-		for (int id = 0; id < this.size; id++) {
-			start(id, release);
-			awaitHealth(id, 200, message);
-			assertThat(log(id, release)).content().contains(message);
+	/** Each release rebuilds the index for its own function. */
+	private void changeIndexFunction() throws IOException {
+		for (String release : List.of("index", "first")) {
+			rollOut(release);
+			await(() -> assertThat(new Browser().get(0, "/add?count=1&from=" + ENTRIES).status()).isEqualTo(200));
+			assertThat(log(0, release)).content().contains("give the index a new name");
 		}
-		assertThat(get(0, "/add?count=1&from=" + ENTRIES).status()).isEqualTo(200);
-		rollOut("first");
+	}
+
+	/** Beside other instances, the rollout ends at its first one. */
+	private void renameProperty() throws IOException {
+		start(0, "property");
+		awaitHealth(0, (this.size == 1) ? 200 : 503, "@JsonAlias");
+		assertThat(new Browser().get(0, "/intact").status()).isEqualTo(500);
+		rollBackFirstInstance();
 	}
 
 	private void followRecipe() throws Exception {

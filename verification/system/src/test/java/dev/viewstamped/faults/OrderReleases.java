@@ -10,6 +10,7 @@ import dev.viewstamped.ReplicatedCommand;
 import dev.viewstamped.ReplicatedMap;
 import dev.viewstamped.ReplicatedState;
 import dev.viewstamped.VrOperations;
+import org.jspecify.annotations.Nullable;
 
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.context.annotation.Bean;
@@ -200,7 +201,7 @@ class OrderReleases {
 	record NewSpelling(BigDecimal price, String mail, Spelling status, String note) {
 	}
 
-	record Renamed(BigDecimal price, String email, Status status, String note) {
+	record Renamed(BigDecimal price, @Nullable String email, Status status, String note) {
 	}
 
 	record Aliased(BigDecimal price, @JsonAlias("mail") String email, Status status, String note) {

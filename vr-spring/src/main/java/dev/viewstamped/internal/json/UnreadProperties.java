@@ -31,7 +31,7 @@ import tools.jackson.databind.ValueDeserializer;
 import tools.jackson.databind.annotation.JsonDeserialize;
 import tools.jackson.databind.deser.SettableBeanProperty;
 import tools.jackson.databind.deser.bean.BeanDeserializerBase;
-import tools.jackson.databind.exc.UnrecognizedPropertyException;
+import tools.jackson.databind.exc.MismatchedInputException;
 import tools.jackson.databind.introspect.AnnotatedMember;
 import tools.jackson.databind.introspect.AnnotatedParameter;
 import tools.jackson.databind.json.JsonMapper;
@@ -74,7 +74,7 @@ final class UnreadProperties extends UnknownPropertyHandler {
 			return read(mapper, SkippedProperties.failing(reader), (it) -> it.readValue(bytes, start, end - start),
 					stored);
 		}
-		catch (UnrecognizedPropertyException _) {
+		catch (MismatchedInputException _) {
 			UnreadProperties collector = new UnreadProperties(mapper);
 			SkippedProperties.in(stored.get(), reader)
 				.forEach((name, type) -> collector.unread.add(new Unread(type, name, collector.flattened(type))));

@@ -40,7 +40,8 @@ public final class IndexGuard {
 			known = EntryCheck.ofFirst(this.map, view).disagreeingTrees();
 			recordUnlessKnown(known);
 		}
-		if (Set.of().equals(known) && view instanceof UnitOfWork && !view.isRemote() && !this.changed.isEmpty()) {
+		if (known != null && !known.contains(index.treeName()) && view instanceof UnitOfWork && !view.isRemote()
+				&& !this.changed.isEmpty()) {
 			// This replica has just become the primary
 			checkChanged(changedKeys(), view);
 			known = this.disagreeing;
@@ -61,15 +62,15 @@ public final class IndexGuard {
 	}
 
 	/**
-	 * Check changed entries. Their keys are kept until they agree, so that no check of an
-	 * earlier state can clear an index.
+	 * Check changed entries. Their keys are kept if they show a new disagreement, so that
+	 * a concurrent check of an earlier state cannot hide it.
 	 * @param view a state that includes those changes
 	 * @return whether they agree
 	 */
 	public boolean checkChanged(List<byte[]> keys, StateView view) {
 		Set<String> trees = EntryCheck.ofKeys(this.map, view, keys).disagreeingTrees();
 		synchronized (this) {
-			if (trees.isEmpty()) {
+			if (Objects.requireNonNullElse(this.disagreeing, Set.<String>of()).containsAll(trees)) {
 				keys.forEach(this::removeIfOldest);
 			}
 			else {
@@ -86,12 +87,6 @@ public final class IndexGuard {
 		if (this.changed.peek() == key) {
 			this.changed.remove();
 		}
-	}
-
-	/** Return whether any index is known to disagree. */
-	public boolean hasDisagreed() {
-		Set<String> known = this.disagreeing;
-		return known != null && !known.isEmpty();
 	}
 
 	private synchronized void recordUnlessKnown(Set<String> trees) {

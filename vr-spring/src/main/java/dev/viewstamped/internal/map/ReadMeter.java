@@ -52,6 +52,8 @@ final class ReadMeter {
 
 	private @Nullable WeakReference<Object> sample;
 
+	private WeakReference<Object> latest = new WeakReference<>(null);
+
 	ReadMeter(HeapGauge heap) {
 		this.heap = heap;
 	}
@@ -79,6 +81,9 @@ final class ReadMeter {
 			this.lowestPercent = this.heap.estimate();
 			return true;
 		}
+		WeakReference<Object> previous = this.latest;
+		// An object that is decoded twice is a constant
+		this.latest = new WeakReference<>(this.sample.refersTo(decoded) ? null : decoded);
 		// Collections of a heap that is filling up would take longer than callers wait
 		boolean foresees = !this.large && this.bytes >= this.heap.maxBytes() / HEAP_PER_LARGE_READ;
 		this.large |= foresees;
@@ -88,7 +93,8 @@ final class ReadMeter {
 			return true;
 		}
 		int percent = this.heap.collect();
-		if (percent + restPercent >= KEEPING_PERCENT && !this.sample.refersTo(null)) {
+		boolean keepsGrowing = !previous.refersTo(null);
+		if (percent + (keepsGrowing ? restPercent : 0) >= KEEPING_PERCENT && !this.sample.refersTo(null)) {
 			return false;
 		}
 		// A call that has found the heap nearly full may take half of the rest

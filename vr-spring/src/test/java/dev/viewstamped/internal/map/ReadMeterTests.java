@@ -1,5 +1,6 @@
 package dev.viewstamped.internal.map;
 
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
@@ -22,6 +23,8 @@ class ReadMeterTests {
 	private int estimate = 60;
 
 	private long mapBytes;
+
+	private final Deque<Object> kept = new ArrayDeque<>();
 
 	private final ReadMeter meter = new ReadMeter(new HeapGauge() {
 
@@ -101,6 +104,14 @@ class ReadMeterTests {
 	}
 
 	@Test
+	void largeReadOfAConstantIsNotEndedEarly() {
+		this.estimate = 45;
+		this.livePercents.add(45);
+		this.mapBytes = 250L * VALUE_BYTES;
+		assertThat(read(250, Duration.ZERO)).isTrue();
+	}
+
+	@Test
 	void largeReadGoesOnIfTheRestOfItsMapFits() {
 		this.estimate = 45;
 		this.mapBytes = 100L * VALUE_BYTES;
@@ -108,7 +119,10 @@ class ReadMeterTests {
 	}
 
 	private boolean read(int values) {
-		return read(values, this);
+		return IntStream.range(0, values).allMatch((_) -> {
+			this.kept.add(new Object());
+			return read(1, this.kept.getLast());
+		});
 	}
 
 	private boolean read(int values, Object value) {

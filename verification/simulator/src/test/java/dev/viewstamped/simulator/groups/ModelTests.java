@@ -24,8 +24,12 @@ class ModelTests {
 	/** Faults that the library has had where two features meet. */
 	static final List<Mutation> MUTATIONS = List.of(
 			new Mutation("gives an enum constant its Java name in an index",
-					NaiveRule.replace("String name = of(constant); names.add(name);",
-							"String name = constant.name(); names.add(name);"),
+					NaiveRule
+						.replace("String name = of(constant); names.add(name);",
+								"String name = constant.name(); names.add(name);")
+						// The library would refuse the index, before the model could see
+						// it
+						.and("return known != null && known.contains(index.treeName());", "return false;"),
 					1),
 			new Mutation("does not migrate what a command writes behind a migration",
 					NaiveRule.replace("this.work.migrateWrites();", ""), 1),

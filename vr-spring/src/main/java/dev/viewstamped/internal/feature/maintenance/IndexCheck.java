@@ -69,11 +69,12 @@ final class IndexCheck {
 	/**
 	 * Follow the entries that other primaries change, so that a promotion finds them
 	 * checked.
+	 * @param ownEntry whether this replica has executed the entry that it applies
 	 * @param onChanged called on the replica's loop
 	 */
-	void watch(ChangeFeed changes, BooleanSupplier primary, Runnable onChanged) {
+	void watch(ChangeFeed changes, BooleanSupplier ownEntry, Runnable onChanged) {
 		this.maps.all().stream().filter(IndexCheck::hasIndexes).forEach((map) -> changes.watch(map.name(), (key) -> {
-			if (!primary.getAsBoolean()) {
+			if (!ownEntry.getAsBoolean()) {
 				if (!map.indexGuard().onChanged(key)) {
 					this.overflowed.add(map.name());
 				}
@@ -90,12 +91,11 @@ final class IndexCheck {
 		boolean found = false;
 		for (TypedMap<?, ?> map : this.maps.all()) {
 			IndexGuard guard = map.indexGuard();
-			List<byte[]> keys = (guard.hasDisagreed() || map.isRefused()) ? List.of() : guard.changedKeys();
+			List<byte[]> keys = map.isRefused() ? List.of() : guard.changedKeys();
 			if (!keys.isEmpty() && (!this.operations.read(ReadOptions.linearizable(),
 					() -> guard.checkChanged(keys, this.maps.handlers().forReading(MapStatus.MAP)))
 					|| this.overflowed.remove(map.name()))) {
-				this.due.add(map.name());
-				found = true;
+				found |= this.due.add(map.name());
 			}
 		}
 		return found;

@@ -76,7 +76,8 @@ public final class ReleaseCheck implements GroupExtension {
 	/** Why another release than the primary's must not become ready, if it must not. */
 	private volatile @Nullable String obstacle = UNCHECKED;
 
-	private volatile boolean wasPrimary;
+	/** The end of the log as this replica became the primary, if it is. */
+	private volatile long inheritedOpNumber = Long.MAX_VALUE;
 
 	private List<String> loggedWaits = List.of();
 
@@ -125,15 +126,20 @@ public final class ReleaseCheck implements GroupExtension {
 				this.changed.release();
 			}
 		});
-		this.indexes.watch(this.service.changes(), () -> this.monitor.status().isPrimary(),
+		this.indexes.watch(this.service.changes(),
+				() -> this.service.changes().appliedNumber() >= this.inheritedOpNumber
+						&& this.monitor.status().isPrimary(),
 				this.entriesChanged::release);
 		// The previous primary may have indexed entries with another function
 		this.monitor.addListener((_) -> {
-			boolean primary = this.monitor.status().isPrimary();
-			if (primary && !this.wasPrimary) {
+			ReplicaReport report = this.replica.get();
+			if (report == null || !this.monitor.status().isPrimary()) {
+				this.inheritedOpNumber = Long.MAX_VALUE;
+			}
+			else if (this.inheritedOpNumber == Long.MAX_VALUE) {
+				this.inheritedOpNumber = report.opNumber();
 				checkAgain();
 			}
-			this.wasPrimary = primary;
 		});
 	}
 

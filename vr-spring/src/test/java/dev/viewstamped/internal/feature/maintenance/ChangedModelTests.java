@@ -10,6 +10,7 @@ import java.time.YearMonth;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -399,6 +400,17 @@ class ChangedModelTests {
 		checkIndexes(after, false);
 		new IndexCheck(this.service.replica().maps(), this.service.operations()).doubtAll();
 		assertIndexIncomplete(() -> after.put(-1, "a8765"));
+	}
+
+	@Test
+	void changedEntryIsCheckedAlthoughAnotherIndexDisagrees() {
+		ReplicatedMap<Integer, String> before = deployIndex("mail", (mail) -> mail);
+		this.service.command(() -> before.put(1, "Bob"));
+		ReplicatedMap<Integer, String> after = deployIndex("mail", (mail) -> mail.toLowerCase(Locale.ROOT));
+		TypedMap<Integer, String> typed = (TypedMap<Integer, String>) after;
+		typed.indexGuard().record(Set.of("another index"));
+		typed.indexGuard().onChanged(typed.keyCodec().encode(1));
+		assertIndexIncomplete(() -> after.put(2, "bob"));
 	}
 
 	@Test

@@ -136,6 +136,11 @@ class ChangedTypeTests {
 	}
 
 	@Test
+	void classInTheShapeOfAnArrayMayLoseItsLastProperty() {
+		assertThat(decode(Point.class, "[1,2]")).isEqualTo(new Point(1));
+	}
+
+	@Test
 	void zoneIsStoredWithTheAdvisedPattern() {
 		ValueCodec<Zoned> codec = ValueCodec.of(Zoned.class, MAPPER);
 		Zoned value = new Zoned(ZonedDateTime.parse("2020-01-01T10:00+01:00[Europe/Berlin]"));
@@ -151,6 +156,10 @@ class ChangedTypeTests {
 	}
 
 	record FlatAccount(String id, @JsonUnwrapped Money money) {
+	}
+
+	@JsonFormat(shape = JsonFormat.Shape.ARRAY)
+	record Point(int x) {
 	}
 
 	record Money(long balance) {
