@@ -13,7 +13,7 @@
 	<name>Viewstamped Replication for Spring Boot: benchmark, run</name>
 
 	<properties>
-		<bench.rows>jobs,jobs-disk,jobs-network-disk,memory,features,values,durable,idle,order-cost,overload,rollout,light,full-state</bench.rows>
+		<bench.rows>api,jobs,jobs-disk,jobs-network-disk,memory,features,values,durable,idle,order-cost,overload,rollout,light,full-state</bench.rows>
 		<bench.clients>1,64,256</bench.clients>
 		<bench.turns>5</bench.turns>
 		<bench.rounds>3</bench.rounds>
@@ -22,6 +22,7 @@
 		<bench.burnin>40</bench.burnin>
 		<bench.max-burnin>160</bench.max-burnin>
 		<bench.port>21000</bench.port>
+		<bench.jobs>.*</bench.jobs>
 		<bench.flags/>
 		<bench.redraw/>
 		<bench.publish>false</bench.publish>
@@ -90,6 +91,7 @@
 								<argument>-Dbench.warmup=${bench.warmup}</argument>
 								<argument>-Dbench.burnin=${bench.burnin}</argument>
 								<argument>-Dbench.port=${bench.port}</argument>
+								<argument>-Dbench.jobs=${bench.jobs}</argument>
 								<argument>-Dbench.flags=${bench.flags}</argument>
 								<argument>-Dbench.turns=${bench.turns}</argument>
 								<argument>-Dbench.max-burnin=${bench.max-burnin}</argument>

@@ -10,7 +10,7 @@ interface Experiment {
 
 	Map<String, Experiment> ALL = Map.of(Overload.NAME, Overload::measure, Rollout.NAME, Rollout::compare,
 			LightTraffic.NAME, LightTraffic::measure, FullState.NAME, FullState::compare, FullState.ALONE,
-			FullState::measureAlone);
+			FullState::measureAlone, ApiLineup.NAME, ApiLineup::measure);
 
 	void measure(Options options, Results results) throws Exception;
 

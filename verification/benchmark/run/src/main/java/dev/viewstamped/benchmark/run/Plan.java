@@ -77,7 +77,7 @@ final class Plan {
 		return Stream
 			.concat(this.rows.names().stream(),
 					Stream.of(IdleCost.NAME, CpuCost.ORDER.lineup(), CpuCost.CACHE_HIT.lineup(), Overload.NAME,
-							Rollout.NAME, LightTraffic.NAME, FullState.NAME))
+							Rollout.NAME, LightTraffic.NAME, FullState.NAME, ApiLineup.NAME))
 			.toList();
 	}
 

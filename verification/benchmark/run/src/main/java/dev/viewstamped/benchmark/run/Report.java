@@ -54,7 +54,8 @@ final class Report {
 			.stream()
 			.map(Series::lineup)
 			.distinct()
-			.forEach((lineup) -> section(page, lineup, lineup(lineup)));
+			.forEach((lineup) -> section(page, lineup,
+					lineup.equals(ApiLineup.NAME) ? ApiLineup.table(this.results) : lineup(lineup)));
 		section(page, "targets", targets());
 		section(page, "settings", settings());
 		return page.toString();

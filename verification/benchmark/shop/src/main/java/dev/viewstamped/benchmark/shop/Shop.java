@@ -4,6 +4,7 @@ import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
+import java.util.concurrent.ExecutionException;
 import java.util.function.Predicate;
 
 import dev.viewstamped.benchmark.LoadAgent;
@@ -48,10 +49,23 @@ public class Shop {
 		System.setProperty("spring.main.banner-mode", "off");
 		ApplicationContext context = SpringApplication.run(new Class<?>[] { Shop.class, system }, args);
 		BufferedReader in = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
-		while (in.readLine() != null) {
-			System.out.println(LoadAgent.PREFIX + "role " + (isPrimary.test(context) ? "PRIMARY" : "OTHER"));
+		for (String line = in.readLine(); line != null; line = in.readLine()) {
+			System.out.println(
+					LoadAgent.PREFIX + (line.startsWith("turn ") ? turn(context.getBean(ApiJobs.class), line.split(" "))
+							: "role " + (isPrimary.test(context) ? "PRIMARY" : "OTHER")));
 		}
 		Runtime.getRuntime().halt(0);
+	}
+
+	private static String turn(ApiJobs jobs, String[] words) {
+		try {
+			return "rate " + jobs.turn(words[1], words[2], Integer.parseInt(words[3]), Integer.parseInt(words[4]),
+					Long.parseLong(words[5]));
+		}
+		catch (InterruptedException | ExecutionException | RuntimeException ex) {
+			ex.printStackTrace();
+			return "failed " + ex;
+		}
 	}
 
 	@Bean

@@ -92,7 +92,7 @@ public class RedisShop {
 	}
 
 	@Bean
-	RateLimit rateLimit(StringRedisTemplate redis) {
+	static RateLimit rateLimit(StringRedisTemplate redis) {
 		return (caller) -> redis.execute(TAKE_PERMIT, List.of("rate-limit:" + caller));
 	}
 
