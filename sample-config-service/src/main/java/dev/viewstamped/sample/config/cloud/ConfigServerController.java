@@ -12,6 +12,7 @@ import java.util.stream.Collectors;
 import dev.viewstamped.QueryResult;
 import dev.viewstamped.sample.config.cloud.CloudEnvironment.PropertySource;
 import dev.viewstamped.sample.config.file.PropertyFormat;
+import dev.viewstamped.sample.config.file.RenderedFiles;
 import dev.viewstamped.sample.config.secret.Secrets;
 import dev.viewstamped.sample.config.security.Permissions;
 import dev.viewstamped.sample.config.security.Role;
@@ -82,6 +83,8 @@ class ConfigServerController {
 
 	private final Secrets secrets;
 
+	private final RenderedFiles<FileRequest> files = new RenderedFiles<>(FileRequest::render);
+
 	ConfigServerController(HttpOperations operations, Permissions permissions, Secrets secrets) {
 		this.operations = operations;
 		this.permissions = permissions;
@@ -113,11 +116,12 @@ class ConfigServerController {
 			HttpServletResponse response) {
 		FindEntries names = parseFileName(file, request, response);
 		ConfigSources sources = read(names.application(), names.profile(), request, response).value();
-		EffectiveProperties properties = new EffectiveProperties(knownSources(sources, names.application()));
+		List<PropertySource> known = knownSources(sources, names.application());
+		List<String> keys = known.stream().flatMap((source) -> source.source().keySet().stream()).toList();
 		PropertyFormat format = PropertyFormat.ofExtension(extension);
-		String content = format.write(resolvePlaceholders ? properties.resolved() : properties.unresolved());
+		byte[] content = this.files.get(new FileRequest(known, keys, format, resolvePlaceholders), keys.size());
 		recordRead(sources, names.application(), request, response);
-		return ResponseEntity.ok().contentType(format.mediaType()).body(content.getBytes(StandardCharsets.UTF_8));
+		return ResponseEntity.ok().contentType(format.mediaType()).body(content);
 	}
 
 	private QueryResult<ConfigSources> read(String applications, String profiles, HttpServletRequest request,
@@ -264,6 +268,22 @@ class ConfigServerController {
 	 */
 	private static String decodeSlashes(String segment) {
 		return segment.replace("(_)", "/");
+	}
+
+	/**
+	 * All that a file depends on.
+	 *
+	 * @param keys the order of the keys, which equal sources need not share
+	 */
+	private record FileRequest(List<PropertySource> sources, List<String> keys, PropertyFormat format,
+			boolean resolve) {
+
+		byte[] render() {
+			EffectiveProperties properties = new EffectiveProperties(this.sources);
+			return this.format.write(this.resolve ? properties.resolved() : properties.unresolved())
+				.getBytes(StandardCharsets.UTF_8);
+		}
+
 	}
 
 }

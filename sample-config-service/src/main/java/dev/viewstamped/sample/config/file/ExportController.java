@@ -2,6 +2,7 @@ package dev.viewstamped.sample.config.file;
 
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Map;
 
 import dev.viewstamped.sample.config.security.Permissions;
 import dev.viewstamped.sample.config.security.Role;
@@ -42,10 +43,13 @@ class ExportController {
 
 	private final ExportedFiles files;
 
+	private final RenderedFiles<Map.Entry<ConfigListing, PropertyFormat>> rendered;
+
 	ExportController(HttpOperations operations, Permissions permissions, ImportProperties limits) {
 		this.operations = operations;
 		this.permissions = permissions;
 		this.files = new ExportedFiles(limits);
+		this.rendered = new RenderedFiles<>((file) -> this.files.file(file.getKey(), file.getValue()));
 	}
 
 	@GetMapping("/{application}/{profile}")
@@ -58,7 +62,7 @@ class ExportController {
 		PropertyFormat fileFormat = PropertyFormat.ofParameter(format);
 		ConfigListing listing = this.operations.query(source.query(), request, response);
 		return download(source.stem() + "." + fileFormat.extension(), fileFormat.mediaType(),
-				this.files.file(listing, fileFormat));
+				this.rendered.get(Map.entry(listing, fileFormat), listing.entries().size()));
 	}
 
 	@GetMapping
