@@ -60,6 +60,23 @@ final class EntryScan<V> {
 	}
 
 	/**
+	 * Advance past entries without decoding them.
+	 * @return their number, which is less than asked for at the end of the range
+	 */
+	long skip(long count) {
+		this.map.handlers().requireSame(this.view.root(), this.map.name());
+		if (this.filter == null && (this.expiry.count() == 0
+				|| (!this.view.isRemote() && this.expiry.firstNanos() > this.expiry.nowNanos()))) {
+			return this.cursor.skip(count);
+		}
+		long skipped = 0;
+		while (skipped < count && next()) {
+			skipped++;
+		}
+		return skipped;
+	}
+
+	/**
 	 * Return the current key in the scanned tree, which may be an index and not the map.
 	 */
 	byte[] position() {

@@ -3,13 +3,9 @@ package dev.viewstamped.internal.map;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Spliterator;
-import java.util.Spliterators;
 import java.util.function.BiFunction;
-import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
-import java.util.stream.StreamSupport;
 
 import dev.viewstamped.CursorPage;
 import dev.viewstamped.EntryRange;
@@ -68,20 +64,7 @@ record SelectedRange<K, V>(TypedMap<K, V> map, KeyRange range,
 	}
 
 	private <T> Stream<T> stream(Function<EntryScan<V>, T> element) {
-		EntryScan<V> scan = this.scanner.apply(this.map.forReading(), this.range);
-		return StreamSupport
-			.stream(new Spliterators.AbstractSpliterator<T>(Long.MAX_VALUE, Spliterator.ORDERED | Spliterator.NONNULL) {
-
-				@Override
-				public boolean tryAdvance(Consumer<? super T> action) {
-					boolean found = scan.next();
-					if (found) {
-						action.accept(element.apply(scan));
-					}
-					return found;
-				}
-
-			}, false);
+		return new RangeStream<>(this.scanner.apply(this.map.forReading(), this.range), element);
 	}
 
 }

@@ -11,6 +11,18 @@ public interface Cursor {
 	 */
 	boolean next();
 
+	/**
+	 * Advance past entries. The current entry is undefined afterwards.
+	 * @return their number, which is less than asked for at the end of the range
+	 */
+	default long skip(long count) {
+		long skipped = 0;
+		while (skipped < count && next()) {
+			skipped++;
+		}
+		return skipped;
+	}
+
 	byte[] key();
 
 	/**

@@ -67,6 +67,17 @@ public final class MergedCursor<T> {
 		}
 	}
 
+	/** Variant of {@link Cursor#skip}, which is as fast behind the last change. */
+	public long skip(long count) {
+		long skipped = 0;
+		for (; skipped < count && (this.nextChange != null || !this.consumed); skipped++) {
+			if (!next()) {
+				return skipped;
+			}
+		}
+		return skipped + this.stored.skip(count - skipped);
+	}
+
 	public byte[] key() {
 		byte[] known = this.key;
 		if (known == null) {

@@ -13,6 +13,11 @@ public record OverlayCursor(MergedCursor<byte[]> merged) implements Cursor {
 	}
 
 	@Override
+	public long skip(long count) {
+		return this.merged.skip(count);
+	}
+
+	@Override
 	public byte[] key() {
 		return this.merged.key();
 	}

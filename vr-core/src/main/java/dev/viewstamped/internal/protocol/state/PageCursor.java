@@ -57,6 +57,18 @@ final class PageCursor implements Cursor {
 	}
 
 	@Override
+	public long skip(long count) {
+		long skipped = 0;
+		while (skipped < count && next()) {
+			int restOfLeaf = (this.step > 0) ? this.end - 1 - this.index : this.index - this.start;
+			int more = (int) Math.min(restOfLeaf, count - skipped - 1);
+			this.index += this.step * more;
+			skipped += 1 + more;
+		}
+		return skipped;
+	}
+
+	@Override
 	public byte[] key() {
 		return PageBytes.key(this.page, this.index);
 	}
