@@ -13,12 +13,15 @@ import dev.viewstamped.internal.thread.GroupThreads;
 
 /**
  * Thread pool that dispatches changes and events to listener beans. Fast beans share one
- * thread, and each slow bean adds another. The dispatcher polls while changes keep
- * arriving, which limits context switches under load, and sleeps otherwise.
+ * thread, and each slow bean adds another. The dispatcher polls while changes arrive in
+ * batches, which limits context switches under load, and is woken otherwise.
  */
 final class ListenerThreads {
 
 	private static final long INTERVAL_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
+
+	/** A round that finds more new changes than this shows load. */
+	private static final int FEW_CHANGES = 3;
 
 	/**
 	 * A subscriber that runs longer than this counts as slow, and the others get another
@@ -58,12 +61,18 @@ final class ListenerThreads {
 	}
 
 	private void dispatch() {
+		long seen = 0;
 		while (!this.stopped) {
 			// Sleep only if nothing is pending. A delayed notification of a slot move
 			// counts as pending, because no signal is raised when its delay ends
 			this.rings.signal()
 				.await(() -> this.stopped || !this.due.isEmpty()
 						|| this.subscribers.stream().anyMatch(Subscriber::isDueSoon), Long.MAX_VALUE);
+			long before = seen;
+			seen = 0;
+			for (ChangeRing ring : this.rings.all()) {
+				seen += ring.end();
+			}
 			int slow = 0;
 
 			for (Subscriber subscriber : this.subscribers) {
@@ -80,7 +89,13 @@ final class ListenerThreads {
 			if (!this.due.isEmpty() && this.runners.get() <= slow) {
 				addRunner();
 			}
-			LockSupport.parkNanos(INTERVAL_NANOS);
+			if (this.paused || seen - before > FEW_CHANGES) {
+				LockSupport.parkNanos(INTERVAL_NANOS);
+			}
+			else {
+				this.rings.signal()
+					.await(() -> this.stopped || this.subscribers.stream().anyMatch(Subscriber::isDue), INTERVAL_NANOS);
+			}
 		}
 	}
 

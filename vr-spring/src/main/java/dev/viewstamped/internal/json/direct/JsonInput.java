@@ -3,6 +3,7 @@ package dev.viewstamped.internal.json.direct;
 import java.nio.charset.StandardCharsets;
 
 import dev.viewstamped.internal.json.mapper.NotDirectException;
+import dev.viewstamped.internal.spi.codec.ByteWriter;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.ObjectReader;
 
@@ -117,6 +118,35 @@ public final class JsonInput {
 		}
 		this.position = stop + 1;
 		return string;
+	}
+
+	/**
+	 * Consume a string whose escape sequences are all short, and that is valid UTF-8.
+	 * @return the string, or {@code null} if anything else comes next
+	 */
+	@Nullable String takeEscaped() {
+		if (peek() != '"') {
+			return null;
+		}
+		ByteWriter plain = new ByteWriter(256);
+		int start = this.position + 1;
+		while (true) {
+			int stop = JsonStrings.unescapedUntil(this.bytes, start, this.end);
+			plain.writeRaw(this.bytes, start, stop - start);
+			if (stop < this.end && this.bytes[stop] == '"') {
+				String string = new String(plain.buffer(), 0, plain.position(), StandardCharsets.UTF_8);
+				boolean valid = string.indexOf('\uFFFD') == -1;
+				this.position = valid ? stop + 1 : this.position;
+				return valid ? string : null;
+			}
+			int letter = (stop + 1 < this.end && this.bytes[stop] == '\\')
+					? JsonStrings.LETTERS.indexOf(this.bytes[stop + 1]) : -1;
+			if (letter < 0) {
+				return null;
+			}
+			plain.writeByte(JsonStrings.ESCAPED.charAt(letter));
+			start = stop + 2;
+		}
 	}
 
 	String readUnescaped() throws NotDirectException {

@@ -5,6 +5,7 @@ import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 
+import dev.viewstamped.internal.spi.codec.ByteWriter;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,6 +14,12 @@ import org.jspecify.annotations.Nullable;
  * at a time.
  */
 public final class JsonStrings {
+
+	/** The characters with a short escape sequence. */
+	static final String ESCAPED = "\"\\\n\r\t\b\f";
+
+	/** What follows the backslash for each of them. */
+	static final String LETTERS = "\"\\nrtbf";
 
 	private static final VarHandle WORD = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
 
@@ -43,6 +50,38 @@ public final class JsonStrings {
 		boolean unescaped = index == bytes.length || (unescapedUntil(bytes, index, bytes.length) == bytes.length
 				&& string.equals(new String(bytes, StandardCharsets.UTF_8)));
 		return unescaped ? bytes : null;
+	}
+
+	/**
+	 * Return the UTF-8 bytes of a string, escaped as Jackson does.
+	 * @return the bytes, or {@code null} if it has an unpaired surrogate, or a control
+	 * character without a short escape sequence
+	 */
+	static byte @Nullable [] quotable(String string) {
+		byte[] bytes = string.getBytes(StandardCharsets.UTF_8);
+		int index = scan(QUESTION_MARKS, bytes, 0, bytes.length);
+		if (index == bytes.length) {
+			return bytes;
+		}
+		ByteWriter escaped = new ByteWriter(bytes.length + bytes.length / 8);
+		boolean doubtful = false;
+		int start = 0;
+		for (; index < bytes.length; index = scan(QUESTION_MARKS, bytes, index + 1, bytes.length)) {
+			int letter = ESCAPED.indexOf(bytes[index]);
+			if (letter >= 0) {
+				escaped.writeRaw(bytes, start, index - start);
+				escaped.writeByte('\\');
+				escaped.writeByte(LETTERS.charAt(letter));
+				start = index + 1;
+			}
+			else if (bytes[index] != '?') {
+				return null;
+			}
+			doubtful |= letter < 0;
+		}
+		escaped.writeRaw(bytes, start, bytes.length - start);
+		// An unpaired surrogate is encoded as a question mark
+		return (!doubtful || string.equals(new String(bytes, StandardCharsets.UTF_8))) ? escaped.toByteArray() : null;
 	}
 
 	/**

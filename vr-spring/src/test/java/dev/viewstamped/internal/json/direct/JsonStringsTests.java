@@ -1,6 +1,10 @@
 package dev.viewstamped.internal.json.direct;
 
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Random;
+import java.util.stream.Collectors;
 
 import dev.viewstamped.internal.json.mapper.ExactJson;
 import org.junit.jupiter.api.Test;
@@ -13,6 +17,30 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Tests for {@link JsonStrings}.
  */
 class JsonStringsTests {
+
+	@Test
+	void escapesAsJacksonDoes() {
+		JsonMapper mapper = ExactJson.mapper();
+		List<String> parts = List.of("\"", "\\", "\n", "\r", "\t", "\b", "\f", "/", "?", "n", "plain text", "\u00e4",
+				"\ud83d\ude00", "\u007f", "\u0001", "\ud83d", "\ufffd");
+		Random random = new Random(1);
+		int direct = 0;
+		for (int i = 0; i < 3000; i++) {
+			String text = random.ints(random.nextInt(9), 0, parts.size())
+				.mapToObj(parts::get)
+				.collect(Collectors.joining());
+			byte[] quotable = JsonStrings.quotable(text);
+			if (quotable != null) {
+				byte[] json = mapper.writeValueAsBytes(text);
+				assertThat(Arrays.copyOfRange(json, 1, json.length - 1)).isEqualTo(quotable);
+				assertThat(new JsonInput(json, 0, json.length).takeEscaped())
+					.isEqualTo(text.contains("\ufffd") ? null : text);
+				assertThat(new JsonInput(json, 0, json.length - 1).takeEscaped()).as("without its end").isNull();
+				direct++;
+			}
+		}
+		assertThat(direct).isGreaterThan(1000);
+	}
 
 	private final JsonMapper mapper = ExactJson.mapper();
 

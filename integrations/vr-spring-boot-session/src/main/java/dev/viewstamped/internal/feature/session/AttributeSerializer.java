@@ -32,8 +32,20 @@ public final class AttributeSerializer {
 
 	private final Set<String> reportedCauses = ConcurrentHashMap.newKeySet();
 
+	/** Whether attributes were last found changed, by the hashes of their names. */
+	private final boolean[] changed = new boolean[64];
+
 	public AttributeSerializer(ConversionService conversionService) {
 		this.conversionService = conversionService;
+	}
+
+	/** This is only a guess, so threads may race, and names may collide. */
+	boolean tendsToChange(String name) {
+		return this.changed[Math.floorMod(name.hashCode(), this.changed.length)];
+	}
+
+	void recordChange(String name, boolean hasChanged) {
+		this.changed[Math.floorMod(name.hashCode(), this.changed.length)] = hasChanged;
 	}
 
 	byte[] write(String name, Object value) {

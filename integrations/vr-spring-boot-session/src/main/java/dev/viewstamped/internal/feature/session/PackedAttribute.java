@@ -37,6 +37,12 @@ public final class PackedAttribute {
 	/** The default level takes up to a third longer, and saves 3 % of the bytes. */
 	private static final int LEVEL = 4;
 
+	/** Beyond this size, the time of that level would dominate a request. */
+	private static final int LARGE_BYTES = 8 * 1024;
+
+	/** Preparing the dictionary takes longer than replicating so few bytes. */
+	private static final int MAX_RAW_BYTES = 192;
+
 	private static final byte[] DICTIONARY_1 = load("dictionary-1.bin");
 
 	private PackedAttribute() {
@@ -51,25 +57,29 @@ public final class PackedAttribute {
 		}
 	}
 
-	/** Compress bytes, unless that makes them no smaller. */
+	/** Compress bytes, unless they are few, or that makes them no smaller. */
 	public static byte[] pack(byte[] plain) {
-		Deflater deflater = new Deflater(LEVEL, true);
-		try {
+		if (plain.length <= MAX_RAW_BYTES) {
+			return packed(RAW, plain.length, plain, plain.length);
+		}
+		try (Deflater deflater = new Deflater((plain.length > LARGE_BYTES) ? Deflater.BEST_SPEED : LEVEL, true)) {
 			deflater.setDictionary(DICTIONARY_1);
 			deflater.setInput(plain);
 			deflater.finish();
 			byte[] compressed = new byte[plain.length];
 			int length = deflater.deflate(compressed);
-			boolean smaller = deflater.finished() && length < plain.length;
-			ByteWriter out = new ByteWriter(length + 2 * Long.BYTES);
-			out.writeByte(smaller ? DEFLATE_WITH_DICTIONARY_1 : RAW);
-			out.writeNumber(plain.length);
-			out.writeRaw(smaller ? compressed : plain, 0, smaller ? length : plain.length);
-			return out.toByteArray();
+			return (deflater.finished() && length < plain.length)
+					? packed(DEFLATE_WITH_DICTIONARY_1, plain.length, compressed, length)
+					: packed(RAW, plain.length, plain, plain.length);
 		}
-		finally {
-			deflater.end();
-		}
+	}
+
+	private static byte[] packed(int encoding, int plainLength, byte[] data, int length) {
+		ByteWriter out = new ByteWriter(length + 2 * Long.BYTES);
+		out.writeByte(encoding);
+		out.writeNumber(plainLength);
+		out.writeRaw(data, 0, length);
+		return out.toByteArray();
 	}
 
 	/** Return the uncompressed length, which is what size limits count. */

@@ -76,9 +76,10 @@ public final class SessionAttribute {
 		byte[] bytes = this.loaded ? null : unpack();
 		if (bytes != null) {
 			Decoded decoded = this.serializer.read(this.name, bytes);
-			// Serialize the value now as the baseline for dirty checking, unless the same
-			// baseline can be computed later from the stored bytes
-			this.unmodified = decoded.repeatable() ? null : write(decoded.value());
+			// Serialize the value now as the baseline for dirty checking, unless it is
+			// unlikely to be needed, and can be computed later from the stored bytes
+			boolean needed = !decoded.repeatable() || (track && this.serializer.tendsToChange(this.name));
+			this.unmodified = needed ? write(decoded.value()) : null;
 			this.repeatable = decoded.repeatable();
 			this.value = decoded.value();
 		}
@@ -141,7 +142,9 @@ public final class SessionAttribute {
 	}
 
 	private boolean isModified(Object current, byte[] bytes, byte[] before) {
-		if (Arrays.equals(bytes, before)) {
+		boolean same = Arrays.equals(bytes, before);
+		this.serializer.recordChange(this.name, !same && this.repeatable);
+		if (same) {
 			return false;
 		}
 		if (this.unmodified == null) {

@@ -60,9 +60,10 @@ class SessionAttributeTests {
 
 	@Test
 	void attributeIsNotInflatedBeyondItsDeclaredLength() {
-		byte[] packed = PackedAttribute.pack(new byte[100]);
-		assertThat(PackedAttribute.unpack(packed)).hasSize(100);
-		packed[1] = 50;
+		byte[] packed = PackedAttribute.pack(new byte[300]);
+		assertThat(PackedAttribute.unpack(packed)).hasSize(300);
+		// The second byte of the length, which becomes 172
+		packed[2] = 1;
 		assertThatIllegalArgumentException().isThrownBy(() -> PackedAttribute.unpack(packed));
 	}
 
@@ -93,6 +94,16 @@ class SessionAttributeTests {
 		assertThat(changesOf(attribute)).isEmpty();
 		text.reverse();
 		assertThat(changesOf(attribute)).hasSize(1);
+	}
+
+	@Test
+	void attributeThatTendsToChangeIsStillWrittenOnlyIfItChanges() {
+		for (boolean changes : List.of(true, false, true, true, false, false)) {
+			SessionAttribute attribute = stored(new StringBuilder(1000).append("tea"));
+			StringBuilder text = (StringBuilder) Objects.requireNonNull(attribute.get(true));
+			attribute.set(changes ? text.reverse() : text);
+			assertThat(changesOf(attribute)).hasSize(changes ? 1 : 0);
+		}
 	}
 
 	@Test
