@@ -12,16 +12,16 @@ import java.lang.annotation.Target;
  * already succeeded returns the first result and changes nothing. Neither the handler nor
  * its advice runs, so <strong>a replay is not authorized again</strong>. A call that
  * failed is not remembered. The key is committed together with the command's changes, and
- * is kept for {@code vr.idempotency.retention}.
+ * is kept for its {@linkplain #retention() retention}.
  * <p>
  * A key is valid for one command name, one user and one value of each
  * {@linkplain #scopeHeaders() scope header}. Callers without a user share their keys, and
  * must therefore use keys that nobody can guess.
  * <p>
  * The key must be a {@code String} or a {@code UUID}. If it is declared as
- * {@code @Nullable}, {@code null} means that the call has no key. It applies only to a
- * call that is sent to the group. It is an ordinary argument when the method joins a
- * running command, or when the command runs as a timer.
+ * {@code @Nullable}, {@code null} means that the call has no key. It also applies when
+ * another handler calls the method through its proxy, unless it is the running command's
+ * own key. It is an ordinary argument when the command runs as a timer.
  * <p>
  * In each of the following cases, the handler has not run:
  * <ul>
@@ -51,5 +51,13 @@ public @interface IdempotencyKey {
 	 * @return the names, which are case-sensitive
 	 */
 	String[] scopeHeaders() default {};
+
+	/**
+	 * How long a successful call is remembered. If the releases of the caller and of the
+	 * primary differ in this, the longer time applies.
+	 * @return a duration with a unit, such as {@code 10m} or {@code 7d}, from one second
+	 * to ten years; defaults to {@code vr.idempotency.retention}
+	 */
+	String retention() default "";
 
 }

@@ -18,11 +18,12 @@ import java.lang.annotation.Target;
  * </ul>
  * <p>
  * The listener methods of one bean are called one at a time, in log order, so they need
- * no synchronization. Different beans do not wait for each other. Listeners run on
- * dedicated threads and may be slow. Commands never wait for them, but a bean that falls
- * too far behind misses events. If a listener throws an exception, the exception is
- * logged and delivery continues with the next event. A listener for {@link EventsMissed},
- * however, is retried until it returns normally.
+ * no synchronization, except for those with {@link Delivery#ONE_INSTANCE}. Different
+ * beans do not wait for each other. Listeners run on dedicated threads and may be slow.
+ * Commands never wait for them, but a bean that falls too far behind misses events. If a
+ * listener throws an exception, the exception is logged and delivery continues with the
+ * next event. A listener for {@link EventsMissed}, however, is retried until it returns
+ * normally.
  * <p>
  * A bean receives the events of every command that the local replica applies after
  * startup. A replica that restarts loads its state from the other replicas or from disk,
@@ -69,6 +70,22 @@ public @interface ReplicatedEventListener {
 	 * default
 	 */
 	int maxAttempts() default Integer.MAX_VALUE;
+
+	/**
+	 * The property of the event within which {@link Delivery#ONE_INSTANCE} delivery keeps
+	 * the order. An event then waits only for earlier events whose property is equal, so
+	 * other keys go on beside one that fails. All {@code null} values are one key.
+	 * @return the name of a record component, getter property or field of the event
+	 * class; by default, all events keep their order
+	 */
+	String orderingKey() default "";
+
+	/**
+	 * How many events with different {@linkplain #orderingKey() ordering keys} are
+	 * delivered at once. Above 1, the method must be thread-safe.
+	 * @return the number of threads, from 1 to 1000; more than 1 needs an ordering key
+	 */
+	int concurrency() default 1;
 
 	/**
 	 * Determines which application instances receive an event.

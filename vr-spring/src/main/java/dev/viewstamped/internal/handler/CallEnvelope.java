@@ -1,6 +1,7 @@
 package dev.viewstamped.internal.handler;
 
 import java.time.DateTimeException;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -30,6 +31,8 @@ public final class CallEnvelope implements CallerContext {
 	/** The size limit of each envelope field: principal, headers and trace. */
 	static final int MAX_FIELD_BYTES = 32 * 1024;
 
+	static final Duration MAX_RETENTION = Duration.ofDays(3650);
+
 	private static final int MAX_CAUSES = 16;
 
 	private static final int PRINCIPAL = 1;
@@ -44,10 +47,12 @@ public final class CallEnvelope implements CallerContext {
 
 	private static final int ROUTING = 6;
 
+	private static final int RETENTION = 7;
+
 	private static final List<Kind> KINDS = List.of(Kind.NONE, Kind.ANONYMOUS, Kind.REMEMBERED, Kind.FULL);
 
 	/** The envelope of a call without principal, headers, trace or routing. */
-	public static final CallEnvelope EMPTY = new CallEnvelope(CallerPrincipal.NONE, Map.of(), Map.of(), false,
+	public static final CallEnvelope EMPTY = new CallEnvelope(CallerPrincipal.NONE, Map.of(), Map.of(), false, null,
 			CallRouting.NONE);
 
 	private static final byte[] EMPTY_BYTES = { 0 };
@@ -63,14 +68,17 @@ public final class CallEnvelope implements CallerContext {
 
 	private final boolean hasKey;
 
+	private final @Nullable Retention retention;
+
 	private final CallRouting routing;
 
 	private CallEnvelope(@Nullable CallerPrincipal principal, Map<String, String> headers, Map<String, String> trace,
-			boolean hasKey, CallRouting routing) {
+			boolean hasKey, @Nullable Retention retention, CallRouting routing) {
 		this.principal = principal;
 		this.headers = headers;
 		this.trace = trace;
 		this.hasKey = hasKey;
+		this.retention = retention;
 		this.routing = routing;
 	}
 
@@ -80,14 +88,22 @@ public final class CallEnvelope implements CallerContext {
 	 */
 	public static CallEnvelope of(CallerPrincipal principal, Map<String, String> headers, Map<String, String> trace) {
 		return (principal.kind() == Kind.NONE && headers.isEmpty() && trace.isEmpty()) ? EMPTY
-				: new CallEnvelope(principal, headers, trace, false, CallRouting.NONE);
+				: new CallEnvelope(principal, headers, trace, false, null, CallRouting.NONE);
 	}
 
 	/**
 	 * Return a copy for a call that has an idempotency key among its arguments.
 	 */
-	public CallEnvelope withKey() {
-		return new CallEnvelope(this.principal, this.headers, this.trace, true, this.routing);
+	public CallEnvelope withKey(@Nullable Retention declared) {
+		return new CallEnvelope(this.principal, this.headers, this.trace, true, declared, this.routing);
+	}
+
+	public @Nullable Retention retention() {
+		return this.retention;
+	}
+
+	boolean requiresRetention() {
+		return this.retention != null && this.retention.required();
 	}
 
 	/**
@@ -252,6 +268,13 @@ public final class CallEnvelope implements CallerContext {
 			fields.writeByte(HAS_KEY);
 			fields.writeBytes(NO_BYTES);
 		}
+		Retention declared = this.retention;
+		if (declared != null) {
+			writeField(fields, RETENTION, (out) -> {
+				out.writeNumber(declared.duration().toMillis());
+				out.writeBoolean(declared.required());
+			});
+		}
 		ByteWriter envelope = new ByteWriter(fields.position() + Integer.BYTES);
 		envelope.writeBytes(fields.buffer(), 0, fields.position());
 		return envelope.toByteArray();
@@ -296,6 +319,7 @@ public final class CallEnvelope implements CallerContext {
 		Map<String, String> headers = Map.of();
 		Map<String, String> trace = Map.of();
 		boolean hasKey = false;
+		Retention retention = null;
 		CallRouting routing = CallRouting.NONE;
 		ByteReader fields = section(payload, new ByteReader(payload), payload.length);
 		while (fields.remaining() > 0) {
@@ -307,13 +331,16 @@ public final class CallEnvelope implements CallerContext {
 				case HEADERS -> headers = readMap(field);
 				case TRACE -> trace = readMap(field);
 				case HAS_KEY -> hasKey = true;
+				case RETENTION ->
+					retention = new Retention(Duration.ofMillis(Math.min(field.readNumber(), MAX_RETENTION.toMillis())),
+							field.readBoolean());
 				case ROUTING -> routing = CallRouting.readFrom(field);
 				default -> {
 					// Skip an unknown field, which a later release has added
 				}
 			}
 		}
-		return new CallEnvelope(principal, headers, trace, hasKey, routing);
+		return new CallEnvelope(principal, headers, trace, hasKey, retention, routing);
 	}
 
 	/**
@@ -336,6 +363,15 @@ public final class CallEnvelope implements CallerContext {
 			map.put(in.readString(MAX_FIELD_BYTES), in.readString(MAX_FIELD_BYTES));
 		}
 		return Collections.unmodifiableMap(map);
+	}
+
+	/**
+	 * How long the caller's release expects a call to be remembered.
+	 *
+	 * @param required whether a primary that does not know this field must refuse the
+	 * call, because it would forget it earlier
+	 */
+	public record Retention(Duration duration, boolean required) {
 	}
 
 }

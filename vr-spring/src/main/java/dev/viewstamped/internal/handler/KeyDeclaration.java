@@ -1,7 +1,9 @@
 package dev.viewstamped.internal.handler;
 
 import java.lang.reflect.Method;
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.UUID;
 import java.util.function.Function;
@@ -14,7 +16,10 @@ import dev.viewstamped.internal.json.JsonArguments;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.core.Nullness;
+import org.springframework.format.datetime.standard.DurationFormatterUtils;
+import org.springframework.util.Assert;
 import org.springframework.util.ReflectionUtils;
+import org.springframework.util.StringUtils;
 
 /**
  * The parameter or component that holds the {@link IdempotencyKey} of a command.
@@ -23,10 +28,11 @@ import org.springframework.util.ReflectionUtils;
  * @param type its declared type
  * @param nullable whether a call may come without a key
  * @param scopeHeaders the names of the call headers whose values scope the key
+ * @param retention how long a call is remembered, or {@code null} for the default
  * @param accessor extracts the key from a command object, or from a method's arguments
  */
 public record KeyDeclaration(String name, Class<?> type, boolean nullable, List<String> scopeHeaders,
-		Function<Object, @Nullable Object> accessor) {
+		@Nullable Duration retention, Function<Object, @Nullable Object> accessor) {
 
 	/**
 	 * Return the key of a call.
@@ -69,7 +75,8 @@ public record KeyDeclaration(String name, Class<?> type, boolean nullable, List<
 		KeyAnnotations.onFields(messageClass, IdempotencyKey.class).forEach((field, annotation) -> {
 			KeyAnnotations.prepare(field, annotation);
 			keys.add(new KeyDeclaration(field.getName(), field.getType(), Nullness.forField(field) == Nullness.NULLABLE,
-					List.of(annotation.scopeHeaders()), (message) -> ReflectionUtils.getField(field, message)));
+					List.of(annotation.scopeHeaders()), retentionOf(List.of(annotation)),
+					(message) -> ReflectionUtils.getField(field, message)));
 		});
 		return single(kind, keys);
 	}
@@ -90,7 +97,7 @@ public record KeyDeclaration(String name, Class<?> type, boolean nullable, List<
 			if (!annotations.isEmpty()) {
 				keys.add(new KeyDeclaration(parameter.name(), parameter.type().getRawClass(), parameter.nullable(),
 						annotations.stream().flatMap((annotation) -> Stream.of(annotation.scopeHeaders())).toList(),
-						(arguments) -> ((@Nullable Object[]) arguments)[index]));
+						retentionOf(annotations), (arguments) -> ((@Nullable Object[]) arguments)[index]));
 			}
 		}
 		return single(kind, keys);
@@ -106,6 +113,28 @@ public record KeyDeclaration(String name, Class<?> type, boolean nullable, List<
 				throw new MisplacedKeyException("@IdempotencyKey is on a parameter that is not a String or a UUID",
 						"Move the annotation to a component of the command");
 			}
+		}
+	}
+
+	private static @Nullable Duration retentionOf(List<IdempotencyKey> annotations) {
+		return annotations.stream()
+			.map(IdempotencyKey::retention)
+			.filter(StringUtils::hasLength)
+			.map(KeyDeclaration::parseRetention)
+			.max(Comparator.naturalOrder())
+			.orElse(null);
+	}
+
+	private static Duration parseRetention(String text) {
+		try {
+			Duration retention = DurationFormatterUtils.detectAndParse(text);
+			Assert.isTrue(!text.matches("\\d+") && retention.toSeconds() >= 1
+					&& retention.compareTo(CallEnvelope.MAX_RETENTION) <= 0, "out of range");
+			return retention;
+		}
+		catch (IllegalArgumentException | ArithmeticException _) {
+			throw new MisplacedKeyException("the retention of its @IdempotencyKey is '%s'".formatted(text),
+					"Use a duration with a unit, from '1s' to '3650d'");
 		}
 	}
 

@@ -39,6 +39,9 @@ public final class PayloadMapper implements ValueMappers {
 
 	private static final byte SUCCEEDED = 0;
 
+	/** Makes a command unknown to the releases that would skip its retention. */
+	private static final char UNKNOWN_PREFIX = '+';
+
 	private static final byte[] SUCCESS = { SUCCEEDED };
 
 	private final JsonMapper mapper;
@@ -158,7 +161,8 @@ public final class PayloadMapper implements ValueMappers {
 
 	private static byte[] header(CallEnvelope envelope, String name) {
 		byte[] prefix = envelope.encode();
-		byte[] nameBytes = name.getBytes(StandardCharsets.UTF_8);
+		byte[] nameBytes = (envelope.requiresRetention() ? UNKNOWN_PREFIX + name : name)
+			.getBytes(StandardCharsets.UTF_8);
 		byte[] header = Arrays.copyOf(prefix, prefix.length + Short.BYTES + nameBytes.length);
 		header[prefix.length] = (byte) (nameBytes.length >>> 8);
 		header[prefix.length + 1] = (byte) nameBytes.length;
@@ -173,6 +177,10 @@ public final class PayloadMapper implements ValueMappers {
 	public static @Nullable String nameIn(byte[] payload) {
 		int start = CallEnvelope.end(payload) + Short.BYTES;
 		int end = startOfJson(payload);
+		if (end > start && payload[start] == UNKNOWN_PREFIX && CallEnvelope.in(payload) instanceof CallEnvelope envelope
+				&& envelope.requiresRetention()) {
+			start++;
+		}
 		return (end != -1) ? new String(payload, start, end - start, StandardCharsets.UTF_8) : null;
 	}
 

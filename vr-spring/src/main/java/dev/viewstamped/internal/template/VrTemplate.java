@@ -1,5 +1,6 @@
 package dev.viewstamped.internal.template;
 
+import java.lang.annotation.Retention;
 import java.time.Duration;
 import java.util.BitSet;
 import java.util.List;
@@ -27,6 +28,7 @@ import dev.viewstamped.ReadOptions.Consistency;
 import dev.viewstamped.ReadToken;
 import dev.viewstamped.Viewstamp;
 import dev.viewstamped.VrOperations;
+import dev.viewstamped.internal.handler.CallEnvelope;
 import dev.viewstamped.internal.handler.Handler;
 import dev.viewstamped.internal.handler.HandlerKind;
 import dev.viewstamped.internal.handler.HandlerRegistry;
@@ -93,6 +95,8 @@ public class VrTemplate implements VrOperations {
 	private final RequestThreads requestThreads;
 
 	private final WaitingRequests waitingRequests = new WaitingRequests();
+
+	private volatile Duration defaultRetention = Duration.ZERO;
 
 	/**
 	 * Create a template.
@@ -460,7 +464,8 @@ public class VrTemplate implements VrOperations {
 
 			KeyDeclaration key = type.key();
 			boolean hasKey = key != null && key.keyIn(name, message) != null;
-			return this.mapper.encode(hasKey ? call.envelope().withKey() : call.envelope(), name, type, message);
+			return this.mapper.encode(hasKey ? call.envelope().withKey(retentionOf(key)) : call.envelope(), name, type,
+					message);
 		}
 		catch (RuntimeException | Error ex) {
 			if (!(ex instanceof InvalidIdempotencyKeyException)) {
@@ -469,6 +474,17 @@ public class VrTemplate implements VrOperations {
 			call.scope().close();
 			throw ex;
 		}
+	}
+
+	private CallEnvelope.@Nullable Retention retentionOf(@Nullable KeyDeclaration key) {
+		Duration declared = (key != null) ? key.retention() : null;
+		return (declared != null) ? new CallEnvelope.Retention(declared, declared.compareTo(this.defaultRetention) > 0)
+				: null;
+	}
+
+	/** Set how long a primary remembers a call that declares no retention. */
+	public void setDefaultRetention(Duration retention) {
+		this.defaultRetention = retention;
 	}
 
 	/**

@@ -26,9 +26,12 @@ public final class IdempotencyConfiguration {
 	BuiltInFeature vrIdempotencyExtension(VrProperties properties) {
 		VrProperties.Idempotency idempotency = properties.idempotency();
 		DataSize maxSize = idempotency.maxSize();
-		return (group) -> group.isWitness() ? null
-				: new IdempotencyExtension(group.service(), new IdempotencySettings(idempotency.retention(),
-						(maxSize != null) ? maxSize.toBytes() : null, idempotency.scopeHeaders()));
+		return (group) -> {
+			group.template().setDefaultRetention(idempotency.retention());
+			return group.isWitness() ? null
+					: new IdempotencyExtension(group.service(), new IdempotencySettings(idempotency.retention(),
+							(maxSize != null) ? maxSize.toBytes() : null, idempotency.scopeHeaders()));
+		};
 	}
 
 	@Bean

@@ -161,8 +161,10 @@ final class EventListeners {
 					"Move the method to the application that runs the replicas, or remove 'delivery = "
 							+ "ONE_INSTANCE'");
 		}
-		OutboxDelivery delivery = new OutboxDelivery(method, this.service.changes().group(), this.publisher,
-				this.service.propagation(), this.operations, this.locks, this.primary, System::nanoTime);
+		OutboxDelivery delivery = new OutboxDelivery(method,
+				new DeliveryAttempts(method, this.service.changes().group(), this.publisher, this.service.propagation(),
+						this.operations, System::nanoTime),
+				this.outbox, this.operations, this.locks, this.primary, this.groupThreads, System::nanoTime);
 		if (this.deliveries.putIfAbsent(method.id(), delivery) != null) {
 			throw method.invalid("another listener already has the ID '%s'".formatted(method.id()),
 					"Set a unique 'id' in the annotation of one of the listeners");
@@ -219,7 +221,7 @@ final class EventListeners {
 		OutboxDelivery delivery = this.deliveries.get(key.listener());
 		Assert.notNull(delivery, () -> "No @ReplicatedEventListener method with ONE_INSTANCE delivery has the ID '%s'"
 			.formatted(key.listener()));
-		delivery.decode(stored);
+		delivery.attempts().decode(stored);
 	}
 
 	void retryDeliveries() {
@@ -274,7 +276,7 @@ final class EventListeners {
 	}
 
 	void forEachOutboxListener(BiConsumer<String, Number> consumer) {
-		this.deliveries.forEach((id, delivery) -> consumer.accept(id, delivery.failures()));
+		this.deliveries.forEach((id, delivery) -> consumer.accept(id, delivery.attempts().failures()));
 	}
 
 	/**
@@ -301,8 +303,8 @@ final class EventListeners {
 		}
 		this.deliveries.forEach((id, delivery) -> start(delivery, "outbox-" + id));
 		if (!this.deliveries.isEmpty()) {
-			this.attemptWatch = this.groupThreads.repeat(OutboxDelivery.LONG_ATTEMPT.dividedBy(2),
-					() -> this.deliveries.values().forEach(OutboxDelivery::reportLongAttempt));
+			this.attemptWatch = this.groupThreads.repeat(DeliveryAttempts.LONG_ATTEMPT.dividedBy(2),
+					() -> this.deliveries.values().forEach((delivery) -> delivery.attempts().reportLongAttempts()));
 		}
 	}
 

@@ -35,6 +35,8 @@ final class ListenerMethod {
 
 	private static final int MAX_ID_LENGTH = 200;
 
+	private static final int MAX_CONCURRENCY = 1000;
+
 	private final BeanMethod method;
 
 	private final ThrottledLog throttled = new ThrottledLog(logger, System::nanoTime);
@@ -46,6 +48,8 @@ final class ListenerMethod {
 	private final Class<?> eventClass;
 
 	private final MethodHandle invocation;
+
+	private final @Nullable OrderingKey orderingKey;
 
 	private final Map<Class<?>, Boolean> accepted = new ConcurrentHashMap<>();
 
@@ -63,6 +67,8 @@ final class ListenerMethod {
 		this.type = ResolvableType.forMethodParameter(method.method(), 0, method.owner().type());
 		this.eventClass = this.type.toClass();
 		checkAnnotation();
+		this.orderingKey = found.orderingKey().isEmpty() ? null
+				: OrderingKey.of(this.eventClass, found.orderingKey(), method);
 		MethodHandle handle = method.bind();
 		this.invocation = ((handle.type().parameterCount() == 1)
 				? MethodHandles.dropArguments(handle, 1, EventContext.class) : handle)
@@ -112,6 +118,14 @@ final class ListenerMethod {
 			throw invalid("it has 'maxAttempts', but only ONE_INSTANCE delivery is retried",
 					"Add 'delivery = ONE_INSTANCE', or remove 'maxAttempts'");
 		}
+		if (!this.annotation.orderingKey().isEmpty() && !isForOneInstance()) {
+			throw invalid("it has an 'orderingKey', which only ONE_INSTANCE delivery uses",
+					"Add 'delivery = ONE_INSTANCE', or remove 'orderingKey'");
+		}
+		if (concurrency() < 1 || concurrency() > (this.annotation.orderingKey().isEmpty() ? 1 : MAX_CONCURRENCY)) {
+			throw invalid("its 'concurrency' is " + concurrency(),
+					"Use 1 to %s, and name an 'orderingKey' for more than 1".formatted(MAX_CONCURRENCY));
+		}
 		if (id().length() > MAX_ID_LENGTH) {
 			throw invalid(
 					"its ID has %s characters, but at most %s are allowed".formatted(id().length(), MAX_ID_LENGTH),
@@ -145,6 +159,14 @@ final class ListenerMethod {
 
 	int maxAttempts() {
 		return this.annotation.maxAttempts();
+	}
+
+	int concurrency() {
+		return this.annotation.concurrency();
+	}
+
+	@Nullable OrderingKey orderingKey() {
+		return this.orderingKey;
 	}
 
 	String id() {

@@ -132,7 +132,8 @@ final class Outbox {
 			return this.parked.containsKey(key) ? Consequence.PARKED : Consequence.GONE;
 		}
 		// Exempt from the state quota, because the growth is bounded: a failure is stored
-		// only with parked events and with each listener's current event
+		// only with parked events and with a limited number of each listener's pending
+		// ones
 		InternalCommandContext.of(context).exemptFromQuota();
 		StoredEvent failed = event.with(new Attempts(event.opNumber(key), command.attempt(),
 				new FailedAttempt(context.time(), command.code(), command.message())));

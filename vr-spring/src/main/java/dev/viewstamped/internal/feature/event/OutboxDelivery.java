@@ -2,35 +2,28 @@ package dev.viewstamped.internal.feature.event;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.concurrent.atomic.AtomicLong;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 
 import dev.viewstamped.CommandRejectedException;
 import dev.viewstamped.CommandRejectedException.Reason;
-import dev.viewstamped.EventContext;
 import dev.viewstamped.HeldLock;
 import dev.viewstamped.ReadOptions;
 import dev.viewstamped.ReplicatedLocks;
 import dev.viewstamped.VrException;
 import dev.viewstamped.VrOperations;
-import dev.viewstamped.internal.feature.event.Outbox.Consequence;
 import dev.viewstamped.internal.feature.event.Outbox.Failed;
 import dev.viewstamped.internal.feature.event.Outbox.FindNext;
 import dev.viewstamped.internal.feature.event.Outbox.Handled;
 import dev.viewstamped.internal.feature.event.Outbox.Key;
 import dev.viewstamped.internal.feature.event.Outbox.Next;
-import dev.viewstamped.internal.feature.event.Outbox.StoredEvent;
-import dev.viewstamped.internal.handler.context.CallScope;
-import dev.viewstamped.internal.handler.context.ContextPropagation;
 import dev.viewstamped.internal.spi.log.NonBlockingLog;
-import dev.viewstamped.internal.spi.log.ThrottledLog;
-import dev.viewstamped.internal.support.FailedAttempt;
+import dev.viewstamped.internal.thread.GroupThreads;
 import org.apache.commons.logging.Log;
 import org.jspecify.annotations.Nullable;
 
@@ -50,14 +43,7 @@ final class OutboxDelivery implements Runnable {
 	 * How soon the primary checks again, in case it could not read the events or take the
 	 * lock.
 	 */
-	private static final long RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
-
-	private static final long INITIAL_BACKOFF_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
-
-	private static final long MAX_BACKOFF_NANOS = TimeUnit.MINUTES.toNanos(1);
-
-	/** How long an attempt may take before it is reported. */
-	static final Duration LONG_ATTEMPT = Duration.ofSeconds(10);
+	static final long RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
 
 	private static final String LOCK_PREFIX = "outbox:";
 
@@ -65,13 +51,10 @@ final class OutboxDelivery implements Runnable {
 
 	private final ListenerMethod listener;
 
-	private final ThrottledLog throttled = new ThrottledLog(logger, System::nanoTime);
+	private final DeliveryAttempts attempts;
 
-	private final int group;
-
-	private final EventPublisher publisher;
-
-	private final ContextPropagation propagation;
+	/** Takes over under the lock, if the listener has an ordering key. */
+	private final @Nullable KeyedDelivery keyed;
 
 	private final VrOperations operations;
 
@@ -105,8 +88,6 @@ final class OutboxDelivery implements Runnable {
 	/** When the event that failed last may be attempted again. */
 	private long retryNanos;
 
-	private final AtomicLong failures = new AtomicLong();
-
 	/** Whether a pending event has changed, so that the batch must be read again. */
 	private volatile boolean outdated;
 
@@ -115,9 +96,6 @@ final class OutboxDelivery implements Runnable {
 
 	private volatile Activity activity = Activity.IDLE;
 
-	/** The attempt in progress, unless it has been reported. */
-	private final AtomicReference<@Nullable Attempt> attempt = new AtomicReference<>();
-
 	private volatile boolean woken;
 
 	private volatile boolean stopped;
@@ -125,12 +103,12 @@ final class OutboxDelivery implements Runnable {
 	/** The lock under which the latest events were delivered. */
 	private volatile @Nullable HeldLock heldLock;
 
-	OutboxDelivery(ListenerMethod listener, int group, EventPublisher publisher, ContextPropagation propagation,
-			VrOperations operations, ReplicatedLocks locks, BooleanSupplier primary, LongSupplier nanoTime) {
+	OutboxDelivery(ListenerMethod listener, DeliveryAttempts attempts, Outbox outbox, VrOperations operations,
+			ReplicatedLocks locks, BooleanSupplier primary, GroupThreads threads, LongSupplier nanoTime) {
 		this.listener = listener;
-		this.group = group;
-		this.publisher = publisher;
-		this.propagation = propagation;
+		this.attempts = attempts;
+		this.keyed = (listener.orderingKey() != null)
+				? new KeyedDelivery(listener, attempts, outbox, operations, this.signal, threads, nanoTime) : null;
 		this.operations = operations;
 		this.locks = locks;
 		this.primary = primary;
@@ -140,16 +118,12 @@ final class OutboxDelivery implements Runnable {
 		this.lastSent = this.first;
 	}
 
-	boolean accepts(@Nullable Class<?> type) {
-		return this.listener.accepts(type);
+	DeliveryAttempts attempts() {
+		return this.attempts;
 	}
 
-	/**
-	 * Deserialize an event for the listener.
-	 * @throws IllegalArgumentException if this release cannot read the event
-	 */
-	Object decode(StoredEvent stored) {
-		return this.publisher.read(this.listener.eventClass(), stored.event());
+	boolean accepts(@Nullable Class<?> type) {
+		return this.listener.accepts(type);
 	}
 
 	/**
@@ -158,6 +132,9 @@ final class OutboxDelivery implements Runnable {
 	 */
 	void wake() {
 		this.woken = true;
+		if (this.keyed != null) {
+			this.keyed.onAdded();
+		}
 		this.signal.raise();
 	}
 
@@ -166,18 +143,20 @@ final class OutboxDelivery implements Runnable {
 	 * and does not block.
 	 */
 	void changed(Key event) {
-		if (!this.outdated && event.isAfter(this.handled)) {
+		if (this.keyed != null) {
+			this.keyed.onChanged(event);
+		}
+		else if (!this.outdated && event.isAfter(this.handled)) {
 			this.outdated = true;
 			this.signal.raise();
 		}
 	}
 
-	Number failures() {
-		return this.failures;
-	}
-
 	void retryNow() {
 		this.retryRequested = true;
+		if (this.keyed != null) {
+			this.keyed.retryNow();
+		}
 		this.signal.raise();
 	}
 
@@ -191,7 +170,7 @@ final class OutboxDelivery implements Runnable {
 		boolean interrupted = isBackoffInterrupted();
 		return switch (this.activity) {
 			case IDLE -> !this.primary.getAsBoolean() || !hasPending();
-			case DELIVERING -> false;
+			case DELIVERING -> this.keyed != null && this.keyed.isBackingOff();
 			case BACKING_OFF -> !interrupted;
 		};
 	}
@@ -202,6 +181,7 @@ final class OutboxDelivery implements Runnable {
 
 	void stop() {
 		this.stopped = true;
+		this.attempts.stop();
 		this.signal.raise();
 	}
 
@@ -273,6 +253,9 @@ final class OutboxDelivery implements Runnable {
 		this.lastSent = this.first;
 		this.activity = Activity.DELIVERING;
 		try {
+			if (this.keyed != null) {
+				return this.keyed.deliverAll(lock, () -> mayDeliver(lock));
+			}
 			// Make the first read linearizable, so that it does not return events that
 			// the previous primary has already delivered and removed
 			this.outdated = true;
@@ -329,113 +312,15 @@ final class OutboxDelivery implements Runnable {
 		return this.outdated || this.retryRequested;
 	}
 
-	/**
-	 * Make one attempt to deliver an event.
-	 * @return whether the listener succeeded
-	 */
 	private boolean deliver(Next event, HeldLock lock) throws InterruptedException {
 		this.retryRequested = false;
-		StoredEvent stored = event.kept();
-		CallScope scope = this.propagation.follow("outbox", this.listener.id(), stored.cause());
-		try {
-			Object value = decode(stored);
-			this.attempt.set(new Attempt(event.key(), Thread.currentThread(), this.nanoTime.getAsLong()));
-			this.listener.invoke(value, new EventContext(stored.opNumber(event.key()), stored.id(), this.group));
-			return true;
+		OptionalLong retry = this.attempts.make(event, () -> mayDeliver(lock));
+		if (retry.isPresent()) {
+			this.failed = event.key();
+			this.retryNanos = retry.getAsLong();
+			this.outdated = true;
 		}
-		catch (Throwable ex) {
-			this.attempt.set(null);
-			Throwable failure = describable(ex);
-			scope.failed(failure);
-			onFailure(event, failure, lock);
-			return false;
-		}
-		finally {
-			this.attempt.set(null);
-			scope.close();
-		}
-	}
-
-	/**
-	 * Warn, once, of an attempt that has not returned for a long time. Can be called from
-	 * any thread.
-	 */
-	void reportLongAttempt() {
-		Attempt current = this.attempt.get();
-		long nanos = (current != null) ? this.nanoTime.getAsLong() - current.startNanos() : 0;
-		if (current != null && nanos >= LONG_ATTEMPT.toNanos() && this.attempt.compareAndSet(current, null)) {
-			RuntimeException where = new RuntimeException("Stack trace of the listener");
-			where.setStackTrace(current.thread().getStackTrace());
-			logger.warn(("%s has not returned from the event %s for %s s. Its later events wait, and fill the outbox. "
-					+ "Give the calls that it makes a timeout")
-				.formatted(this.listener, current.event().toText(), TimeUnit.NANOSECONDS.toSeconds(nanos)), where);
-		}
-	}
-
-	/**
-	 * Return the failure or, if its {@code getMessage()} throws, that exception instead.
-	 * A faulty exception class must not end the delivery.
-	 */
-	@SuppressWarnings("ReturnValueIgnored") // The call only has to succeed
-	private static Throwable describable(Throwable failure) {
-		try {
-			failure.getMessage();
-			return failure;
-		}
-		catch (RuntimeException ex) {
-			return ex;
-		}
-	}
-
-	private void onFailure(Next event, Throwable failure, HeldLock lock) throws InterruptedException {
-		this.failures.incrementAndGet();
-		int attempt = event.kept().usedAttempts() + 1;
-		boolean last = attempt >= this.listener.maxAttempts();
-		long backoffNanos = Math.min(INITIAL_BACKOFF_NANOS << Math.min(attempt - 1, Short.SIZE), MAX_BACKOFF_NANOS);
-		this.failed = event.key();
-		this.retryNanos = this.nanoTime.getAsLong() + backoffNanos;
-		String outlook = last ? "It has no attempts left" : "It will be retried in %s ms, and later events wait for it"
-			.formatted(TimeUnit.NANOSECONDS.toMillis(backoffNanos));
-		this.throttled.error(failure.getClass(), "%s failed to handle an event of op %s in attempt %s. %s"
-			.formatted(this.listener, event.kept().opNumber(event.key()), attempt, outlook), failure);
-		// Do not count the attempt during a shutdown, which may have caused the failure
-		if (!this.stopped) {
-			record(new Failed(event.key(), attempt, last, failure.getClass().getName(),
-					FailedAttempt.abbreviate(failure.getMessage())), lock);
-		}
-		this.outdated = true;
-	}
-
-	/**
-	 * Record a failed attempt. No further attempt is made until that has succeeded, so
-	 * that each is counted.
-	 */
-	private void record(Failed attempt, HeldLock lock) throws InterruptedException {
-		do {
-			try {
-				report(attempt.key(), this.operations.execute(attempt));
-				return;
-			}
-			catch (VrException ex) {
-				logger.debug("The failure of " + this.listener + " has not been recorded yet", ex);
-				TimeUnit.NANOSECONDS.sleep(INITIAL_BACKOFF_NANOS);
-			}
-		}
-		while (mayDeliver(lock));
-	}
-
-	private void report(Key event, Consequence consequence) {
-		String report = switch (consequence) {
-			case PARKED -> "is parked, and later events are delivered. Retry it with POST /actuator/vr/events/"
-					+ event.toText() + ", or discard it with DELETE";
-			case TOO_MANY_PARKED -> "cannot be parked, so it is retried and later events wait. Retry or discard the "
-					+ "listener's parked events, or increase vr.limits.parked";
-			case WAITING, GONE -> null;
-		};
-		if (report != null) {
-			this.throttled.warn(consequence, "The event %s for %s %s".formatted(event.toText(), this.listener, report),
-					null);
-		}
+		return retry.isEmpty();
 	}
 
 	/**
@@ -472,14 +357,10 @@ final class OutboxDelivery implements Runnable {
 			}
 			catch (ExecutionException | TimeoutException ex) {
 				logger.debug("The events that " + this.listener + " handled have not been acknowledged yet", ex);
-				TimeUnit.NANOSECONDS.sleep(INITIAL_BACKOFF_NANOS);
+				TimeUnit.NANOSECONDS.sleep(DeliveryAttempts.INITIAL_BACKOFF_NANOS);
 			}
 		}
 		while (lock.isHeld());
-	}
-
-	private record Attempt(Key event, Thread thread, long startNanos) {
-
 	}
 
 	private enum Activity {

@@ -5,6 +5,7 @@ import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Objects;
@@ -19,6 +20,7 @@ import dev.viewstamped.CallerPrincipal;
 import dev.viewstamped.CommandRejectedException.Reason;
 import dev.viewstamped.IdempotencyKey;
 import dev.viewstamped.IdempotencyKeyReusedException;
+import dev.viewstamped.internal.handler.CallEnvelope;
 import dev.viewstamped.internal.handler.Handler;
 import dev.viewstamped.internal.handler.HandlerSignature;
 import dev.viewstamped.internal.handler.KeyDeclaration;
@@ -111,10 +113,11 @@ public final class IdempotencyStore implements Deduplicator {
 			return invoke(handler, message, context);
 		}
 		context.runningKeys().add(key);
-		return once(handler.signature(), message, key, context.work().scope().footprint().first(), context, (id) -> {
-			context.identifyBy(id);
-			return invoke(handler, message, context);
-		}, context::markReplayed);
+		return once(handler.signature(), message, key, retentionOf(declaration, context.envelope()),
+				context.work().scope().footprint().first(), context, (id) -> {
+					context.identifyBy(id);
+					return invoke(handler, message, context);
+				}, context::markReplayed);
 	}
 
 	@Override
@@ -129,7 +132,7 @@ public final class IdempotencyStore implements Deduplicator {
 		Partition owner = (own.partitions().isEmpty() ? context.work().scope().footprint() : own).first();
 		List<@Nullable Object> returned = new ArrayList<>(1);
 		try {
-			byte[] reply = once(inner, message, key, owner, context, (_) -> {
+			byte[] reply = once(inner, message, key, orDefault(declaration.retention()), owner, context, (_) -> {
 				returned.add(call.call());
 				return this.mapper.encodeResult(inner.type(), inner.toResult(returned.getFirst()));
 			}, () -> {
@@ -153,8 +156,8 @@ public final class IdempotencyStore implements Deduplicator {
 	}
 
 	/** Return the remembered reply to a call, or else make the call and remember it. */
-	private byte[] once(HandlerSignature handler, Object message, String key, @Nullable Partition owner,
-			CallContext context, FirstCall firstCall, Runnable onReplay) throws Throwable {
+	private byte[] once(HandlerSignature handler, Object message, String key, Duration retention,
+			@Nullable Partition owner, CallContext context, FirstCall firstCall, Runnable onReplay) throws Throwable {
 		UnitOfWork work = context.work();
 		UUID id = idOf(handler.name(), key, Objects.requireNonNull(handler.type().key()), context, owner);
 		StateView view = (owner != null) ? work.scope().viewOf(owner, PARTITIONED_MAP, work) : work;
@@ -176,13 +179,24 @@ public final class IdempotencyStore implements Deduplicator {
 		RememberedCall call = new RememberedCall(fingerprint, reply);
 		return this.calls.handlers().read(view, () -> {
 			if (owner != null) {
-				this.partitionedCalls.put(new PartitionedId(owner, id), call, this.settings.retention());
+				this.partitionedCalls.put(new PartitionedId(owner, id), call, retention);
 			}
 			else {
-				this.calls.put(id, call, this.settings.retention());
+				this.calls.put(id, call, retention);
 			}
 			return reply;
 		});
+	}
+
+	/** The caller's release may have promised more than this one. */
+	private Duration retentionOf(KeyDeclaration declaration, CallEnvelope caller) {
+		CallEnvelope.Retention promised = caller.retention();
+		return Collections.max(List.of(orDefault(declaration.retention()),
+				orDefault((promised != null) ? promised.duration() : null)));
+	}
+
+	private Duration orDefault(@Nullable Duration retention) {
+		return Objects.requireNonNullElse(retention, this.settings.retention());
 	}
 
 	private byte[] invoke(Handler handler, Object message, CallContext context) throws Throwable {
@@ -237,7 +251,7 @@ public final class IdempotencyStore implements Deduplicator {
 			return;
 		}
 		String message = ("New idempotency keys are refused until older ones expire, because the remembered calls "
-				+ "have %s bytes and the limit is %s. Raise vr.idempotency.max-size, or shorten vr.idempotency.retention. "
+				+ "have %s bytes and the limit is %s. Raise vr.idempotency.max-size, or shorten vr.idempotency.retention or the retention of an @IdempotencyKey. "
 				+ "For Kafka records, store each partition's offset instead of a key, as the guide 'Message brokers' shows")
 			.formatted(usedBytes, limitBytes);
 		if (context.time().minus(Duration.ofMinutes(1)).isAfter(this.warned)) {

@@ -1,7 +1,9 @@
 package dev.viewstamped.internal.feature.idempotency;
 
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -41,6 +43,7 @@ import org.springframework.util.Assert;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 import static org.mockito.Mockito.mock;
 
 /**
@@ -236,8 +239,45 @@ class IdempotencyStoreTests {
 	}
 
 	@Test
+	void keyIsKeptForTheLongerRetentionOfTheCallerAndThePrimary() {
+		List<Duration> promised = Arrays.asList(Duration.ofMinutes(1), Duration.ofMinutes(10), null,
+				Duration.ofDays(7));
+		List<Duration> kept = List.of(Duration.ofMinutes(10), Duration.ofMinutes(10), Duration.ofDays(1),
+				Duration.ofDays(7));
+		for (int i = 0; i < kept.size(); i++) {
+			CallEnvelope envelope = CallEnvelope.EMPTY
+				.withKey((promised.get(i) != null) ? new CallEnvelope.Retention(promised.get(i), i == 3) : null);
+			Hold hold = new Hold("key-" + i);
+			send("Hold", envelope, hold);
+			this.replica.clockOffsetNanos += kept.get(i).minusSeconds(30).toNanos();
+			send("Hold", envelope, hold);
+			assertThat(this.runs).hasSize(2 * i + 1);
+			this.replica.clockOffsetNanos += Duration.ofMinutes(1).toNanos();
+			send("Hold", envelope, hold);
+			assertThat(this.runs).hasSize(2 * i + 2);
+		}
+	}
+
+	@Test
+	void onlyACallThatNeedsALongerRetentionHasANameThatEarlierReleasesRefuse() {
+		for (boolean required : List.of(true, false)) {
+			byte[] payload = payload("Hold",
+					CallEnvelope.EMPTY.withKey(new CallEnvelope.Retention(Duration.ofDays(7), required)),
+					new Hold("a"));
+			assertThat(new String(payload, StandardCharsets.ISO_8859_1).contains("+Hold")).isEqualTo(required);
+			assertThat(PayloadMapper.nameIn(payload)).isEqualTo("Hold");
+		}
+	}
+
+	@Test
+	void retentionWithoutAUnitIsRefused() {
+		assertThatIllegalArgumentException().isThrownBy(() -> this.mapper.typeOf(HandlerKind.COMMAND, Unitless.class))
+			.withMessageContaining("'86400'");
+	}
+
+	@Test
 	void releaseWithoutTheAnnotationDoesNotRunACallWithAKey() {
-		CallEnvelope keyed = CallEnvelope.EMPTY.withKey();
+		CallEnvelope keyed = CallEnvelope.EMPTY.withKey(null);
 		assertThat(
 				this.replica.service().calls().canDecodeFully(payload("PayTwiceLater", keyed, new PayTwiceLater("a"))))
 			.isFalse();
@@ -319,7 +359,7 @@ class IdempotencyStoreTests {
 	}
 
 	private Integer send(CallerPrincipal user, Map<String, String> headers) {
-		return send("payments.pay", CallEnvelope.of(user, headers, Map.of()).withKey(), new Pay("a", 1));
+		return send("payments.pay", CallEnvelope.of(user, headers, Map.of()).withKey(null), new Pay("a", 1));
 	}
 
 	private <R> R send(String name, CallEnvelope envelope, Command<R> command) {
@@ -335,6 +375,12 @@ class IdempotencyStoreTests {
 	}
 
 	record Pay(@IdempotencyKey(scopeHeaders = "tenant") @Nullable String key, int cents) implements Command<Integer> {
+	}
+
+	record Hold(@IdempotencyKey(retention = "10m") String key) implements Command<Void> {
+	}
+
+	record Unitless(@IdempotencyKey(retention = "86400") String key) implements Command<Void> {
 	}
 
 	record Refund(@IdempotencyKey UUID key, int cents) implements Command<Void> {
@@ -378,6 +424,11 @@ class IdempotencyStoreTests {
 			this.total.set(this.total.get() + command.cents());
 			context.publish(new Paid(command.cents()));
 			return this.total.get();
+		}
+
+		@ReplicatedCommand
+		void hold(Hold command, CommandContext context) {
+			this.runs.add(context.id());
 		}
 
 		@ReplicatedCommand

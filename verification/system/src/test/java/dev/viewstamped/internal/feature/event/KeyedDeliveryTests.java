@@ -1,0 +1,280 @@
+package dev.viewstamped.internal.feature.event;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Queue;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.CyclicBarrier;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+
+import dev.viewstamped.CommandContext;
+import dev.viewstamped.PartitionKey;
+import dev.viewstamped.PartitionedMap;
+import dev.viewstamped.ReplicatedCommand;
+import dev.viewstamped.ReplicatedEventListener;
+import dev.viewstamped.ReplicatedEventListener.Delivery;
+import dev.viewstamped.ReplicatedState;
+import dev.viewstamped.VrOperations;
+import dev.viewstamped.internal.feature.event.OutboxOperations.CountEvents;
+import dev.viewstamped.internal.feature.event.OutboxOperations.ListEvents;
+import dev.viewstamped.internal.feature.event.OutboxOperations.RetryEvent;
+import dev.viewstamped.test.EmbeddedVrCluster;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.context.annotation.Configuration;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+/**
+ * Tests outbox listeners with an ordering key.
+ */
+@Tag("thorough")
+@Timeout(120)
+class KeyedDeliveryTests {
+
+	private static final Queue<Posted> RECEIVED = new ConcurrentLinkedQueue<>();
+
+	private static final AtomicInteger FAILURES = new AtomicInteger();
+
+	private static volatile Consumer<Posted> receiver = (_) -> {
+	};
+
+	@BeforeEach
+	void reset() {
+		RECEIVED.clear();
+		FAILURES.set(0);
+		receiver = (_) -> {
+		};
+	}
+
+	private static EmbeddedVrCluster start(Class<?> listener, int size) {
+		EmbeddedVrCluster cluster = EmbeddedVrCluster.of(Application.class, Mailbox.class, listener)
+			.size(size)
+			.property("vr.locks.lease", "2s")
+			.build();
+		cluster.start();
+		return cluster;
+	}
+
+	private static void refuse(Predicate<Posted> refused) {
+		receiver = (event) -> {
+			if (refused.test(event)) {
+				FAILURES.incrementAndGet();
+				throw new IllegalStateException("Refused");
+			}
+		};
+	}
+
+	private static List<Integer> numbersOf(int tenant) {
+		return RECEIVED.stream().filter((event) -> event.tenant() == tenant).map(Posted::number).distinct().toList();
+	}
+
+	private static void awaitReceived(int count) {
+		Awaitility.await().atMost(Duration.ofMinutes(1)).until(() -> Set.copyOf(RECEIVED).size() == count);
+	}
+
+	@Test
+	void keysRunAtOnceUpToTheConcurrency() {
+		CyclicBarrier together = new CyclicBarrier(4);
+		AtomicInteger inside = new AtomicInteger();
+		AtomicInteger most = new AtomicInteger();
+		receiver = (event) -> {
+			most.accumulateAndGet(inside.incrementAndGet(), Math::max);
+			if (event.number() == 0) {
+				assertThatCode(together::await).doesNotThrowAnyException();
+			}
+			inside.decrementAndGet();
+		};
+		try (EmbeddedVrCluster cluster = start(Keyed.class, 1)) {
+			cluster.replica(0).getBean(Mailbox.class).post(0, 4, 0, 50);
+			cluster.replica(0).getBean(Mailbox.class).post(0, 12, 50, 60);
+			awaitReceived(320);
+			assertThat(most).hasValue(4);
+			assertThat(RECEIVED).hasSize(320);
+			IntStream.range(0, 12).forEach((tenant) -> assertThat(numbersOf(tenant)).isSorted());
+		}
+	}
+
+	@Test
+	void otherKeysGoOnBesideAFailingOneAlsoAfterAFailover() {
+		refuse((event) -> event.tenant() == 0);
+		try (EmbeddedVrCluster cluster = start(Keyed.class, 3)) {
+			int primary = cluster.primary();
+			Mailbox mailbox = cluster.replica((primary + 1) % 3).getBean(Mailbox.class);
+			mailbox.post(0, 1, 0, 300);
+			mailbox.post(1, 3, 0, 10);
+			awaitReceived(20);
+			cluster.kill(primary);
+			mailbox.post(1, 3, 10, 20);
+			awaitReceived(40);
+			refuse((_) -> false);
+			awaitReceived(340);
+			IntStream.range(0, 3).forEach((tenant) -> assertThat(numbersOf(tenant)).isSorted());
+			VrOperations vr = cluster.replica((primary + 1) % 3).getBean(VrOperations.class);
+			Awaitility.await().until(() -> vr.query(new CountEvents()).isEmpty());
+		}
+	}
+
+	@Test
+	void parkedEventLetsItsKeyGoOnAndCanBeRetried() {
+		refuse((event) -> event.number() == 0);
+		try (EmbeddedVrCluster cluster = start(Parking.class, 1)) {
+			VrOperations vr = cluster.replica(0).getBean(VrOperations.class);
+			cluster.replica(0).getBean(Mailbox.class).post(0, 1, 0, 3);
+			awaitReceived(2);
+			assertThat(FAILURES).hasValue(2);
+			refuse((_) -> false);
+			vr.execute(new RetryEvent(vr.query(new ListEvents(true, null, false)).items().getFirst().key()));
+			awaitReceived(3);
+			assertThat(numbersOf(0)).containsExactly(1, 2, 0);
+		}
+	}
+
+	@Test
+	void receiverThatIsDownIsNotTriedWithEveryKey() {
+		Set<Integer> tried = ConcurrentHashMap.newKeySet();
+		refuse((event) -> {
+			tried.add(event.tenant());
+			return true;
+		});
+		try (EmbeddedVrCluster cluster = start(Keyed.class, 1)) {
+			cluster.replica(0).getBean(Mailbox.class).post(0, 3000, 0, 1);
+			Awaitility.await().atMost(Duration.ofMinutes(1)).until(() -> FAILURES.get() >= 1500);
+			VrOperations vr = cluster.replica(0).getBean(VrOperations.class);
+			assertThat(tried.size()).isLessThanOrEqualTo(KeyedDelivery.MAX_FAILING + 8);
+			refuse((_) -> false);
+			awaitReceived(3000);
+			Awaitility.await().until(() -> vr.query(new CountEvents()).isEmpty());
+		}
+	}
+
+	@Test
+	void eachGroupDeliversItsEvents() {
+		try (EmbeddedVrCluster cluster = EmbeddedVrCluster.of(Application.class, PartitionedMailbox.class, Keyed.class)
+			.size(1)
+			.groups(2)
+			.build()) {
+			cluster.start();
+			PartitionedMailbox mailbox = cluster.group(0).replica(0).getBean(PartitionedMailbox.class);
+			IntStream.range(0, 40).forEach((i) -> mailbox.post(i % 20, i / 20));
+			awaitReceived(40);
+			IntStream.range(0, 20).forEach((tenant) -> assertThat(numbersOf(tenant)).containsExactly(0, 1));
+		}
+	}
+
+	@Test
+	void keyThatCannotWorkFailsTheStart() {
+		Map.of(Misspelled.class, "'tennant'", Unkeyed.class, "'concurrency' is 2", Incomparable.class,
+				"does not implement equals")
+			.forEach((listener, message) -> assertThatThrownBy(() -> start(listener, 1))
+				.hasStackTraceContaining(message));
+	}
+
+	@Configuration(proxyBeanMethods = false)
+	@EnableAutoConfiguration
+	static class Application {
+
+	}
+
+	record Posted(int tenant, int number) {
+	}
+
+	record Signed(byte[] signature) {
+	}
+
+	static class Mailbox {
+
+		private final CommandContext context;
+
+		Mailbox(CommandContext context) {
+			this.context = context;
+		}
+
+		@ReplicatedCommand("post")
+		void post(int fromTenant, int toTenant, int fromNumber, int toNumber) {
+			for (int number = fromNumber; number < toNumber; number++) {
+				for (int tenant = fromTenant; tenant < toTenant; tenant++) {
+					this.context.publish(new Posted(tenant, number));
+				}
+			}
+		}
+
+	}
+
+	static class PartitionedMailbox {
+
+		private final PartitionedMap<Integer, Integer> latest;
+
+		private final CommandContext context;
+
+		PartitionedMailbox(ReplicatedState state, CommandContext context) {
+			this.latest = state.partitionedMap("latest", Integer.class, Integer.class);
+			this.context = context;
+		}
+
+		@ReplicatedCommand("post")
+		void post(@PartitionKey int tenant, int number) {
+			this.latest.put(tenant, number);
+			this.context.publish(new Posted(tenant, number));
+		}
+
+	}
+
+	static class Keyed {
+
+		@ReplicatedEventListener(delivery = Delivery.ONE_INSTANCE, orderingKey = "tenant", concurrency = 4)
+		void on(Posted event) {
+			receiver.accept(event);
+			RECEIVED.add(event);
+		}
+
+	}
+
+	static class Parking {
+
+		@ReplicatedEventListener(delivery = Delivery.ONE_INSTANCE, orderingKey = "tenant", maxAttempts = 2)
+		void on(Posted event) {
+			receiver.accept(event);
+			RECEIVED.add(event);
+		}
+
+	}
+
+	static class Misspelled {
+
+		@ReplicatedEventListener(delivery = Delivery.ONE_INSTANCE, orderingKey = "tennant")
+		void on(Posted event) {
+		}
+
+	}
+
+	static class Unkeyed {
+
+		@ReplicatedEventListener(delivery = Delivery.ONE_INSTANCE, concurrency = 2)
+		void on(Posted event) {
+		}
+
+	}
+
+	static class Incomparable {
+
+		@ReplicatedEventListener(delivery = Delivery.ONE_INSTANCE, orderingKey = "signature")
+		void on(Signed event) {
+		}
+
+	}
+
+}

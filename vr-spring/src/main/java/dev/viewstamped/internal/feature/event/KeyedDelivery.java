@@ -1,0 +1,341 @@
+package dev.viewstamped.internal.feature.event;
+
+import java.util.ArrayDeque;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.OptionalLong;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
+
+import dev.viewstamped.HeldLock;
+import dev.viewstamped.ReadOptions;
+import dev.viewstamped.VrException;
+import dev.viewstamped.VrOperations;
+import dev.viewstamped.internal.feature.event.Outbox.Failed;
+import dev.viewstamped.internal.feature.event.Outbox.FindNext;
+import dev.viewstamped.internal.feature.event.Outbox.Key;
+import dev.viewstamped.internal.feature.event.Outbox.Next;
+import dev.viewstamped.internal.feature.event.Outbox.StoredEvent;
+import dev.viewstamped.internal.feature.event.OutboxOperations.DiscardEvent;
+import dev.viewstamped.internal.spi.log.NonBlockingLog;
+import dev.viewstamped.internal.thread.GroupThreads;
+import org.apache.commons.logging.Log;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Delivers the events of a listener with an {@link OrderingKey}, while its
+ * {@link OutboxDelivery} holds the lock. Each key has a lane, whose next event starts
+ * only after the group has removed the previous one. So the outbox always holds a suffix
+ * of each key's events, and any release can take over.
+ */
+final class KeyedDelivery {
+
+	private static final Log logger = NonBlockingLog.of(OutboxDelivery.class);
+
+	/**
+	 * While this many lanes fail, no other starts. The receiver is then probably down,
+	 * and each failure is stored beyond the quota.
+	 */
+	static final int MAX_FAILING = 1000;
+
+	private final ListenerMethod listener;
+
+	private final DeliveryAttempts attempts;
+
+	private final Outbox outbox;
+
+	private final VrOperations operations;
+
+	private final Signal signal;
+
+	private final GroupThreads threads;
+
+	private final LongSupplier nanoTime;
+
+	/** The lanes whose first event has failed, by that event. */
+	private final Map<Key, Lane> failing = new ConcurrentHashMap<>();
+
+	private volatile boolean added;
+
+	/** Whether a lane has something to report. */
+	private volatile boolean changed;
+
+	private volatile boolean backingOff;
+
+	KeyedDelivery(ListenerMethod listener, DeliveryAttempts attempts, Outbox outbox, VrOperations operations,
+			Signal signal, GroupThreads threads, LongSupplier nanoTime) {
+		this.listener = listener;
+		this.attempts = attempts;
+		this.outbox = outbox;
+		this.operations = operations;
+		this.signal = signal;
+		this.threads = threads;
+		this.nanoTime = nanoTime;
+	}
+
+	void onAdded() {
+		this.added = true;
+	}
+
+	/** An operator may have retried or discarded an event. */
+	void onChanged(Key event) {
+		Lane lane = this.failing.get(event);
+		if (lane != null) {
+			lane.outdated = true;
+			wake();
+		}
+	}
+
+	void retryNow() {
+		this.failing.values().forEach((lane) -> lane.hurried = true);
+		wake();
+	}
+
+	private void wake() {
+		this.changed = true;
+		this.signal.raise();
+	}
+
+	/** Return whether all remaining events wait for a retry. */
+	boolean isBackingOff() {
+		// The opposite order of the writes
+		return !this.added && !this.changed && this.backingOff;
+	}
+
+	/**
+	 * Deliver events, and return only when no attempt is running.
+	 * @return whether none is left
+	 */
+	boolean deliverAll(HeldLock lock, BooleanSupplier mayDeliver) {
+		this.added = true;
+		try (ExecutorService workers = this.threads.cachedPool("outbox-" + this.listener.id())) {
+			Lanes lanes = new Lanes(workers, lock, mayDeliver);
+			while (mayDeliver.getAsBoolean() && !Thread.currentThread().isInterrupted()) {
+				this.backingOff = false;
+				this.changed = false;
+				lanes.collect();
+				lanes.read();
+				long sleepNanos = lanes.start();
+				if (lanes.byKey.isEmpty() && !this.added) {
+					return true;
+				}
+				this.backingOff = lanes.running == 0;
+				this.signal.await(() -> this.added || this.changed || !mayDeliver.getAsBoolean(), sleepNanos);
+			}
+			return false;
+		}
+		finally {
+			this.backingOff = false;
+			this.failing.clear();
+		}
+	}
+
+	/** The pending events of one key. Only their positions are held in memory. */
+	private static final class Lane {
+
+		private final Object key;
+
+		private final Queue<Key> events = new ArrayDeque<>(2);
+
+		private boolean running;
+
+		/** When its first event, which has failed, may be attempted again. */
+		private volatile long retryNanos;
+
+		private volatile boolean outdated;
+
+		private volatile boolean hurried;
+
+		Lane(Object key) {
+			this.key = key;
+		}
+
+	}
+
+	/** The lanes under one lock. Only the delivery's own thread uses them. */
+	private final class Lanes {
+
+		private final Map<Object, Lane> byKey = new HashMap<>();
+
+		private final Queue<Lane> ready = new ArrayDeque<>();
+
+		private final Queue<Lane> finished = new ConcurrentLinkedQueue<>();
+
+		private final ExecutorService workers;
+
+		private final HeldLock lock;
+
+		private final BooleanSupplier mayDeliver;
+
+		private Key last = Outbox.first(KeyedDelivery.this.listener.id());
+
+		/** The lane of an event without a readable key, which all later ones wait for. */
+		private @Nullable Lane barrier;
+
+		private int running;
+
+		Lanes(ExecutorService workers, HeldLock lock, BooleanSupplier mayDeliver) {
+			this.workers = workers;
+			this.lock = lock;
+			this.mayDeliver = mayDeliver;
+		}
+
+		void collect() {
+			for (Lane lane = this.finished.poll(); lane != null; lane = this.finished.poll()) {
+				this.running--;
+				lane.running = false;
+				if (!KeyedDelivery.this.failing.containsKey(lane.events.element())) {
+					lane.events.remove();
+					advance(lane);
+				}
+			}
+		}
+
+		private void advance(Lane lane) {
+			if (!lane.events.isEmpty()) {
+				this.ready.add(lane);
+				return;
+			}
+			this.byKey.remove(lane.key);
+			if (lane == this.barrier) {
+				this.barrier = null;
+				onAdded();
+			}
+		}
+
+		/** Sort the next batch of events into lanes. */
+		void read() {
+			if (!KeyedDelivery.this.added) {
+				return;
+			}
+			KeyedDelivery.this.added = false;
+			List<Next> batch = (this.barrier == null)
+					? KeyedDelivery.this.operations.query(new FindNext(this.last), ReadOptions.stale()) : List.of();
+			for (int i = 0; i < batch.size() && this.barrier == null; i++) {
+				add(batch.get(i));
+				onAdded();
+			}
+		}
+
+		private void add(Next event) {
+			this.last = event.key();
+			Lane lane;
+			try {
+				lane = this.byKey.computeIfAbsent(Objects.requireNonNull(KeyedDelivery.this.listener.orderingKey())
+					.in(KeyedDelivery.this.attempts.decode(event.kept())), Lane::new);
+			}
+			catch (RuntimeException ex) {
+				logger.warn("The ordering key of the event %s cannot be read, so all later events for %s wait for it"
+					.formatted(event.key().toText(), KeyedDelivery.this.listener), ex);
+				lane = this.byKey.computeIfAbsent(event.key(), Lane::new);
+				this.barrier = lane;
+			}
+			lane.events.add(event.key());
+			if (lane.events.size() == 1) {
+				this.ready.add(lane);
+			}
+		}
+
+		/**
+		 * Start the lanes that are due. Retries leave half of the threads to the others.
+		 * @return the time until the next retry
+		 */
+		long start() {
+			int concurrency = KeyedDelivery.this.listener.concurrency();
+			long sleepNanos = OutboxDelivery.RETRY_NANOS;
+			Collection<Lane> failed = KeyedDelivery.this.failing.values();
+			long nowNanos = KeyedDelivery.this.nanoTime.getAsLong();
+			long retrying = failed.stream().filter((lane) -> lane.running).count();
+			for (Lane lane : failed) {
+				long leftNanos = (lane.outdated || lane.hurried) ? 0 : lane.retryNanos - nowNanos;
+				if (leftNanos > 0) {
+					sleepNanos = Math.min(sleepNanos, leftNanos);
+				}
+				else if (!lane.running && this.running < concurrency
+						&& (retrying == 0 || retrying < concurrency / 2 || this.ready.isEmpty())) {
+					retrying++;
+					start(lane);
+				}
+			}
+			while (this.running < concurrency && failed.size() < MAX_FAILING && !this.ready.isEmpty()) {
+				start(this.ready.remove());
+			}
+			return sleepNanos;
+		}
+
+		private void start(Lane lane) {
+			Key event = lane.events.element();
+			this.running++;
+			lane.running = true;
+			this.workers.execute(() -> {
+				boolean gone = false;
+				try {
+					gone = deliver(lane, event);
+				}
+				catch (VrException | InterruptedException ex) {
+					logger.debug("Failed to deliver the event " + event.toText() + "; retrying", ex);
+					lane.retryNanos = KeyedDelivery.this.nanoTime.getAsLong() + OutboxDelivery.RETRY_NANOS;
+				}
+				finally {
+					KeyedDelivery.this.failing.compute(event, gone ? (_, _) -> null : (_, _) -> lane);
+					this.finished.add(lane);
+					wake();
+				}
+			});
+		}
+
+		/**
+		 * Attempt an event if it is due.
+		 * @return whether it has left the outbox
+		 */
+		private boolean deliver(Lane lane, Key event) throws InterruptedException {
+			boolean hurried = lane.hurried;
+			lane.hurried = false;
+			lane.outdated = false;
+			// This also skips what an earlier primary has delivered
+			StoredEvent stored = KeyedDelivery.this.operations.read(ReadOptions.linearizable(),
+					() -> KeyedDelivery.this.outbox.events().get(event));
+			if (stored == null) {
+				return true;
+			}
+			boolean waits = !hurried && stored.usedAttempts() > 0 && KeyedDelivery.this.failing.containsKey(event)
+					&& lane.retryNanos - KeyedDelivery.this.nanoTime.getAsLong() > 0;
+			if (waits || !this.mayDeliver.getAsBoolean()) {
+				return false;
+			}
+			OptionalLong retry = KeyedDelivery.this.attempts.make(new Next(event, stored), this.mayDeliver);
+			if (retry.isPresent()) {
+				lane.retryNanos = retry.getAsLong();
+				// The event may have been parked
+				lane.outdated = true;
+				return false;
+			}
+			return remove(event);
+		}
+
+		private boolean remove(Key event) throws InterruptedException {
+			do {
+				try {
+					KeyedDelivery.this.operations.execute(new DiscardEvent(event.toText()));
+					return true;
+				}
+				catch (VrException ex) {
+					logger.debug("The event " + event.toText() + " has not been acknowledged yet", ex);
+					TimeUnit.NANOSECONDS.sleep(DeliveryAttempts.INITIAL_BACKOFF_NANOS);
+				}
+			}
+			while (this.lock.isHeld());
+			return false;
+		}
+
+	}
+
+}
