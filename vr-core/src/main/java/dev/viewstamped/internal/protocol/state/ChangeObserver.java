@@ -27,4 +27,12 @@ public interface ChangeObserver {
 	 */
 	void onChange(String map, byte[] key, byte @Nullable [] before, byte @Nullable [] after);
 
+	/**
+	 * Return whether the changes of an observed map need their values. If not, both are
+	 * {@code null}, which saves a lookup.
+	 */
+	default boolean needsValues(String map) {
+		return true;
+	}
+
 }

@@ -207,6 +207,10 @@ public final class WriteSet {
 			byte @Nullable [] knownBefore) {
 
 		private void report(Tree entries, ChangeObserver observer) {
+			if (!observer.needsValues(this.map)) {
+				observer.onChange(this.map, this.key, null, null);
+				return;
+			}
 			byte[] before = (this.knownBefore != null) ? this.knownBefore : entries.get(this.key);
 			observer.onChange(this.map, this.key, before,
 					(this.delta != null) ? this.delta.applyTo(before) : this.value);

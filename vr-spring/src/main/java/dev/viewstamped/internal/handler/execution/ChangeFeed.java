@@ -227,6 +227,11 @@ public final class ChangeFeed implements ChangeObserver {
 	}
 
 	@Override
+	public boolean needsValues(String map) {
+		return this.subscriptions.containsKey(map);
+	}
+
+	@Override
 	public void onChange(String map, byte[] key, byte @Nullable [] before, byte @Nullable [] after) {
 		for (Subscription<?, ?> subscription : this.subscriptions.getOrDefault(map, List.of())) {
 			this.pendingNotifications.add(subscription.changed(this.group, this.opNumber, key, before, after));

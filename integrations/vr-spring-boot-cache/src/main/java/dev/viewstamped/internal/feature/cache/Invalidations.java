@@ -44,6 +44,11 @@ final class Invalidations {
 	 */
 	private static final int POLLS_PER_STALENESS = 5;
 
+	/** A poll after each write would cost every instance about as much as the write. */
+	private static final Duration BUSY_INTERVAL = Duration.ofMillis(5);
+
+	private static final int FEW_INVALIDATIONS = 3;
+
 	private static final Duration RETRY_INTERVAL = Duration.ofMillis(100);
 
 	private final VrOperations operations;
@@ -180,8 +185,9 @@ final class Invalidations {
 		long beganNanos = this.nanoTime.getAsLong();
 		long waitMillis = isCurrent() ? this.maxStaleness.toMillis() / POLLS_PER_STALENESS : 0;
 		try {
-			apply(this.operations.queryForResult(new Poll(this.next, this.announced.size(), waitMillis),
-					ReadOptions.linearizable()));
+			QueryResult<Page> result = this.operations
+				.queryForResult(new Poll(this.next, this.announced.size(), waitMillis), ReadOptions.linearizable());
+			apply(result);
 			this.confirmedNanos = beganNanos;
 			this.warned = false;
 			for (String cache : List.copyOf(this.unsent)) {
@@ -190,7 +196,7 @@ final class Invalidations {
 				execute(new Remove(cache, null, false, new Invalidation(this.origin, cache.hashCode(), null)));
 			}
 			this.caches.keySet().forEach(this::announce);
-			return Duration.ZERO;
+			return isBusy(result.value().invalidations()) ? BUSY_INTERVAL : Duration.ZERO;
 		}
 		catch (VrException ex) {
 			if (!this.warned && !isCurrent()) {
@@ -199,6 +205,12 @@ final class Invalidations {
 			}
 			return RETRY_INTERVAL;
 		}
+	}
+
+	/** Return whether writes come in batches, or concern no local cache. */
+	private boolean isBusy(List<Invalidation> latest) {
+		return latest.size() > FEW_INVALIDATIONS || (!latest.isEmpty()
+				&& this.caches.keySet().stream().noneMatch((name) -> name.hashCode() == latest.getLast().cache()));
 	}
 
 	private void apply(QueryResult<Page> result) {

@@ -23,6 +23,9 @@ final class ApiLineup {
 
 	private static final String AT_BACKUP = "at-backup";
 
+	/** The instance that has started the sample. */
+	private static final String SAMPLE = "sample";
+
 	private static final int MANY = 32;
 
 	private static final int TURN_SECONDS = 300;
@@ -72,20 +75,21 @@ final class ApiLineup {
 		ApiLineup lineup = new ApiLineup(System.getProperty("bench.jobs", ".*"));
 		try (Clusters clusters = new Clusters()) {
 			Cluster group = clusters.start(ours, options);
-			Child primary = group.findPrimary();
-			lineup.processes.put(ShopRows.OURS, primary);
-			lineup.processes.put(AT_BACKUP, group.replica((primary == group.replica(0)) ? 1 : 0));
 			Cluster servers = clusters.start(redis, options);
 			lineup.processes.put(ShopRows.REFERENCE, servers.replica(0));
-			lineup.takeTurns(options, results);
+			lineup.takeTurns(group, options, results);
 		}
 	}
 
 	/** The first three rounds are the burn-in. */
-	private void takeTurns(Options options, Results results) throws InterruptedException {
+	private void takeTurns(Cluster group, Options options, Results results) throws InterruptedException {
 		long millis = options.seconds() * 200L;
 		for (int turn = -2; turn <= options.turns(); turn++) {
 			System.out.println("  turn " + turn);
+			Child primary = group.findPrimary();
+			this.processes.put(ShopRows.OURS, primary);
+			this.processes.put(AT_BACKUP, group.replica((primary == group.replica(0)) ? 1 : 0));
+			this.processes.putIfAbsent(SAMPLE, primary);
 			for (Job job : this.jobs) {
 				for (String system : (turn % 2 == 0) ? job.systems() : job.systems().reversed()) {
 					// Three processes compile this library's code, and one that of the
@@ -104,8 +108,8 @@ final class ApiLineup {
 
 	private String[] run(Job job, String system, long millis) throws InterruptedException {
 		boolean atBackup = job.name().equals(AT_BACKUP);
-		Child process = this.processes
-			.get(!system.equals(ShopRows.OURS) ? ShopRows.REFERENCE : atBackup ? AT_BACKUP : system);
+		String own = atBackup ? AT_BACKUP : job.name().startsWith(SAMPLE) ? SAMPLE : ShopRows.OURS;
+		Child process = this.processes.get(system.equals(ShopRows.OURS) ? own : ShopRows.REFERENCE);
 		process.tell("turn %s %s %s %s %s".formatted(system, atBackup ? "command-method" : job.name(), job.size(),
 				job.callers(), millis));
 		return process.await("rate", TURN_SECONDS).split(" ");
