@@ -101,6 +101,8 @@ jobs:
           - { name: unattended, tests: UnattendedVerification, root: true, packages: dnsmasq-base iptables }
     steps:
       - uses: actions/checkout@v7
+        with:
+          fetch-depth: 0
       - uses: ./.github/actions/toolchain
       - if: matrix.packages
         run: sudo apt-get update && sudo apt-get install -y ${{ matrix.packages }}

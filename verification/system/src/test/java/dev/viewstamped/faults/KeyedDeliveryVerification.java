@@ -56,7 +56,8 @@ class KeyedDeliveryVerification {
 				group.process(id).stop();
 				group.restart(id, current);
 				driver.awaitAllNormal();
-				if (i == 0 && driver.awaitPrimary() != id) {
+				if (i == 0) {
+					assertThat(driver.awaitPrimary()).isNotEqualTo(id);
 					assertThat(new Browser().get(id, "/post/1").body()).as("a retry at an earlier primary")
 						.isEqualTo("1");
 					assertThat(new Browser().get(id, "/hold/a").status()).as("a key that it would forget early")

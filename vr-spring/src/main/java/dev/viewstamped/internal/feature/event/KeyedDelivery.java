@@ -12,6 +12,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 
@@ -138,6 +139,12 @@ final class KeyedDelivery {
 		}
 	}
 
+	private enum Outcome {
+
+		DELIVERED, PENDING, GONE
+
+	}
+
 	/** The pending events of one key. Only their positions are held in memory. */
 	private static final class Lane {
 
@@ -182,6 +189,9 @@ final class KeyedDelivery {
 
 		private int running;
 
+		/** The running lanes that are not merely waiting for their event's removal. */
+		private final AtomicInteger busy = new AtomicInteger();
+
 		Lanes(ExecutorService workers, HeldLock lock, BooleanSupplier mayDeliver) {
 			this.workers = workers;
 			this.lock = lock;
@@ -217,8 +227,10 @@ final class KeyedDelivery {
 				return;
 			}
 			KeyedDelivery.this.added = false;
-			List<Next> batch = (this.barrier == null)
-					? KeyedDelivery.this.operations.query(new FindNext(this.last), ReadOptions.stale()) : List.of();
+			// The first read must miss what an earlier primary has delivered and removed
+			ReadOptions options = (this.last.opNumber() == 0) ? ReadOptions.linearizable() : ReadOptions.stale();
+			List<Next> batch = (this.barrier == null) ? KeyedDelivery.this.operations.read(options,
+					() -> KeyedDelivery.this.outbox.next(new FindNext(this.last))) : List.of();
 			for (int i = 0; i < batch.size() && this.barrier == null; i++) {
 				add(batch.get(i));
 				onAdded();
@@ -259,66 +271,80 @@ final class KeyedDelivery {
 				if (leftNanos > 0) {
 					sleepNanos = Math.min(sleepNanos, leftNanos);
 				}
-				else if (!lane.running && this.running < concurrency
+				else if (!lane.running && hasRoom()
 						&& (retrying == 0 || retrying < concurrency / 2 || this.ready.isEmpty())) {
 					retrying++;
 					start(lane);
 				}
 			}
-			while (this.running < concurrency && failed.size() < MAX_FAILING && !this.ready.isEmpty()) {
+			while (hasRoom() && failed.size() < MAX_FAILING && !this.ready.isEmpty()) {
 				start(this.ready.remove());
 			}
 			return sleepNanos;
 		}
 
+		private boolean hasRoom() {
+			int concurrency = KeyedDelivery.this.listener.concurrency();
+			return this.busy.get() < concurrency && this.running < 2 * concurrency;
+		}
+
 		private void start(Lane lane) {
 			Key event = lane.events.element();
 			this.running++;
+			this.busy.incrementAndGet();
 			lane.running = true;
-			this.workers.execute(() -> {
-				boolean gone = false;
-				try {
-					gone = deliver(lane, event);
-				}
-				catch (VrException | InterruptedException ex) {
-					logger.debug("Failed to deliver the event " + event.toText() + "; retrying", ex);
-					lane.retryNanos = KeyedDelivery.this.nanoTime.getAsLong() + OutboxDelivery.RETRY_NANOS;
-				}
-				finally {
-					KeyedDelivery.this.failing.compute(event, gone ? (_, _) -> null : (_, _) -> lane);
-					this.finished.add(lane);
-					wake();
-				}
-			});
+			this.workers.execute(() -> run(lane, event));
 		}
 
-		/**
-		 * Attempt an event if it is due.
-		 * @return whether it has left the outbox
-		 */
-		private boolean deliver(Lane lane, Key event) throws InterruptedException {
+		private void run(Lane lane, Key event) {
+			boolean gone = false;
+			try {
+				Outcome outcome;
+				try {
+					outcome = deliver(lane, event);
+				}
+				finally {
+					this.busy.decrementAndGet();
+					wake();
+				}
+				gone = outcome == Outcome.GONE || (outcome == Outcome.DELIVERED && remove(event));
+			}
+			catch (VrException | InterruptedException ex) {
+				logger.debug("Failed to deliver the event " + event.toText() + "; retrying", ex);
+				lane.retryNanos = KeyedDelivery.this.nanoTime.getAsLong() + OutboxDelivery.RETRY_NANOS;
+			}
+			finally {
+				KeyedDelivery.this.failing.compute(event, gone ? (_, _) -> null : (_, _) -> lane);
+				this.finished.add(lane);
+				wake();
+			}
+		}
+
+		/** Attempt an event if it is due. */
+		private Outcome deliver(Lane lane, Key event) throws InterruptedException {
 			boolean hurried = lane.hurried;
 			lane.hurried = false;
 			lane.outdated = false;
-			// This also skips what an earlier primary has delivered
-			StoredEvent stored = KeyedDelivery.this.operations.read(ReadOptions.linearizable(),
+			boolean failed = KeyedDelivery.this.failing.containsKey(event);
+			StoredEvent stored = KeyedDelivery.this.operations.read(
+					failed ? ReadOptions.linearizable() : ReadOptions.stale(),
 					() -> KeyedDelivery.this.outbox.events().get(event));
 			if (stored == null) {
-				return true;
+				return Outcome.GONE;
 			}
-			boolean waits = !hurried && stored.usedAttempts() > 0 && KeyedDelivery.this.failing.containsKey(event)
+			boolean waits = failed && !hurried && stored.usedAttempts() > 0
 					&& lane.retryNanos - KeyedDelivery.this.nanoTime.getAsLong() > 0;
 			if (waits || !this.mayDeliver.getAsBoolean()) {
-				return false;
+				return Outcome.PENDING;
 			}
 			OptionalLong retry = KeyedDelivery.this.attempts.make(new Next(event, stored), this.mayDeliver);
-			if (retry.isPresent()) {
-				lane.retryNanos = retry.getAsLong();
-				// The event may have been parked
-				lane.outdated = true;
-				return false;
+			if (retry.isEmpty()) {
+				return Outcome.DELIVERED;
 			}
-			return remove(event);
+			lane.retryNanos = retry.getAsLong();
+			// The event may have been parked
+			lane.outdated = true;
+			return Outcome.PENDING;
 		}
 
 		private boolean remove(Key event) throws InterruptedException {
