@@ -54,7 +54,8 @@ public @interface IdempotencyKey {
 
 	/**
 	 * How long a successful call is remembered. If the releases of the caller and of the
-	 * primary differ in this, the longer time applies.
+	 * primary differ in this, the longer time applies, unless another handler passes the
+	 * key.
 	 * @return a duration with a unit, such as {@code 10m} or {@code 7d}, from one second
 	 * to ten years; defaults to {@code vr.idempotency.retention}
 	 */

@@ -197,7 +197,8 @@ public final class EmbeddedMember implements ApplicationContextInitializer<Confi
 	 * Give the replica a random port if it does not share that of its web server.
 	 */
 	private void assignOwnPort(ConfigurableApplicationContext context) {
-		if (WebStack.of(context) != WebStack.REACTIVE
+		WebStack stack = WebStack.of(context);
+		if (stack != WebStack.REACTIVE && stack != WebStack.NONE
 				&& !Binder.get(context.getEnvironment()).bind(TransportPort.PROPERTY, Integer.class).isBound()) {
 			return;
 		}

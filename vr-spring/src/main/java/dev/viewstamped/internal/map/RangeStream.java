@@ -1,10 +1,13 @@
 package dev.viewstamped.internal.map;
 
+import java.util.Spliterator;
 import java.util.Spliterators;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
+
+import org.jspecify.annotations.Nullable;
 
 import org.springframework.util.Assert;
 
@@ -29,15 +32,23 @@ final class RangeStream<T> extends ForwardingStream<T> {
 	@Override
 	public Stream<T> skip(long count) {
 		Assert.isTrue(count >= 0, () -> "The number of entries to skip must not be negative, but is " + count);
+		RangeStream<T> rest = new RangeStream<>(this.elements);
+		closeWith(rest);
+		rest.closeWith(this);
 		consume();
 		this.elements.offset += Math.min(count, Long.MAX_VALUE - this.elements.offset);
-		return new RangeStream<>(this.elements);
+		return rest;
 	}
 
 	@Override
 	public long count() {
 		consume();
 		return Math.max(0, this.elements.scan.skip(Long.MAX_VALUE) - this.elements.offset);
+	}
+
+	@SuppressWarnings("ReturnValueIgnored")
+	private void closeWith(Stream<T> other) {
+		onClose(other::close);
 	}
 
 	/** Like any stream, this one takes only one operation. */
@@ -59,6 +70,12 @@ final class RangeStream<T> extends ForwardingStream<T> {
 			super(Long.MAX_VALUE, ORDERED | NONNULL);
 			this.scan = scan;
 			this.element = element;
+		}
+
+		/** Only the call's own thread may read the state. */
+		@Override
+		public @Nullable Spliterator<T> trySplit() {
+			return null;
 		}
 
 		@Override

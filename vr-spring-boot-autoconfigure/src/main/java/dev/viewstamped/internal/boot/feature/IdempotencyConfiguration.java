@@ -27,7 +27,10 @@ public final class IdempotencyConfiguration {
 		VrProperties.Idempotency idempotency = properties.idempotency();
 		DataSize maxSize = idempotency.maxSize();
 		return (group) -> {
-			group.template().setDefaultRetention(idempotency.retention());
+			// Only replicas agree on this property
+			if (group.hasReplica()) {
+				group.template().setDefaultRetention(idempotency.retention());
+			}
 			return group.isWitness() ? null
 					: new IdempotencyExtension(group.service(), new IdempotencySettings(idempotency.retention(),
 							(maxSize != null) ? maxSize.toBytes() : null, idempotency.scopeHeaders()));

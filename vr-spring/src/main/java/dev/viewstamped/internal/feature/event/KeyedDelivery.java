@@ -8,11 +8,11 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.OptionalLong;
 import java.util.Queue;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 
@@ -61,8 +61,11 @@ final class KeyedDelivery {
 
 	private final LongSupplier nanoTime;
 
-	/** The lanes whose first event has failed, by that event. */
-	private final Map<Key, Lane> failing = new ConcurrentHashMap<>();
+	/** The events at the listener, also from the time of a lock that was lost. */
+	private final Set<Key> attempting = ConcurrentHashMap.newKeySet();
+
+	/** The failing lanes under the current lock. */
+	private volatile Map<Key, Lane> failing = Map.of();
 
 	private volatile boolean added;
 
@@ -112,30 +115,38 @@ final class KeyedDelivery {
 	}
 
 	/**
-	 * Deliver events, and return only when no attempt is running.
+	 * Deliver events. While the lock is held, this returns only when no attempt is
+	 * running.
 	 * @return whether none is left
 	 */
 	boolean deliverAll(HeldLock lock, BooleanSupplier mayDeliver) {
+		ExecutorService workers = this.threads.cachedPool("outbox-" + this.listener.id());
+		Lanes lanes = new Lanes(workers, lock, mayDeliver);
+		this.failing = lanes.failing;
 		this.added = true;
-		try (ExecutorService workers = this.threads.cachedPool("outbox-" + this.listener.id())) {
-			Lanes lanes = new Lanes(workers, lock, mayDeliver);
-			while (mayDeliver.getAsBoolean() && !Thread.currentThread().isInterrupted()) {
+		try {
+			while (lock.isHeld() && !Thread.currentThread().isInterrupted()) {
 				this.backingOff = false;
 				this.changed = false;
 				lanes.collect();
-				lanes.read();
-				long sleepNanos = lanes.start();
-				if (lanes.byKey.isEmpty() && !this.added) {
-					return true;
+				boolean delivers = mayDeliver.getAsBoolean() && lanes.read();
+				long sleepNanos = delivers ? lanes.start() : OutboxDelivery.RETRY_NANOS;
+				if (delivers ? lanes.byKey.isEmpty() && !this.added : lanes.running == 0) {
+					return delivers;
 				}
 				this.backingOff = lanes.running == 0;
-				this.signal.await(() -> this.added || this.changed || !mayDeliver.getAsBoolean(), sleepNanos);
+				this.signal.await(() -> this.changed || (delivers && (this.added || !mayDeliver.getAsBoolean())),
+						sleepNanos);
 			}
 			return false;
 		}
 		finally {
 			this.backingOff = false;
-			this.failing.clear();
+			this.failing = Map.of();
+			workers.shutdown();
+			if (lock.isHeld() || Thread.currentThread().isInterrupted()) {
+				workers.close();
+			}
 		}
 	}
 
@@ -172,6 +183,9 @@ final class KeyedDelivery {
 
 		private final Map<Object, Lane> byKey = new HashMap<>();
 
+		/** The lanes whose first event has failed, by that event. */
+		private final Map<Key, Lane> failing = new ConcurrentHashMap<>();
+
 		private final Queue<Lane> ready = new ArrayDeque<>();
 
 		private final Queue<Lane> finished = new ConcurrentLinkedQueue<>();
@@ -189,8 +203,7 @@ final class KeyedDelivery {
 
 		private int running;
 
-		/** The running lanes that are not merely waiting for their event's removal. */
-		private final AtomicInteger busy = new AtomicInteger();
+		private boolean retriedLast;
 
 		Lanes(ExecutorService workers, HeldLock lock, BooleanSupplier mayDeliver) {
 			this.workers = workers;
@@ -202,7 +215,7 @@ final class KeyedDelivery {
 			for (Lane lane = this.finished.poll(); lane != null; lane = this.finished.poll()) {
 				this.running--;
 				lane.running = false;
-				if (!KeyedDelivery.this.failing.containsKey(lane.events.element())) {
+				if (!this.failing.containsKey(lane.events.element())) {
 					lane.events.remove();
 					advance(lane);
 				}
@@ -221,19 +234,31 @@ final class KeyedDelivery {
 			}
 		}
 
-		/** Sort the next batch of events into lanes. */
-		void read() {
+		/**
+		 * Sort the next batch of events into lanes.
+		 * @return {@code false} if the state cannot be read at the moment
+		 */
+		boolean read() {
 			if (!KeyedDelivery.this.added) {
-				return;
+				return true;
 			}
 			KeyedDelivery.this.added = false;
-			// The first read must miss what an earlier primary has delivered and removed
-			ReadOptions options = (this.last.opNumber() == 0) ? ReadOptions.linearizable() : ReadOptions.stale();
-			List<Next> batch = (this.barrier == null) ? KeyedDelivery.this.operations.read(options,
-					() -> KeyedDelivery.this.outbox.next(new FindNext(this.last))) : List.of();
-			for (int i = 0; i < batch.size() && this.barrier == null; i++) {
-				add(batch.get(i));
+			try {
+				// The first read must miss what an earlier primary has delivered and
+				// removed
+				ReadOptions options = (this.last.opNumber() == 0) ? ReadOptions.linearizable() : ReadOptions.stale();
+				List<Next> batch = (this.barrier == null) ? KeyedDelivery.this.operations.read(options,
+						() -> KeyedDelivery.this.outbox.next(new FindNext(this.last))) : List.of();
+				for (int i = 0; i < batch.size() && this.barrier == null; i++) {
+					add(batch.get(i));
+					onAdded();
+				}
+				return true;
+			}
+			catch (VrException ex) {
+				logger.debug("Failed to read the events for " + KeyedDelivery.this.listener + "; retrying", ex);
 				onAdded();
+				return false;
 			}
 		}
 
@@ -257,13 +282,14 @@ final class KeyedDelivery {
 		}
 
 		/**
-		 * Start the lanes that are due. Retries leave half of the threads to the others.
+		 * Start the lanes that are due. Retries leave half of the threads to the others,
+		 * or take turns with them.
 		 * @return the time until the next retry
 		 */
 		long start() {
 			int concurrency = KeyedDelivery.this.listener.concurrency();
 			long sleepNanos = OutboxDelivery.RETRY_NANOS;
-			Collection<Lane> failed = KeyedDelivery.this.failing.values();
+			Collection<Lane> failed = this.failing.values();
 			long nowNanos = KeyedDelivery.this.nanoTime.getAsLong();
 			long retrying = failed.stream().filter((lane) -> lane.running).count();
 			for (Lane lane : failed) {
@@ -271,13 +297,15 @@ final class KeyedDelivery {
 				if (leftNanos > 0) {
 					sleepNanos = Math.min(sleepNanos, leftNanos);
 				}
-				else if (!lane.running && hasRoom()
-						&& (retrying == 0 || retrying < concurrency / 2 || this.ready.isEmpty())) {
+				else if (!lane.running && hasRoom() && ((retrying == 0 && (!this.retriedLast || this.ready.isEmpty()))
+						|| retrying < concurrency / 2 || failed.size() >= MAX_FAILING)) {
 					retrying++;
+					this.retriedLast = true;
 					start(lane);
 				}
 			}
 			while (hasRoom() && failed.size() < MAX_FAILING && !this.ready.isEmpty()) {
+				this.retriedLast = false;
 				start(this.ready.remove());
 			}
 			return sleepNanos;
@@ -285,13 +313,17 @@ final class KeyedDelivery {
 
 		private boolean hasRoom() {
 			int concurrency = KeyedDelivery.this.listener.concurrency();
-			return this.busy.get() < concurrency && this.running < 2 * concurrency;
+			return KeyedDelivery.this.attempting.size() < concurrency && this.running < 2 * concurrency;
 		}
 
 		private void start(Lane lane) {
 			Key event = lane.events.element();
+			if (!KeyedDelivery.this.attempting.add(event)) {
+				lane.retryNanos = KeyedDelivery.this.nanoTime.getAsLong() + OutboxDelivery.RETRY_NANOS;
+				this.failing.put(event, lane);
+				return;
+			}
 			this.running++;
-			this.busy.incrementAndGet();
 			lane.running = true;
 			this.workers.execute(() -> run(lane, event));
 		}
@@ -304,17 +336,21 @@ final class KeyedDelivery {
 					outcome = deliver(lane, event);
 				}
 				finally {
-					this.busy.decrementAndGet();
+					KeyedDelivery.this.attempting.remove(event);
 					wake();
 				}
 				gone = outcome == Outcome.GONE || (outcome == Outcome.DELIVERED && remove(event));
 			}
 			catch (VrException | InterruptedException ex) {
-				logger.debug("Failed to deliver the event " + event.toText() + "; retrying", ex);
 				lane.retryNanos = KeyedDelivery.this.nanoTime.getAsLong() + OutboxDelivery.RETRY_NANOS;
+				logger.debug("Failed to deliver the event " + event.toText() + "; retrying", ex);
+			}
+			catch (RuntimeException | Error ex) {
+				lane.retryNanos = KeyedDelivery.this.nanoTime.getAsLong() + OutboxDelivery.RETRY_NANOS;
+				throw ex;
 			}
 			finally {
-				KeyedDelivery.this.failing.compute(event, gone ? (_, _) -> null : (_, _) -> lane);
+				this.failing.compute(event, gone ? (_, _) -> null : (_, _) -> lane);
 				this.finished.add(lane);
 				wake();
 			}
@@ -325,7 +361,7 @@ final class KeyedDelivery {
 			boolean hurried = lane.hurried;
 			lane.hurried = false;
 			lane.outdated = false;
-			boolean failed = KeyedDelivery.this.failing.containsKey(event);
+			boolean failed = this.failing.containsKey(event);
 			StoredEvent stored = KeyedDelivery.this.operations.read(
 					failed ? ReadOptions.linearizable() : ReadOptions.stale(),
 					() -> KeyedDelivery.this.outbox.events().get(event));

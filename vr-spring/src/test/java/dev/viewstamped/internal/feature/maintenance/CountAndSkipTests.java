@@ -5,7 +5,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Random;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 import dev.viewstamped.EntryRange;
@@ -65,6 +68,21 @@ class CountAndSkipTests {
 			}
 			this.service.query(() -> compare(random));
 		}
+	}
+
+	@Test
+	void parallelStreamStaysOnItsThreadAndClosesWithItsSource() {
+		this.service.command(() -> IntStream.range(0, 20_000).forEach((key) -> this.map.put(key, key)));
+		Set<Object> seen = ConcurrentHashMap.newKeySet();
+		this.service.command(() -> {
+			try (Stream<Integer> keys = this.map.keys()) {
+				keys.skip(1)
+					.onClose(() -> seen.add("closed"))
+					.parallel()
+					.forEach((_) -> seen.add(Thread.currentThread()));
+			}
+		});
+		assertThat(seen).containsOnly("closed", Thread.currentThread());
 	}
 
 	@Test

@@ -5,10 +5,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Queue;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CyclicBarrier;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
@@ -24,6 +26,9 @@ import dev.viewstamped.VrOperations;
 import dev.viewstamped.internal.feature.event.OutboxOperations.CountEvents;
 import dev.viewstamped.internal.feature.event.OutboxOperations.ListEvents;
 import dev.viewstamped.internal.feature.event.OutboxOperations.RetryEvent;
+import dev.viewstamped.internal.feature.lock.BreakLock;
+import dev.viewstamped.internal.feature.lock.ListLocks;
+import dev.viewstamped.internal.feature.lock.ListLocks.ListedLock;
 import dev.viewstamped.test.EmbeddedVrCluster;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.BeforeEach;
@@ -48,6 +53,8 @@ class KeyedDeliveryTests {
 	private static final Queue<Posted> RECEIVED = new ConcurrentLinkedQueue<>();
 
 	private static final AtomicInteger FAILURES = new AtomicInteger();
+
+	private static final AtomicInteger FAILURES_BEFORE = new AtomicInteger();
 
 	private static volatile Consumer<Posted> receiver = (_) -> {
 	};
@@ -129,6 +136,49 @@ class KeyedDeliveryTests {
 	}
 
 	@Test
+	void hangingKeyHoldsUpNoOtherAfterItsLockWasLost() {
+		CompletableFuture<Void> answer = new CompletableFuture<>();
+		AtomicInteger calls = new AtomicInteger();
+		receiver = (event) -> {
+			if (event.tenant() == 0) {
+				calls.incrementAndGet();
+				answer.join();
+			}
+		};
+		try (EmbeddedVrCluster cluster = start(Keyed.class, 1)) {
+			Mailbox mailbox = cluster.replica(0).getBean(Mailbox.class);
+			mailbox.post(0, 2, 0, 1);
+			awaitReceived(1);
+			VrOperations vr = cluster.replica(0).getBean(VrOperations.class);
+			ListedLock held = vr.query(new ListLocks("outbox:", 1)).getFirst();
+			vr.execute(new BreakLock(held.lock(), held.fencingToken()));
+			Awaitility.await()
+				.atMost(Duration.ofSeconds(30))
+				.until(() -> vr.query(new ListLocks("outbox:", 1))
+					.stream()
+					.anyMatch((next) -> next.fencingToken() > held.fencingToken()));
+			mailbox.post(1, 2, 1, 2);
+			awaitReceived(2);
+			assertThat(calls).hasValue(1);
+			answer.complete(null);
+			awaitReceived(3);
+		}
+	}
+
+	@Test
+	void slowFailuresTakeTurnsWithOtherKeysOnOneThread() {
+		refuse((event) -> {
+			LockSupport.parkNanos((event.tenant() < 30) ? 20_000_000 : 0);
+			return event.tenant() < 30;
+		});
+		try (EmbeddedVrCluster cluster = start(Serial.class, 1)) {
+			cluster.replica(0).getBean(Mailbox.class).post(0, 31, 0, 1);
+			awaitReceived(1);
+			assertThat(FAILURES_BEFORE).as("one retry for each first attempt").hasValueLessThan(66);
+		}
+	}
+
+	@Test
 	void parkedEventLetsItsKeyGoOnAndCanBeRetried() {
 		refuse((event) -> event.number() == 0);
 		try (EmbeddedVrCluster cluster = start(Parking.class, 1)) {
@@ -172,6 +222,17 @@ class KeyedDeliveryTests {
 			IntStream.range(0, 40).forEach((i) -> mailbox.post(i % 20, i / 20));
 			awaitReceived(40);
 			IntStream.range(0, 20).forEach((tenant) -> assertThat(numbersOf(tenant)).containsExactly(0, 1));
+		}
+	}
+
+	@Test
+	void workersWithoutAWebServerFormAnEmbeddedCluster() {
+		try (EmbeddedVrCluster cluster = EmbeddedVrCluster.of(Application.class, Mailbox.class, Keyed.class)
+			.property("spring.main.web-application-type", "none")
+			.build()) {
+			cluster.start();
+			cluster.replica(1).getBean(Mailbox.class).post(0, 2, 0, 1);
+			awaitReceived(2);
 		}
 	}
 
@@ -238,6 +299,17 @@ class KeyedDeliveryTests {
 		@ReplicatedEventListener(delivery = Delivery.ONE_INSTANCE, orderingKey = "tenant", concurrency = 4)
 		void on(Posted event) {
 			receiver.accept(event);
+			RECEIVED.add(event);
+		}
+
+	}
+
+	static class Serial {
+
+		@ReplicatedEventListener(delivery = Delivery.ONE_INSTANCE, orderingKey = "tenant")
+		void on(Posted event) {
+			receiver.accept(event);
+			FAILURES_BEFORE.set(FAILURES.get());
 			RECEIVED.add(event);
 		}
 
