@@ -177,8 +177,8 @@ public final class PayloadMapper implements ValueMappers {
 	public static @Nullable String nameIn(byte[] payload) {
 		int start = CallEnvelope.end(payload) + Short.BYTES;
 		int end = startOfJson(payload);
-		if (end > start && payload[start] == UNKNOWN_PREFIX && CallEnvelope.in(payload) instanceof CallEnvelope envelope
-				&& envelope.requiresRetention()) {
+		CallEnvelope envelope = (end > start && payload[start] == UNKNOWN_PREFIX) ? CallEnvelope.in(payload) : null;
+		if (envelope != null && envelope.requiresRetention()) {
 			start++;
 		}
 		return (end != -1) ? new String(payload, start, end - start, StandardCharsets.UTF_8) : null;
