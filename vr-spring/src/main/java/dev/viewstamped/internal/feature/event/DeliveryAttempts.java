@@ -1,6 +1,7 @@
 package dev.viewstamped.internal.feature.event;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -117,7 +118,7 @@ final class DeliveryAttempts {
 	 * Warn, once, of an attempt that has not returned for a long time.
 	 */
 	void reportLongAttempts() {
-		for (Attempt attempt : this.running) {
+		for (Attempt attempt : List.copyOf(this.running)) {
 			long nanos = this.nanoTime.getAsLong() - attempt.startNanos();
 			if (nanos >= LONG_ATTEMPT.toNanos() && this.running.remove(attempt)) {
 				RuntimeException where = new RuntimeException("Stack trace of the listener");
