@@ -5,7 +5,7 @@ import java.time.Duration;
 /**
  * Handle to a distributed lock acquired through {@link ReplicatedLocks}, with its lease
  * and fencing token. The lock is held until it is released or lost. It is lost when its
- * lease expires or an operator force-releases it. The handle may be used from any thread.
+ * lease expires or an operator revokes it. The handle may be used from any thread.
  */
 public interface HeldLock extends AutoCloseable {
 

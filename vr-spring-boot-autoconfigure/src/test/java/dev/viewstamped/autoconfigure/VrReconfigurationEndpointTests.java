@@ -189,6 +189,9 @@ class VrReconfigurationEndpointTests {
 		assertThat(response.body()).isEqualTo("{\"message\":\"to member 3\"}");
 		this.node.reply(Outcome.CONFLICT, "not now", 0);
 		assertThat(post("/leadership-transfer", "{}").statusCode()).isEqualTo(409);
+		assertThat(post("/leadership-transfer/2", "{}").statusCode()).isEqualTo(409);
+		assertThat(post("/leadership-transfer/two", "{}").statusCode()).isEqualTo(400);
+		assertThat(this.node.requests()).last().asString().startsWith("TRANSFER_LEADERSHIP 0 [2]");
 	}
 
 	@Test

@@ -160,8 +160,13 @@ public final class Operator implements ClientEndpoint {
 		send(nextTransfer(), recipient);
 	}
 
-	private OperatorRequest nextTransfer() {
-		return new OperatorRequest(this.client, ++this.lastNumber, OperatorCommand.TRANSFER_LEADERSHIP, 0, List.of());
+	public void requestTransfer(SimulatedReplica recipient, SimulatedReplica successor) {
+		send(nextTransfer(String.valueOf(successor.memberId())), recipient);
+	}
+
+	private OperatorRequest nextTransfer(String... successor) {
+		return new OperatorRequest(this.client, ++this.lastNumber, OperatorCommand.TRANSFER_LEADERSHIP, 0,
+				List.of(successor));
 	}
 
 	private void shutDownRetired() {

@@ -89,6 +89,13 @@ public abstract class ChangeStory<S extends ChangeStory<S>> extends FaultStory<S
 	}
 
 	/**
+	 * Send an operator's request for a leadership transfer to a chosen member.
+	 */
+	public S requestTransfer(int via, int successor) {
+		return perform(() -> this.simulator.operator().requestTransfer(replica(via), replica(successor)));
+	}
+
+	/**
 	 * Stop the operator from retrying.
 	 */
 	public S operatorStopsRetrying() {

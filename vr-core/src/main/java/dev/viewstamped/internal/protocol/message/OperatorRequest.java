@@ -14,8 +14,9 @@ import dev.viewstamped.internal.protocol.model.Configuration;
  * @param number the number that the client assigned to the request
  * @param command the requested operation
  * @param expectedEpoch the epoch that a reconfiguration ends; ignored by other commands
- * @param members the addresses of the members of the new configuration; empty for other
- * commands, and for a reconfiguration that changes only the replication quorum
+ * @param members the addresses of the members of the new configuration; empty for a
+ * reconfiguration that changes only the replication quorum. For a leadership transfer,
+ * the ID of the chosen member, if any. Empty for other commands
  * @param replicationQuorumMax the new limit of the replication quorum,
  * {@link Configuration#MAJORITIES} to remove the limit, or {@link #INHERIT}
  */

@@ -290,9 +290,9 @@ public final class ChangingGroup extends TickedProcesses {
 				&& report(primary()).membership().change().phase() == Phase.COMPLETE);
 	}
 
-	public OperatorReply command(int via, OperatorCommand command) {
+	public OperatorReply command(int via, OperatorCommand command, String... members) {
 		long number = ++this.operatorNumber;
-		send(via, new OperatorRequest(CLIENT, number, command, 0, List.of()));
+		send(via, new OperatorRequest(CLIENT, number, command, 0, List.of(members)));
 		return await(number);
 	}
 

@@ -174,12 +174,12 @@ public final class GroupOperations {
 	}
 
 	/**
-	 * Ask the primary to perform an operation that takes no arguments.
+	 * Ask the primary to perform an operation other than a reconfiguration.
 	 */
-	WebEndpointResponse<OperationResponseBody> perform(OperatorCommand command) {
+	WebEndpointResponse<OperationResponseBody> perform(OperatorCommand command, String... members) {
 		OperatorReply reply;
 		try {
-			reply = send(command, 0, List.of(), OperatorRequest.INHERIT, SHORT_TIMEOUT);
+			reply = send(command, 0, List.of(members), OperatorRequest.INHERIT, SHORT_TIMEOUT);
 		}
 		catch (VrException ex) {
 			return EndpointPart.messageResponse(WebEndpointResponse.STATUS_SERVICE_UNAVAILABLE,

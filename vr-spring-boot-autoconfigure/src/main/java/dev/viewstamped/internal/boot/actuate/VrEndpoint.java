@@ -81,6 +81,7 @@ public class VrEndpoint {
 		this.groupNumber = groupNumber;
 		this.consoleUrls = consoleUrls;
 		this.parts.put("timeline", new TimelinePart(node));
+		this.parts.put("leadership-transfer", new LeadershipTransferPart(this.group));
 		features.forEach((feature) -> feature.parts().forEach(this::add));
 	}
 
@@ -197,13 +198,13 @@ public class VrEndpoint {
 	}
 
 	/**
-	 * Force-release a lock. The holder is notified of the loss.
+	 * Revoke a lock. The holder is notified of the loss.
 	 * @param part must be {@code locks}
 	 * @param name the name of the lock, or {@code null} to find it by its fencing token
 	 * @param fencingToken the fencing token of the expected holder, so that a later
 	 * holder is not affected
-	 * @return 200 if the lock was released, 409 if that holder does not have the lock,
-	 * 503 if no primary responds in time, or 404 if {@code part} is anything else
+	 * @return 200 if the lock was revoked, 409 if that holder does not have the lock, 503
+	 * if no primary responds in time, or 404 if {@code part} is anything else
 	 */
 	@DeleteOperation
 	public WebEndpointResponse<OperationResponseBody> forceRelease(@Selector String part, @Nullable String name,
@@ -251,7 +252,6 @@ public class VrEndpoint {
 			case "repair" -> this.group.repair();
 			case RecoveryOperation.NAME -> recover(Objects.requireNonNullElse(gone, List.of()));
 			case RECONFIGURATION -> this.group.reconfigure(expectedEpoch, members, replicationQuorumMax);
-			case "leadership-transfer" -> this.group.perform(OperatorCommand.TRANSFER_LEADERSHIP);
 			case "upgrade" -> this.group.perform(OperatorCommand.UPGRADE);
 			default -> call(action, EndpointPart::write);
 		};

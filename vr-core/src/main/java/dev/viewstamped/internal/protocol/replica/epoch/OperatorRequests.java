@@ -82,7 +82,7 @@ public final class OperatorRequests {
 	}
 
 	private void transferLeadership(OperatorReplies.PendingRequest pending) {
-		String refusal = this.leadershipTransfer.startForOperator();
+		String refusal = this.leadershipTransfer.startForOperator(pending.request().members());
 		if (refusal != null) {
 			this.replies.send(pending, this.state.knownMembership().endsEpoch() ? Outcome.CONFLICT : Outcome.INVALID,
 					refusal, 0);

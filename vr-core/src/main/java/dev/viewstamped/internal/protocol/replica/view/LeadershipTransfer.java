@@ -1,5 +1,6 @@
 package dev.viewstamped.internal.protocol.replica.view;
 
+import java.util.List;
 import java.util.Set;
 
 import dev.viewstamped.internal.protocol.model.Lifecycle;
@@ -54,6 +55,9 @@ public final class LeadershipTransfer {
 
 	/** The member that leadership was transferred to. */
 	private int target = NONE;
+
+	/** The only member that may take over, if an operator has chosen one. */
+	private int chosen = NONE;
 
 	public LeadershipTransfer(ReplicaState state, FailureDetector failureDetector, Releases releases,
 			NormalCase normalCase, CommandSequencer sequencer, ViewChange viewChange) {
@@ -119,6 +123,10 @@ public final class LeadershipTransfer {
 			this.view = this.state.view();
 			this.startedNanos = this.state.nowNanos();
 			this.reason = reason;
+			this.chosen = NONE;
+		}
+		else if (reason == Reason.PRIMARY_STOPPING) {
+			this.chosen = NONE;
 		}
 		return null;
 	}
@@ -126,18 +134,53 @@ public final class LeadershipTransfer {
 	/**
 	 * Start a transfer that an operator requested. It is refused if the target runs an
 	 * older release, because that member would transfer leadership back.
+	 * @param choice the ID of the member that is to take over, or none for the best one
 	 * @return why a transfer is impossible or pointless, or {@code null} if it has
 	 * started
 	 */
-	public @Nullable String startForOperator() {
-		int backup = candidate();
-		boolean wouldTransferBack = this.state.isPrimary() && backup != NONE
-				&& this.failureDetector.isEligible(this.state.self())
-				&& this.releases.compare(backup, this.state.self()) < 0;
-		return !wouldTransferBack ? start(Reason.LEADERSHIP_TRANSFER)
+	public @Nullable String startForOperator(List<String> choice) {
+		if (!choice.isEmpty()) {
+			return startFor(choice.getFirst());
+		}
+		return !wouldTransferBack(candidate()) ? start(Reason.LEADERSHIP_TRANSFER)
 				: "The other members run an older release than member " + this.state.self()
 						+ " and would transfer the leadership back to it. To roll that member back, stop it. "
 						+ "Another member will then become the primary and remain so.";
+	}
+
+	private @Nullable String startFor(String memberId) {
+		int backup = this.state.configuration()
+			.members()
+			.stream()
+			.mapToInt(Member::memberId)
+			.filter((id) -> String.valueOf(id).equals(memberId))
+			.findFirst()
+			.orElse(NONE);
+		if (backup == NONE) {
+			return "The group has no member " + memberId + ". Choose one that votes.";
+		}
+		if (backup == this.state.self()) {
+			return "Member " + backup + " is already the primary.";
+		}
+		if (!canTakeOver(backup, Lifecycle.ELIGIBLE)) {
+			return "Member " + backup + " cannot take over. Check that it is a full member and reachable, "
+					+ "that it reports no obstacle, and that its application has been ready.";
+		}
+		if (wouldTransferBack(backup)) {
+			return "Member " + backup
+					+ " runs an older release than the primary, and would transfer the leadership back.";
+		}
+		if (this.inProgress) {
+			return "Another transfer is in progress. Wait until it completes.";
+		}
+		String refusal = start(Reason.LEADERSHIP_TRANSFER);
+		this.chosen = backup;
+		return refusal;
+	}
+
+	private boolean wouldTransferBack(int backup) {
+		return this.state.isPrimary() && backup != NONE && this.failureDetector.isEligible(this.state.self())
+				&& this.releases.compare(backup, this.state.self()) < 0;
 	}
 
 	/**
@@ -147,7 +190,8 @@ public final class LeadershipTransfer {
 		if (!this.inProgress) {
 			return;
 		}
-		int backup = candidateOrFallback();
+		int backup = (this.chosen == NONE) ? candidateOrFallback()
+				: canTakeOver(this.chosen, Lifecycle.ELIGIBLE) ? this.chosen : NONE;
 		boolean primary = this.state.isPrimary() && this.state.view() == this.view
 				&& !this.state.knownMembership().endsEpoch();
 		boolean overdue = this.state.nowNanos() - this.startedNanos > this.state.timing().viewChangeTimeoutNanos();
@@ -199,15 +243,18 @@ public final class LeadershipTransfer {
 		int best = NONE;
 		for (Member member : this.state.configuration().members()) {
 			int other = member.memberId();
-			if (other != this.state.self() && this.failureDetector.isInContact(other)
-					&& this.failureDetector.lifecycle(other) == lifecycle
-					&& !this.state.witnesses().kindOf(other).isWitness()
-					&& !BLOCKING.contains(this.failureDetector.obstacleOf(other))
-					&& (best == NONE || isBetter(other, best))) {
+			if (canTakeOver(other, lifecycle) && (best == NONE || isBetter(other, best))) {
 				best = other;
 			}
 		}
 		return best;
+	}
+
+	private boolean canTakeOver(int member, Lifecycle lifecycle) {
+		return member != this.state.self() && this.failureDetector.isInContact(member)
+				&& this.failureDetector.lifecycle(member) == lifecycle
+				&& !this.state.witnesses().kindOf(member).isWitness()
+				&& !BLOCKING.contains(this.failureDetector.obstacleOf(member));
 	}
 
 	private boolean isBetter(int backup, int other) {

@@ -2,6 +2,7 @@ package dev.viewstamped.internal.protocol.replica.view;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 import dev.viewstamped.internal.protocol.message.OperatorCommand;
 import dev.viewstamped.internal.protocol.message.OperatorReply;
@@ -67,6 +68,28 @@ class LeadershipTransferTests {
 		assertThat(this.group.command(0, OperatorCommand.TRANSFER_LEADERSHIP).outcome()).isEqualTo(Outcome.ACCEPTED);
 		this.group.runUntil(() -> this.group.report(2).role() == Role.PRIMARY);
 		assertThat(this.group.report(2).view()).isEqualTo(2);
+	}
+
+	@Test
+	void chosenMemberMustBeABackupThatIsInContact() {
+		this.group.crash(2);
+		this.group.run(ChangingGroup.TIMEOUT_NANOS * 12 / 10);
+		assertThat(Stream.of("0", "2", "7"))
+			.map((member) -> this.group.command(0, OperatorCommand.TRANSFER_LEADERSHIP, member).message())
+			.satisfiesExactly((message) -> assertThat(message).contains("already the primary"),
+					(message) -> assertThat(message).contains("Member 2 cannot take over"),
+					(message) -> assertThat(message).contains("no member 7"));
+		assertThat(this.group.primary()).isZero();
+	}
+
+	@Test
+	void primaryStaysIfTheChosenMemberDoesNotCatchUp() {
+		this.group.deliverOnly((from, to, message) -> from != 2 || !(message instanceof PrepareOk));
+		this.group.write(1);
+		assertThat(this.group.command(0, OperatorCommand.TRANSFER_LEADERSHIP, "2").outcome())
+			.isEqualTo(Outcome.CONFLICT);
+		assertThat(this.group.primary()).isZero();
+		assertThat(this.group.command(0, OperatorCommand.TRANSFER_LEADERSHIP).outcome()).isEqualTo(Outcome.ACCEPTED);
 	}
 
 	@Test
