@@ -21,7 +21,7 @@ import { announce, banner, el, formatNumber, formatRelative, icon, pageHeader, p
 /**
  * A page is a function that is called when the user opens it, and returns a function that builds its content. It
  * receives { path, query, signal } of the router, and
- *   poll(path or function, { intervalMillis, query }), which returns a Feed and redraws the page on each update,
+ *   poll(path or function, { intervalMillis, query, parse }), which returns a Feed and redraws the page on each update,
  *   followStatus(), which redraws the page on each update of the status, and
  *   redraw().
  * A witness runs none of the application, so it opens only the pages that are marked "onWitness".
@@ -59,7 +59,7 @@ function openPage({ path: [name = 'overview', ...path], query, signal }) {
 	const redraw = () => {
 		if (build && status.data && !signal.aborted) {
 			const hadFocus = app.content.contains(document.activeElement);
-			patch(app.content, build(status.data));
+			patch(app.content, hasLeft() ? farewell(status.data) : build(status.data));
 			if (hadFocus && document.activeElement === document.body) {
 				// The row that had the focus is gone
 				app.content.focus({ preventScroll: true });
@@ -72,15 +72,29 @@ function openPage({ path: [name = 'overview', ...path], query, signal }) {
 		redrawing = undefined;
 		redraw();
 	});
-	const poll = (source, { intervalMillis = 2000, query: parameters } = {}) => new Feed({
-		load: (typeof source === 'string') ? () => read(source, { query: parameters, signal }) : source,
+	const poll = (source, { intervalMillis = 2000, ...options } = {}) => new Feed({
+		load: (typeof source === 'string') ? () => read(source, { ...options, signal }) : source,
 		intervalMillis, signal, onupdate: redrawOnce,
 	});
+	onStatus(() => hasLeft() && redrawOnce(), signal);
 	currentPage = page;
 	const open = (witnessKeeps(status.data) && !page.onWitness) ? unavailableOnWitness(page.label) : page.open;
 	build = open({ path, query, signal, poll, redraw, followStatus: () => onStatus(redrawOnce, signal) });
 	redraw();
 	drawFrame();
+}
+
+function hasLeft() {
+	return status.data?.status === 'retired';
+}
+
+/** Takes the place of every page, because the data of a retired replica no longer changes. */
+function farewell(node) {
+	const { sentence, explanation } = healthOf(node);
+	return [
+		pageHeader(sentence),
+		banner('warn', node.condition && el('p', node.condition.message), explanation, consoleLinks(membersOf(node).filter((member) => !member.self))),
+	];
 }
 
 function unavailableOnWitness(title) {

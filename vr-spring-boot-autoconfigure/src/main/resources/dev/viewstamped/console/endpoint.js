@@ -16,6 +16,11 @@ export function read(path, { query, ...options } = {}) {
 	return request(url(path, query), { redirect: 'manual', ...options }).catch(explain);
 }
 
+/** Parses a list of the application's data, such that JSON.stringify() writes each number with its stored digits. */
+export function parseStored(text) {
+	return JSON.parse(text, (key, value, { source }) => (typeof value === 'number' && String(value) !== source) ? JSON.rawJSON(source) : value);
+}
+
 /** Sends a write operation. The endpoint waits for up to a minute for the group. */
 export async function write(method, path, { query, json } = {}) {
 	const headers = await csrfHeaders();

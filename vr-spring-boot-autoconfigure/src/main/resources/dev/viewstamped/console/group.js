@@ -10,7 +10,6 @@ const STATES = {
 	primary: { label: 'Primary', tone: 'info' },
 	backup: { label: 'Backup', tone: 'ok' },
 	witness: { label: 'Witness', tone: 'ok' },
-	member: { label: 'Member', tone: 'ok' },
 	standby: { label: 'Standby' },
 	'view-change': { label: 'View change', tone: 'warn' },
 	disk: { label: 'Disk problem', tone: 'danger' },
@@ -59,9 +58,7 @@ function describe(node, member, standby) {
 	const alone = self && !node.peers?.some((it) => it.reachable && it.connected);
 	const obstacle = (self && node.condition?.code === 'stuck-loop') ? 'stuck' : (alone && reported === 'no-primary') ? undefined : reported;
 	const reachable = self || Boolean(peer.reachable && peer.connected);
-	// A retired replica does not learn which member is the primary
-	const role = (node.status === 'retired') ? 'member' : member.witness ? 'witness'
-		: (member.memberId === node.primary?.memberId) ? 'primary' : 'backup';
+	const role = member.witness ? 'witness' : (member.memberId === node.primary?.memberId) ? 'primary' : 'backup';
 	const state = !reachable ? 'unreachable' : standby ? 'standby' : (status === 'normal') ? role : status;
 	return {
 		...peer, ...member, self, standby, build, clock, reachable, state,

@@ -23,11 +23,22 @@ export function loaded(feed, build) {
 	];
 }
 
-/** A button for a write operation. If "refusal" is set or the endpoint is read-only, it says why it does nothing. */
+const busyButtons = new WeakSet();
+
+/**
+ * A button for a write operation. If "refusal" is set or the endpoint is read-only, it says why it does nothing. It
+ * ignores clicks until the promise that onclick() returns has settled.
+ */
 export function actionButton(label, onclick, { style = 'small', name, iconName, refusal } = {}) {
 	const reason = settings.writable ? refusal : READ_ONLY;
+	const act = ({ currentTarget: button }) => {
+		if (!busyButtons.has(button)) {
+			busyButtons.add(button);
+			Promise.try(onclick).finally(() => busyButtons.delete(button));
+		}
+	};
 	return el('button', { type: 'button', class: style, title: reason, 'aria-label': name, 'aria-disabled': reason ? true : null,
-		onclick: reason ? () => toast(reason, 'info') : onclick }, iconName && icon(iconName), label);
+		onclick: reason ? () => toast(reason, 'info') : act }, iconName && icon(iconName), label);
 }
 
 export function readOnlyNote() {

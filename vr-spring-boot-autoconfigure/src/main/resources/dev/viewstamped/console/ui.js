@@ -254,7 +254,7 @@ const THEME_KEY = 'vr-theme';
  * Fills <body> with the header, the navigation and the main area, and returns the places to patch(): "status" in the
  * header, "banners" above every page, and "content". An item of the navigation is { label, href, icon, end } or
  * { section }; "end" moves it to the bottom. setNavigation(items) replaces them. Changing the theme fires
- * "themechange" on the window.
+ * "themechange" on the window. A double click on a button or a link counts as one click.
  */
 export function shell({ title, href = '#/', navigation = [] }) {
 	const status = el('.shell-status');
@@ -282,7 +282,22 @@ export function shell({ title, href = '#/', navigation = [] }) {
 		nav, el('main.shell-main.stack', banners, content)));
 	setNavigation();
 	liveRegion();
+	ignoreSecondClicks();
 	return { status, banners, content, setNavigation };
+}
+
+/** By the second click of a double click, another row or a dialog may be under the pointer. */
+function ignoreSecondClicks() {
+	let onControl = false;
+	addEventListener('click', (event) => {
+		if (event.detail <= 1) {
+			onControl = event.target.closest('button, a') !== null;
+		}
+		else if (onControl) {
+			event.preventDefault();
+			event.stopPropagation();
+		}
+	}, { capture: true });
 }
 
 function brandMark() {
@@ -526,9 +541,10 @@ export async function request(url, options) {
 
 /**
  * Sends a request and returns { status, headers, body }, or throws a RequestError with the server's message. Takes
- * the options of fetch(), and also "json" (a body to send), "blob" (return the body as a Blob) and "timeoutMillis".
+ * the options of fetch(), and also "json" (a body to send), "blob" (return the body as a Blob), "parse" (by
+ * default parseJson) and "timeoutMillis".
  */
-export async function exchange(url, { json, blob, headers, signal, timeoutMillis = 10_000, ...options } = {}) {
+export async function exchange(url, { json, blob, parse = parseJson, headers, signal, timeoutMillis = 10_000, ...options } = {}) {
 	const timeout = AbortSignal.timeout(timeoutMillis);
 	let response, content;
 	try {
@@ -551,7 +567,7 @@ export async function exchange(url, { json, blob, headers, signal, timeoutMillis
 		throw new RequestError('The server asks you to sign in.', 401);
 	}
 	const isJson = content && typeof content === 'string' && /json/.test(response.headers.get('Content-Type'));
-	const body = isJson ? parseJson(content) : content || undefined;
+	const body = isJson ? parse(content) : content || undefined;
 	if (!response.ok) {
 		throw new RequestError(body?.detail || body?.message || `The server answered with status ${response.status}.`, response.status, body, response.headers);
 	}

@@ -122,6 +122,28 @@ public final class Browser {
 		await().untilAsserted(() -> control("button, a, summary", name).click());
 	}
 
+	/**
+	 * Click twice at the place of an element, as a double click does.
+	 * @param between waits for what the first click causes
+	 */
+	public void doubleClick(WebElement element, Runnable between) {
+		List<?> center = (List<?>) Objects.requireNonNull(script("""
+				arguments[0].scrollIntoView({ block: 'nearest' });
+				const { x, y, width, height } = arguments[0].getBoundingClientRect();
+				return [x + width / 2, y + height / 2];
+				""", element));
+		click(center, 1);
+		between.run();
+		click(center, 2);
+	}
+
+	private void click(List<?> point, int count) {
+		for (String type : List.of("mousePressed", "mouseReleased")) {
+			this.driver.executeCdpCommand("Input.dispatchMouseEvent",
+					Map.of("type", type, "x", point.get(0), "y", point.get(1), "button", "left", "clickCount", count));
+		}
+	}
+
 	/** Wait for the form control that has the given label. */
 	public WebElement field(String label) {
 		return control("input, textarea, select", label);

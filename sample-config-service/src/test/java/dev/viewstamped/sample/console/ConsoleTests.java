@@ -1,6 +1,8 @@
 package dev.viewstamped.sample.console;
 
 import java.io.IOException;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -167,7 +169,13 @@ class ConsoleTests {
 		awaitFocusInPage(browser);
 		browser.checkAccessibility("members");
 		open(browser, 2, "overview", "Retired: this replica has left the group");
-		assertThat(browser.text(".picture")).doesNotContain("Backup");
+		for (String page : List.of("Members", "Backup files", "Maps", "Timers")) {
+			browser.press(page);
+			browser.await().until(() -> String.valueOf(browser.driver().getTitle()).startsWith(page));
+			assertThat(browser.text("main h1, main table, main button"))
+				.isEqualTo("Retired: this replica has left the group");
+		}
+		browser.checkAccessibility("retired");
 	}
 
 	@Test
@@ -234,20 +242,69 @@ class ConsoleTests {
 		browser.find("[role=search] input").sendKeys("A-1049", Keys.ENTER);
 		browser.awaitNoText("main", "A-1054");
 		browser.awaitText("table", "A-1049");
+		lookUp(browser, "\"A-1007\"");
 		open(browser, 0, "maps/%3Cb%3E", "<b>");
 		browser.awaitText(".banner", "There is no map named '<b>'");
 		open(browser, 0, "maps/a%2F..%2Forders", "This page cannot be shown");
 	}
 
 	@Test
-	void lockIsReleasedByForce(Browser browser) throws InterruptedException {
+	void numbersHaveTheirStoredDigits(Browser browser) {
+		open(browser, 0, "maps/prices", "prices");
+		browser.awaitText("table", "{\"total\":12345678901234567.89,\"price\":19.90,\"count\":9223372036854775807}");
+		lookUp(browser, browser.text("td:first-child"));
+		assertThat(browser.text("td:first-child")).isEqualTo("1.50");
+	}
+
+	private static void lookUp(Browser browser, String key) {
+		browser.fill("Key", key + Keys.ENTER);
+		browser.await()
+			.until(() -> String.valueOf(browser.driver().getCurrentUrl())
+				.endsWith(URLEncoder.encode(key, StandardCharsets.UTF_8)));
+		browser.await().untilAsserted(() -> assertThat(browser.text("td:first-child")).isEqualTo(key));
+	}
+
+	@Test
+	void doubleClickActsOnceAndMaskedTimersAreToldApart(Browser browser) {
+		open(browser, 0, "timers", "Timers");
+		browser.script("window.retried = []");
+		answer(browser, "/timers/parked",
+				"""
+						body.timers = ['first', 'second'].filter((id) => !retried.includes(id)).map((id) => ({ id, command: 'shop.ship', value: '******',
+							due: '2026-03-04T10:00:00Z', attempts: 3, failure: { time: '2026-03-05T12:00:00Z', code: 'failure', message: '******' } }))""");
+		answer(browser, "/timers/first", "retried.push('first')");
+		answer(browser, "/timers/second", "retried.push('second')");
+		browser.awaitText(PARKED, "Mar 5, 2026");
+		browser.doubleClick(browser.find(PARKED + " [aria-label^=Retry]"), () -> browser.awaitNoText(PARKED, "first"));
+		browser.find(PARKED + " [aria-label^=Discard]").click();
+		browser.awaitText("dialog", "second");
+		browser.checkAccessibility("timers-masked");
+		assertThat(browser.script("return retried")).isEqualTo(List.of("first"));
+	}
+
+	@Test
+	void operatorChoosesTheNewPrimary(Browser browser) {
+		open(browser, 0, "members", "Members");
+		// Without a choice, the backup with the lower ID would take over
+		int chosen = (group.primary() == 2) ? 1 : 2;
+		browser.press("Transfer leadership");
+		browser.find("option[value='" + chosen + "']").click();
+		browser.press("Transfer");
+		browser.awaitText(".toast", "Member " + chosen + " is taking over");
+		browser.await().until(() -> group.primary() == chosen);
+		group.post("/leadership-transfer/0");
+		browser.await().until(() -> group.primary() == 0);
+	}
+
+	@Test
+	void lockIsRevoked(Browser browser) throws InterruptedException {
 		try (HeldLock lock = group.bean(ReplicatedLocks.class).lock("invoices/" + Shop.MARKUP + "&name=x")) {
 			open(browser, 0, "locks", "Locks");
 			browser.awaitText("table", "Fencing token " + lock.fencingToken());
 			browser.checkAccessibility("locks");
-			browser.press("Release " + lock.name());
-			browser.checkAccessibility("locks-release");
-			browser.press("Release");
+			browser.press("Revoke " + lock.name());
+			browser.checkAccessibility("locks-revoke");
+			browser.press("Revoke");
 			browser.await().until(() -> !lock.isHeld());
 		}
 	}

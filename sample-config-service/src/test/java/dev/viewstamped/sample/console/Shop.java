@@ -1,5 +1,6 @@
 package dev.viewstamped.sample.console;
 
+import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
@@ -31,11 +32,14 @@ class Shop {
 
 	private final ReplicatedMap<String, String> shipments;
 
+	private final ReplicatedMap<BigDecimal, Amounts> prices;
+
 	Shop(ReplicatedState state) {
 		this.orders = state.map("orders", String.class, Order.class).migrate("to-cents", 1, (id, order) -> order);
 		this.orders.index("customer", String.class, Order::customer);
 		this.orders.uniqueIndex("number", String.class, Order::id);
 		this.shipments = state.map("shop/shipments", String.class, String.class);
+		this.prices = state.map("prices", BigDecimal.class, Amounts.class);
 	}
 
 	@ReplicatedCommand("shop.import")
@@ -46,6 +50,8 @@ class Shop {
 			this.orders.put(id, new Order(id, customers.get(i % customers.size()), 1250 + 315L * i));
 		}
 		context.schedule(context.time().plus(Duration.ofHours(3)), new Ship("A-1001"));
+		this.prices.put(new BigDecimal("1.50"),
+				new Amounts(new BigDecimal("12345678901234567.89"), new BigDecimal("19.90"), Long.MAX_VALUE));
 	}
 
 	@ReplicatedCommand("shop.place")
@@ -73,6 +79,10 @@ class Shop {
 	}
 
 	record Order(String id, String customer, long cents) {
+
+	}
+
+	record Amounts(BigDecimal total, BigDecimal price, long count) {
 
 	}
 

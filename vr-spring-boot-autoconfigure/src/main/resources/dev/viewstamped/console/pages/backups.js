@@ -78,7 +78,7 @@ async function confirmStale() {
 }
 
 function save(consistency) {
-	perform(async () => {
+	return perform(async () => {
 		receivedBytes = 0;
 		try {
 			const file = await download('backup', { query: { consistency }, onprogress: (bytes) => receivedBytes = bytes });

@@ -18,16 +18,16 @@ export default function locks(page) {
 					{ label: 'Holder', cell: (lock) => twoLines(lock.process, lock.owner) },
 					{ label: 'Held for', class: 'num', cell: (lock) => twoLines(formatDuration(lock.ageMillis), `lease ${formatDuration(lock.leaseMillis)}`) },
 					{ label: 'Waiting', class: 'num', cell: (lock) => formatNumber(lock.waiting) },
-					{ label: 'Actions', class: 'actions', cell: (lock) => actionButton('Release', () => release(lock), { style: 'small danger', name: `Release ${isMasked(lock.name) ? lock.fencingToken : lock.name}` }) },
+					{ label: 'Actions', class: 'actions', cell: (lock) => actionButton('Revoke', () => revoke(lock), { style: 'small danger', name: `Revoke ${isMasked(lock.name) ? lock.fencingToken : lock.name}` }) },
 				],
 			})),
 		]),
 	];
 }
 
-function release({ name, process, fencingToken }) {
+function revoke({ name, process, fencingToken }) {
 	confirmAndPerform({
-		title: 'Release this lock by force?', confirm: 'Release', danger: true, action: () => write('DELETE', 'locks', { query: { fencingToken } }),
+		title: 'Revoke this lock?', confirm: 'Revoke', danger: true, action: () => write('DELETE', 'locks', { query: { fencingToken } }),
 		body: [
 			facts({ Lock: name, Holder: process, 'Fencing token': String(fencingToken) }),
 			el('p', 'The holder is notified, and the next waiter gets the lock. The holder may keep working for a moment. A later holder is not affected.'),

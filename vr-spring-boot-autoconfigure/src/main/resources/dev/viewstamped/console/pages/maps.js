@@ -1,8 +1,10 @@
-import { itemPath, write } from '../endpoint.js';
+import { itemPath, parseStored, write } from '../endpoint.js';
 import { actionButton, confirmAndPerform, isMasked, loaded, maskNote, pager, readOnlyNote, valuePreview } from '../parts.js';
 import { badge, card, el, emptyState, formatCount, formatNumber, formatSize, link, pageHeader, stats, table, time } from '../ui.js';
 
 const PAGE_SIZE = 50;
+
+const JSON_STRING = /^ *"([^"\\\0-\x1f]|\\["\\/bfnrt]|\\u[\da-fA-F]{4})*" *$/;
 
 export default function maps(page) {
 	return (page.path.length > 0) ? entries(page, page.path[0]) : inventory(page);
@@ -54,9 +56,16 @@ function drop(map) {
 	});
 }
 
+/** The table shows a key as JSON, whereas the endpoint takes a text without its quotes. */
+function unquoted(key) {
+	return JSON_STRING.test(key) ? JSON.parse(key) : key;
+}
+
 function entries(page, name) {
 	const key = page.query.get('key');
-	const feed = page.poll(itemPath('maps', name), { intervalMillis: 5000, query: { size: PAGE_SIZE, from: page.query.get('from'), key } });
+	const feed = page.poll(itemPath('maps', name), {
+		intervalMillis: 5000, parse: parseStored, query: { size: PAGE_SIZE, from: page.query.get('from'), key: key && unquoted(key) },
+	});
 	const onsubmit = (event) => {
 		event.preventDefault();
 		location.hash = link(['maps', name], { key: new FormData(event.target).get('key') || null });

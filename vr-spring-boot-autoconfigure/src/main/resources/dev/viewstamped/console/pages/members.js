@@ -2,7 +2,7 @@ import { write } from '../endpoint.js';
 import { isClient, membersOf, standbysOf, toleranceOf } from '../group.js';
 import { decisionsCard, pollTimeline } from '../overview/timeline.js';
 import { actionButton, confirmAndPerform, memberName, readOnlyNote, releaseOf, stateBadge, twoLines } from '../parts.js';
-import { banner, card, el, emptyState, formatCount, formatDuration, formatNumber, formatSize, icon, pageHeader, stats, table } from '../ui.js';
+import { banner, card, el, emptyState, field, formatCount, formatDuration, formatNumber, formatSize, icon, pageHeader, stats, table } from '../ui.js';
 import { clockWarnings, clocksCard } from './clocks.js';
 import { MIN_MEMBERS, changeMembers, joinInstructions, whyQuorumsAreFixed } from './reconfiguration.js';
 import { recoveryBanners } from './recovery.js';
@@ -26,8 +26,7 @@ export default function members(page) {
 			];
 		}
 		const current = membersOf(node);
-		const busy = change.data && !['none', 'complete'].includes(change.data.state) && 'Another change of the members is in progress.';
-		const refusal = busy || (node.status === 'retired' && 'This replica has left the group. Use the console of a current member.');
+		const refusal = change.data && !['none', 'complete'].includes(change.data.state) && 'Another change of the members is in progress.';
 		return [
 			pageHeader('Members', description,
 				actionButton('Transfer leadership', () => transferLeadership(node), { style: '', iconName: 'swap', refusal: whyNoTransfer(node) }),
@@ -42,7 +41,7 @@ export default function members(page) {
 			node.controllers?.map(controllerBanner),
 			clockWarnings(node),
 			figures(node),
-			change.data && (node.autopilot ? busy : change.data.state !== 'none') && progressCard(change.data),
+			change.data && (node.autopilot ? refusal : change.data.state !== 'none') && progressCard(change.data),
 			card({ key: 'members' }, memberTable(node, current, refusal)),
 			node.autopilot && decisionsCard(timeline),
 			witnessFigures(node),
@@ -155,16 +154,23 @@ function whyNoTransfer(node) {
 	if (available < viewChange) {
 		return `Choosing a new primary needs ${viewChange} members, and the group has ${available} available.`;
 	}
-	const others = membersOf(node).filter((member) => member.available && member.state !== 'primary');
-	return others.every((member) => member.witness) && 'No other full member is available, and a witness never becomes the primary.';
+	return successorsOf(node).length === 0 && 'No other full member is available, and a witness never becomes the primary.';
 }
 
 function transferLeadership(node) {
-	const successor = `a backup that is up to date${membersOf(node).some((member) => member.witness) ? ', never to the witness' : ''}`;
 	confirmAndPerform({
-		title: 'Transfer leadership?', confirm: 'Transfer', action: () => write('POST', 'leadership-transfer'),
-		body: `${node.primary ? `Member ${node.primary.memberId}` : 'The primary'} gives its role to ${successor}. Writes pause for a moment, and none is lost.`,
+		title: 'Transfer leadership?', confirm: 'Transfer',
+		action: (form) => write('POST', ['leadership-transfer', form.get('member')].filter(Boolean).join('/')),
+		body: [
+			el('p', `${node.primary ? `Member ${node.primary.memberId}` : 'The primary'} gives up its role. Writes pause for a moment, and none is lost.`),
+			field('New primary', el('select', { name: 'member' }, el('option', { value: '' }, 'Any backup that is up to date'),
+				successorsOf(node).map(({ memberId, address }) => el('option', { value: memberId }, `Member ${memberId} at ${address}`)))),
+		],
 	});
+}
+
+function successorsOf(node) {
+	return membersOf(node).filter((member) => member.available && member.state !== 'primary' && !member.witness);
 }
 
 function repair(node) {

@@ -1,4 +1,4 @@
-import { twoLines, valuePreview } from '../parts.js';
+import { isMasked, twoLines, valuePreview } from '../parts.js';
 import { badge, card, el, formatNumber, pageHeader, table, time } from '../ui.js';
 import { workLists } from './work.js';
 
@@ -7,8 +7,10 @@ export default function outbox(page) {
 	const lists = workLists(page, {
 		part: 'events', route: 'outbox', noun: 'event', iconName: 'send', consequence: 'will never be delivered to its listener.',
 		id: (event) => event.key, name: (event) => `${event.type} for ${event.listener}`,
+		details: (event) => ({ ID: event.id, Published: time(event.published) }),
 		columns: [
-			{ label: 'Event', class: 'wide', cell: (event) => twoLines([el('span.name', { title: event.id }, event.type), ` for ${event.listener}`], valuePreview(event.value)) },
+			{ label: 'Event', class: 'wide', cell: (event) => twoLines([el('span.name', { title: event.id }, event.type), ` for ${event.listener}`],
+				isMasked(event.value) ? event.id : valuePreview(event.value)) },
 			{ label: 'Published', class: 'nowrap', cell: (event) => twoLines(time(event.published), `at op ${formatNumber(event.opNumber)}`) },
 		],
 	});

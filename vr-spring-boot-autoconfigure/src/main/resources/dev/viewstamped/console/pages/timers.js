@@ -1,4 +1,4 @@
-import { twoLines, valuePreview } from '../parts.js';
+import { isMasked, twoLines, valuePreview } from '../parts.js';
 import { el, formatNumber, formatRelative, pageHeader, stats, time } from '../ui.js';
 import { workLists } from './work.js';
 
@@ -7,8 +7,10 @@ export default function timers(page) {
 	const lists = workLists(page, {
 		part: 'timers', route: 'timers', noun: 'timer', iconName: 'clock', consequence: 'will never run.',
 		id: (timer) => timer.id, name: (timer) => timer.command,
+		details: (timer) => ({ ID: timer.id, Due: time(timer.due) }),
 		columns: [
-			{ label: 'Command', class: 'wide', cell: (timer) => twoLines(el('span.name', { title: timer.id }, timer.command), valuePreview(timer.value)) },
+			{ label: 'Command', class: 'wide', cell: (timer) => twoLines(el('span.name', { title: timer.id }, timer.command),
+				isMasked(timer.value) ? timer.id : valuePreview(timer.value)) },
 			{ label: 'Due', class: 'nowrap', cell: (timer) => twoLines(formatRelative(timer.due), time(timer.due)) },
 		],
 	});

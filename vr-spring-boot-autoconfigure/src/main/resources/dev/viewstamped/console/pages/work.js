@@ -1,20 +1,21 @@
 // What the timers and the outbox have in common: lists of parked and pending work, with retry and discard.
 
-import { itemPath, write } from '../endpoint.js';
+import { itemPath, parseStored, write } from '../endpoint.js';
 import { actionButton, confirmAndPerform, isMasked, loaded, maskNote, pager, perform, readOnlyNote, twoLines } from '../parts.js';
-import { card, el, emptyState, formatCount, table } from '../ui.js';
+import { card, el, emptyState, facts, formatCount, table, time } from '../ui.js';
 
 /**
  * Starts polling both lists of a part of the endpoint, and returns a function that builds them. Options:
  *   part, noun: "timers" and "timer"; route: the name of the page; iconName
  *   id(item), name(item): what identifies an item, and what a user calls it
+ *   details(item): the facts that tell it from others of that name, even if its value is masked
  *   columns: those before the failure; consequence: what it means to discard an item
  */
 export function workLists(page, options) {
 	const { part, route, noun, iconName } = options;
 	// A link to the next page of one list shows only that list
 	const lists = ['parked', 'pending'].filter((state) => state === (page.path[0] ?? state))
-		.map((state) => ({ state, feed: page.poll(`${part}/${state}`, { query: { from: page.query.get('from') } }) }));
+		.map((state) => ({ state, feed: page.poll(`${part}/${state}`, { query: { from: page.query.get('from') }, parse: parseStored }) }));
 	const texts = {
 		parked: { title: 'Parked', description: `These ${part} have used up their attempts, and wait for your decision.`, empty: `No ${noun} is parked` },
 		pending: { title: 'Pending', description: `These ${part} wait for their first attempt or for a retry.`, empty: `No ${noun} is pending` },
@@ -40,15 +41,16 @@ export function workLists(page, options) {
 
 function failure({ failure: attempt, attempts }) {
 	return attempt && twoLines(isMasked(attempt.message) ? attempt.code : attempt.message,
-		[formatCount(attempts, 'attempt'), !isMasked(attempt.message) && ` · ${attempt.code}`]);
+		[time(attempt.time), ` · ${formatCount(attempts, 'attempt')}`, !isMasked(attempt.message) && ` · ${attempt.code}`]);
 }
 
-function buttons(item, { part, noun, id, name, consequence }) {
+function buttons(item, { part, noun, id, name, details, consequence }) {
 	const send = (method) => write(method, itemPath(part, id(item)));
 	const discard = () => confirmAndPerform({
 		title: `Discard this ${noun}?`, confirm: 'Discard', danger: true, action: () => send('DELETE'), success: `The ${noun} ${name(item)} was discarded.`,
 		body: [
 			el('p', el('strong', name(item)), ` ${consequence} This cannot be undone.`),
+			facts(details(item)),
 			!isMasked(item.value) && el('pre', JSON.stringify(item.value, null, 2)),
 		],
 	});
