@@ -5,6 +5,7 @@ import { send } from './connection.js';
 import { valueDiff } from './diff.js';
 import { changeItem, commentField, download, sourceName, typeBadge, typeOf } from './parts.js';
 import { codeBlock, dialog, el, field, formatCount, toast } from './ui.js';
+import { inPageWords } from './wording.js';
 
 /** Gives an entry the value of an earlier version, provided that "current" is still its value. */
 export function rollBack(id, version, current) {
@@ -85,7 +86,8 @@ export function exportFile(source) {
 		],
 		action: async (form) => {
 			const format = form.get('format');
-			const file = await send(url('export', source, '', { format }), { blob: true, headers: { Accept: '*/*' }, timeoutMillis: 120_000 });
+			const file = await send(url('export', source, '', { format }), { blob: true, headers: { Accept: '*/*' }, timeoutMillis: 120_000 })
+				.catch((error) => Promise.reject(Object.assign(error, { message: inPageWords(error.message) })));
 			const suffix = (source?.profile === 'default') ? '' : `-${source?.profile}`;
 			download(source ? `${source.application}${suffix}.${format.replace('yaml', 'yml')}` : 'config.zip', file);
 		},

@@ -65,7 +65,7 @@ function open(typing, { title, fields, identify }) {
 	const value = el('textarea.mono', { name: 'value', required: next.secret, value: next.value ?? '', ...LITERAL });
 	const secret = el('input', { type: 'checkbox', checked: next.secret, disabled: !session.secrets && !next.secret, 'aria-describedby': 'secret-hint' });
 	const entered = () => {
-		const { value: _, ...names } = Object.fromEntries(new FormData(value.form));
+		const { value: _, ...names } = Object.fromEntries(new FormData(value.form).entries().map(([name, text]) => [name, text.trim()]));
 		return { ...typing, names, next: { value: withLineBreaksOf(next.value ?? '', value.value), secret: secret.checked } };
 	};
 	const keyWarning = el('.stack', { role: 'status' });

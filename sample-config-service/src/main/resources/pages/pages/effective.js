@@ -1,6 +1,6 @@
 // What an application receives for a profile, and from which source.
 
-import { readEntries } from '../api.js';
+import { read, url } from '../api.js';
 import { load, loaded } from '../load.js';
 import { byKey, keyLink, Listing, matches, sameSource, sourceName, valuePreview } from '../parts.js';
 import { can } from '../session.js';
@@ -11,11 +11,8 @@ export default function effective(source, { query, signal }) {
 	const sources = [...new Set([source.profile, 'default'])].flatMap((profile) =>
 		[...new Set([source.application, 'application'])].map((application) => ({ application, profile })));
 	const readable = sources.filter((it) => it.application === source.application || can('reader', it.application));
-	const candidates = load(signal, async () => {
-		const entries = await Promise.all(readable.map((it) => readEntries(it, signal)));
-		return [...Map.groupBy(entries.flatMap((it) => [...it.values()]), (entry) => entry.key).values()]
-			.map(([winner, ...overridden]) => ({ ...winner, overridden })).sort(byKey);
-	}, (change) => readable.some((it) => sameSource(it, change)));
+	const candidates = load(signal, async () => (await read(url('effective', { application: source.application, profile: source.profile }), signal))
+		.map(({ entry, overridden }) => ({ ...entry, overridden })).sort(byKey), (change) => readable.some((it) => sameSource(it, change)));
 	const listing = new Listing(query);
 	return () => [
 		readable.length < sources.length && banner('info', 'You may not read the keys that all applications share, so they are missing here.'),
@@ -23,7 +20,7 @@ export default function effective(source, { query, signal }) {
 			const found = all.filter((entry) => matches(entry, listing.filter));
 			const { rows, pager } = listing.page(found);
 			return [
-				el('p.muted.small', `The first source that has a key wins: ${readable.map(sourceName).join(', then ')}. Placeholders are not resolved.`),
+				el('p.muted.small', `The first source that has a key or a list wins: ${readable.map(sourceName).join(', then ')}. Placeholders are not resolved.`),
 				card({ key: 'effective', footer: pager },
 					el('.card-toolbar', listing.filterInput('Filter keys and values'), el('span.muted.small', { role: 'status' }, formatCount(found.length, 'key'))),
 					el('.entries', table({
@@ -31,7 +28,8 @@ export default function effective(source, { query, signal }) {
 						columns: [
 							{ label: 'Key', cell: (entry) => keyLink(entry, listing.filter) },
 							{ label: 'Value', class: 'value-cell', cell: (entry) => [valuePreview(entry, listing.filter),
-								entry.overridden.map((other) => el('.overridden', el('s', valuePreview(other)), el('span', `in ${sourceName(other)}`)))] },
+								entry.overridden.map((other) => el('.overridden', el('s', valuePreview(other)),
+									el('span', other.key !== entry.key && `as ${other.key} `, `in ${sourceName(other)}`)))] },
 							{ label: 'Source', class: 'meta', cell: (entry) => badge(sourceName(entry), sameSource(entry, source) && 'info') },
 						],
 					}))),

@@ -6,6 +6,7 @@ import { valueDiff } from '../diff.js';
 import { redraw } from '../events.js';
 import { changeItem, commentField, Listing, LITERAL, sameSource, sourceLink, typeBadge } from '../parts.js';
 import { banner, card, el, emptyState, field, formatCount, formatNumber, pageHeader, toast } from '../ui.js';
+import { inPageWords, OPTIONS } from '../wording.js';
 
 const TIMEOUT_MILLIS = 120_000;
 
@@ -59,6 +60,12 @@ function isZip() {
 	return /\.zip$/i.test(input.file?.name);
 }
 
+/** The profile in a name such as application-prod.yml, or shop-prod.yml if the application is shop. */
+function profileOf(fileName) {
+	const prefix = [`${input.application}-`, 'application-'].find((it) => fileName.startsWith(it));
+	return prefix && fileName.slice(prefix.length).match(/^[\w.-]+(?=( \(\d+\))?\.\w+$)/)?.[0];
+}
+
 /** The import sends the same bytes as its dry run, even if the file changes on disk. */
 async function readContent() {
 	try {
@@ -72,7 +79,8 @@ async function readContent() {
 function send(body, parameters) {
 	const { application, profile, format, replace, secret, only, applications, file } = input;
 	const common = { replace, secret, charset: file ? input.charset : 'UTF-8', ...parameters };
-	const address = isZip() ? url('import', {}, '', { only, applications, ...common }) : url('import', { application, profile }, '', { format, ...common });
+	const address = isZip() ? url('import', {}, '', { only, applications, ...common })
+		: url('import', { application: application.trim(), profile: profile.trim() }, '', { format, ...common });
 	return write('POST', address, { body, headers: { 'Content-Type': 'application/octet-stream' }, timeoutMillis: TIMEOUT_MILLIS });
 }
 
@@ -88,8 +96,9 @@ async function applyPlan({ content, plan: { plan, changes } }, signal) {
 
 function inputForm({ busy, error, plan }, change, onsubmit) {
 	const bound = (name) => ({ id: `import-${name}`, value: input[name], required: true, oninput: ({ target }) => change({ [name]: target.value }), ...LITERAL });
-	const optional = (name, label, placeholder) => field(label, el('input.mono', { ...bound(name), key: name, required: false, placeholder }));
-	const choose = ({ target: { files: [file] } }) => file && change({ file, format: FORMATS[file.name.split('.').at(-1).toLowerCase()] ?? input.format });
+	const optional = (name, placeholder) => field(OPTIONS[name], el('input.mono', { ...bound(name), key: name, required: false, placeholder }));
+	const choose = ({ target: { files: [file] } }) => file && change({ file, charset: '', profile: profileOf(file.name) ?? input.profile,
+		format: FORMATS[file.name.split('.').at(-1).toLowerCase()] ?? input.format });
 	return el('form.card.card-body.stack', { onsubmit },
 		input.file ? el('.chosen-file', { key: 'file' }, el('span.key', input.file.name), el('button.small', { type: 'button', onclick: () => change({ file: null }) }, 'Remove file')) : [
 			field('File', el('input', { id: 'import-file', type: 'file', accept: '.properties,.yml,.yaml,.json,.zip', onchange: choose })),
@@ -99,13 +108,13 @@ function inputForm({ busy, error, plan }, change, onsubmit) {
 			field('Application', el('input.mono', { ...bound('application'), placeholder: 'shop' })), field('Profile', el('input.mono', bound('profile'))),
 			field('Format', el('select', { id: 'import-format', onchange: ({ target }) => change({ format: target.value }) }, formatOptions(input.format)))),
 		el('details', el('summary', 'More options'), el('.field-row',
-			optional('secret', 'Keys to store as secrets', '*.password,*.token'),
-			input.file && optional('charset', 'Charset of properties files', 'ISO-8859-1'),
-			isZip() && [optional('only', 'Only these applications', 'shop,billing-*'), optional('applications', 'Applications with a hyphen', 'order-service')])),
+			optional('secret', '*.password,*.token'),
+			input.file && optional('charset', 'ISO-8859-1'),
+			isZip() && [optional('only', 'shop,billing-*'), optional('applications', 'order-service')])),
 		el('.spread', { key: 'submit' },
 			el('label.check', el('input', { type: 'checkbox', checked: input.replace, onchange: ({ target }) => change({ replace: target.checked }) }), 'Delete keys that are not in the file'),
 			el('button', { class: !plan && 'primary', 'aria-disabled': Boolean(busy) }, (busy && !plan) ? 'Running…' : 'Dry run')),
-		el('.stack', { key: 'error', role: 'alert' }, error && banner('danger', error.outcomeUnknown ? 'The server did not answer, or the file is too large. Nothing was changed.' : error.message)));
+		el('.stack', { key: 'error', role: 'alert' }, error && banner('danger', error.outcomeUnknown ? 'The server did not answer, or the file is too large. Nothing was changed.' : inPageWords(error.message))));
 }
 
 function planView({ plan: { changes, warnings, unchanged }, listing, busy, applyError }, onsubmit) {
@@ -113,7 +122,7 @@ function planView({ plan: { changes, warnings, unchanged }, listing, busy, apply
 	const { rows, pager } = listing.page(changes);
 	return [
 		warnings.length > 0 && banner('warn', el('strong', formatCount(warnings.length, 'warning')), el('ul.warnings',
-			warnings.slice(0, LISTED_WARNINGS).map(({ file, key, message }) => el('li', file && `${file}: `, key && [el('code', key), ': '], message)),
+			warnings.slice(0, LISTED_WARNINGS).map(({ file, key, message }) => el('li', file && `${file}: `, key && [el('code', key), ': '], inPageWords(message))),
 			warnings.length > LISTED_WARNINGS && el('li', `And ${formatNumber(warnings.length - LISTED_WARNINGS)} more`))),
 		card({ title: 'Result of the dry run', footer: pager,
 			description: `${count('created')} to add, ${count('updated')} to change, ${count('deleted')} to delete, ${formatNumber(unchanged)} unchanged. Nothing has been saved.` },
@@ -121,7 +130,7 @@ function planView({ plan: { changes, warnings, unchanged }, listing, busy, apply
 		changes.length > 0 && el('form.card.card-body.stack.tight', { onsubmit },
 			el('.submit-row', commentField({ value: input.comment, oninput: ({ target }) => input.comment = target.value }),
 				el('button.primary', { 'aria-disabled': Boolean(busy) }, busy ? 'Importing…' : `Import ${formatCount(changes.length, 'change')}`)),
-			el('.stack', { key: 'error', role: 'alert' }, applyError && banner('danger', applyError.message))),
+			el('.stack', { key: 'error', role: 'alert' }, applyError && banner('danger', inPageWords(applyError.message)))),
 	];
 }
 

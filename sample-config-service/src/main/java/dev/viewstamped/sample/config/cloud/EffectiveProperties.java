@@ -12,7 +12,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 import dev.viewstamped.sample.config.cloud.CloudEnvironment.PropertySource;
-import dev.viewstamped.sample.config.store.Names;
+import dev.viewstamped.sample.config.store.Overrides;
 import dev.viewstamped.sample.config.web.ApiException;
 import org.jspecify.annotations.Nullable;
 
@@ -33,20 +33,22 @@ final class EffectiveProperties {
 
 	private final Map<String, String> values = new LinkedHashMap<>();
 
+	private final Map<Object, String> keysByName = new HashMap<>();
+
 	private final Set<String> secretKeys = new HashSet<>();
 
 	/**
-	 * Merge property sources. As in Spring Boot, a list is taken entirely from the
-	 * highest-precedence source that defines any of its elements.
+	 * Merge property sources.
 	 * @param sources the sources, highest precedence first
 	 */
 	EffectiveProperties(List<PropertySource> sources) {
-		Map<String, PropertySource> owners = new HashMap<>();
+		Overrides overrides = new Overrides();
 		for (PropertySource source : sources) {
+			Map<String, String> overridden = overrides.add(source.source().keySet());
 			source.source().forEach((key, value) -> {
-				String property = Names.withoutIndex(key);
-				if (owners.computeIfAbsent(property, (unowned) -> source) == source) {
+				if (!overridden.containsKey(key)) {
 					this.values.put(key, value);
+					this.keysByName.putIfAbsent(Overrides.nameOf(key), key);
 					if (source.secretKeys().contains(key)) {
 						this.secretKeys.add(key);
 					}
@@ -103,7 +105,9 @@ final class EffectiveProperties {
 			}
 		}
 
-		private @Nullable String substitute(String key, String name) {
+		private @Nullable String substitute(String key, String placeholder) {
+			String name = EffectiveProperties.this.values.containsKey(placeholder) ? placeholder
+					: EffectiveProperties.this.keysByName.getOrDefault(Overrides.nameOf(placeholder), placeholder);
 			String value = EffectiveProperties.this.values.get(name);
 			this.substitutedCharacters += name.length() + ((value != null) ? value.length() : 0);
 			if (this.substitutedCharacters > MAX_SUBSTITUTED_CHARACTERS) {

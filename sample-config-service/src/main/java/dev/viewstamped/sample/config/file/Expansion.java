@@ -1,5 +1,7 @@
 package dev.viewstamped.sample.config.file;
 
+import java.util.LongSummaryStatistics;
+
 import org.springframework.http.HttpStatus;
 
 /**
@@ -7,6 +9,8 @@ import org.springframework.http.HttpStatus;
  * several profiles can all make that much larger than the upload.
  */
 final class Expansion {
+
+	private static final int LONG_LINE = 10_000;
 
 	private final ImportProperties limits;
 
@@ -38,6 +42,23 @@ final class Expansion {
 		if (this.values + values > this.limits.maxValues()) {
 			throw position.refuse(HttpStatus.CONTENT_TOO_LARGE,
 					"the import has more than %s values (config.import.max-values)".formatted(this.limits.maxValues()));
+		}
+	}
+
+	/**
+	 * Check a YAML file before it is parsed, which takes very long for very long lines.
+	 * @param exported whether the file may take several revisions, so that each line
+	 * counts by itself
+	 */
+	void requireShortLines(String text, boolean exported, Position position) {
+		LongSummaryStatistics lines = text.lines()
+			.mapToLong(String::length)
+			.filter((length) -> length > LONG_LINE)
+			.summaryStatistics();
+		if ((exported ? lines.getMax() : lines.getSum()) > this.limits.maxLineLength().toBytes()) {
+			throw position.refuse(HttpStatus.CONTENT_TOO_LARGE,
+					"its longest lines have more than %s characters (config.import.max-line-length). Shorten their values"
+						.formatted(this.limits.maxLineLength().toBytes()));
 		}
 	}
 

@@ -47,7 +47,7 @@ final class ExportedFiles {
 		String comment = nameOf(listing).toComment();
 		String text = switch (format) {
 			case PROPERTIES -> properties(comment, values);
-			case YAML -> comment + nestedOr(format, values, () -> flatYaml(values));
+			case YAML -> nestedOr(format, comment, values, () -> flatYaml(values));
 			case JSON -> json(values);
 		};
 		return text.getBytes(StandardCharsets.UTF_8);
@@ -79,15 +79,15 @@ final class ExportedFiles {
 						"An import would not read the key '" + key + "' back from a JSON file. Use format=yaml");
 			}
 		}
-		return nestedOr(PropertyFormat.JSON, values, () -> JsonMapper.shared().writeValueAsString(values)) + "\n";
+		return nestedOr(PropertyFormat.JSON, "", values, () -> JsonMapper.shared().writeValueAsString(values)) + "\n";
 	}
 
 	/**
 	 * Nested keys are easier to read, but some keys and values survive only in a flat
 	 * file.
 	 */
-	private String nestedOr(PropertyFormat format, Map<String, String> values, Supplier<String> flat) {
-		String nested = format.write(values, false);
+	private String nestedOr(PropertyFormat format, String comment, Map<String, String> values, Supplier<String> flat) {
+		String nested = comment + format.write(values, false);
 		Map<String, String> read = new LinkedHashMap<>();
 		try {
 			new FileParser(new Expansion(this.limits), null, (warning) -> {
@@ -95,9 +95,9 @@ final class ExportedFiles {
 				.forEach((document) -> document.forEach((key, property) -> read.put(key, property.value())));
 		}
 		catch (ApiException ex) {
-			return flat.get();
+			return comment + flat.get();
 		}
-		return List.copyOf(read.entrySet()).equals(List.copyOf(values.entrySet())) ? nested : flat.get();
+		return List.copyOf(read.entrySet()).equals(List.copyOf(values.entrySet())) ? nested : comment + flat.get();
 	}
 
 	private static String flatYaml(Map<String, String> values) {

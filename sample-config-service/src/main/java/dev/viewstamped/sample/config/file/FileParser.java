@@ -12,16 +12,18 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Properties;
 import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
-import dev.viewstamped.sample.config.store.Names;
+
 import dev.viewstamped.sample.config.store.InvalidNameException;
+import dev.viewstamped.sample.config.store.Names;
 import dev.viewstamped.sample.config.web.ApiException;
+import org.jspecify.annotations.Nullable;
 import org.yaml.snakeyaml.constructor.DuplicateKeyException;
 import org.yaml.snakeyaml.error.MarkedYAMLException;
 import org.yaml.snakeyaml.error.YAMLException;
@@ -31,6 +33,7 @@ import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
 import tools.jackson.core.TokenStreamLocation;
 import tools.jackson.databind.json.JsonMapper;
+
 import org.springframework.boot.env.PropertiesPropertySourceLoader;
 import org.springframework.boot.env.YamlPropertySourceLoader;
 import org.springframework.boot.origin.OriginLookup;
@@ -82,8 +85,11 @@ final class FileParser {
 	 * @throws ApiException if the file is not valid
 	 */
 	List<Map<String, Property>> parse(@Nullable String file, PropertyFormat format, byte[] content) {
-		String text = decode(file, content,
-				(format == PropertyFormat.PROPERTIES) ? charsetOfProperties(file, content) : StandardCharsets.UTF_8);
+		String text = decode(file, content, charsetOfMark(content).orElseGet(() -> (format == PropertyFormat.PROPERTIES)
+				? charsetOfProperties(file, content) : StandardCharsets.UTF_8));
+		if (format == PropertyFormat.YAML) {
+			this.expansion.requireShortLines(text, SourceName.ofComment(content).isPresent(), Position.of(file));
+		}
 		if (APOLLO_ITEMS.matcher(text).lookingAt()) {
 			throw Position.of(file)
 				.invalid("this is a JSON list of items, as Apollo exports a namespace. "
@@ -110,14 +116,21 @@ final class FileParser {
 		}
 	}
 
+	/**
+	 * Return the charset that the byte order mark of a file names, if it has one.
+	 */
+	static Optional<Charset> charsetOfMark(byte[] content) {
+		return Stream.of(StandardCharsets.UTF_8, StandardCharsets.UTF_16BE, StandardCharsets.UTF_16LE)
+			.filter((charset) -> new String(content, 0, Math.min(content.length, 4), charset)
+				.startsWith(BYTE_ORDER_MARK))
+			.findFirst();
+	}
+
 	private Charset charsetOfProperties(@Nullable String file, byte[] content) {
 		if (this.charset != null) {
 			return this.charset;
 		}
 		String utf8 = new String(content, StandardCharsets.UTF_8);
-		if (utf8.startsWith(BYTE_ORDER_MARK)) {
-			return StandardCharsets.UTF_8;
-		}
 		if (utf8.length() != content.length && utf8.indexOf('\uFFFD') == -1) {
 			this.warnings.accept(new Warning(file, null, "The file looks like UTF-8, but is read as ISO-8859-1, as "
 					+ "Spring Boot and the Config Server read it. Add charset=UTF-8 to read it as UTF-8"));

@@ -16,6 +16,8 @@ import org.springframework.util.unit.DataSize;
  * @param maxValues Number of values, lists and maps after YAML aliases have been
  * expanded.
  * @param maxDepth Number of nested maps and lists.
+ * @param maxLineLength Length of all lines of a YAML file that have more than 10,000
+ * characters.
  * @param legacyKey The Config Server's symmetric 'encrypt.key', which decrypts its
  * '{cipher}' values.
  * @param legacySalt The Config Server's 'encrypt.salt', in hexadecimal.
@@ -23,7 +25,8 @@ import org.springframework.util.unit.DataSize;
 @ConfigurationProperties("config.import")
 record ImportProperties(@DefaultValue("8MB") DataSize maxSize, @DefaultValue("32MB") DataSize maxExpandedSize,
 		@DefaultValue("10000") int maxFiles, @DefaultValue("100000") int maxValues, @DefaultValue("40") int maxDepth,
-		@Nullable String legacyKey, @DefaultValue("deadbeef") String legacySalt) {
+		@DefaultValue("1MB") DataSize maxLineLength, @Nullable String legacyKey,
+		@DefaultValue("deadbeef") String legacySalt) {
 
 	private static final long MAX_BYTES = DataSize.ofGigabytes(1).toBytes();
 

@@ -18,6 +18,7 @@ import java.util.function.Predicate;
 
 import dev.viewstamped.sample.config.store.FindSources;
 import dev.viewstamped.sample.config.store.Names;
+import dev.viewstamped.sample.config.store.Overrides;
 import dev.viewstamped.sample.config.web.ApiException;
 import org.jspecify.annotations.Nullable;
 
@@ -113,6 +114,29 @@ final class ImportedFiles {
 				documentsOf(new SourceName(source.application(), profile)).push(document);
 			}
 		}
+		requireProfilesLast(parsed);
+	}
+
+	/**
+	 * Spring Boot prefers the later document, whereas a client prefers the profile.
+	 */
+	private void requireProfilesLast(List<Map<String, Property>> documents) {
+		Overrides later = new Overrides();
+		for (Map<String, Property> document : documents.reversed()) {
+			if (document.values().stream().noneMatch(this.activated::contains)) {
+				later.add(document.keySet());
+				continue;
+			}
+			String key = later.of(document.keySet()).keySet().stream().findFirst().orElse(null);
+			if (key != null) {
+				throw Objects.requireNonNull(document.get(key))
+					.position()
+					.invalid(
+							("the key '%s' is set for a profile, and again in a later document for all profiles. Spring Boot would use the later value, "
+									+ "but a client the profile's. Delete the key here, or move this document to the end")
+								.formatted(key));
+			}
+		}
 	}
 
 	private Deque<Map<String, Property>> documentsOf(SourceName source) {
@@ -120,19 +144,19 @@ final class ImportedFiles {
 	}
 
 	/**
-	 * As in Spring Boot, a list is overridden as a whole, and the keys of a document come
-	 * before those of the documents that it overrides.
+	 * As in Spring Boot, the keys of a document come before those of the documents that
+	 * it overrides.
 	 */
 	private static Map<String, Property> merge(Deque<Map<String, Property>> documents) {
 		Map<String, Property> entries = new LinkedHashMap<>();
-		Set<String> overridden = new HashSet<>();
+		Overrides overrides = new Overrides();
 		for (Map<String, Property> document : documents) {
+			Map<String, String> overridden = overrides.add(document.keySet());
 			document.forEach((key, property) -> {
-				if (!overridden.contains(Names.withoutIndex(key))) {
+				if (!overridden.containsKey(key)) {
 					entries.put(key, property);
 				}
 			});
-			document.keySet().forEach((key) -> overridden.add(Names.withoutIndex(key)));
 		}
 		return entries;
 	}

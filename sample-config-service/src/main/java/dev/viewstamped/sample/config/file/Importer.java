@@ -33,7 +33,7 @@ import dev.viewstamped.sample.config.store.Imports.Imported;
 import dev.viewstamped.sample.config.store.Imports.Replaced;
 import dev.viewstamped.sample.config.store.Imports.SourceContent;
 import dev.viewstamped.sample.config.store.KeyChange;
-import dev.viewstamped.sample.config.store.Names;
+import dev.viewstamped.sample.config.store.Overrides;
 import dev.viewstamped.sample.config.web.ApiException;
 import dev.viewstamped.sample.config.web.HttpOperations;
 import jakarta.servlet.http.HttpServletRequest;
@@ -185,9 +185,13 @@ class Importer {
 			List<Warning> warnings) {
 		LinkedHashMap<String, String> texts = new LinkedHashMap<>();
 		Map<String, String> encryptionKeys = new HashMap<>();
+		Set<Object> storedSecrets = stored.values()
+			.stream()
+			.filter((entry) -> entry.content().secret())
+			.map((entry) -> Overrides.nameOf(entry.key()))
+			.collect(Collectors.toSet());
 		properties.forEach((key, property) -> {
 			EntryId id = source.entry(key);
-			ConfigEntry current = stored.get(key);
 			Content content;
 			if (CipherValues.isExportedSecret(property)) {
 				content = this.cipherValues.exportedSecret(id, property);
@@ -195,7 +199,7 @@ class Importer {
 			else if (CipherValues.isLegacySecret(property)) {
 				content = encryptor.encrypt(id, this.cipherValues.legacySecret(id, property));
 			}
-			else if ((current != null && current.content().secret())
+			else if (storedSecrets.contains(Overrides.nameOf(key))
 					|| options.secretPatterns().stream().anyMatch((pattern) -> matches(pattern, key))) {
 				content = encryptor.encrypt(id, CipherValues.plainValue(property));
 			}
@@ -210,9 +214,6 @@ class Importer {
 				warnings.add(changedValue(key, property, content.secret()));
 			}
 		});
-		if (!options.replaces()) {
-			warnAboutLongerLists(source, properties.keySet(), stored.keySet(), warnings);
-		}
 		return new SourceContent(source.application(), source.profile(), texts, encryptionKeys);
 	}
 
@@ -233,19 +234,6 @@ class Importer {
 			.forEach((id) -> warnings.add(new Warning(null, id.key(),
 					"The key keeps its value, but moves so that '%s/%s' has the order of the file"
 						.formatted(id.application(), id.profile()))));
-	}
-
-	private static void warnAboutLongerLists(SourceName source, Set<String> imported, Set<String> stored,
-			List<Warning> warnings) {
-		Set<String> names = imported.stream().map(Names::withoutIndex).collect(Collectors.toSet());
-		stored.stream()
-			.filter((key) -> !imported.contains(key))
-			.map(Names::withoutIndex)
-			.filter(names::contains)
-			.distinct()
-			.forEach((list) -> warnings.add(new Warning(null, list,
-					"The list in '%s' keeps stored elements that the file lacks. Use replace=true to delete them"
-						.formatted(source))));
 	}
 
 	private static void warnAboutUnusedPatterns(ImportOptions options, List<SourceContent> contents,

@@ -71,7 +71,7 @@ final class RevisionSize {
 			changeRoom -= changeBytes;
 		}
 		return parts.stream()
-			.map((changes) -> new ApplyChanges("import", changes, command.comment(), command.author(), null))
+			.map((changes) -> new ApplyChanges(ApplyChanges.IMPORT, changes, command.comment(), command.author(), null))
 			.toList();
 	}
 

@@ -20,7 +20,8 @@ record SourceName(String application, String profile) implements Comparable<Sour
 
 	private static final String COMMENT_PREFIX = "# source: ";
 
-	private static final Pattern COMMENT = Pattern.compile(COMMENT_PREFIX + "([^/\\r\\n]{1,500})/([^/\\r\\n]{1,500})");
+	private static final Pattern COMMENT = Pattern
+		.compile("\uFEFF?" + COMMENT_PREFIX + "([^/\\r\\n]{1,500})/([^/\\r\\n]{1,500})");
 
 	/**
 	 * Create a name from the names in a request.
@@ -40,7 +41,8 @@ record SourceName(String application, String profile) implements Comparable<Sour
 	 * Return the source that the first line of an exported file names.
 	 */
 	static Optional<SourceName> ofComment(byte[] file) {
-		Matcher comment = COMMENT.matcher(new String(file, StandardCharsets.UTF_8));
+		Matcher comment = COMMENT
+			.matcher(new String(file, FileParser.charsetOfMark(file).orElse(StandardCharsets.UTF_8)));
 		return comment.lookingAt() ? Optional.of(new SourceName(comment.group(1), comment.group(2))) : Optional.empty();
 	}
 

@@ -70,8 +70,8 @@ class AuthenticatedAccessConfiguration {
 			http.httpBasic((basic) -> basic.authenticationEntryPoint(flow));
 			http.formLogin((form) -> form.loginPage(SignInFlow.LOGIN).successHandler(flow).failureHandler(flow));
 		}
-		http.logout((logout) -> logout.addLogoutHandler(sessions).logoutSuccessHandler(flow));
-		http.exceptionHandling((errors) -> errors.authenticationEntryPoint(flow).accessDeniedHandler(refusals));
+		http.logout((logout) -> logout.logoutSuccessHandler(flow));
+		http.exceptionHandling((errors) -> errors.authenticationEntryPoint(flow).accessDeniedHandler(flow));
 		http.csrf((csrf) -> csrf.csrfTokenRepository(new CookieCsrfTokenRepository())
 			.requireCsrfProtectionMatcher(needsCsrfToken(sessions)));
 		withoutHttpSessions(http);

@@ -23,7 +23,6 @@ import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
-import org.jspecify.annotations.Nullable;
 
 import org.springframework.security.authentication.UsernamePasswordAuthenticationToken;
 import org.springframework.security.core.Authentication;
@@ -31,7 +30,6 @@ import org.springframework.security.core.authority.AuthorityUtils;
 import org.springframework.security.core.context.SecurityContextHolder;
 import org.springframework.security.core.context.SecurityContextImpl;
 import org.springframework.security.core.token.Sha512DigestUtils;
-import org.springframework.security.web.authentication.logout.LogoutHandler;
 import org.springframework.web.filter.OncePerRequestFilter;
 
 /**
@@ -39,7 +37,7 @@ import org.springframework.web.filter.OncePerRequestFilter;
  * replicated HTTP sessions, which need a quorum: an operator needs the console most when
  * there is none. It also keeps credentials out of backups.
  */
-class BrowserSessions implements LogoutHandler {
+class BrowserSessions {
 
 	private static final String COOKIE = "config-session";
 
@@ -164,21 +162,16 @@ class BrowserSessions implements LogoutHandler {
 		return ((Number) session.getClaim(START)).longValue();
 	}
 
-	@Override
-	public void logout(HttpServletRequest request, HttpServletResponse response,
-			@Nullable Authentication authentication) {
+	/**
+	 * End the session of a request, for all copies of its cookie.
+	 * @throws VrException if the group has not confirmed that. The browser then keeps the
+	 * cookie, so that it can try again
+	 */
+	void close(HttpServletRequest request, HttpServletResponse response) {
+		this.cookies.read(COOKIE, request)
+			.ifPresent((session) -> this.fullState
+				.makeRoomFor(() -> this.signOuts.signOut(session.getSubject(), startMillis(session), this.timeout)));
 		this.cookies.delete(COOKIE, request, response);
-		this.cookies.read(COOKIE, request).ifPresent((session) -> {
-			try {
-				this.fullState
-					.makeRoomFor(() -> this.signOuts.signOut(session.getSubject(), startMillis(session), this.timeout));
-			}
-			catch (VrException ex) {
-				logger.warn(session.getSubject()
-						+ " has signed out, but a copy of the cookie may stay valid until it expires: "
-						+ ex.getMessage());
-			}
-		});
 	}
 
 }

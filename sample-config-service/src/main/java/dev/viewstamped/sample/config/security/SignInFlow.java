@@ -3,6 +3,7 @@ package dev.viewstamped.sample.config.security;
 import java.util.List;
 import java.util.regex.Pattern;
 
+import dev.viewstamped.VrException;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import org.apache.commons.logging.Log;
@@ -12,10 +13,12 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpHeaders;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.MediaType;
+import org.springframework.security.access.AccessDeniedException;
 import org.springframework.security.authentication.BadCredentialsException;
 import org.springframework.security.core.Authentication;
 import org.springframework.security.core.AuthenticationException;
 import org.springframework.security.web.AuthenticationEntryPoint;
+import org.springframework.security.web.access.AccessDeniedHandler;
 import org.springframework.security.web.authentication.AuthenticationFailureHandler;
 import org.springframework.security.web.authentication.AuthenticationSuccessHandler;
 import org.springframework.security.web.authentication.logout.LogoutSuccessHandler;
@@ -24,8 +27,8 @@ import org.springframework.security.web.authentication.logout.LogoutSuccessHandl
  * Decides where a caller goes before and after signing in: a browser to the sign-in page
  * and back, and everyone else to a 401.
  */
-class SignInFlow implements AuthenticationEntryPoint, AuthenticationSuccessHandler, AuthenticationFailureHandler,
-		LogoutSuccessHandler {
+class SignInFlow implements AuthenticationEntryPoint, AccessDeniedHandler, AuthenticationSuccessHandler,
+		AuthenticationFailureHandler, LogoutSuccessHandler {
 
 	static final String LOGIN = "/login";
 
@@ -72,10 +75,8 @@ class SignInFlow implements AuthenticationEntryPoint, AuthenticationSuccessHandl
 
 	@Override
 	public void commence(HttpServletRequest request, HttpServletResponse response, AuthenticationException ex) {
-		String path = request.getRequestURI().substring(request.getContextPath().length());
-		if (!CrossSiteFilter.isWrite(request) && PAGE.matcher(path).matches()
-				&& String.valueOf(request.getHeader(HttpHeaders.ACCEPT)).contains(MediaType.TEXT_HTML_VALUE)) {
-			redirect(LOGIN + targetQuery(path), request, response);
+		if (opensPage(request)) {
+			redirect(LOGIN + targetQuery(pathOf(request)), request, response);
 			return;
 		}
 		// A challenge would make the browser ask for a password on top of our own pages
@@ -87,6 +88,31 @@ class SignInFlow implements AuthenticationEntryPoint, AuthenticationSuccessHandl
 				HttpStatus.UNAUTHORIZED, (request.getHeader(HttpHeaders.AUTHORIZATION) != null)
 						? "The credentials are not valid" : "Sign in, or send credentials in the Authorization header",
 				request, response);
+	}
+
+	@Override
+	public void handle(HttpServletRequest request, HttpServletResponse response, AccessDeniedException ex) {
+		if (opensPage(request)) {
+			redirect(LOGIN + targetQuery(pathOf(request)) + "&denied", request, response);
+		}
+		else if (pathOf(request).equals(LOGIN) && acceptsHtml(request)) {
+			redirect(LOGIN + targetQuery(target(request)) + "&expired", request, response);
+		}
+		else {
+			this.refusals.handle(request, response, ex);
+		}
+	}
+
+	private static boolean opensPage(HttpServletRequest request) {
+		return !CrossSiteFilter.isWrite(request) && PAGE.matcher(pathOf(request)).matches() && acceptsHtml(request);
+	}
+
+	private static boolean acceptsHtml(HttpServletRequest request) {
+		return String.valueOf(request.getHeader(HttpHeaders.ACCEPT)).contains(MediaType.TEXT_HTML_VALUE);
+	}
+
+	private static String pathOf(HttpServletRequest request) {
+		return request.getRequestURI().substring(request.getContextPath().length());
 	}
 
 	@Override
@@ -109,7 +135,16 @@ class SignInFlow implements AuthenticationEntryPoint, AuthenticationSuccessHandl
 	@Override
 	public void onLogoutSuccess(HttpServletRequest request, HttpServletResponse response,
 			@Nullable Authentication authentication) {
-		redirect(LOGIN + "?logout", request, response);
+		try {
+			this.sessions.close(request, response);
+			redirect(LOGIN + "?logout", request, response);
+		}
+		catch (VrException ex) {
+			logger.warn("A sign-out failed: " + ex.getMessage());
+			this.refusals.send(HttpStatus.SERVICE_UNAVAILABLE,
+					"You are still signed in, because the group has not confirmed your sign-out. Sign out again later",
+					request, response);
+		}
 	}
 
 	/**

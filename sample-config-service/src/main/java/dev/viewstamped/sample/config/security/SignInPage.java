@@ -81,6 +81,13 @@ class SignInPage extends OncePerRequestFilter {
 		if (request.getParameter("failed") != null) {
 			return banner("danger", "Signing in has failed. Try again, or ask an operator to look at the log.");
 		}
+		if (request.getParameter("expired") != null) {
+			return banner("warn", "The form had expired. Sign in again.");
+		}
+		if (request.getParameter("denied") != null) {
+			return banner("warn",
+					"Only an operator of the whole service may open that page. Go back, or sign in as another user.");
+		}
 		return (request.getParameter("logout") != null) ? banner("ok", "You have signed out.") : "";
 	}
 

@@ -21,4 +21,7 @@ public record ApplyChanges(String action, List<Change> changes, @Nullable String
 	/** Calls with different values of this header do not share idempotency keys. */
 	public static final String SCOPE_HEADER = "http-method";
 
+	/** The action of an import. */
+	public static final String IMPORT = "import";
+
 }

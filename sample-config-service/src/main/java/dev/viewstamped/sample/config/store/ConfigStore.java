@@ -70,6 +70,9 @@ class ConfigStore {
 		if (!conflicts.isEmpty()) {
 			return ChangeResult.refused(conflicts);
 		}
+		// An import replaces whole lists, but a large one takes several commands
+		ListCheck lists = new ListCheck(this.entries,
+				command.action().equals(ApplyChanges.IMPORT) ? List.of() : command.changes());
 		List<KeyChange> applied = new ArrayList<>();
 		for (Change change : command.changes()) {
 			ConfigEntry current = get(change.id());
@@ -80,6 +83,7 @@ class ConfigStore {
 				applied.add(remove(current, command));
 			}
 		}
+		lists.requireNoGaps();
 		if (!applied.isEmpty()) {
 			applied.forEach((change) -> this.revisions.put(EntryId.prefix(change.application(), change.profile()),
 					this.context.opNumber()));

@@ -45,8 +45,8 @@ public class Imports {
 			return new Imported(current.latestRevision(), ChangeResult.refused(conflicts));
 		}
 		List<Change> changes = command.differencesFrom(current).stream().map(Difference::change).toList();
-		return new Imported(current.latestRevision(),
-				this.store.apply(new ApplyChanges("import", changes, command.comment(), command.author(), null)));
+		return new Imported(current.latestRevision(), this.store
+			.apply(new ApplyChanges(ApplyChanges.IMPORT, changes, command.comment(), command.author(), null)));
 	}
 
 	/**
@@ -70,7 +70,8 @@ public class Imports {
 	 * revision.
 	 *
 	 * @param sources the content of the sources
-	 * @param replace whether to delete the other entries of these sources
+	 * @param replace whether to delete all other entries of these sources, and not only
+	 * those that the given ones override
 	 * @param expectedRevision the revision that the latest change to any of these sources
 	 * must have, or {@code null} for no condition
 	 * @param comment the writer's comment, if any
@@ -114,10 +115,14 @@ public class Imports {
 				SourceContent source = this.sources.get(i);
 				ConfigListing stored = current.listings().get(i);
 				Set<String> imported = source.texts().keySet();
+				Overrides overrides = new Overrides();
+				overrides.add(imported);
+				Set<String> replaced = this.replace ? stored.entries().keySet()
+						: overrides.of(stored.entries().keySet()).keySet();
 				Map<String, Long> positions = Positions.of(imported,
 						stored.inOrder()
 							.stream()
-							.filter((entry) -> !this.replace || imported.contains(entry.key()))
+							.filter((entry) -> !replaced.contains(entry.key()) || imported.contains(entry.key()))
 							.toList());
 				SortedSet<String> keys = new TreeSet<>(imported);
 				keys.addAll(stored.entries().keySet());
@@ -125,7 +130,7 @@ public class Imports {
 					EntryId id = new EntryId(source.application(), source.profile(), key);
 					ConfigEntry entry = stored.entries().get(key);
 					Content previous = (entry != null) ? entry.content() : null;
-					Content next = (this.replace || imported.contains(key)) ? source.get(key) : previous;
+					Content next = (replaced.contains(key) || imported.contains(key)) ? source.get(key) : previous;
 					long position = positions.getOrDefault(key, 0L);
 					Precondition unchanged = Precondition.atRevision((entry != null) ? entry.revision() : 0);
 					if (entry == null || !entry.content().equals(next) || entry.position() != position) {

@@ -2,6 +2,7 @@ package dev.viewstamped.sample.config.store;
 
 import java.nio.charset.StandardCharsets;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * Validates application names, profile names and keys.
@@ -58,6 +59,14 @@ public final class Names {
 	 */
 	public static String withoutIndex(String key) {
 		return INDEX.split(key, 2)[0];
+	}
+
+	/**
+	 * Return the part of a key before each of its indexes, such as {@code a} and
+	 * {@code a[0].b} for {@code a[0].b[1]}.
+	 */
+	static Stream<String> beforeEachIndex(String key) {
+		return INDEX.matcher(key).results().map((index) -> key.substring(0, index.start()));
 	}
 
 	private static String abbreviate(String name) {

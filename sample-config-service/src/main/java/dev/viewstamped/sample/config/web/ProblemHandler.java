@@ -85,6 +85,11 @@ class ProblemHandler extends ResponseEntityExceptionHandler {
 
 	@ExceptionHandler
 	@Nullable ResponseEntity<Object> failed(CommandFailedException ex, WebRequest request) {
+		if (ex.getCode().equals("changes-too-large")) {
+			return problem(ex, HttpStatus.CONTENT_TOO_LARGE,
+					"The request changes more keys than fit into one revision with this heap. Nothing was changed. Split it into several",
+					request);
+		}
 		return switch (ex.getCause()) {
 			case RefusedChangeException cause -> problem(ex, HttpStatus.CONFLICT, cause.getMessage(), request);
 			case UnknownRevisionException unknown -> unknownRevision(unknown, request);

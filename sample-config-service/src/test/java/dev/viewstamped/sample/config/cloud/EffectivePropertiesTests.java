@@ -34,7 +34,13 @@ class EffectivePropertiesTests {
 	}
 
 	@Test
+	void placeholderFindsAnotherSpelling() {
+		assertThat(resolve(Map.of("maxSize", "2", "limit", "${max-size}"))).containsEntry("limit", "2");
+	}
+
+	@Test
 	void mapIsMerged() {
+		assertThat(merge(Map.of("a[404]", "1", "a.名", "1"), Map.of("a[500]", "2", "a.前", "2"))).hasSize(4);
 		assertThat(merge(Map.of("a[/x]", "1"), Map.of("a[/x]", "2", "a[/y]", "2")))
 			.isEqualTo(Map.of("a[/x]", "1", "a[/y]", "2"));
 	}

@@ -258,12 +258,36 @@ class ImportControllerTests {
 	}
 
 	@Test
-	void charsetOfTheRequestAppliesAndLeftoverListElementsAreShown() throws Exception {
+	void charsetOfTheRequestAppliesAndAStoredListIsReplaced() throws Exception {
 		post("/i-list/prod?format=yaml", "hosts: [a, b]");
 		JsonNode report = ok(
 				post("/i-list/prod?format=properties", "hosts[0]=é", "Content-Type", "text/plain;charset=UTF-8"));
-		assertThat(changes(report)).containsExactly("updated hosts[0] a>é");
-		assertThat(report.at("/warnings/0/message").asString()).contains("replace=true");
+		assertThat(changes(report)).containsExactly("updated hosts[0] a>é", "deleted hosts[1] b>");
+	}
+
+	@Test
+	void otherSpellingReplacesAStoredKeyAndStaysASecret() throws Exception {
+		post("/i-spelling/prod?format=yaml&secret=api-key", "api-key: old");
+		ok(post("/i-spelling/prod?format=yaml", "apiKey: " + SECRET));
+		assertThat(stored("i-spelling")).containsOnlyKeys("apiKey");
+		assertThat(revealed("i-spelling")).containsExactly(SECRET);
+	}
+
+	@Test
+	void changeMustNotLeaveAGapInAList() throws Exception {
+		post("/i-gap/prod?format=yaml", "{hosts: [a, b, c], errors: {404: a, 500: b}}");
+		String path = "/api/v1/configs/i-gap/prod/";
+		assertRefused(this.http.delete(path + "hosts%5B1%5D"), 409, "would lack the element [1]");
+		assertRefused(this.http.delete(path + "hosts%5B0%5D"), 409, "would lack the element [0]");
+		assertRefused(this.http.put(path + "hosts%5B4%5D", "e"), 409, "would lack the element [3]");
+		this.http.delete(path + "hosts%5B2%5D");
+		this.http.delete(path + "errors%5B404%5D");
+		assertThat(stored("i-gap")).containsOnlyKeys("hosts[0]", "hosts[1]", "errors[500]");
+	}
+
+	@Test
+	void hugeYamlValueIsRefusedBeforeItIsParsed() throws Exception {
+		assertRefused(post("/i-value/prod?format=yaml", "a: " + "x".repeat(7_000_000)), 413, "max-line-length");
 	}
 
 	@ParameterizedTest

@@ -1,9 +1,11 @@
 package dev.viewstamped.sample.config.file;
 
+import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 
 import dev.viewstamped.sample.config.web.ApiException;
@@ -126,12 +128,27 @@ class ImportedFilesTests {
 		ImportedFiles files = directory(TestFiles.zip("shop.properties",
 				"a=properties\nlist[0]=properties\n#---\nspring.config.activate.on-profile=qa\na=qa", "shop.yml",
 				"a: yml\nb: yml\nlist: [1, 2]\n" + ON_PROFILE
-						+ "[dev, test]\nc: document\nd: document\ne: document\n---\ne: later",
+						+ "[dev, test]\nc: document\nd: document\ne: document\n---\nf: later",
 				"shop.yaml", "a: yaml\nb: yaml\nc: yaml", "shop-dev.yaml", "c: file"));
 		assertThat(entries(files)).containsExactly("shop/default/a=properties", "shop/default/list[0]=properties",
-				"shop/default/e=later", "shop/default/b=yml", "shop/default/c=yaml", "shop/dev/c=file",
+				"shop/default/f=later", "shop/default/b=yml", "shop/default/c=yaml", "shop/dev/c=file",
 				"shop/dev/d=document", "shop/dev/e=document", "shop/qa/a=qa", "shop/test/c=document",
 				"shop/test/d=document", "shop/test/e=document");
+	}
+
+	@Test
+	void profileThatALaterDocumentOverridesIsRefused() {
+		assertRefused(() -> file(PropertyFormat.YAML, ON_PROFILE + "prod\nmaxSize: 1\n---\nmax-size: 2"),
+				"line 3, column 10: the key 'maxSize' is set for a profile");
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "PROPERTIES,UTF-8", "PROPERTIES,UTF-16LE", "YAML,UTF-16LE", "YAML,UTF-16BE", "JSON,UTF-16LE" })
+	void byteOrderMarkOverridesTheCharset(PropertyFormat format, Charset saved) {
+		byte[] content = ("\uFEFF" + format.write(Map.of("a", "é"))).getBytes(saved);
+		assertThat(entries(ImportedFiles.ofFile(SourceName.defaultsOf("shop"), format, content,
+				StandardCharsets.ISO_8859_1, TestFiles.LIMITS)))
+			.containsExactly("shop/default/a=é");
 	}
 
 	@Test
@@ -179,6 +196,8 @@ class ImportedFilesTests {
 		assertBounded("max-size", "10B", "a.yml", "a: 1234567890");
 		assertBounded("max-expanded-size", "100B", "a.yml", "", "README.md", "x".repeat(101));
 		assertBounded("max-expanded-size", "60B", "a.yml", "a: &a " + "x".repeat(30) + "\nb: *a\nc: *a");
+		assertBounded("max-line-length", "30KB", "a.yml", "a: %1$s\nb: %1$s".formatted("x".repeat(20_000)));
+		assertBounded("max-line-length", "30KB", "a.yml", "# source: a/default\na: " + "x".repeat(40_000));
 		assertBounded("max-depth", "2", "a.yml", "a: {b: {c: 1}}");
 		assertBounded("max-depth", "2", "a.yml", "a: &a {b: 1}\nc: {d: *a}");
 		assertBounded("max-values", "10", "a.yml", "a: &a [1, 2, 3]\nb: *a\nc: *a");

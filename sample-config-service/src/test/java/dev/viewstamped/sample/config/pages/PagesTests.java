@@ -204,6 +204,47 @@ class PagesTests {
 	}
 
 	@Test
+	void chosenFileProposesItsProfileAndMessagesNameTheFields(Browser browser, @TempDir Path directory)
+			throws IOException {
+		Path file = Files.writeString(directory.resolve("application-eu-west.properties"), "city=Köln");
+		open(browser, "editor", "import?application=chosen");
+		browser.field("File").sendKeys(file.toString());
+		browser.press("Dry run");
+		browser.awaitText(".warnings", "Enter UTF-8 in the option \"Charset of properties files\"");
+		assertThat(browser.field("Profile").getDomProperty("value")).isEqualTo("eu-west");
+		browser.press("More options");
+		browser.fill("Charset of properties files", "UTF-8");
+		browser.press("Remove file");
+		browser.field("File").sendKeys(file.toString());
+		browser.press("Dry run");
+		browser.awaitText(".warnings", "looks like UTF-8");
+	}
+
+	@Test
+	void listsStayWholeAndTypedKeysAreTrimmed(Browser browser) {
+		this.http.send("POST", "/api/v1/import/lists/default?format=yaml", "{hosts: [a, b], max-size: 1}",
+				credentials());
+		put("lists", Map.of("hosts[0]", "c", "maxSize", "2"));
+		open(browser, "editor", "configs/lists/prod");
+		browser.press("Effective");
+		browser.awaitText("table", "as hosts[1] in lists / default");
+		assertThat(browser.text("tbody .key")).isEqualTo("hosts[0]\nmaxSize");
+		browser.checkAccessibility("effective-lists");
+		browser.open(this.baseUrl + "/#/configs/lists/default");
+		browser.press("Add a key");
+		browser.fill("Key", "max-size ");
+		browser.press("Stage change");
+		browser.awaitText("dialog", "already exists");
+		browser.press("Cancel");
+		browser.press("Delete hosts[0]");
+		browser.press("Review and save");
+		browser.press("Save 1 change");
+		browser.awaitText("would lack the element [0]");
+		browser.open(this.baseUrl + "/#/configs/lists/default");
+		browser.press("Discard the change to hosts[0]");
+	}
+
+	@Test
 	void rollbackRestoreAndUndoAreNewRevisions(Browser browser) {
 		long first = put("rollback", Map.of("timeout", "10s"));
 		put("rollback", Map.of("timeout", "20s"));

@@ -68,6 +68,7 @@ class AccessTableTests {
 			GET    | /api/v1/configs/shop/prod                       | reader,client,editor,operator | 200
 			GET    | /api/v1/configs/shop/prod/key/history           | reader,client,editor,operator | 200
 			GET    | /api/v1/deleted/shop/prod                       | reader,client,editor,operator | 200
+			GET    | /api/v1/effective/shop/prod                     | reader,client,editor,operator | 200
 			GET    | /api/v1/export/shop/prod                        | reader,client,editor,operator | 200
 			GET    | /api/v1/watch?application=shop                  | reader,client,editor,operator | 200
 			GET    | /config-server/shop/prod                        | reader,client,editor,operator | 200

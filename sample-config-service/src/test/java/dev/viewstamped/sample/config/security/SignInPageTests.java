@@ -28,6 +28,22 @@ class SignInPageTests {
 		browser.driver().manage().deleteAllCookies();
 	}
 
+	@Test
+	void staleFormAndMissingRoleAreExplained(Browser browser, @LocalServerPort int port) {
+		browser.open("http://localhost:" + port + "/vr-console/");
+		browser.field("User name");
+		browser.driver().manage().deleteAllCookies();
+		signIn(browser, "password");
+		browser.awaitText(".banner", "The form had expired");
+		browser.fill("User name", "reader");
+		browser.fill("Password", "password");
+		browser.press("Sign in");
+		browser.awaitText(".banner", "Only an operator");
+		browser.checkAccessibility("sign-in-denied");
+		signIn(browser, "password");
+		browser.awaitText("Backup files");
+	}
+
 	private static void signIn(Browser browser, String password) {
 		browser.fill("User name", "root");
 		browser.fill("Password", password);

@@ -244,6 +244,10 @@ class SignInTests {
 		Awaitility.await()
 			.atMost(TIMEOUT)
 			.until(() -> output.getAll().contains("Operator action by root: POST /actuator/vr/backup"));
+		HttpResponse<String> signOut = send(first, "POST", "/logout", null, csrf(first, SESSION));
+		assertThat(signOut.statusCode()).isEqualTo(503);
+		assertThat(signOut.body()).contains("You are still signed in");
+		assertThat(this.cookies).containsKey("config-session");
 	}
 
 	private HttpResponse<String> signIn(Http replica, String path, String user, String password) {

@@ -274,6 +274,12 @@ class ProblemTests {
 	}
 
 	@Test
+	void errorWhenChangesExceedTheHeap() {
+		willThrow(new CommandFailedException("changes-too-large", "No")).given(this.vr).executeForResult(any());
+		assertProblem(this.http.put(this.pair + "/a", "1"), 413, this.pair + "/a", false);
+	}
+
+	@Test
 	void errorWhenUnexpectedDoesNotShowInternals() {
 		willThrow(new IllegalStateException("secret")).given(this.vr).executeForResult(any());
 		HttpResponse<String> response = this.http.put(this.pair + "/a", "1");

@@ -108,7 +108,6 @@ class ImportComparison {
 						spring.config.activate.on-profile: prod, qa
 						document: for two profiles
 						first: document
-						later: document
 						---
 						later: later document
 						""", "order-service-prod.yml", "first: file\npassword: '{cipher}" + ciphertext + "'\n",

@@ -1,0 +1,69 @@
+package dev.viewstamped.sample.config.store;
+
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+import dev.viewstamped.ReplicatedMap;
+
+/**
+ * Keeps a change from leaving a gap in a list, which a client could no longer bind.
+ */
+final class ListCheck {
+
+	private final ReplicatedMap<String, ConfigEntry> entries;
+
+	private final List<EntryId> lists;
+
+	/**
+	 * Find the lists that are about to be changed. Numbers that already have a gap are
+	 * taken for the keys of a map.
+	 */
+	ListCheck(ReplicatedMap<String, ConfigEntry> entries, List<Change> changes) {
+		this.entries = entries;
+		this.lists = changes.stream()
+			.map(Change::id)
+			.flatMap((id) -> Names.beforeEachIndex(id.key())
+				.map((list) -> new EntryId(id.application(), id.profile(), list)))
+			.distinct()
+			.filter((list) -> isList(indexesOf(list)))
+			.toList();
+	}
+
+	/**
+	 * Check the lists after the changes.
+	 * @throws RefusedChangeException if one has a gap
+	 */
+	void requireNoGaps() {
+		for (EntryId list : this.lists) {
+			Set<String> indexes = indexesOf(list);
+			if (!indexes.isEmpty() && !isList(indexes)) {
+				throw new RefusedChangeException(
+						("The list '%s' would lack the element [%s], so no application could bind it. "
+								+ "Move the later elements up in the same change, or import the whole list")
+							.formatted(list.path(), firstMissing(indexes)));
+			}
+		}
+	}
+
+	private Set<String> indexesOf(EntryId list) {
+		String prefix = list.path() + "[";
+		return this.entries.startingWith(prefix)
+			.keys()
+			.map((path) -> path.substring(prefix.length()).split("]", 2)[0])
+			.collect(Collectors.toSet());
+	}
+
+	private static boolean isList(Set<String> indexes) {
+		return !indexes.isEmpty() && firstMissing(indexes) == indexes.size();
+	}
+
+	private static int firstMissing(Set<String> indexes) {
+		int index = 0;
+		while (indexes.contains(String.valueOf(index))) {
+			index++;
+		}
+		return index;
+	}
+
+}
