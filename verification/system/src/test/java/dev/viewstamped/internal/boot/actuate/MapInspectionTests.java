@@ -285,7 +285,7 @@ class MapInspectionTests {
 	void guideListsTheMeters() throws IOException {
 		MeterRegistry registry = new SimpleMeterRegistry();
 		backup().getBean("vrMapMeters", MeterContributor.class).bindTo(new Meters(registry));
-		assertThat(Files.readString(SourceTree.ROOT.resolve("docs/operations/inspecting.md")))
+		assertThat(Files.readString(SourceTree.ROOT.resolve("docs/operations/monitoring.md")))
 			.contains(registry.getMeters().stream().map((meter) -> "| `" + meter.getId().getName() + "` |").toList());
 	}
 
