@@ -18,7 +18,7 @@ import static dev.viewstamped.SourceTree.ROOT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Rejects words that have a standard term. See {@code docs/reference/glossary.md}.
+ * Rejects words that have a standard term. See {@code docs/concepts.md}.
  */
 @Tag("thorough")
 class VocabularyTests {

@@ -70,8 +70,8 @@ class PairEnumerationTests {
 			SurvivalTable table = new SurvivalTable(
 					results.stream().filter((result) -> inTable.test(result.run())).toList());
 			List<String> rows = durable ? table.durableRows() : table.rows();
-			assertThat(Files.readAllLines(SourceTree.ROOT.resolve("docs/reference/survival.md")))
-				.withFailMessage("survival.md lacks:%n%s", String.join("\n", rows))
+			assertThat(Files.readAllLines(SourceTree.ROOT.resolve("docs/reference/guarantees.md")))
+				.withFailMessage("guarantees.md lacks:%n%s", String.join("\n", rows))
 				.containsSequence(rows);
 		}
 	}
