@@ -6,7 +6,7 @@ import dev.viewstamped.autoconfigure.ImportReplicatedServices;
 import org.springframework.boot.autoconfigure.SpringBootApplication;
 
 /**
- * The application that the example of {@code docs/guide/clients.md} runs in.
+ * The application that the example of {@code docs/guide/handlers.md} runs in.
  */
 @SpringBootApplication
 @ImportReplicatedServices(Transfers.class)

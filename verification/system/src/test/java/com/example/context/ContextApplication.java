@@ -4,7 +4,7 @@ import org.springframework.boot.autoconfigure.SpringBootApplication;
 import org.springframework.security.config.annotation.method.configuration.EnableMethodSecurity;
 
 /**
- * The application that the examples of {@code docs/guide/context.md} run in.
+ * The application that the examples of {@code docs/guide/handlers.md} run in.
  */
 @SpringBootApplication
 @EnableMethodSecurity

@@ -24,7 +24,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /**
- * Runs the examples in {@code docs/guide/context.md}.
+ * Runs the examples in {@code docs/guide/handlers.md}.
  */
 @SpringBootTest
 @EmbeddedVr

@@ -21,7 +21,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /**
- * Runs the examples in the guides to maps, indexes, modelling and releases.
+ * Runs the examples in the guides to maps and releases.
  */
 @VrTest(properties = "vr.application.level=1")
 class MapsTests {

@@ -20,7 +20,7 @@ import org.springframework.context.annotation.Import;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Runs the example of status events in {@code docs/guide/status.md}.
+ * Runs the example of status events in {@code docs/guide/handlers.md}.
  */
 @ExtendWith(OutputCaptureExtension.class)
 class StatusTests {
