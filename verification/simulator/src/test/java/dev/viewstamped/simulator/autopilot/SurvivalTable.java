@@ -12,8 +12,8 @@ import java.util.stream.Stream;
 import dev.viewstamped.simulator.autopilot.PlatformEvent.Type;
 
 /**
- * The table of what a group survives, as {@code docs/reference/guarantees.md} must have it.
- * Each cell has every outcome that its runs have had.
+ * The table of what a group survives, as {@code docs/reference/guarantees.md} must have
+ * it. Each cell has every outcome that its runs have had.
  */
 final class SurvivalTable {
 
