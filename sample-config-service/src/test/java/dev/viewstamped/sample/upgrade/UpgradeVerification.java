@@ -24,8 +24,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Upgrades a group from the current sources or a commit to an {@linkplain NextRelease
  * invented next release}, rolls it back, and upgrades it again, while clients write and
- * read. The group in memory then gains a witness and a smaller replication quorum. See
- * {@code verification/README.md}.
+ * read. The group in memory then gains a witness and a smaller replication quorum.
+ * <p>
+ * Runs in both storage modes. No view change may wait for a timeout, and the upgraded
+ * group must refuse a process of the old build.
+ * <p>
+ * {@code -Dupgrade.from} names a commit to start from. The other options are
+ * {@code -Dupgrade.members=5}, {@code -Dupgrade.writers=16} and
+ * {@code -Dupgrade.order=2,0,1} (or {@code primary-first} or {@code primary-last}). The
+ * logs are in {@code target/upgrade}.
  */
 class UpgradeVerification {
 

@@ -16,8 +16,12 @@ import org.springframework.util.FileSystemUtils;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Streams changes to many watchers while replicas are killed and stopped. See
- * {@code verification/README.md}.
+ * Streams changes to many watchers while replicas are killed and stopped.
+ * <p>
+ * Each watcher that reads must see each change once and in order, also through a client.
+ * One watcher stops reading, and the stop of its replica must not wait for it. The
+ * options are {@code -Dwatch.watchers} and {@code -Dwatch.port}. The logs are in
+ * {@code target/watch}.
  */
 class WatchVerification {
 

@@ -12,8 +12,15 @@ import tools.jackson.databind.JsonNode;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * The ordinary life of a group with discovery, under load. See
- * {@code verification/README.md}.
+ * The ordinary life of a group with discovery, under load.
+ * <p>
+ * It covers a first start with a name that does not resolve, a rollout, a partitioned
+ * primary, an outage of DNS, and two groups that discover each other. Each instance runs
+ * in a network namespace of its own, in 10.213.72.0/24, and knows only a DNS name and the
+ * secret.
+ * <p>
+ * The longest write pause of each phase is printed but not checked, because up to seven
+ * applications share the machine. The logs are in {@code target/discovery-logs}.
  */
 @EnabledOnOs(OS.LINUX)
 @EnabledIfSystemProperty(named = "user.name", matches = "root", disabledReason = "Network namespaces need root")

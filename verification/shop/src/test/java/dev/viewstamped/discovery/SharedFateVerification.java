@@ -20,7 +20,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Faults that the instances of an application share: a bad release, a lost zone, a
  * poisonous request, a proxy and a second installation. A client checks every
- * acknowledged write. See {@code verification/README.md}.
+ * acknowledged write.
  */
 @EnabledOnOs(OS.LINUX)
 @EnabledIfSystemProperty(named = "user.name", matches = "root", disabledReason = "Network namespaces need root")

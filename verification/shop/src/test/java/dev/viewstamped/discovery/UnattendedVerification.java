@@ -18,7 +18,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * Faults after which a group must serve again without an operator. A client checks every
- * acknowledged write. See {@code verification/README.md}.
+ * acknowledged write.
  */
 @EnabledOnOs(OS.LINUX)
 @EnabledIfSystemProperty(named = "user.name", matches = "root", disabledReason = "Network namespaces need root")

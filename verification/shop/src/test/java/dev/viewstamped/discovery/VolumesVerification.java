@@ -20,7 +20,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * An ordinary week of a durable group, under a client that checks every write and its
- * login. See {@code verification/README.md}.
+ * login.
  */
 @EnabledOnOs(OS.LINUX)
 @EnabledIfSystemProperty(named = "user.name", matches = "root", disabledReason = "Network namespaces need root")

@@ -34,6 +34,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * One simulation of a group, its clients and their faults, determined by a seed. All
  * invariants are checked after every step of every replica.
+ * <p>
+ * After the group has converged, a machine can still become a member (L6), every healed
+ * member truncates its log (L7), each client gets a new command executed (L8), and all
+ * timers and locks are served (L9).
  */
 public final class Simulator {
 

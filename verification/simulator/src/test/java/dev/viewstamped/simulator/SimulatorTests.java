@@ -76,7 +76,7 @@ class SimulatorTests {
 		}
 	}
 
-	/** Seeds that once failed in a way that the default seeds do not cover. */
+	/** Seeds with rare schedules that the default seeds do not cover. */
 	@ParameterizedTest
 	@Tag("slow")
 	@ValueSource(longs = { 367, 1139, 1389, 1752, 2164, 2833, 3019, 3964, 4090, 4931, 4935, 9245, 10127, 10394, 11746,

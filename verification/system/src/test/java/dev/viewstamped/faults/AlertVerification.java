@@ -36,7 +36,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * Checks the shipped alerts and panels with a real Prometheus that scrapes real
- * processes. See {@code verification/README.md}.
+ * processes.
+ * <p>
+ * The rules run at a tenth of their durations. An ordinary day must raise no alert, each
+ * fault must raise its alert until the remedy, and the panels must return data. The logs
+ * are in {@code target/alerts}.
  */
 @Timeout(900)
 class AlertVerification {

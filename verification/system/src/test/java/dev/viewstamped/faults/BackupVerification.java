@@ -26,8 +26,12 @@ import tools.jackson.databind.JsonNode;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Backs up groups of processes, destroys them, and restores them. See
- * {@code verification/README.md}.
+ * Backs up groups of processes, destroys them, and restores them.
+ * <p>
+ * No command may fail during a backup, a restore must have every command that was
+ * acknowledged before it, and revisions and fencing tokens must only rise.
+ * {@code -Dbackup.entries} sets the number of entries. The logs are in
+ * {@code target/backup}.
  */
 class BackupVerification extends AbstractRegisterVerification {
 

@@ -17,8 +17,9 @@ import tools.jackson.databind.json.JsonMapper;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Asks three replicas for more than their heaps can hold. See
- * {@code verification/README.md}.
+ * Asks three replicas for more than their heaps can hold.
+ * <p>
+ * No process may exit.
  */
 class BulkVerification {
 

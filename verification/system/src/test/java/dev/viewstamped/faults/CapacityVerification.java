@@ -45,7 +45,11 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 /**
  * Fills three replicas with small heaps to the default quota, and rewrites every entry
- * during each kind of work that keeps old pages. See {@code verification/README.md}.
+ * during each kind of work that keeps old pages.
+ * <p>
+ * No process may run out of memory, every read must see one moment or be ended, the
+ * digests must agree, and no primary may step down as stalled.
+ * {@code -Dcapacity.only=256-G1-durable} selects a case. Needs {@code cc}.
  */
 class CapacityVerification {
 

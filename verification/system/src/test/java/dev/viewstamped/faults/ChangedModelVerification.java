@@ -30,7 +30,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * Deploys the {@link MemberReleases} and the {@link OrderReleases} to one durable
- * instance and to three, and rolls each of them back. See {@code verification/README.md}.
+ * instance and to three, and rolls each of them back.
+ * <p>
+ * Each changed key type, index function and property must get its message, and every
+ * value and timer must survive.
  */
 class ChangedModelVerification {
 

@@ -27,7 +27,8 @@ import static org.assertj.core.api.Assertions.fail;
 
 /**
  * Runs three processes under random faults, and checks every write, read, lock and timer.
- * {@code verification/chaos} starts it. See {@code docs/internals/fault-injection.md}.
+ * {@code verification/chaos} starts it. See "Fault injection" in
+ * {@code docs/internals/simulator.md}.
  */
 class ChaosVerification {
 

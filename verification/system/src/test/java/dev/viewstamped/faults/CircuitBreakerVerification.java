@@ -19,6 +19,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * Lets a handler depend on a service that stops answering, in real processes.
+ * <p>
+ * A command must work within 40 s of its database's return. While a handler times out at
+ * every call, nine tenths of the other commands must take under 200 ms.
  */
 class CircuitBreakerVerification extends AbstractRegisterVerification {
 

@@ -29,7 +29,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * Checks that full and busy replicas fit into their containers with the options of the
- * manifests, and that other options get a warning. See {@code verification/README.md}.
+ * manifests, and that other options get a warning.
+ * <p>
+ * No process's anonymous and shared memory may exceed 95 % of its container.
  */
 @EnabledOnOs(OS.LINUX)
 class ContainerVerification {

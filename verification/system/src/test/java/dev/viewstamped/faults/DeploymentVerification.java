@@ -33,8 +33,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * Deploys a release that adds an index and a migration under load, rolls it back, deploys
- * it again, and kills the primary during the migration. See
- * {@code verification/README.md}.
+ * it again, and kills the primary during the migration.
+ * <p>
+ * Commands must run between the batches. Each query of the index must be right or be
+ * refused as retryable, no entry may be lost or migrated twice, and each index must equal
+ * a scan. The index and migration functions slow down from a given key on, so that the
+ * test interrupts them at the right point on any machine.
+ * <p>
+ * The options start with {@code -Ddeployment.}: {@code storage}, {@code seed},
+ * {@code entries} (at least 20,000) and {@code writers}. The test prints the latency of
+ * commands. A batch should delay none by more than 250 ms, which is not checked, because
+ * four processes share the machine. The logs are in {@code target/deployment}.
  */
 class DeploymentVerification {
 

@@ -38,6 +38,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Runs a durable group of three processes on disks that fail, hang or lose their files.
  * Each case ends with a restart of all members, and reads every acknowledged write.
+ * <p>
+ * The faults come from {@code faulty-disk.c}, which is built with {@code cc} and
+ * preloaded. The logs are in {@code target/disks}.
  */
 class DiskFaultVerification extends AbstractRegisterVerification {
 

@@ -36,8 +36,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * Runs three durable replicas with a small heap, little direct memory, and volumes of
- * exactly the documented size. Needs root, to mount the volumes. See
- * {@code verification/README.md}.
+ * exactly the documented size. Needs root, to mount the volumes.
+ * <p>
+ * The replicas are filled to the quota and rewritten, while one is killed, one is
+ * replaced and a backup is taken. The logs are in {@code target/exhaustion}.
  */
 class ExhaustionVerification {
 

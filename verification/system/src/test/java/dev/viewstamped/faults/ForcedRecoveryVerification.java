@@ -29,8 +29,10 @@ import tools.jackson.databind.json.JsonMapper;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Takes the majority from a group of three processes, and continues with a survivor. See
- * {@code verification/README.md}.
+ * Takes the majority from a group of three processes, and continues with a survivor.
+ * <p>
+ * Every acknowledged write is checked. After the recovery, no lock may be granted for one
+ * lease, and fencing tokens must rise. The logs are in {@code target/recovery}.
  */
 class ForcedRecoveryVerification extends AbstractRegisterVerification {
 

@@ -39,8 +39,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Sends the same random calls to an application with one group and to one that grows to
  * three, and expects the same results. The calls use every feature of partitioned maps,
- * on partitions that travel with their lock and on larger ones. See
- * {@code verification/README.md}.
+ * on partitions that travel with their lock and on larger ones.
+ * <p>
+ * {@code -Dgroups.steps} sets the number of calls, and {@code -Dgroups.seed} determines
+ * them.
  */
 class GroupEquivalenceVerification {
 

@@ -25,8 +25,17 @@ import tools.jackson.databind.JsonNode;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests transactions and slot moves between groups of processes. See
- * {@code verification/README.md}.
+ * Tests transactions and slot moves between groups of processes.
+ * <p>
+ * Each total must be the same, each acknowledged transfer must be booked once, and the
+ * history must be strictly serializable. The checker must reject the same history with
+ * one read altered.
+ * <p>
+ * The options start with {@code -Dgroups.}: {@code faults} is the number of kills and
+ * pauses, {@code entries} the size before groups are added, and {@code writers} the
+ * number of threads. {@code storage} is the mode in which slots move under faults, and
+ * {@code seconds} (at most 20) how long the 64 callers run. All accounts must be readable
+ * within {@code max-lock-millis} of a fault. The logs are in {@code target/groups}.
  */
 class GroupsVerification extends AbstractBankVerification {
 

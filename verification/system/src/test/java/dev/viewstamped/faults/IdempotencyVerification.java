@@ -26,7 +26,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * Retries HTTP requests with their idempotency keys while replicas are killed, and checks
- * that each request has happened exactly once. See {@code verification/README.md}.
+ * that each request has happened exactly once.
+ * <p>
+ * At the end, every request is sent again, and must get the same response. The test fails
+ * if no retry received the result of an earlier attempt.
+ * <p>
+ * The options start with {@code -Ddeployment.}: {@code storage}, {@code requests},
+ * {@code clients} (the sending threads), {@code kills} and {@code seed}, which determines
+ * the requests and the killed backups, but not the timing.
  */
 class IdempotencyVerification {
 

@@ -27,6 +27,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Delivers events by key on three processes, through a rollout from the commit of format
  * 1, kills of the primary, and a rollback.
+ * <p>
+ * No event may be lost, and each key's first deliveries must be in order. Prints the
+ * events a second.
  */
 class KeyedDeliveryVerification {
 

@@ -21,8 +21,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * Verifies locks under contention between the threads of three replicas and a client,
- * while one process at a time is killed, paused or partitioned. See
- * {@code verification/README.md}.
+ * while one process at a time is killed, paused or partitioned.
+ * <p>
+ * A lock must never have two holders, and its fencing tokens must increase. Every waiting
+ * thread must get the lock, and a dead process must not hold it for longer than the lease
+ * plus one second.
+ * <p>
+ * {@code -Dlocks.minutes} sets the duration, and {@code -Dlocks.seed} the order of the
+ * faults. Needs Linux, because each process resolves {@code localhost} to another
+ * address, on which a relay cuts connections. The logs are in {@code target/locks}, with
+ * thread dumps if a thread never got its lock.
  */
 class LockVerification {
 

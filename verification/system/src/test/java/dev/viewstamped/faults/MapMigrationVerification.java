@@ -24,7 +24,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * Follows the recipe in {@code docs/guide/partitions.md} that migrates a map, under load.
- * See {@code verification/README.md}.
+ * <p>
+ * No entry or change may be lost. {@code -Dgroups.migrated-entries} sets the size of the
+ * map.
  */
 class MapMigrationVerification extends AbstractRegisterVerification {
 

@@ -36,7 +36,21 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * Floods three replicas that have small heaps and the default quota with new visitors,
- * and then with large commands as well. See {@code verification/README.md}.
+ * and then with large commands as well.
+ * <p>
+ * A backup and the primary are killed meanwhile. No replica may run out of memory, users
+ * must stay logged in and be able to log in, every acknowledged value must be readable,
+ * and writes must resume after values are removed.
+ * <p>
+ * The options start with {@code -Dquota.}: {@code seconds} is the least duration of the
+ * flood, {@code storage} the storage mode, and {@code collector} one of G1, Serial and
+ * Parallel. {@code visitors} threads create sessions of {@code session-size}.
+ * {@code writers} threads write {@code entries-per-command} values between
+ * {@code min-value-size} and {@code max-value-size}. With {@code echo}, each command
+ * returns its value, and with {@code listener}, each replica listens for changes.
+ * <p>
+ * Prints each process's peak heap after a full collection. The logs and any heap dumps
+ * are in {@code target/quota}.
  */
 class QuotaVerification {
 

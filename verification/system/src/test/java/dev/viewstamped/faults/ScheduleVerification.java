@@ -27,8 +27,12 @@ import org.springframework.context.ConfigurableApplicationContext;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Verifies scheduled jobs and commands in a group whose processes are killed. See
- * {@code verification/README.md}.
+ * Verifies scheduled jobs and commands in a group whose processes are killed.
+ * <p>
+ * A job under ShedLock must run once per tick, although the process that last ran it is
+ * killed. A timer must survive the kill of all replicas. The options are
+ * {@code -Dlocks.kills} and {@code -Dlocks.seconds-between-kills}. The logs are in
+ * {@code target/locks}.
  */
 class ScheduleVerification {
 

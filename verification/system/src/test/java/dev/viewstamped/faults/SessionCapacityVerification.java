@@ -32,6 +32,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Fills three replicas with heaps of 256 MB with logged-in sessions, and operates the
  * group in that state.
+ * <p>
+ * It writes, kills the primary, restarts each replica, and lets all sessions expire at
+ * once. One case has attributes that do not compress.
  */
 class SessionCapacityVerification {
 

@@ -21,6 +21,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Stalls a handler in three processes in memory mode. A supervisor restarts a process as
  * the liveness probe in {@code k8s/base/statefulset.yaml} would.
+ * <p>
+ * No probe may fail, nothing may be lost, and another command must succeed apart from one
+ * failover. A loop that is stuck for good must get its restart.
  */
 class StalledHandlerVerification extends AbstractRegisterVerification {
 

@@ -24,6 +24,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Restarts replicas with small heaps, which fetch a state at its quota while clients keep
  * writing.
+ * <p>
+ * No call may fail, and the primary must not change.
  */
 class TransferVerification {
 

@@ -30,8 +30,10 @@ import tools.jackson.databind.json.JsonMapper;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Tests groups of processes that have a witness or a smaller replication quorum. See
- * {@code verification/README.md}.
+ * Tests groups of processes that have a witness or a smaller replication quorum.
+ * <p>
+ * {@code -Dwitness.entries} sets the number of entries, and {@code -Dwitness.kills} how
+ * often each member is killed. The logs are in {@code target/witness}.
  */
 class WitnessVerification extends AbstractRegisterVerification {
 

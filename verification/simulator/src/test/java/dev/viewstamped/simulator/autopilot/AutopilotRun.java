@@ -34,6 +34,9 @@ import static dev.viewstamped.simulator.check.InvariantViolation.check;
  * crashes, partitions, slow probes, damaged disks, and addresses that another process or
  * installation takes over. The run ends with any number of instances, all of which must
  * serve. An operator helps only in the exceptions of the {@link ServiceRule}.
+ * <p>
+ * The settings are any that {@code PolicyConflict} permits, or those of an overlay. A
+ * minute after the end, no move may be able to even out the zones (L13).
  */
 public final class AutopilotRun {
 

@@ -459,7 +459,7 @@ class AutopilotStoryTests extends FleetStories {
 	}
 
 	/**
-	 * Found by seed 880300 of the main simulator.
+	 * The lagging member misses the standby's admission, and must still connect to it.
 	 */
 	@Test
 	void memberThatLearnsOfAStandbyFromACheckpointAnswersIt() {

@@ -584,7 +584,7 @@ class VolumeStoryTests extends FleetStories {
 
 	/**
 	 * Each of two voters has every write of their group, and neither can know that the
-	 * other has continued (seed 27010964).
+	 * other has continued.
 	 */
 	@Test
 	void secondForcedRecoveryWarnsOfTheFirst() {

@@ -15,6 +15,12 @@ import org.jspecify.annotations.Nullable;
 /**
  * The liveness properties that a group must reach once the faults stop. Each property
  * name starts with the property's number, such as L1.
+ * <p>
+ * All healed members are normal in one view (L1), after few view changes (L4), with the
+ * same logs and states (L3). Every call has completed (L2), and each entry is in all logs
+ * or in none (L5). The latest epoch has started, standbys follow and replaced replicas
+ * have retired, as far as the primary and a converged member reach them (L6). No member
+ * reports {@code under-replicated} if a replication quorum with state is healed (L11).
  */
 public final class Convergence {
 

@@ -35,6 +35,12 @@ import static dev.viewstamped.simulator.check.InvariantViolation.check;
  * Checks the invariants between the logs of all replicas, and between a replica's log and
  * its messages about that log. Each view has a single log, which the checker reconstructs
  * from the entries that replicas send and hold.
+ * <p>
+ * The log of a view contains every entry that was committed in it or before (S2). A
+ * replica always sends the same DoViewChange for a view, and then acknowledges nothing in
+ * an earlier one (S5). The sender of a PrepareOk holds the view's log up to that op (S6).
+ * Equal viewstamps mean equal entries and prefixes (S8), entries change only with the
+ * log's view (S11), and a reconfiguration is the last op of its epoch (S12).
  */
 final class LogChecker {
 

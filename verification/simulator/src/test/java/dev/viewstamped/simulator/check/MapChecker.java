@@ -40,6 +40,11 @@ import static dev.viewstamped.simulator.check.InvariantViolation.check;
  * Checks indexes, expiry, migrations and idempotency keys in one group. It runs each
  * committed command on an {@link ItemModel}, and compares everything that a command or
  * query saw with the model at the same op-number. All times come from the committed log.
+ * <p>
+ * An index answers as a scan would, and a unique one never answers while two entries
+ * share a value (S21). An entry is visible exactly until its expiry time (S22). A key
+ * takes effect once within its retention, and again after it (S23). A migration runs only
+ * at an agreed level (S17), and changes each entry once (S24).
  */
 public final class MapChecker {
 

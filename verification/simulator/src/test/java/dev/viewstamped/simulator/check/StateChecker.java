@@ -25,6 +25,11 @@ import static dev.viewstamped.simulator.check.InvariantViolation.check;
  * Checks the invariants that span all replicas, after every step of any replica. The name
  * of each check starts with the number of its invariant, as listed in
  * docs/internals/simulator.md.
+ * <p>
+ * It passes each step to the other checkers. It checks itself that a replica's counters
+ * never decrease and stay in order (S4), that its quorums follow from its configuration
+ * (S2), that a message from a dead incarnation changes nothing, and that no limit is
+ * exceeded (S14).
  */
 public final class StateChecker {
 

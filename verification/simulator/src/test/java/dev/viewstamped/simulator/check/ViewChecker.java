@@ -23,6 +23,10 @@ import static dev.viewstamped.simulator.check.InvariantViolation.check;
 /**
  * Checks that there is only one group, that each view has only one primary, and that a
  * member never returns in a view earlier than one in which it sent an acknowledgement.
+ * <p>
+ * Once a view has a primary, no earlier primary holds a lease (S13). A view must not
+ * depend on the DoViewChange of a member that has since recovered into an earlier view
+ * (S15). A member's new process becomes normal with a higher incarnation (S4).
  */
 final class ViewChecker {
 

@@ -47,6 +47,10 @@ import static dev.viewstamped.simulator.check.InvariantViolation.check;
 /**
  * Checks what a witness must not do, and counts the situations that the runs with a
  * witness must reach. In all other respects, a witness is checked like any backup.
+ * <p>
+ * A witness never acts as a primary or serves a call, and a group has at most one. One
+ * that keeps only the log has no state (S27). It drops an entry only if a replication
+ * quorum of members with state holds it, or if it skips or is at its bound (S28).
  */
 public final class WitnessChecker {
 

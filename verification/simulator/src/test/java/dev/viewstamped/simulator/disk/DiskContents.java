@@ -19,6 +19,10 @@ import static dev.viewstamped.simulator.check.InvariantViolation.check;
 /**
  * The contents of a disk after a sequence of storage calls: the persistent state and the
  * log. Only the viewstamps of the log entries are recorded.
+ * <p>
+ * The epoch, views, incarnation and log must advance as they do in memory. Before an
+ * entry or a checkpoint is stored, the persistent state must record a protocol version,
+ * which locks out releases that cannot read it.
  */
 public final class DiskContents {
 

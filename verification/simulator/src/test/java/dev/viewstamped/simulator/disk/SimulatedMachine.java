@@ -26,6 +26,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * The machine that runs the processes of a member in durable mode. It holds the disk and
  * the current process's access to it.
+ * <p>
+ * A start that fails on a read error must not have changed the disk.
  */
 public final class SimulatedMachine {
 

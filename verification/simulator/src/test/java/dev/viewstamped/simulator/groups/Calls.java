@@ -39,6 +39,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Makes calls to the {@link Ledger}, and enters them into the history. Random runs and
  * stories use the same calls.
+ * <p>
+ * A timer may run only if it was scheduled and not cancelled.
  */
 final class Calls {
 

@@ -24,6 +24,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * The latest state that any replica of each group has applied. After each entry it checks
  * what must hold across the groups at every moment.
+ * <p>
+ * Each list that a command has written has its token exactly once, or is still locked. At
+ * most one group serves a slot, which arrives with exactly the entries that it had. No
+ * group exceeds its quota.
  */
 final class CommittedState {
 

@@ -59,6 +59,10 @@ class GroupsStoryTests {
 
 	private static final List<Integer> REPLICATED_COORDINATOR = List.of(3, 1);
 
+	/**
+	 * The next primary lets group 1 release Y, which changes. The first primary returns,
+	 * and would commit on the old Y.
+	 */
 	@Test
 	void attemptEndsWithItsView() {
 		tell(REPLICATED_COORDINATOR, 2, (story) -> {
@@ -81,6 +85,9 @@ class GroupsStoryTests {
 		});
 	}
 
+	/**
+	 * The next view commits the transaction's entry, so Y must stay locked.
+	 */
 	@Test
 	void primaryThatStepsDownReleasesNothing() {
 		tell(REPLICATED_COORDINATOR, 2, (story) -> {
@@ -97,6 +104,9 @@ class GroupsStoryTests {
 		});
 	}
 
+	/**
+	 * The applied state shows neither an attempt nor a decision.
+	 */
 	@Test
 	void resolveSeesADecisionThatIsNotCommitted() {
 		tell(REPLICATED_COORDINATOR, 2, (story) -> {
@@ -110,6 +120,9 @@ class GroupsStoryTests {
 		});
 	}
 
+	/**
+	 * Group 1 would apply the changes, although a view change drops the decision.
+	 */
 	@Test
 	void commitLeavesOnlyAfterTheDecisionIsCommitted() {
 		tell(REPLICATED_COORDINATOR, 2, (story) -> {
@@ -118,6 +131,10 @@ class GroupsStoryTests {
 		});
 	}
 
+	/**
+	 * A view change would drop the lock, and the transaction would commit in group 0
+	 * alone.
+	 */
 	@Test
 	void lockIsGrantedOnlyAfterItsCommit() {
 		tell(List.of(1, 3), 2, (story) -> {
@@ -162,6 +179,9 @@ class GroupsStoryTests {
 		});
 	}
 
+	/**
+	 * The transaction is acknowledged, and a query would still see the old Y.
+	 */
 	@Test
 	void queryWaitsForTheLockThatItFinds() {
 		tell(SINGLE, 2, (story) -> {
@@ -173,6 +193,10 @@ class GroupsStoryTests {
 		});
 	}
 
+	/**
+	 * While the query waits, one transaction commits, and a second reads its X. The query
+	 * would see the second but not the first.
+	 */
 	@Test
 	void queryOnSeveralPartitionsRespectsLaterLocks() {
 		tell(SINGLE, 2, (story) -> {
@@ -205,6 +229,9 @@ class GroupsStoryTests {
 		});
 	}
 
+	/**
+	 * X moves away while the transaction locks Y.
+	 */
 	@Test
 	void ownershipIsCheckedAgainWhenTheHandlerRuns() {
 		tell(List.of(1, 1, 1), 2, (story) -> {
@@ -221,6 +248,9 @@ class GroupsStoryTests {
 		});
 	}
 
+	/**
+	 * The late Commit of the first move would take the slot away again.
+	 */
 	@Test
 	void slotMovesBackOnlyAfterTheCommitOfItsLastMove() {
 		tell(SINGLE, 1, (story) -> {
@@ -343,6 +373,9 @@ class GroupsStoryTests {
 		});
 	}
 
+	/**
+	 * Group 1 would refuse the Commit, and Y would stay locked.
+	 */
 	@Test
 	void changesThatDoNotFitIntoACommitAreNotDecided() {
 		tell(SINGLE, 2, (story) -> {
@@ -354,6 +387,9 @@ class GroupsStoryTests {
 		});
 	}
 
+	/**
+	 * The request commits, its reply is late, and the new owner would run it again.
+	 */
 	@Test
 	void requestDoesNotFollowItsSlot() {
 		tell(SINGLE, 1, (story) -> {

@@ -24,6 +24,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Records and checks what the callers of the {@link Ledger} see.
+ * <p>
+ * The rows, the index and the notes of a partition must be those that its list implies,
+ * and {@code queryAll} must read each partition once, also in pages.
  */
 final class LedgerHistory {
 

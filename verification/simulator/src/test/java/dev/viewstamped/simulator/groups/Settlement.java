@@ -21,6 +21,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * The checks that follow the faults: the groups finish what they have begun, and serve
  * every partition.
+ * <p>
+ * No lock, decision, pause, timer, expired entry or leftover may remain. Only the
+ * partitions that a lost group had or had locked need not be served.
  */
 record Settlement(Deployment deployment) {
 

@@ -26,6 +26,10 @@ import static dev.viewstamped.simulator.check.InvariantViolation.check;
 /**
  * Checks the history that the clients observe. The canonical log serves as the witness:
  * it must respect real-time order, and replaying it must produce every response.
+ * <p>
+ * A command takes effect at most once, and a refused one never (S10). A causal read sees
+ * at least its token's state and all that its client has written or read, and the stale
+ * reads of one process never go back in time (S13).
  */
 public final class HistoryChecker implements StateChecker.Listener {
 

@@ -371,9 +371,8 @@ class ForcedRecoveryStoryTests {
 	}
 
 	/**
-	 * B has state, but cannot start over without D. Seed 8501701 of the runs with
-	 * discovery found that A took B for a backup, reported no problem and refused the
-	 * recovery.
+	 * B has state, but cannot start over without D. A must not take B for a backup, or it
+	 * would report no problem and refuse the recovery.
 	 */
 	@Test
 	void incarnationThatAnEpochDoesNotListCountsForNoQuorum() {

@@ -22,6 +22,12 @@ import static dev.viewstamped.simulator.check.InvariantViolation.check;
 /**
  * Checks what a forced recovery promises. It knows every acknowledged command, and sees
  * each replica after each step.
+ * <p>
+ * A successor has every acknowledged command in its survivor's log and every one that a
+ * running member has applied, and reuses no op-number. An answer that nothing is lost is
+ * true. A group has one successor and commits nothing after it, unless an operator has
+ * confirmed the loss of a running member. No replica stops for a successor that a crash
+ * can undo, and only an operator continues from a damaged disk.
  */
 final class RecoveryChecker {
 

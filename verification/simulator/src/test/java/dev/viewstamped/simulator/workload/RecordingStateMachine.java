@@ -53,6 +53,10 @@ import org.jspecify.annotations.Nullable;
  * <p>
  * As in a real application, the primary executes a command and the log entry carries its
  * changes. Some commands run off the event loop.
+ * <p>
+ * It checks that a command executes on the applied state plus the rest of the log (S16),
+ * that the reported size matches the entries, and that no command grows the state beyond
+ * the quota (S20).
  */
 public final class RecordingStateMachine implements StateMachine, CallClassifier {
 

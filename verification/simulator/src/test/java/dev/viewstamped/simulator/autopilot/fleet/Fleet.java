@@ -51,6 +51,10 @@ import static dev.viewstamped.simulator.check.InvariantViolation.check;
 /**
  * The instances of an application with their network and DNS name, and the steps of which
  * random runs and stories consist.
+ * <p>
+ * No instance may report a loss before a process has ended (S33). After the faults, the
+ * group has its size and lists exactly the running instances. With only starts and stops,
+ * no call fails or takes more than 0.5 s, and no drain times out (L13).
  */
 public final class Fleet {
 

@@ -45,6 +45,18 @@ import static dev.viewstamped.simulator.check.InvariantViolation.check;
 /**
  * Checks what one group that manages its own members promises, beyond the invariants of
  * every group.
+ * <p>
+ * An epoch is checked before the next one starts. The group never exceeds its size,
+ * shrinks only if a member stops, and is left by no replica that it may need (S31). An
+ * instance that has never been ready is promoted only in place of one that stops, or
+ * while no member has been ready (S32). Installations neither mix nor yield to each other
+ * (S34).
+ * <p>
+ * No empty group forms beside a process that has had state, and none continues by itself
+ * from a log that may be incomplete, unless the settings accept that or the state is
+ * expendable (S35). No group forms without permission, or, with the Kubernetes API, while
+ * an instance has state that the founders could have found (S37). In durable mode, a
+ * member ID has one directory, and no stop shrinks three or more voters (S38).
  */
 public final class GroupChecker {
 

@@ -46,6 +46,10 @@ import static dev.viewstamped.simulator.check.InvariantViolation.check;
 /**
  * One incarnation of a replica in an {@link Instance}, with its connections and the
  * application's client. The checkers see each of its steps.
+ * <p>
+ * A new replica stores no log that lacks its admission, and has no vote before it has
+ * stored one (S38). A connection carries the messages of the member that its receiver
+ * expects, and never those of a second process without discovery (S41).
  */
 public final class HostedReplica implements Network, ClientNetwork {
 

@@ -44,6 +44,9 @@ import static dev.viewstamped.simulator.check.InvariantViolation.check;
 /**
  * One process of the application, with its connections and its probes. It drains before
  * it exits.
+ * <p>
+ * A repair gives up its directory only if another instance has had a quorum since the
+ * request (S39).
  */
 public final class Instance implements SimulatedNode.Environment {
 
