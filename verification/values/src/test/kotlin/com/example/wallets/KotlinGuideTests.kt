@@ -56,7 +56,7 @@ private val PATIENCE = Duration.ofMinutes(1)
 private fun user(name: String): Authentication = TestingAuthenticationToken(name, "", "ROLE_USER")
 
 /**
- * Tests the listings and statements of `docs/guide/kotlin.md`.
+ * Tests the listings and statements of `docs/guide/values.md`.
  */
 @VrTest(Wallets::class)
 class KotlinGuideTests @Autowired constructor(
