@@ -17,7 +17,7 @@ import org.springframework.boot.test.system.OutputCaptureExtension;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Runs the examples in {@code docs/guide/events.md} and {@code docs/guide/timers.md}.
+ * Runs the examples in {@code docs/guide/events.md}.
  */
 @SpringBootTest(properties = "logging.level.com.example.events=info")
 @EmbeddedVr
