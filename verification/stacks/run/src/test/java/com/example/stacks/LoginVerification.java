@@ -33,7 +33,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * Logs in at three processes, with a real OpenID provider. Needs Node.js 26. See
- * {@code docs/guide/logins.md}.
+ * {@code docs/guide/sessions.md}.
  */
 class LoginVerification {
 
