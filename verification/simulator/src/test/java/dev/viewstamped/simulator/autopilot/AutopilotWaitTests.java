@@ -60,7 +60,7 @@ class AutopilotWaitTests extends DefaultSettingsStories {
 		assertListed("reference/discovery-rules.md", "When a group waits", ServiceRule.Wait.SILENT_REPLICA,
 				ServiceRule.Wait.INCOMPLETE_LOG, ServiceRule.Wait.TWO_GROUPS, ServiceRule.Wait.REPLACED_GROUP,
 				ServiceRule.Wait.SETTINGS);
-		assertListed("reference/volume-rules.md", "When an operator is needed", ServiceRule.Wait.MISSING_DIRECTORIES,
+		assertListed("reference/discovery-rules.md", "When an operator is needed", ServiceRule.Wait.MISSING_DIRECTORIES,
 				ServiceRule.Wait.COPY, ServiceRule.Wait.TWO_GROUPS, ServiceRule.Wait.SETTINGS);
 		assertThat(ServiceRule.Wait.values()).hasSize(7);
 	}

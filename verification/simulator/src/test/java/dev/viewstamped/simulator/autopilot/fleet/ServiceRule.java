@@ -196,8 +196,7 @@ public final class ServiceRule {
 	}
 
 	/**
-	 * The exceptions. {@code discovery-rules.md} and {@code volume-rules.md} list the
-	 * same ones.
+	 * The exceptions. {@code discovery-rules.md} lists the same ones.
 	 */
 	public enum Wait {
 
