@@ -1,4 +1,4 @@
-# Three instances with a volume each, which find each other by a shared alias. See platforms.md.
+# Three instances with a volume each, which find each other by a shared alias. See discovery.md.
 name: vr
 
 x-instance: &instance

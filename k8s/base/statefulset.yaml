@@ -109,7 +109,7 @@ spec:
           value: 120s
         - name: SPRING_LIFECYCLE_TIMEOUTPERSHUTDOWNPHASE
           value: 20s
-        # If you change the memory limit, change -Xmx as "JVM options" in the production checklist says.
+        # If you change the memory limit, change -Xmx as "JVM options" in docs/to-production.md says.
         # A recreated pod has a new IP address, and by default Java would cache the old one for 30 s.
         - name: JAVA_TOOL_OPTIONS
           value: >-

@@ -18,13 +18,13 @@ import org.junit.jupiter.api.io.TempDir;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Runs the commands from {@code docs/operations/lifecycle.md} that speed up the start of
- * the executable jar. Runs in {@code mvn verify}, after the jar is packaged.
+ * Runs the commands from {@code docs/to-production.md} that speed up the start of the
+ * executable jar. Runs in {@code mvn verify}, after the jar is packaged.
  */
 @Tag("thorough")
 class ExecutableJarVerification {
 
-	private static final Path MANUAL = Path.of("../docs/operations/lifecycle.md");
+	private static final Path MANUAL = Path.of("../docs/to-production.md");
 
 	private static final Path JAR = Path.of("target/sample-config-service.jar");
 

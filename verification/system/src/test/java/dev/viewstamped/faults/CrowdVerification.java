@@ -44,7 +44,7 @@ class CrowdVerification {
 	@CsvSource({ "704, ZGC, 170", "256, G1GC, 62" })
 	void noProcessEnds(int heapMegabytes, String collector, int stateMegabytes) throws Exception {
 		Program program = StarterPrograms.deployed(CrowdedApplication.class, List
-			.of(JvmOptionsTests.checklistLine(collector).replace("704", String.valueOf(heapMegabytes)).split(" ")));
+			.of(JvmOptionsTests.documentedLine(collector).replace("704", String.valueOf(heapMegabytes)).split(" ")));
 		try (LocalGroup group = new LocalGroup(program, "crowd-" + heapMegabytes, LocalGroup.MEMBERS,
 				"--vr.storage.mode=durable", "--vr.bootstrap-date=" + LocalDate.now(ZoneOffset.UTC),
 				"--spring.threads.virtual.enabled=true", "--management.endpoints.web.exposure.include=vr");

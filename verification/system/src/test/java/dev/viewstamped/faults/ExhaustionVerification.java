@@ -47,7 +47,7 @@ class ExhaustionVerification {
 
 	private static final long QUOTA_BYTES = 256 * MEGABYTE * 2 / 5;
 
-	/** The size in {@code storage.md} and {@code checklist.md}. */
+	/** The size in {@code quota.md}. */
 	private static final long VOLUME_BYTES = 4 * QUOTA_BYTES + 64 * MEGABYTE;
 
 	private static final long BOUND_BYTES = QUOTA_BYTES * 7 / 2 + 64 * MEGABYTE;

@@ -14,8 +14,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Runs the training run of {@code lifecycle.md} with the settings of a deployment, on a
- * machine that has none of its secrets.
+ * Runs the training run of {@code to-production.md} with the settings of a deployment, on
+ * a machine that has none of its secrets.
  */
 class TrainingRunVerification {
 

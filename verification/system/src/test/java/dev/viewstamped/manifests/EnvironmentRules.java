@@ -59,7 +59,7 @@ final class EnvironmentRules {
 		long heapMegabytes = heap.find() ? Long.parseLong(heap.group(1)) : 0;
 		require(options.contains(JvmOptionsTests.advisedOptions(heapMegabytes))
 				&& this.manifests.value("MALLOC_ARENA_MAX").equals("2"),
-				"JAVA_TOOL_OPTIONS or MALLOC_ARENA_MAX: differs from the checklist");
+				"JAVA_TOOL_OPTIONS or MALLOC_ARENA_MAX: differs from the manual");
 		long limitBytes = this.manifests.container()
 			.getResources()
 			.getLimits()

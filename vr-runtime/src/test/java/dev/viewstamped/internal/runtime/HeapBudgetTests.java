@@ -16,7 +16,7 @@ class HeapBudgetTests {
 
 	private static final int MEGABYTE = 1 << 20;
 
-	private static final List<Long> DOCUMENTED_MEGABYTES = List.of(128L, 256L, 512L, 1024L, 2048L, 4096L);
+	private static final List<Long> DOCUMENTED_MEGABYTES = List.of(256L, 512L, 704L, 1024L, 2048L, 4096L);
 
 	/** The serial collector reports 123 MB for a heap of 128 MB. */
 	private final List<HeapBudget> budgets = LongStream.rangeClosed(123, 8192)
@@ -49,16 +49,10 @@ class HeapBudgetTests {
 	}
 
 	@Test
-	void checklistShowsTheBudget() throws IOException {
-		assertThat(Files.readString(Path.of("../docs/operations/checklist.md"))).contains(
-				row("The state: the default quota", HeapBudget::stateBytes),
-				row("[Old pages](quota.md#old-pages)", (heap) -> heap.oldPages().heapBytes() - heap.stateBytes()),
-				row("The log, and the queues for commands, messages and changes",
-						(heap) -> heap.peakBytes() - heap.oldPages().heapBytes()),
-				row("Left for your application and the collector", (heap) -> heap.bytes() - heap.peakBytes()),
-				row("The calls that an instance has pending", (heap) -> heap.callBytes(MEGABYTE)),
-				row("What one command holds", HeapBudget::commandBytes),
-				row("Results that are kept for retries", HeapBudget::resultBytes));
+	void manualShowsTheBudget() throws IOException {
+		assertThat(Files.readString(Path.of("../docs/operations/quota.md"))).contains(
+				row("Default quota in MB", HeapBudget::stateBytes),
+				row("What one command may hold, in MB", HeapBudget::commandBytes));
 	}
 
 	private static String row(String part, ToLongFunction<HeapBudget> bytes) {

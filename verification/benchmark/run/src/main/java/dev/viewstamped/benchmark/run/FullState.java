@@ -129,13 +129,13 @@ final class FullState {
 
 	private static String advisedOptions(Options build) throws IOException {
 		return find("JAVA_TOOL_OPTIONS=(.*UseZGC.*)",
-				Files.readString(build.systems().resolve("../../docs/operations/checklist.md")));
+				Files.readString(build.systems().resolve("../../docs/to-production.md")));
 	}
 
 	private static String find(String pattern, String text) {
 		Matcher matcher = Pattern.compile(pattern).matcher(text);
 		if (!matcher.find()) {
-			throw new IllegalStateException("The checklist's JVM options do not match " + pattern);
+			throw new IllegalStateException("The manual's JVM options do not match " + pattern);
 		}
 		return matcher.group(1);
 	}
