@@ -1,4 +1,4 @@
-"""Runs the commands of the runbook, docs/operations/kubernetes*.md, and no others."""
+"""Runs the commands of the runbook, docs/operations/kubernetes*.md, groups.md and witnesses.md, and no others."""
 
 import json
 import logging
@@ -7,7 +7,8 @@ import subprocess
 from pathlib import Path
 
 K8S = Path(__file__).resolve().parents[2]
-PAGES = sorted((K8S.parent / "docs" / "operations").glob("kubernetes*.md"))
+OPERATIONS = K8S.parent / "docs" / "operations"
+PAGES = [*sorted(OPERATIONS.glob("kubernetes*.md")), OPERATIONS / "groups.md", OPERATIONS / "witnesses.md"]
 
 
 class Section:

@@ -1,4 +1,4 @@
-# One further group. To add another, copy this directory as "Add a group" in the runbook describes.
+# One further group. To add another, copy this directory as "Add a group" in docs/operations/groups.md describes.
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 resources:

@@ -13,7 +13,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /**
- * Runs the bank of {@code docs/guide/partitions.md}.
+ * Runs the bank of {@code docs/operations/groups.md}.
  */
 class BankTests extends AbstractPartitionsTests {
 

@@ -39,7 +39,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 /**
- * Tests the rules that {@code docs/guide/partitions.md} states, with one group.
+ * Tests the rules that {@code docs/operations/groups.md} states, with one group.
  */
 @SuppressWarnings("NullAway")
 class PartitionedMapTests extends AbstractPartitionsTests {

@@ -16,7 +16,7 @@ import org.springframework.beans.factory.annotation.Autowired;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Runs the recipe of {@code docs/guide/partitions.md} that migrates a map. The profile
+ * Runs the recipe of {@code docs/operations/groups.md} that migrates a map. The profile
  * {@code groups} also runs its deployments.
  */
 class PointsTests extends AbstractPartitionsTests {

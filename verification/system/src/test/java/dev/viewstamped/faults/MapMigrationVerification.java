@@ -23,7 +23,8 @@ import tools.jackson.databind.JsonNode;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Follows the recipe in {@code docs/guide/partitions.md} that migrates a map, under load.
+ * Follows the recipe in {@code docs/operations/groups.md} that migrates a map, under
+ * load.
  * <p>
  * No entry or change may be lost. {@code -Dgroups.migrated-entries} sets the size of the
  * map.

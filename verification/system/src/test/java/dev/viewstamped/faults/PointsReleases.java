@@ -22,7 +22,7 @@ import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
 /**
- * The three releases of the recipe in {@code docs/guide/partitions.md} that migrates a
+ * The three releases of the recipe in {@code docs/operations/groups.md} that migrates a
  * map.
  */
 final class PointsReleases {

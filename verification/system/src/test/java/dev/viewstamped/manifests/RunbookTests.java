@@ -37,7 +37,7 @@ class RunbookTests {
 
 	private static final Pattern SCENARIO_COMMAND = Pattern.compile("(?<=\\.(run|json)\\(\")[^\"]+");
 
-	private final String runbook = Stream.of("kubernetes.md", "kubernetes-runbook.md", "kubernetes-topologies.md")
+	private final String runbook = Stream.of("kubernetes.md", "kubernetes-runbook.md", "groups.md", "witnesses.md")
 		.map((page) -> read(ROOT.resolve("docs/operations").resolve(page)))
 		.collect(Collectors.joining("\n"));
 

@@ -12,9 +12,10 @@ import static dev.viewstamped.simulator.check.InvariantViolation.check;
 
 /**
  * Checks the copies of directories that a random run starts with discovery. As
- * {@code discovery-rules.md} says, a copy can take the place of an original that is down or
- * unreachable, and the group may then lose writes. The run ends at that moment, because
- * the other checkers assume one directory for each member. Until then, all checks apply.
+ * {@code discovery-rules.md} says, a copy can take the place of an original that is down
+ * or unreachable, and the group may then lose writes. The run ends at that moment,
+ * because the other checkers assume one directory for each member. Until then, all checks
+ * apply.
  */
 public final class CopyChecker {
 
