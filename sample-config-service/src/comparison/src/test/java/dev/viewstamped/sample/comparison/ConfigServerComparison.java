@@ -21,7 +21,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /**
  * Compares the sample with the real Config Server, using the same configuration. Both
  * receive the same requests, directly and through the unmodified client, and the
- * responses are written to a table.
+ * responses that differ are written to a table.
  */
 @TestMethodOrder(OrderAnnotation.class)
 class ConfigServerComparison {
@@ -100,30 +100,24 @@ class ConfigServerComparison {
 				assertThat(answer).as(path).isEqualTo(expected);
 			}
 		}
-		clientFindsTheSame(report, "--spring.application.name=orders");
-		clientFindsTheSame(report, "--spring.application.name=orders", "--spring.profiles.active=prod");
-		clientFindsTheSame(report, "--spring.application.name=orders", "--spring.profiles.active=dev,eu");
-		clientFindsTheSame(report, "--spring.application.name=orders", "--spring.profiles.active=a+b");
-		clientFindsTheSame(report, "--spring.cloud.config.name=orders,billing", "--spring.profiles.active=dev");
-		clientFindsTheSame(report, "--spring.application.name=billing service", "--spring.profiles.active=dev");
-		clientFindsTheSame(report, "--spring.application.name=gateway", "--spring.cloud.config.label=feature/x");
+		clientFindsTheSame("--spring.application.name=orders");
+		clientFindsTheSame("--spring.application.name=orders", "--spring.profiles.active=prod");
+		clientFindsTheSame("--spring.application.name=orders", "--spring.profiles.active=dev,eu");
+		clientFindsTheSame("--spring.application.name=orders", "--spring.profiles.active=a+b");
+		clientFindsTheSame("--spring.cloud.config.name=orders,billing", "--spring.profiles.active=dev");
+		clientFindsTheSame("--spring.application.name=billing service", "--spring.profiles.active=dev");
+		clientFindsTheSame("--spring.application.name=gateway", "--spring.cloud.config.label=feature/x");
 		report.write(Path.of(System.getProperty("comparison.report")));
 	}
 
-	private void clientFindsTheSame(Report report, String... arguments) throws IOException {
+	private void clientFindsTheSame(String... arguments) throws IOException {
 		Map<String, String> expected = start("configserver:" + real.url(), arguments);
 		Map<String, String> found = start("configserver:" + sample.url(), arguments);
-		report.add("client with `" + String.join(" ", arguments).replace("--", "") + "`", describe(expected),
-				describe(found));
 		assertThat(found).as(String.join(" ", arguments)).isEqualTo(expected);
 	}
 
 	private static Map<String, String> start(String location, String... arguments) throws IOException {
 		return Client.start(directory.resolve("client"), location, FILES, arguments);
-	}
-
-	private static String describe(Map<String, String> properties) {
-		return "%d properties, greeting `%s`".formatted(properties.size(), properties.get("greeting"));
 	}
 
 	@Test

@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The table that the comparison writes into a documentation page.
+ * The table of differences that the comparison writes into a documentation page.
  */
 class Report {
 
@@ -18,7 +18,9 @@ class Report {
 	private final List<String> rows = new ArrayList<>();
 
 	void add(String asked, Object real, Object ours) {
-		this.rows.add("| %s | %s | %s |%n".formatted(asked, real, real.equals(ours) ? "the same" : ours));
+		if (!real.equals(ours)) {
+			this.rows.add("| %s | %s | %s |%n".formatted(asked, real, ours));
+		}
 	}
 
 	void write(Path page) throws IOException {
