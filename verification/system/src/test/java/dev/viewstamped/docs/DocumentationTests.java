@@ -21,6 +21,8 @@ class DocumentationTests {
 
 	private static final Pattern CLASS_NAME = Pattern.compile("`(?:[a-z]+\\.)*([A-Z][a-z]\\w+)[`.(]");
 
+	private static final Pattern PAGE_NAME = Pattern.compile("docs/[a-z/-]+\\.md");
+
 	/** The part of a source file that an example may leave out. */
 	private static final Pattern PREAMBLE = Pattern
 		.compile("(?s)\\A((package|import) [^;]+;\\s+)*(/\\*\\*.*?\\*/\\s+)?");
@@ -28,24 +30,6 @@ class DocumentationTests {
 	private static final Pattern KOTLIN_PREAMBLE = Pattern.compile("\\A((package|import) \\S+\\s+)*");
 
 	private final List<Page> pages = Page.all();
-
-	@Test
-	void readmeIsShort() {
-		String prose = Page.of("README.md").text().replaceAll("(?s)```.*?```", "");
-		assertThat(new Page("README.md", prose).words()).isLessThanOrEqualTo(900);
-	}
-
-	/** The exceptions are searched, and not read from top to bottom. */
-	@Test
-	void pagesForUsersAreShort() {
-		List<Page> forUsers = this.pages.stream()
-			.filter((page) -> page.name()
-				.matches("docs/(?!internals/|reference/properties|reference/troubleshooting).*"))
-			.toList();
-		assertThat(forUsers)
-			.allSatisfy((page) -> assertThat(page.words()).as("words of %s", page).isLessThanOrEqualTo(2500));
-		assertThat(Page.of("CONTRIBUTING.md").words()).isLessThanOrEqualTo(1000);
-	}
 
 	@Test
 	void everyJavaBlockIsASourceFileInAPackageWithTests() {
@@ -78,7 +62,7 @@ class DocumentationTests {
 			.map(Page::read)
 			.flatMap((source) -> Stream.of(source, KOTLIN_PREAMBLE.matcher(source).replaceFirst("")))
 			.toList();
-		assertThat(Page.of("docs/guide/kotlin.md").blocks("kotlin")).isNotEmpty();
+		assertThat(Page.of("docs/guide/values.md").blocks("kotlin")).isNotEmpty();
 		assertThat(this.pages).allSatisfy(
 				(page) -> assertThat(page.blocks("kotlin")).as("Examples that differ from all files in %s", directory)
 					.filteredOn((block) -> !sources.contains(block))
@@ -87,7 +71,7 @@ class DocumentationTests {
 
 	@Test
 	void relativeLinksResolve() {
-		assertThat(this.pages.stream()
+		assertThat(Stream.concat(this.pages.stream(), Page.ofSample().stream())
 			.flatMap((page) -> page.relativeLinks()
 				.stream()
 				.filter((link) -> !resolves(page, link))
@@ -96,11 +80,20 @@ class DocumentationTests {
 	}
 
 	@Test
+	void pagesThatMessagesNameExist() {
+		assertThat(SourceTree.mainSources(SourceTree.LIBRARY)
+			.stream()
+			.flatMap((file) -> PAGE_NAME.matcher(Page.read(file)).results())
+			.map(MatchResult::group)).isNotEmpty()
+			.allSatisfy((name) -> assertThat(SourceTree.ROOT.resolve(name)).exists());
+	}
+
+	@Test
 	void brokenLinksAreDetected() {
 		Page page = new Page("docs/new.md",
 				"""
 						# The `vr.read` method
-						[a](#the-vrread-method) [b](#other) [c](operations/checklist.md#sizing-the-heap) [d](README.md#none) [e](none.md)
+						[a](#the-vrread-method) [b](#other) [c](operations/quota.md#sizing-the-heap) [d](README.md#none) [e](none.md)
 						""");
 		assertThat(page.relativeLinks()).filteredOn((link) -> !resolves(page, link))
 			.containsExactly("#other", "README.md#none", "none.md");

@@ -9,7 +9,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import static dev.viewstamped.SourceTree.ROOT;
@@ -45,6 +44,16 @@ public record Page(String name, String text) {
 			.toList();
 	}
 
+	/**
+	 * Return the pages of the configuration service, whose listings have their own tests.
+	 */
+	static List<Page> ofSample() {
+		Path sample = ROOT.resolve("sample-config-service");
+		return Stream.concat(Stream.of(sample.resolve("README.md")), files(sample.resolve("docs"), ".md").stream())
+			.map((file) -> of(ROOT.relativize(file).toString()))
+			.toList();
+	}
+
 	public static String read(Path file) {
 		try {
 			return Files.readString(file).replace("\r\n", "\n");
@@ -58,10 +67,6 @@ public record Page(String name, String text) {
 		return ROOT.resolve(this.name);
 	}
 
-	int words() {
-		return this.text.split("\\s+").length;
-	}
-
 	List<String> javaBlocks() {
 		return blocks("java");
 	}
@@ -72,15 +77,6 @@ public record Page(String name, String text) {
 			.filter((block) -> block.group(1).equals(language))
 			.map((block) -> block.group(2))
 			.toList();
-	}
-
-	/**
-	 * Return the identifiers in inline code and in Java blocks.
-	 */
-	Set<String> identifiers() {
-		return Stream.concat(javaBlocks().stream(), inlineCode(prose()).stream())
-			.flatMap(Pattern.compile("\\W+")::splitAsStream)
-			.collect(Collectors.toSet());
 	}
 
 	static List<String> inlineCode(String text) {

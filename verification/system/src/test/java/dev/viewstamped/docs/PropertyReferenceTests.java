@@ -32,8 +32,8 @@ class PropertyReferenceTests {
 
 			# Properties
 
-			This page lists all properties of the library. [The production checklist](../operations/checklist.md) picks out the important ones, and
-			says which ones need care in a running group. The classes that they are bound to are in
+			This page lists all properties of the library. [The recommended setup](../to-production.md) picks out the important ones, and
+			[the required settings](../operations/members.md#required-settings) need care in a running group. The classes that they are bound to are in
 			`dev.viewstamped.autoconfigure`, or in the package `autoconfigure` of their integration.
 			"""
 		.formatted(UPDATE);

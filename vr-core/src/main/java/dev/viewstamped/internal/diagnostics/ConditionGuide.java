@@ -31,7 +31,7 @@ public final class ConditionGuide {
 			default -> false;
 		};
 		return ((oneSided && replica != null) ? ConflictText.describe(GroupFacts.of(replica)) + ". " : "")
-				+ risk(condition, durable, replica) + ". See docs/" + page(condition, durable) + ".md";
+				+ risk(condition, durable, replica) + ". See docs/" + page(condition) + ".md";
 	}
 
 	private static String risk(Condition condition, boolean durable, @Nullable ReplicaReport replica) {
@@ -76,8 +76,8 @@ public final class ConditionGuide {
 		};
 	}
 
-	private static String page(Condition condition, boolean durable) {
-		String rules = durable ? "reference/volume-rules" : "reference/discovery-rules";
+	private static String page(Condition condition) {
+		String rules = "reference/discovery-rules";
 		return switch (condition) {
 			case Condition.Yielded _, Condition.Fenced _ -> rules;
 			case Condition.Discovering it when it.code() == Code.GROUP_MISMATCH -> rules;
@@ -95,9 +95,8 @@ public final class ConditionGuide {
 			case DIVERGED, STORAGE_ERROR, SLOW_DISK, FILES_LOST -> "operations/storage";
 			case UNDER_REPLICATED, MISSING_ENTRIES -> "operations/witnesses";
 			case UNAUTHORIZED -> "operations/security";
-			case BACKPRESSURE, SLOW_PROCESS -> "operations/load";
-			case STUCK_LOOP -> "operations/stalls";
-			case OUTDATED -> "operations/upgrades";
+			case BACKPRESSURE, SLOW_PROCESS, STUCK_LOOP -> "operations/load";
+			case OUTDATED -> "guide/releases";
 			case GROUP_REPLACED -> "operations/groups";
 			case NO_QUORUM, RECOVERING, STATE_TRANSFER, GROUP_MISMATCH, SUPERSEDED, HANDLER_ERROR ->
 				"reference/troubleshooting";

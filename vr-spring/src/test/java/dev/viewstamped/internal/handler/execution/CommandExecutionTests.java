@@ -23,8 +23,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /**
- * Tests coding patterns that Spring developers commonly use in handlers. None of them
- * may lose or corrupt acknowledged data.
+ * Tests coding patterns that Spring developers commonly use in handlers. None of them may
+ * lose or corrupt acknowledged data.
  */
 class CommandExecutionTests {
 

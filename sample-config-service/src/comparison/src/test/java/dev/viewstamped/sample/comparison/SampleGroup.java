@@ -67,7 +67,8 @@ class SampleGroup implements AutoCloseable {
 		String members = this.ports.stream().map((port) -> "localhost:" + port).collect(Collectors.joining(","));
 		for (int port : this.ports) {
 			this.processes.add(Launcher.java("-jar", System.getProperty("sample.jar"))
-				.arguments("--server.port=" + port, "--vr.members=" + members, "--vr.storage.mode=memory", "--vr.transport.trusted-network=true")
+				.arguments("--server.port=" + port, "--vr.members=" + members, "--vr.storage.mode=memory",
+						"--vr.transport.trusted-network=true")
 				.arguments(security)
 				.start(logs.resolve("sample-" + port + ".log")));
 		}
