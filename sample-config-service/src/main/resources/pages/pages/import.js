@@ -99,8 +99,9 @@ function inputForm({ busy, error, plan }, change, onsubmit) {
 	const optional = (name, placeholder) => field(OPTIONS[name], el('input.mono', { ...bound(name), key: name, required: false, placeholder }));
 	const choose = ({ target: { files: [file] } }) => file && change({ file, charset: '', profile: profileOf(file.name) ?? input.profile,
 		format: FORMATS[file.name.split('.').at(-1).toLowerCase()] ?? input.format });
+	const removeFile = () => change({ file: null, profile: profileOf(input.file.name) ? EMPTY.profile : input.profile });
 	return el('form.card.card-body.stack', { onsubmit },
-		input.file ? el('.chosen-file', { key: 'file' }, el('span.key', input.file.name), el('button.small', { type: 'button', onclick: () => change({ file: null }) }, 'Remove file')) : [
+		input.file ? el('.chosen-file', { key: 'file' }, el('span.key', input.file.name), el('button.small', { type: 'button', onclick: removeFile }, 'Remove file')) : [
 			field('File', el('input', { id: 'import-file', type: 'file', accept: '.properties,.yml,.yaml,.json,.zip', onchange: choose })),
 			field('Or paste the text', el('textarea.mono', { ...bound('text'), placeholder: 'server:\n  shutdown: graceful' })),
 		],

@@ -106,7 +106,8 @@ final class ExportedFiles {
 		options.setDefaultScalarStyle(DumperOptions.ScalarStyle.DOUBLE_QUOTED);
 		options.setNonPrintableStyle(DumperOptions.NonPrintableStyle.ESCAPE);
 		options.setAllowUnicode(false);
-		options.setSplitLines(false);
+		// An import refuses very long lines, which escapes could produce
+		options.setWidth(1000);
 		return new Yaml(options).dump(values);
 	}
 

@@ -147,14 +147,19 @@ final class ImportedFiles {
 	 * As in Spring Boot, the keys of a document come before those of the documents that
 	 * it overrides.
 	 */
-	private static Map<String, Property> merge(Deque<Map<String, Property>> documents) {
+	private Map<String, Property> merge(Deque<Map<String, Property>> documents) {
 		Map<String, Property> entries = new LinkedHashMap<>();
 		Overrides overrides = new Overrides();
 		for (Map<String, Property> document : documents) {
 			Map<String, String> overridden = overrides.add(document.keySet());
 			document.forEach((key, property) -> {
-				if (!overridden.containsKey(key)) {
+				String winner = overridden.get(key);
+				if (winner == null) {
 					entries.put(key, property);
+				}
+				else if (!winner.equals(key) && Overrides.nameOf(winner).equals(Overrides.nameOf(key))) {
+					this.warnings.add(new Warning(property.position().file(), key,
+							"The key is left out, because Spring Boot gives it the value of '%s'".formatted(winner)));
 				}
 			});
 		}

@@ -93,6 +93,9 @@ class Importer {
 			ImportSources command = new ImportSources(contents, options.replaces(), options.plannedRevision(),
 					options.comment(), this.permissions.user(), idempotencyKey);
 			List<Difference> differences = command.differencesFrom(stored);
+			if (!options.replaces()) {
+				requireSecretsKept(differences, sources);
+			}
 			Optional<ApiException> tooLarge = this.size.refusalOf(command, differences);
 			if (tooLarge.isPresent() && !files.areExported()) {
 				throw tooLarge.get();
@@ -199,7 +202,8 @@ class Importer {
 			else if (CipherValues.isLegacySecret(property)) {
 				content = encryptor.encrypt(id, this.cipherValues.legacySecret(id, property));
 			}
-			else if (storedSecrets.contains(Overrides.nameOf(key))
+			else if ((stored.containsKey(key) ? stored.get(key).content().secret()
+					: storedSecrets.contains(Overrides.nameOf(key)))
 					|| options.secretPatterns().stream().anyMatch((pattern) -> matches(pattern, key))) {
 				content = encryptor.encrypt(id, CipherValues.plainValue(property));
 			}
@@ -215,6 +219,29 @@ class Importer {
 			}
 		});
 		return new SourceContent(source.application(), source.profile(), texts, encryptionKeys);
+	}
+
+	/**
+	 * A file replaces a whole list, but usually lacks the secrets in it on purpose.
+	 */
+	private static void requireSecretsKept(List<Difference> differences,
+			Map<SourceName, Map<String, Property>> sources) {
+		Set<Object> imported = new HashSet<>();
+		sources.forEach(
+				(source, properties) -> properties.keySet().forEach((key) -> imported.add(nameOf(source.entry(key)))));
+		for (Difference difference : differences) {
+			Content previous = difference.previous();
+			if (difference.next() == null && previous != null && previous.secret()
+					&& !imported.contains(nameOf(difference.id()))) {
+				throw ApiException.of(HttpStatus.CONFLICT,
+						"The file replaces the list of the secret '%s'. Add that key to the file, or delete it first. Nothing was changed"
+							.formatted(difference.id().path()));
+			}
+		}
+	}
+
+	private static Object nameOf(EntryId id) {
+		return List.of(id.application(), id.profile(), Overrides.nameOf(id.key()));
 	}
 
 	private static boolean matches(String pattern, String key) {

@@ -47,14 +47,20 @@ final class ListCheck {
 	}
 
 	private Set<String> indexesOf(EntryId list) {
-		String prefix = list.path() + "[";
-		return this.entries.startingWith(prefix)
+		return this.entries.startingWith(list.path() + "[")
 			.keys()
-			.map((path) -> path.substring(prefix.length()).split("]", 2)[0])
+			.map((path) -> indexAfter(list.path(), path))
 			.collect(Collectors.toSet());
 	}
 
-	private static boolean isList(Set<String> indexes) {
+	/**
+	 * Return what a key has in the brackets that follow the name of its list.
+	 */
+	static String indexAfter(String list, String key) {
+		return key.substring(list.length() + 1).split("]", 2)[0];
+	}
+
+	static boolean isList(Set<String> indexes) {
 		return !indexes.isEmpty() && firstMissing(indexes) == indexes.size();
 	}
 

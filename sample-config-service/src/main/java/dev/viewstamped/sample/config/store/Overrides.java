@@ -1,11 +1,11 @@
 package dev.viewstamped.sample.config.store;
 
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 
@@ -20,8 +20,6 @@ public final class Overrides {
 	 * so keys that consist of them would all be equal.
 	 */
 	private static final Pattern PROPERTY_NAME = Pattern.compile("\\p{Alnum}(?:[\\w.-]++|\\[[^]]*+])*+");
-
-	private static final String FIRST_INDEX = "[0]";
 
 	/** The key that wins for each property and list of the added sources. */
 	private final Map<Object, String> defined = new HashMap<>();
@@ -68,19 +66,19 @@ public final class Overrides {
 
 	/**
 	 * Return the outermost list of each key, or else the key's own name. Numbers that do
-	 * not start with 0, as in {@code errors[404]}, are the keys of a map.
+	 * not count up from 0, as in {@code errors[404]}, are the keys of a map.
 	 */
 	private static Map<String, Object> propertiesOf(Set<String> keys) {
-		Set<Object> lists = keys.stream()
-			.flatMap((key) -> Names.beforeEachIndex(key)
-				.filter((prefix) -> key.startsWith(FIRST_INDEX, prefix.length())))
-			.map(Overrides::nameOf)
-			.collect(Collectors.toSet());
+		Map<Object, Set<String>> lists = new HashMap<>();
+		keys.forEach((key) -> Names.beforeEachIndex(key)
+			.forEach((list) -> lists.computeIfAbsent(nameOf(list), (_) -> new HashSet<>())
+				.add(ListCheck.indexAfter(list, key))));
+		lists.values().removeIf((indexes) -> !ListCheck.isList(indexes));
 		Map<String, Object> properties = new LinkedHashMap<>();
 		keys.forEach((key) -> properties.put(key,
 				Names.beforeEachIndex(key)
 					.map(Overrides::nameOf)
-					.filter(lists::contains)
+					.filter(lists::containsKey)
 					.findFirst()
 					.orElseGet(() -> nameOf(key))));
 		return properties;

@@ -40,6 +40,8 @@ class EffectivePropertiesTests {
 
 	@Test
 	void mapIsMerged() {
+		assertThat(merge(Map.of("a[0]", "1"), Map.of("a[0]", "2", "a[5]", "2")))
+			.isEqualTo(Map.of("a[0]", "1", "a[5]", "2"));
 		assertThat(merge(Map.of("a[404]", "1", "a.名", "1"), Map.of("a[500]", "2", "a.前", "2"))).hasSize(4);
 		assertThat(merge(Map.of("a[/x]", "1"), Map.of("a[/x]", "2", "a[/y]", "2")))
 			.isEqualTo(Map.of("a[/x]", "1", "a[/y]", "2"));

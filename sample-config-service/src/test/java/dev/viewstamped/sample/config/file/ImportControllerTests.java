@@ -274,6 +274,14 @@ class ImportControllerTests {
 	}
 
 	@Test
+	void listWithASecretIsNotReplacedByAccident() throws Exception {
+		post("/i-servers/prod?format=yaml&secret=*.password", "servers: [{host: a, password: b}]");
+		assertRefused(post("/i-servers/prod?format=yaml", "servers: [{host: c}]"), 409, "servers[0].password");
+		ok(post("/i-servers/prod?format=yaml&replace", "servers: [{host: c}]"));
+		assertThat(stored("i-servers")).containsOnlyKeys("servers[0].host");
+	}
+
+	@Test
 	void changeMustNotLeaveAGapInAList() throws Exception {
 		post("/i-gap/prod?format=yaml", "{hosts: [a, b, c], errors: {404: a, 500: b}}");
 		String path = "/api/v1/configs/i-gap/prod/";
