@@ -76,9 +76,10 @@ final class UnreadProperties extends UnknownPropertyHandler {
 		}
 		catch (MismatchedInputException _) {
 			UnreadProperties collector = new UnreadProperties(mapper);
+			Object value = reader.withHandler(collector).readValue(bytes, start, end - start);
 			SkippedProperties.in(stored.get(), reader)
 				.forEach((name, type) -> collector.unread.add(new Unread(type, name, collector.flattened(type))));
-			return collector.check(reader.withHandler(collector).readValue(bytes, start, end - start), stored);
+			return collector.check(value, stored);
 		}
 	}
 

@@ -94,7 +94,7 @@ class PassingDiskFaultTests {
 	@Test
 	@Tag("mutation")
 	void transferringLeadershipToAHangingDiskIsCaught() {
-		NaiveRule.replace("!BLOCKING.contains(this.failureDetector.obstacleOf(other))", "true")
+		NaiveRule.replace("!BLOCKING.contains(this.failureDetector.obstacleOf(member))", "true")
 			.isCaughtBy(getClass(), "hangingDiskOfAnIdleBackupCountsAsUnavailable", "LIVENESS");
 	}
 
