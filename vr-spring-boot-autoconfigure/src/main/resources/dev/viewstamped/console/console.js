@@ -59,7 +59,7 @@ function openPage({ path: [name = 'overview', ...path], query, signal }) {
 	const redraw = () => {
 		if (build && status.data && !signal.aborted) {
 			const hadFocus = app.content.contains(document.activeElement);
-			patch(app.content, hasLeft() ? farewell(status.data) : build(status.data));
+			patch(app.content, hasLeft() ? retiredPage(status.data) : build(status.data));
 			if (hadFocus && document.activeElement === document.body) {
 				// The row that had the focus is gone
 				app.content.focus({ preventScroll: true });
@@ -89,7 +89,7 @@ function hasLeft() {
 }
 
 /** Takes the place of every page, because the data of a retired replica no longer changes. */
-function farewell(node) {
+function retiredPage(node) {
 	const { sentence, explanation } = healthOf(node);
 	return [
 		pageHeader(sentence),

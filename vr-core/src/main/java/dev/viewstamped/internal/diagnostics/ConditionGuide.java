@@ -77,10 +77,9 @@ public final class ConditionGuide {
 	}
 
 	private static String page(Condition condition) {
-		String rules = "reference/discovery-rules";
 		return switch (condition) {
-			case Condition.Yielded _, Condition.Fenced _ -> rules;
-			case Condition.Discovering it when it.code() == Code.GROUP_MISMATCH -> rules;
+			case Condition.Yielded _, Condition.Fenced _ -> "reference/discovery-rules";
+			case Condition.Discovering it when it.code() == Code.GROUP_MISMATCH -> "reference/discovery-rules";
 			case Condition.HeapTooSmall _ -> "operations/quota";
 			case Condition.CannotRecover _, Condition.SeveralWitnesses _ -> "operations/witnesses";
 			case Condition.RestoreBlocked _ -> "operations/backups";

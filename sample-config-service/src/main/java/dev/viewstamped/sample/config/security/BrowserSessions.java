@@ -163,7 +163,7 @@ class BrowserSessions {
 	}
 
 	/**
-	 * End the session of a request, for all copies of its cookie.
+	 * Sign out, so that no replica accepts a copy of the cookie.
 	 * @throws VrException if the group has not confirmed that. The browser then keeps the
 	 * cookie, so that it can try again
 	 */

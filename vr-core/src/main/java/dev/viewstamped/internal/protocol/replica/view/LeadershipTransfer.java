@@ -126,6 +126,7 @@ public final class LeadershipTransfer {
 			this.chosen = NONE;
 		}
 		else if (reason == Reason.PRIMARY_STOPPING) {
+			// A stop must not wait for one particular member
 			this.chosen = NONE;
 		}
 		return null;
@@ -190,8 +191,7 @@ public final class LeadershipTransfer {
 		if (!this.inProgress) {
 			return;
 		}
-		int backup = (this.chosen == NONE) ? candidateOrFallback()
-				: canTakeOver(this.chosen, Lifecycle.ELIGIBLE) ? this.chosen : NONE;
+		int backup = successor();
 		boolean primary = this.state.isPrimary() && this.state.view() == this.view
 				&& !this.state.knownMembership().endsEpoch();
 		boolean overdue = this.state.nowNanos() - this.startedNanos > this.state.timing().viewChangeTimeoutNanos();
@@ -237,6 +237,13 @@ public final class LeadershipTransfer {
 		int eligible = candidate();
 		return (eligible == NONE && this.failureDetector.isStopping(this.state.self())) ? best(Lifecycle.STARTING)
 				: eligible;
+	}
+
+	private int successor() {
+		if (this.chosen == NONE) {
+			return candidateOrFallback();
+		}
+		return canTakeOver(this.chosen, Lifecycle.ELIGIBLE) ? this.chosen : NONE;
 	}
 
 	private int best(Lifecycle lifecycle) {
