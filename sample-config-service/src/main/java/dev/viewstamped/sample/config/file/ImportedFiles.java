@@ -15,6 +15,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 
 import dev.viewstamped.sample.config.store.FindSources;
 import dev.viewstamped.sample.config.store.Names;
@@ -22,6 +23,7 @@ import dev.viewstamped.sample.config.store.Overrides;
 import dev.viewstamped.sample.config.web.ApiException;
 import org.jspecify.annotations.Nullable;
 
+import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 import org.springframework.util.StringUtils;
 
 /**
@@ -34,6 +36,8 @@ final class ImportedFiles {
 			+ "The Config Server applies it only to clients without another profile";
 
 	private static final String ON_PROFILE = "spring.config.activate.onprofile";
+
+	private static final Pattern PLACEHOLDER = Pattern.compile("\\$\\{([^${}:]++)");
 
 	private static final Map<String, String> REFUSED_KEYS = Map.of("spring.profiles.active",
 			"spring.profiles.active keeps clients from starting. Remove it, and set it in the client",
@@ -49,6 +53,9 @@ final class ImportedFiles {
 
 	/** The values that have a profile because of their document, not their file name. */
 	private final Set<Property> activated = new HashSet<>();
+
+	/** The keys that placeholders in the values refer to. */
+	private final Set<String> placeholders = new HashSet<>();
 
 	private final Set<Warning> warnings = new LinkedHashSet<>();
 
@@ -100,6 +107,10 @@ final class ImportedFiles {
 		for (Map<String, Property> document : parsed) {
 			Set<String> profiles = literal ? Set.of() : removeProfiles(document, source);
 			document.forEach((key, property) -> checkReservedKey(key, property, literal));
+			document.values()
+				.forEach((property) -> PLACEHOLDER.matcher(property.value())
+					.results()
+					.forEach((found) -> this.placeholders.add(found.group(1))));
 			if (profiles.isEmpty() || source.hasProfile()) {
 				own.push(document);
 				continue;
@@ -158,12 +169,25 @@ final class ImportedFiles {
 					entries.put(key, property);
 				}
 				else if (!winner.equals(key) && Overrides.nameOf(winner).equals(Overrides.nameOf(key))) {
+					requireNoPlaceholderFor(key, winner, property);
 					this.warnings.add(new Warning(property.position().file(), key,
 							"The key is left out, because Spring Boot gives it the value of '%s'".formatted(winner)));
 				}
 			});
 		}
 		return entries;
+	}
+
+	/**
+	 * Only a placeholder with the canonical name finds a key in another spelling.
+	 */
+	private void requireNoPlaceholderFor(String key, String winner, Property property) {
+		if (this.placeholders.contains(key) && !ConfigurationPropertyName.isValid(key)) {
+			throw property.position()
+				.invalid(
+						"the key '%s' is overridden by '%s', so a placeholder would no longer find it. Use one spelling"
+							.formatted(key, winner));
+		}
 	}
 
 	/**

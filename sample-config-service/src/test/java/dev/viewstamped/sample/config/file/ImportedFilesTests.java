@@ -152,6 +152,14 @@ class ImportedFilesTests {
 	}
 
 	@Test
+	void overriddenSpellingIsRefusedIfAPlaceholderNeedsIt() {
+		assertRefused(() -> file(PropertyFormat.YAML, "maxSize: 1\nlimit: ${maxSize:0}\n---\nmax-size: 2").sources(),
+				"the key 'maxSize' is overridden by 'max-size'");
+		assertThat(entries(file(PropertyFormat.YAML, "max-size: 1\nlimit: ${max-size}\n---\nmaxSize: 2")))
+			.containsExactly("shop/default/maxSize=2", "shop/default/limit=${max-size}");
+	}
+
+	@Test
 	void precedenceThatCannotBeKeptIsShown() {
 		ImportedFiles files = directory(
 				TestFiles.zip("application.yml", ON_PROFILE + "dev\na: 1", "application-dev.yml", "b: 1", "shop.yml",
