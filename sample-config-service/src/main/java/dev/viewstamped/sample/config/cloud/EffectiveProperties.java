@@ -6,6 +6,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
 import java.util.regex.Matcher;
@@ -46,10 +47,17 @@ final class EffectiveProperties {
 		for (PropertySource source : sources) {
 			Map<String, String> overridden = overrides.add(source.source().keySet());
 			source.source().forEach((key, value) -> {
-				if (!overridden.containsKey(key)) {
+				String winner = overridden.get(key);
+				if (winner == null) {
 					this.values.put(key, value);
 					this.keysByName.putIfAbsent(Overrides.nameOf(key), key);
 					if (source.secretKeys().contains(key)) {
+						this.secretKeys.add(key);
+					}
+				}
+				else if (Overrides.mayBeKeysOfAMap(key, winner)) {
+					this.values.put(key, Objects.requireNonNull(this.values.get(winner)));
+					if (this.secretKeys.contains(winner)) {
 						this.secretKeys.add(key);
 					}
 				}

@@ -170,8 +170,14 @@ final class ImportedFiles {
 				}
 				else if (!winner.equals(key) && Overrides.nameOf(winner).equals(Overrides.nameOf(key))) {
 					requireNoPlaceholderFor(key, winner, property);
+					boolean kept = Overrides.mayBeKeysOfAMap(key, winner);
+					if (kept) {
+						entries.put(key, Objects.requireNonNull(entries.get(winner)));
+					}
 					this.warnings.add(new Warning(property.position().file(), key,
-							"The key is left out, because Spring Boot gives it the value of '%s'".formatted(winner)));
+							"Spring Boot gives the key the value of '%s'. ".formatted(winner) + (kept
+									? "Both are imported with it, because they may be keys of a map. Delete one if they are not"
+									: "It is left out")));
 				}
 			});
 		}

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 import dev.viewstamped.CommandRejectedException;
@@ -188,11 +189,7 @@ class Importer {
 			List<Warning> warnings) {
 		LinkedHashMap<String, String> texts = new LinkedHashMap<>();
 		Map<String, String> encryptionKeys = new HashMap<>();
-		Set<Object> storedSecrets = stored.values()
-			.stream()
-			.filter((entry) -> entry.content().secret())
-			.map((entry) -> Overrides.nameOf(entry.key()))
-			.collect(Collectors.toSet());
+		Set<String> secretKeys = secretKeys(properties, stored, options);
 		properties.forEach((key, property) -> {
 			EntryId id = source.entry(key);
 			Content content;
@@ -202,9 +199,7 @@ class Importer {
 			else if (CipherValues.isLegacySecret(property)) {
 				content = encryptor.encrypt(id, this.cipherValues.legacySecret(id, property));
 			}
-			else if ((stored.containsKey(key) ? stored.get(key).content().secret()
-					: storedSecrets.contains(Overrides.nameOf(key)))
-					|| options.secretPatterns().stream().anyMatch((pattern) -> matches(pattern, key))) {
+			else if (secretKeys.contains(key)) {
 				content = encryptor.encrypt(id, CipherValues.plainValue(property));
 			}
 			else {
@@ -219,6 +214,30 @@ class Importer {
 			}
 		});
 		return new SourceContent(source.application(), source.profile(), texts, encryptionKeys);
+	}
+
+	/**
+	 * Return the keys whose values must be encrypted. Two spellings that have one value
+	 * from the file are both secret if one is.
+	 */
+	private static Set<String> secretKeys(Map<String, Property> properties, Map<String, ConfigEntry> stored,
+			ImportOptions options) {
+		Set<Object> storedSecrets = stored.values()
+			.stream()
+			.filter((entry) -> entry.content().secret())
+			.map((entry) -> Overrides.nameOf(entry.key()))
+			.collect(Collectors.toSet());
+		Predicate<String> secret = (key) -> (stored.containsKey(key) ? stored.get(key).content().secret()
+				: storedSecrets.contains(Overrides.nameOf(key)))
+				|| options.secretPatterns().stream().anyMatch((pattern) -> matches(pattern, key));
+		return properties.keySet()
+			.stream()
+			.collect(Collectors.groupingBy((key) -> List.of(Overrides.nameOf(key), properties.get(key))))
+			.values()
+			.stream()
+			.filter((spellings) -> spellings.stream().anyMatch(secret))
+			.flatMap(List::stream)
+			.collect(Collectors.toSet());
 	}
 
 	/**

@@ -26,8 +26,22 @@ final class ListCheck {
 			.flatMap((id) -> Names.beforeEachIndex(id.key())
 				.map((list) -> new EntryId(id.application(), id.profile(), list)))
 			.distinct()
-			.filter((list) -> isList(indexesOf(list)))
+			.filter(this::namesList)
 			.toList();
+	}
+
+	/**
+	 * A source without elements is about to override the list that it inherits.
+	 */
+	private boolean namesList(EntryId list) {
+		return FindSources.of(List.of(list.application()), List.of(list.profile()))
+			.sources()
+			.stream()
+			.map((source) -> indexesOf(new EntryId(source.application(), source.profile(), list.key())))
+			.filter((indexes) -> !indexes.isEmpty())
+			.findFirst()
+			.filter(ListCheck::isList)
+			.isPresent();
 	}
 
 	/**
@@ -40,7 +54,7 @@ final class ListCheck {
 			if (!indexes.isEmpty() && !isList(indexes)) {
 				throw new RefusedChangeException(
 						("The list '%s' would lack the element [%s], so no application could bind it. "
-								+ "Move the later elements up in the same change, or import the whole list")
+								+ "Each profile needs the whole list. Move the later elements up in the same change, or import the list")
 							.formatted(list.path(), firstMissing(indexes)));
 			}
 		}

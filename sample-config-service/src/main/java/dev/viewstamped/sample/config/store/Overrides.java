@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
 
+import org.springframework.boot.context.properties.bind.DataObjectPropertyName;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 
 /**
@@ -29,6 +30,15 @@ public final class Overrides {
 	 */
 	public static Object nameOf(String key) {
 		return PROPERTY_NAME.matcher(key).matches() ? ConfigurationPropertyName.adapt(key, '.') : key;
+	}
+
+	/**
+	 * Return whether two keys spell one name with different words, as {@code EU} and
+	 * {@code eu} do. A map receives both, with the same value.
+	 */
+	public static boolean mayBeKeysOfAMap(String key, String other) {
+		return nameOf(key).equals(nameOf(other))
+				&& !DataObjectPropertyName.toDashedForm(key).equals(DataObjectPropertyName.toDashedForm(other));
 	}
 
 	/**

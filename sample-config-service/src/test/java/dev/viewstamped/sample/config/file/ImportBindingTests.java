@@ -88,7 +88,7 @@ class ImportBindingTests {
 						any(random, "servers", "Servers") + ": "
 								+ any(random, "[{host-name: a#, port: 1}, {hostName: b#}]", "[{port: #}]"),
 						"errors: {" + any(random, "404", "500") + ": e#}",
-						"labels: {" + any(random, "one", "'[a.b]'") + ": l#}")
+						"labels: {" + any(random, "one", "One", "o-ne", "'[a.b]'") + ": l#}")
 				.filter((_) -> random.nextBoolean())
 				.forEach((line) -> document.append("app." + line.replace("#", String.valueOf(value)) + "\n"));
 			file.add(document);

@@ -294,6 +294,23 @@ class ImportControllerTests {
 	}
 
 	@Test
+	void profileMustNotOverrideOnlyALaterElementOfAList() throws Exception {
+		post("/i-part/default?format=yaml", "{hosts: [a, b], errors: {404: a}}");
+		String path = "/api/v1/configs/i-part/prod/";
+		assertRefused(this.http.put(path + "hosts%5B1%5D", "c"), 409, "would lack the element [0]");
+		this.http.put(path + "hosts%5B0%5D", "c");
+		this.http.put(path + "errors%5B500%5D", "d");
+		assertThat(stored("i-part")).containsOnlyKeys("hosts[0]", "errors[500]");
+	}
+
+	@Test
+	void spellingThatIsKeptForAMapIsAsSecretAsItsValue() throws Exception {
+		ok(post("/i-twin/prod?format=yaml&secret=keys.e-u", "keys.EU: old\n---\nkeys.e-u: " + SECRET));
+		assertThat(stored("i-twin")).containsOnlyKeys("keys.EU", "keys.e-u");
+		assertThat(stored("i-twin").toString()).doesNotContain(SECRET);
+	}
+
+	@Test
 	void hugeYamlValueIsRefusedBeforeItIsParsed() throws Exception {
 		assertRefused(post("/i-value/prod?format=yaml", "a: " + "x".repeat(7_000_000)), 413, "max-line-length");
 	}
