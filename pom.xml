@@ -472,7 +472,7 @@
 			</build>
 		</profile>
 		<profile>
-			<!-- Compares this library with other systems. Runs no tests. See docs/internals/benchmark.md. -->
+			<!-- Compares this library with other systems. Runs no tests. See verification/benchmark/README.md. -->
 			<id>benchmark</id>
 			<properties>
 				<maven.test.skip>true</maven.test.skip>

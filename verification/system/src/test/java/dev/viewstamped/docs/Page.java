@@ -37,9 +37,9 @@ public record Page(String name, String text) {
 	static List<Page> all() {
 		Stream<String> reference = files(ROOT.resolve("docs"), ".md").stream()
 			.map((file) -> ROOT.relativize(file).toString().replace('\\', '/'));
-		return Stream
-			.concat(Stream.of("README.md", "CHANGELOG.md", "CONTRIBUTING.md", "SECURITY.md", "k8s/README.md",
-					"sample-booking/README.md", "verification/README.md", "k8s/e2e/README.md"), reference)
+		return Stream.concat(Stream.of("README.md", "CHANGELOG.md", "CONTRIBUTING.md", "SECURITY.md", "k8s/README.md",
+				"sample-booking/README.md", "verification/README.md", "verification/benchmark/README.md",
+				"k8s/e2e/README.md"), reference)
 			.map(Page::of)
 			.toList();
 	}
