@@ -101,7 +101,7 @@ import org.springframework.web.socket.WebSocketHandler;
 @Import({ ErrorHandlingConfiguration.class, ContextPropagationConfiguration.class, ReactorConfiguration.class,
 		HandlerProxyRegistrar.class, BackupConfiguration.class, CertificateConfiguration.class,
 		EventConfiguration.class, IdempotencyConfiguration.class, LockConfiguration.class, MapConfiguration.class,
-		ReadinessConfiguration.class, WebRequestConfiguration.class, TimerConfiguration.class })
+		ReadinessConfiguration.class, WebRequestConfiguration.class, TimerConfiguration.class, PathBinding.class })
 public final class VrAutoConfiguration {
 
 	private final VrProperties properties;

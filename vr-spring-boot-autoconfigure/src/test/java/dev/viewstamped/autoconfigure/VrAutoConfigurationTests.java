@@ -144,7 +144,7 @@ class VrAutoConfigurationTests {
 	@Test
 	void propertiesBind() {
 		this.contextRunner.withPropertyValues("vr.mode=client", "vr.group=g", "vr.members=a:1,b:2", "vr.address=b:2",
-				"vr.member-id=1", "vr.bootstrap=never", "vr.embedded.replicas=3", "vr.storage.directory=/data",
+				"vr.member-id=1", "vr.bootstrap=never", "vr.embedded.replicas=3", "vr.storage.directory=dev",
 				"vr.timing.heartbeat-interval=10ms", "vr.timing.view-change-timeout=200ms",
 				"vr.timing.request-timeout=1s", "vr.pipeline.max-requests=1", "vr.pipeline.max-batch=2",
 				"vr.client.window=3", "vr.client.max-sessions=4", "vr.checkpoint.interval=5", "vr.log.max-entries=6",
@@ -159,7 +159,7 @@ class VrAutoConfigurationTests {
 				assertThat(properties.memberId()).isEqualTo(1);
 				assertThat(properties.bootstrap()).isEqualTo(Bootstrap.NEVER);
 				assertThat(properties.embedded().replicas()).isEqualTo(3);
-				assertThat(properties.storage().directory()).isEqualTo(Path.of("/data"));
+				assertThat(properties.storage().directory()).isEqualTo(Path.of("dev"));
 				assertThat(properties.timing().heartbeatInterval()).isEqualTo(Duration.ofMillis(10));
 				assertThat(properties.timing().viewChangeTimeout()).isEqualTo(Duration.ofMillis(200));
 				assertThat(properties.timing().requestTimeout()).isEqualTo(Duration.ofSeconds(1));
