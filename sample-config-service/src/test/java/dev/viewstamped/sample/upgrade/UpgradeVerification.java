@@ -43,7 +43,7 @@ class UpgradeVerification {
 	/** The reasons for a view change that follow a timeout, during which writes wait. */
 	private static final Set<String> TIMEOUTS = Set.of("primary-silent", "quorum-lost", "stalled");
 
-	private static final int PORT = Integer.getInteger("upgrade.port", 35000);
+	private static final int PORT = Integer.getInteger("upgrade.port", 31000);
 
 	/** Longer than the request timeout of the replicas. */
 	private static final Duration CLIENT_TIMEOUT = Deployment.REQUEST_TIMEOUT.plusSeconds(10);

@@ -27,7 +27,7 @@ class WatchVerification {
 
 	private static final int WATCHERS = Integer.getInteger("watch.watchers", 1000);
 
-	private static final int PORT = Integer.getInteger("watch.port", 35200);
+	private static final int PORT = Integer.getInteger("watch.port", 31200);
 
 	private static final int CHANGES_PER_STEP = 30;
 
