@@ -55,7 +55,7 @@ final class EffectiveProperties {
 						this.secretKeys.add(key);
 					}
 				}
-				else if (Overrides.mayBeKeysOfAMap(key, winner)) {
+				else if (Overrides.mayBeKeysOfAMap(key, winner) && !this.values.containsKey(key)) {
 					this.values.put(key, Objects.requireNonNull(this.values.get(winner)));
 					if (this.secretKeys.contains(winner)) {
 						this.secretKeys.add(key);

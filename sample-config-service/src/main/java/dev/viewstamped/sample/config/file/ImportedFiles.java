@@ -172,11 +172,11 @@ final class ImportedFiles {
 					requireNoPlaceholderFor(key, winner, property);
 					boolean kept = Overrides.mayBeKeysOfAMap(key, winner);
 					if (kept) {
-						entries.put(key, Objects.requireNonNull(entries.get(winner)));
+						entries.putIfAbsent(key, Objects.requireNonNull(entries.get(winner)));
 					}
 					this.warnings.add(new Warning(property.position().file(), key,
 							"Spring Boot gives the key the value of '%s'. ".formatted(winner) + (kept
-									? "Both are imported with it, because they may be keys of a map. Delete one if they are not"
+									? "Both are imported with it, because they may be keys of a map. Delete this one if they are not"
 									: "It is left out")));
 				}
 			});

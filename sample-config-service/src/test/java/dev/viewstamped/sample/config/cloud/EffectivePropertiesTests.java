@@ -39,6 +39,13 @@ class EffectivePropertiesTests {
 	}
 
 	@Test
+	void keysOfAMapThatDifferInCaseAreBothKept() {
+		assertThat(merge(Map.of("m.EU", "a"), Map.of("m.eu", "c"))).isEqualTo(Map.of("m.EU", "a", "m.eu", "a"));
+		Map<String, String> both = Map.of("m.EU", "a", "m.eu", "b");
+		assertThat(merge(both, Map.of("m.EU", "c", "m.eu", "c"))).isEqualTo(both);
+	}
+
+	@Test
 	void mapIsMerged() {
 		assertThat(merge(Map.of("a[0]", "1"), Map.of("a[0]", "2", "a[5]", "2")))
 			.isEqualTo(Map.of("a[0]", "1", "a[5]", "2"));

@@ -160,6 +160,12 @@ class ImportedFilesTests {
 	}
 
 	@Test
+	void overriddenKeyOfAMapDoesNotReplaceItsLaterValue() {
+		assertThat(entries(file(PropertyFormat.YAML, "m.eu: c\n---\nm.EU: a\nm.eu: b")))
+			.containsExactly("shop/default/m.EU=a", "shop/default/m.eu=b");
+	}
+
+	@Test
 	void precedenceThatCannotBeKeptIsShown() {
 		ImportedFiles files = directory(
 				TestFiles.zip("application.yml", ON_PROFILE + "dev\na: 1", "application-dev.yml", "b: 1", "shop.yml",
