@@ -15,15 +15,17 @@ x-instance: &instance
     # The state may fill two fifths of the heap, which must leave 200 MB plus a tenth of mem_limit.
     JAVA_TOOL_OPTIONS: -Xmx704m -XX:+UseZGC -XX:ConcGCThreads=2 -XX:ParallelGCThreads=2 -XX:CICompilerCount=2
     MALLOC_ARENA_MAX: 2
+    MANAGEMENT_SERVER_PORT: 8081
     # Not published, so only this network reaches it.
     VR_TRANSPORT_PORT: 7640
     VR_TRANSPORT_SECRET: ${VR_SECRET:?Set VR_SECRET, for example to the output of openssl rand -hex 32}
   networks:
     default:
       aliases: [instances]
-  # Each instance gets a free port of the host.
+  # Each instance gets free ports of the host.
   ports:
   - 127.0.0.1::8080
+  - 127.0.0.1::8081
   mem_limit: 1g
   restart: unless-stopped
   # A member drains before it exits. By default, Compose would kill it after 10 s.

@@ -86,13 +86,13 @@ class Cluster:
 
 
 class PortForward:
-    """The application port of a pod, on this machine."""
+    """A port of a pod, by default that of the application, on this machine."""
 
-    def __init__(self, namespace, pod):
+    def __init__(self, namespace, pod, pod_port=8080):
         with socket.create_server(("127.0.0.1", 0)) as unused:
             port = unused.getsockname()[1]
         self.url = f"http://127.0.0.1:{port}"
-        self.process = subprocess.Popen(["kubectl", "-n", namespace, "port-forward", f"pod/{pod}", f"{port}:8080"],
+        self.process = subprocess.Popen(["kubectl", "-n", namespace, "port-forward", f"pod/{pod}", f"{port}:{pod_port}"],
                                         stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL)
         while self.process.poll() is None:
             with socket.socket() as probe:

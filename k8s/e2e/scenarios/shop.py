@@ -78,6 +78,7 @@ class Shop(Group):
     size = 3
     title = "A Deployment"
     kind = "Deployment"
+    actuator_port = 8080
 
     def __init__(self, *arguments, api=False, **variables):
         super().__init__(*arguments)
@@ -118,7 +119,7 @@ class Shop(Group):
         return {pod["metadata"]["name"]: pod for pod in items("pods", "-n", self.namespace, "--selector=app.kubernetes.io/name=vr")}
 
     def request(self, pod, path, method="GET", headers=None):
-        with PortForward(self.namespace, pod) as forward:
+        with PortForward(self.namespace, pod, self.actuator_port if path.startswith("/actuator") else 8080) as forward:
             response = requests.request(method, forward.url + path, headers=headers, allow_redirects=False, timeout=60)
         assert response.status_code == 200, f"{method} {path} at {pod}: {response.text}"
         return response.json() if response.content else None
@@ -226,6 +227,7 @@ class DurableShop(Shop):
 
     title = "The recommended overlay"
     kind = "StatefulSet"
+    actuator_port = 8081
 
     def await_start(self):
         def suggested():

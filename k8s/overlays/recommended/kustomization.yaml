@@ -6,6 +6,8 @@ namespace: vr-recommended
 resources:
 - statefulset.yaml
 - ../deployment
+components:
+# - ../../components/monitoring
 images:
 - name: application
   newName: your-application

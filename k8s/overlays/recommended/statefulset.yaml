@@ -57,7 +57,12 @@ spec:
           containerPort: 8080
         - name: peers
           containerPort: 7640
+        - name: management
+          containerPort: 8081
         env:
+        # Requests that wait for the group cannot starve the probes, and the Actuator is not behind the ingress.
+        - name: MANAGEMENT_SERVER_PORT
+          value: "8081"
         # The group needs no request thread, and is not behind the ingress.
         - name: VR_TRANSPORT_PORT
           value: "7640"
@@ -106,21 +111,21 @@ spec:
         startupProbe:
           httpGet:
             path: /actuator/health/liveness
-            port: http
+            port: management
           periodSeconds: 2
           timeoutSeconds: 2
           failureThreshold: 150
         livenessProbe:
           httpGet:
             path: /actuator/health/liveness
-            port: http
+            port: management
           periodSeconds: 10
           timeoutSeconds: 5
           failureThreshold: 6
         readinessProbe:
           httpGet:
             path: /actuator/health/readiness
-            port: http
+            port: management
           periodSeconds: 2
           timeoutSeconds: 5
           failureThreshold: 3

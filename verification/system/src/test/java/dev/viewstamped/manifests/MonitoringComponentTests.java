@@ -14,7 +14,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 class MonitoringComponentTests {
 
 	@ParameterizedTest
-	@ValueSource(strings = { "deployment", "dev", "groups", "minimal", "production", "witness" })
+	@ValueSource(strings = { "deployment", "dev", "groups", "minimal", "production", "recommended", "witness" })
 	void everyPodIsScrapedOnThePortOfItsActuator(String name, @TempDir Path scratch) {
 		Path overlay = Overlays.copyOf(name, scratch);
 		Overlays.edit(overlay.resolve("kustomization.yaml"), "# - ../../components/monitoring",
