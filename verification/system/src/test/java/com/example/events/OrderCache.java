@@ -5,16 +5,11 @@ import java.util.concurrent.ConcurrentHashMap;
 
 import dev.viewstamped.EventsMissed;
 import dev.viewstamped.MapChange;
-import dev.viewstamped.Query;
 import dev.viewstamped.ReplicatedEventListener;
 import dev.viewstamped.ReplicatedEventListener.Delivery;
 import dev.viewstamped.VrOperations;
 
 import org.springframework.stereotype.Component;
-
-record AllOrders() implements Query<Map<String, String>> {
-
-}
 
 @Component
 class OrderCache {

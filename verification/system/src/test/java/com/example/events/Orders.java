@@ -5,10 +5,12 @@ import java.util.stream.Collectors;
 
 import dev.viewstamped.Command;
 import dev.viewstamped.CommandContext;
+import dev.viewstamped.Query;
 import dev.viewstamped.ReplicatedCommand;
 import dev.viewstamped.ReplicatedMap;
 import dev.viewstamped.ReplicatedQuery;
 import dev.viewstamped.ReplicatedState;
+
 import org.springframework.stereotype.Component;
 
 record PlaceOrder(String id, String customer) implements Command<Void> {
@@ -16,6 +18,10 @@ record PlaceOrder(String id, String customer) implements Command<Void> {
 }
 
 record OrderPlaced(String id, String customer) {
+
+}
+
+record AllOrders() implements Query<Map<String, String>> {
 
 }
 
