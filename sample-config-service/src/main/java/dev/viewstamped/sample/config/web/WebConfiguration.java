@@ -38,7 +38,7 @@ class WebConfiguration {
 			@Qualifier("handlerExceptionResolver") HandlerExceptionResolver exceptions) {
 		FilterRegistrationBean<ApiFilter> registration = new FilterRegistrationBean<>(
 				new ApiFilter(headers, exceptions));
-		registration.addUrlPatterns("/api/*", "/config-server/*");
+		registration.addUrlPatterns("/api/*", "/config-server/*", "/logout");
 		// Before Spring Security, so that its refusals have the API's headers too
 		registration.setOrder(SecurityFilterProperties.DEFAULT_FILTER_ORDER - 1);
 		return registration;

@@ -247,6 +247,7 @@ class SignInTests {
 		HttpResponse<String> signOut = send(first, "POST", "/logout", null, csrf(first, SESSION));
 		assertThat(signOut.statusCode()).isEqualTo(503);
 		assertThat(signOut.body()).contains("You are still signed in");
+		assertThat(signOut.headers().firstValue("VR-Member")).isPresent();
 		assertThat(this.cookies).containsKey("config-session");
 	}
 
