@@ -107,10 +107,7 @@ final class ImportedFiles {
 		for (Map<String, Property> document : parsed) {
 			Set<String> profiles = literal ? Set.of() : removeProfiles(document, source);
 			document.forEach((key, property) -> checkReservedKey(key, property, literal));
-			document.values()
-				.forEach((property) -> PLACEHOLDER.matcher(property.value())
-					.results()
-					.forEach((found) -> this.placeholders.add(found.group(1))));
+			document.values().forEach((property) -> this.placeholders.addAll(placeholdersIn(property.value())));
 			if (profiles.isEmpty() || source.hasProfile()) {
 				own.push(document);
 				continue;
@@ -126,6 +123,13 @@ final class ImportedFiles {
 			}
 		}
 		requireProfilesLast(parsed);
+	}
+
+	/**
+	 * Return the keys that the placeholders in a value refer to.
+	 */
+	static List<String> placeholdersIn(String value) {
+		return PLACEHOLDER.matcher(value).results().map((found) -> found.group(1)).toList();
 	}
 
 	/**

@@ -41,6 +41,8 @@ import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import org.jspecify.annotations.Nullable;
 
+import org.springframework.boot.context.properties.bind.DataObjectPropertyName;
+import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 import org.springframework.http.HttpStatus;
 import org.springframework.stereotype.Component;
 import org.springframework.util.PatternMatchUtils;
@@ -95,7 +97,8 @@ class Importer {
 					options.comment(), this.permissions.user(), idempotencyKey);
 			List<Difference> differences = command.differencesFrom(stored);
 			if (!options.replaces()) {
-				requireSecretsKept(differences, sources);
+				requireSecretsKept(differences, contents);
+				requirePlaceholdersKept(differences, stored);
 			}
 			Optional<ApiException> tooLarge = this.size.refusalOf(command, differences);
 			if (tooLarge.isPresent() && !files.areExported()) {
@@ -241,30 +244,53 @@ class Importer {
 	}
 
 	/**
-	 * A file replaces a whole list, but usually lacks the secrets in it on purpose.
+	 * A file replaces a whole list, but usually lacks the secrets in it on purpose. A
+	 * secret may only give way to one whose key has the same words.
 	 */
-	private static void requireSecretsKept(List<Difference> differences,
-			Map<SourceName, Map<String, Property>> sources) {
-		Set<Object> imported = new HashSet<>();
-		sources.forEach(
-				(source, properties) -> properties.keySet().forEach((key) -> imported.add(nameOf(source.entry(key)))));
+	private static void requireSecretsKept(List<Difference> differences, List<SourceContent> contents) {
+		Set<EntryId> imported = new HashSet<>();
+		contents.forEach((source) -> source.encryptionKeys()
+			.keySet()
+			.forEach((key) -> imported.add(dashed(new EntryId(source.application(), source.profile(), key)))));
 		for (Difference difference : differences) {
 			Content previous = difference.previous();
 			if (difference.next() == null && previous != null && previous.secret()
-					&& !imported.contains(nameOf(difference.id()))) {
+					&& !imported.contains(dashed(difference.id()))) {
 				throw ApiException.of(HttpStatus.CONFLICT,
-						"The file replaces the list of the secret '%s'. Add that key to the file, or delete it first. Nothing was changed"
+						"The file replaces the list or the spelling of the secret '%s'. Add that key to the file, or delete it first. Nothing was changed"
 							.formatted(difference.id().path()));
 			}
 		}
 	}
 
-	private static Object nameOf(EntryId id) {
-		return List.of(id.application(), id.profile(), Overrides.nameOf(id.key()));
+	private static EntryId dashed(EntryId id) {
+		return new EntryId(id.application(), id.profile(), DataObjectPropertyName.toDashedForm(id.key()));
+	}
+
+	/**
+	 * Only a placeholder with the canonical name finds a key in another spelling.
+	 */
+	private static void requirePlaceholdersKept(List<Difference> differences, ConfigSources stored) {
+		Map<EntryId, @Nullable Content> after = new HashMap<>();
+		stored.listings()
+			.forEach(
+					(listing) -> listing.entries().values().forEach((entry) -> after.put(entry.id(), entry.content())));
+		differences.forEach((difference) -> after.put(difference.id(), difference.next()));
+		after.forEach((id, content) -> {
+			for (String key : (content != null) ? ImportedFiles.placeholdersIn(content.text()) : List.<String>of()) {
+				EntryId needed = new EntryId(id.application(), id.profile(), key);
+				if (after.containsKey(needed) && after.get(needed) == null && !ConfigurationPropertyName.isValid(key)) {
+					throw ApiException.of(HttpStatus.CONFLICT,
+							"The file replaces '%s', so the placeholder in '%s' would no longer find it. Use one spelling. Nothing was changed"
+								.formatted(key, id.path()));
+				}
+			}
+		});
 	}
 
 	private static boolean matches(String pattern, String key) {
-		return PatternMatchUtils.simpleMatchIgnoreCase(pattern, key);
+		return PatternMatchUtils.simpleMatchIgnoreCase(pattern, key) || PatternMatchUtils
+			.simpleMatch(DataObjectPropertyName.toDashedForm(pattern), DataObjectPropertyName.toDashedForm(key));
 	}
 
 	private static Warning changedValue(String key, Property property, boolean secret) {

@@ -311,6 +311,26 @@ class ImportControllerTests {
 	}
 
 	@Test
+	void secretIsNotDeletedForAKeyThatDiffersInCase() throws Exception {
+		post("/i-case/prod?format=yaml&secret=tokens.*", "tokens.EU: " + SECRET);
+		assertRefused(post("/i-case/prod?format=yaml", "tokens.eu: other"), 409, "tokens.EU");
+		assertThat(revealed("i-case")).containsExactly(SECRET);
+	}
+
+	@Test
+	void secretPatternMatchesAnotherSpelling() throws Exception {
+		ok(post("/i-pattern/prod?format=yaml&secret=*api-key", "db.api-key: old\n---\ndb.apiKey: " + SECRET));
+		assertThat(revealed("i-pattern")).containsExactly(SECRET);
+	}
+
+	@Test
+	void spellingThatAStoredPlaceholderNeedsIsNotReplaced() throws Exception {
+		post("/i-needed/prod?format=yaml", "maxSize: 1\nlimit: ${maxSize}");
+		assertRefused(post("/i-needed/prod?format=yaml", "max-size: 2"), 409, "placeholder");
+		ok(post("/i-needed/prod?format=yaml", "max-size: 2\nlimit: ${max-size}"));
+	}
+
+	@Test
 	void hugeYamlValueIsRefusedBeforeItIsParsed() throws Exception {
 		assertRefused(post("/i-value/prod?format=yaml", "a: " + "x".repeat(7_000_000)), 413, "max-line-length");
 	}
