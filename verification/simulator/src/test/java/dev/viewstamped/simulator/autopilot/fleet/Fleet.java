@@ -514,6 +514,10 @@ public final class Fleet {
 		this.packets.heal();
 	}
 
+	boolean isPartitioned() {
+		return this.partitioned;
+	}
+
 	/**
 	 * Return whether the network is partitioned, or a member is missing.
 	 */

@@ -190,11 +190,20 @@ public final class FleetOperator {
 			.stream()
 			.filter((it) -> it.group() == survivor.group() && it.replica().hasState()
 					&& it.report().configuration().epoch() > known.epoch())
-			.map((it) -> it.report().configuration())
-			.anyMatch((current) -> current.members()
-				.stream()
-				.filter((it) -> !known.contains(it.memberId()))
-				.count() >= current.majority());
+			.anyMatch((later) -> hasNewMajority(later.report().configuration(), known)
+					|| (this.fleet.isPartitioned() && !knows(survivor, later.memberId())));
+	}
+
+	private static boolean hasNewMajority(Configuration current, Configuration known) {
+		return current.members().stream().filter((it) -> !known.contains(it.memberId())).count() >= current.majority();
+	}
+
+	private static boolean knows(Instance survivor, int memberId) {
+		return survivor.report().configuration().contains(memberId) || survivor.report()
+			.membership()
+			.standbys()
+			.stream()
+			.anyMatch((standby) -> standby.memberId() == memberId);
 	}
 
 }
