@@ -157,6 +157,25 @@ class ForcedRecoveryStoryTests {
 	}
 
 	@Test
+	void refusesWhileAStandbyIsSilent() {
+		tell(RecoveryOptions.of(3), (world) -> {
+			world.addStandby(A);
+			world.isolate(C);
+			String token = world.commit(A);
+			world.later(1);
+			world.wipe(A, B);
+			world.heal();
+			world.isolate(D);
+			world.later(2);
+			assertRefused(world.recover(C), Reason.SILENT, D);
+			world.heal();
+			assertRefused(world.recover(C), Reason.MORE_RECENT_LOG, D);
+			assertRecovered(world.recover(D));
+			assertThat(world.converge(A, B, C, D)).contains(token);
+		});
+	}
+
+	@Test
 	void survivorsWithEqualLogsDoNotBothContinue() {
 		tell(RecoveryOptions.of(5), (world) -> {
 			world.later(1);

@@ -92,8 +92,7 @@ final class RecoveryChecker {
 		check(!outcome.complete() || lost.isEmpty(), "S30-HONEST-ANSWER", "%s claims to be complete, but lacks %s",
 				outcome, lost);
 		for (Machine other : this.world.running()) {
-			check(other.memberId() >= this.world.options().size()
-					|| !other.report().groupId().equals(outcome.predecessor())
+			check(!other.report().groupId().equals(outcome.predecessor())
 					|| Collections.disjoint(lost, other.applied()), "S30-MOST-RECENT", "%s has applied some of %s",
 					other.name(), lost);
 		}

@@ -64,7 +64,7 @@ final class SuccessorElection {
 
 	private final @Nullable Set<InstanceInventory.Instance> instances;
 
-	/** The standbys that the group may have promoted without the survivor's knowledge. */
+	/** The standbys that may have been promoted, or may have a more recent log. */
 	private final List<Integer> promotable;
 
 	/** The addresses at which a replica may run, or {@code null} without an inventory. */
@@ -78,8 +78,7 @@ final class SuccessorElection {
 	 * @param groupId the ID of the old group
 	 * @param configurations the configurations in which that group may be
 	 * @param last the membership with which the survivor's log ends
-	 * @param promotable the standbys that the group may have made members by itself,
-	 * whose loss an operator must confirm
+	 * @param promotable the standbys whose loss an operator must confirm
 	 * @param gone the replicas that are known to be gone, by ID
 	 * @param instances the result of an inventory that preceded the round, if any
 	 */

@@ -132,7 +132,7 @@ final class Survivor {
 			Map<Integer, VoteExemption> gone, @Nullable Set<InstanceInventory.Instance> instances) {
 		SuccessorElection election = new SuccessorElection(this.voter.ownVote(successorId), automatic,
 				surviving.groupId(), configurations(surviving, salvaged), surviving.lastMembership(),
-				(this.state.hasAutopilot() && !automatic) ? surviving.promotableStandbys() : Set.of(), gone, instances);
+				automatic ? Set.of() : surviving.promotableStandbys(), gone, instances);
 		this.voters = List.copyOf(election.voters());
 		return election;
 	}
