@@ -39,6 +39,8 @@ public final class TcpRelay implements AutoCloseable {
 
 	private final ExecutorService threads = Executors.newCachedThreadPool();
 
+	private final ExecutorService acceptors = Executors.newCachedThreadPool();
+
 	private final List<Closeable> sockets = new CopyOnWriteArrayList<>();
 
 	private final Set<List<Integer>> cutLinks = new HashSet<>();
@@ -60,7 +62,7 @@ public final class TcpRelay implements AutoCloseable {
 						InetAddress.getByName(localhost(source)));
 				this.sockets.add(server);
 				Route route = new Route(source, target, ports.get(target));
-				this.threads.execute(() -> accept(server, route));
+				this.acceptors.execute(() -> accept(server, route));
 			}
 		}
 	}
@@ -175,6 +177,8 @@ public final class TcpRelay implements AutoCloseable {
 	public void close() {
 		this.threads.shutdownNow();
 		this.sockets.forEach(this::close);
+		// A port is free only once its thread has returned from accept()
+		this.acceptors.close();
 	}
 
 	private record Route(int source, int target, int port) {
