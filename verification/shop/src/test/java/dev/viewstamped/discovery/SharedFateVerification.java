@@ -108,7 +108,8 @@ class SharedFateVerification extends ShopProcesses {
 	}
 
 	@Test
-	void groupContinuesAfterTwoBackupsRestart() throws Exception {
+	void groupThatAcceptsLossContinuesAfterTwoBackupsRestart() throws Exception {
+		this.settings.add("--vr.on-state-loss=continue");
 		open(10, 11, 12, 13);
 		int survivor = primary();
 		List<Integer> backups = backups();
@@ -176,7 +177,8 @@ class SharedFateVerification extends ShopProcesses {
 			this.load.endPhase("Behind a proxy");
 			for (int host : later) {
 				assertThat(this.operator.send(host, "GET", "/actuator/health/readiness").statusCode()).isEqualTo(503);
-				assertThat(status(host).path("condition").toString()).contains("HTTP status 403", "loses the state");
+				assertThat(status(host).path("condition").toString()).contains("HTTP status 403",
+						"replaced by an empty one");
 			}
 			this.load.verify();
 		}
