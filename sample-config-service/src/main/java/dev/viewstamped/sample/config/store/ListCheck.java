@@ -31,7 +31,8 @@ final class ListCheck {
 	}
 
 	/**
-	 * A source without elements is about to override the list that it inherits.
+	 * Return whether the name is a list in its source. A source without elements is
+	 * judged by what it inherits, because its first one overrides that whole list.
 	 */
 	private boolean namesList(EntryId list) {
 		return FindSources.of(List.of(list.application()), List.of(list.profile()))
