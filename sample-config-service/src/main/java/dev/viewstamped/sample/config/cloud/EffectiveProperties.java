@@ -47,21 +47,24 @@ final class EffectiveProperties {
 		for (PropertySource source : sources) {
 			Map<String, String> overridden = overrides.add(source.source().keySet());
 			source.source().forEach((key, value) -> {
-				String winner = overridden.get(key);
-				if (winner == null) {
+				if (!overridden.containsKey(key)) {
 					this.values.put(key, value);
 					this.keysByName.putIfAbsent(Overrides.nameOf(key), key);
 					if (source.secretKeys().contains(key)) {
 						this.secretKeys.add(key);
 					}
 				}
-				else if (Overrides.mayBeKeysOfAMap(key, winner) && !this.values.containsKey(key)) {
-					this.values.put(key, Objects.requireNonNull(this.values.get(winner)));
-					if (this.secretKeys.contains(winner)) {
-						this.secretKeys.add(key);
-					}
+				else {
+					overrides.copiesFor(key).forEach(this::copy);
 				}
 			});
+		}
+	}
+
+	private void copy(String key, String original) {
+		if (this.values.putIfAbsent(key, Objects.requireNonNull(this.values.get(original))) == null
+				&& this.secretKeys.contains(original)) {
+			this.secretKeys.add(key);
 		}
 	}
 

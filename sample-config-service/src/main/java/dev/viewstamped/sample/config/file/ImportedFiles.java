@@ -172,16 +172,20 @@ final class ImportedFiles {
 				if (winner == null) {
 					entries.put(key, property);
 				}
-				else if (!winner.equals(key) && Overrides.nameOf(winner).equals(Overrides.nameOf(key))) {
-					requireNoPlaceholderFor(key, winner, property);
-					boolean kept = Overrides.mayBeKeysOfAMap(key, winner);
-					if (kept) {
-						entries.putIfAbsent(key, Objects.requireNonNull(entries.get(winner)));
+				else {
+					Map<String, String> copies = overrides.copiesFor(key);
+					copies.forEach((copy, original) -> entries.putIfAbsent(copy,
+							Objects.requireNonNull(entries.get(original))));
+					boolean respelled = !winner.equals(key) && Overrides.nameOf(winner).equals(Overrides.nameOf(key));
+					if (respelled) {
+						requireNoPlaceholderFor(key, winner, property);
 					}
-					this.warnings.add(new Warning(property.position().file(), key,
-							"Spring Boot gives the key the value of '%s'. ".formatted(winner) + (kept
-									? "Both are imported with it, because they may be keys of a map. Delete this one if they are not"
-									: "It is left out")));
+					if (!copies.isEmpty() || (respelled && !entries.containsKey(key))) {
+						this.warnings.add(new Warning(property.position().file(), key,
+								"Spring Boot gives the key the value of '%s'. ".formatted(winner) + (copies.isEmpty()
+										? "It is left out"
+										: "Both are imported with it, because they may be keys of a map. Delete this one if they are not")));
+					}
 				}
 			});
 		}

@@ -3,9 +3,11 @@ package dev.viewstamped.sample.config.cloud;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import dev.viewstamped.sample.config.cloud.CloudEnvironment.PropertySource;
+import dev.viewstamped.sample.config.store.InvalidNameException;
 import dev.viewstamped.sample.config.web.ApiException;
 import org.junit.jupiter.api.Test;
 
@@ -43,6 +45,28 @@ class EffectivePropertiesTests {
 		assertThat(merge(Map.of("m.EU", "a"), Map.of("m.eu", "c"))).isEqualTo(Map.of("m.EU", "a", "m.eu", "a"));
 		Map<String, String> both = Map.of("m.EU", "a", "m.eu", "b");
 		assertThat(merge(both, Map.of("m.EU", "c", "m.eu", "c"))).isEqualTo(both);
+	}
+
+	@Test
+	void keysOfAMapThatDifferInCaseHaveTheSameList() {
+		assertThat(merge(Map.of("m.eu[0]", "x", "m.eu[1]", "y"), Map.of("m.EU", "a,b,c")))
+			.isEqualTo(Map.of("m.eu[0]", "x", "m.eu[1]", "y", "m.EU[0]", "x", "m.EU[1]", "y"));
+		assertThat(merge(Map.of("m.eu", "x,y"), Map.of("m.EU[0]", "a")))
+			.isEqualTo(Map.of("m.eu", "x,y", "m.EU", "x,y"));
+	}
+
+	@Test
+	void overriddenListAddsNoKeyToAnElement() {
+		assertThat(merge(Map.of("a[0].eu", "x"), Map.of("a[0].EU", "y"))).isEqualTo(Map.of("a[0].eu", "x"));
+	}
+
+	@Test
+	void numberOfSpellingsIsLimited() {
+		Map<String, String> spellings = Stream
+			.of("Abcd", "aBcd", "abCd", "abcD", "ABcd", "AbCd", "AbcD", "aBCd", "ABCD")
+			.collect(Collectors.toMap((key) -> "m." + key, (_) -> "2"));
+		assertThatExceptionOfType(InvalidNameException.class).isThrownBy(() -> merge(Map.of("m.abcd", "1"), spellings))
+			.withMessage("The key 'm.abcd' overrides more than 8 other spellings of its name. Use one spelling");
 	}
 
 	@Test

@@ -87,6 +87,8 @@ class ImportBindingTests {
 								+ any(random, "[a#]", "[a#, b#, c#]", "[]", "x#,y#"),
 						any(random, "servers", "Servers") + ": "
 								+ any(random, "[{host-name: a#, port: 1}, {hostName: b#}]", "[{port: #}]"),
+						"regions: {" + any(random, "eu", "EU", "Eu") + ": " + any(random, "[a#]", "[a#, b#]", "'x#,y#'")
+								+ "}",
 						"errors: {" + any(random, "404", "500") + ": e#}",
 						"labels: {" + any(random, "one", "One", "o-ne", "'[a.b]'") + ": l#}")
 				.filter((_) -> random.nextBoolean())
@@ -123,7 +125,7 @@ class ImportBindingTests {
 	}
 
 	record Settings(int maxSize, List<String> allowedHosts, List<Server> servers, Map<Integer, String> errors,
-			Map<String, String> labels) {
+			Map<String, String> labels, Map<String, List<String>> regions) {
 
 	}
 

@@ -166,6 +166,12 @@ class ImportedFilesTests {
 	}
 
 	@Test
+	void overriddenKeyOfAMapGetsTheWholeLaterList() {
+		assertThat(entries(file(PropertyFormat.YAML, "m.EU: [a, b, c]\n---\nm.eu: [x, y]"))).containsExactly(
+				"shop/default/m.eu[0]=x", "shop/default/m.eu[1]=y", "shop/default/m.EU[0]=x", "shop/default/m.EU[1]=y");
+	}
+
+	@Test
 	void precedenceThatCannotBeKeptIsShown() {
 		ImportedFiles files = directory(
 				TestFiles.zip("application.yml", ON_PROFILE + "dev\na: 1", "application-dev.yml", "b: 1", "shop.yml",
