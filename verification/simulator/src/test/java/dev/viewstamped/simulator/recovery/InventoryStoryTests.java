@@ -67,7 +67,6 @@ class InventoryStoryTests {
 			world.addStandby(A);
 			world.lose(B);
 			world.until("E votes", () -> world.membership(E).configuration().contains(E));
-			world.commit(E);
 			world.lose(A);
 			assertWaits(world, C, Reason.UNKNOWN_INSTANCE);
 			world.commit(D);

@@ -138,7 +138,7 @@ class RecoveryMutationTests {
 					"standbyWithTheMostRecentLogIsTheSurvivor", "S30-MOST-RECENT"),
 			new Mutation("asks only the replicas that it knows",
 					NaiveRule.replace("unknown.isEmpty() ? null : new Refused", "true ? null : new Refused"),
-					"survivorThatWasReplacedWithoutKnowingItWaits", "S30-MOST-RECENT"),
+					"survivorThatWasReplacedWithoutKnowingItWaits", "S30-PREDECESSOR-ENDS"),
 			new Mutation("does not ask replaced members",
 					NaiveRule.replace("unknownAddresses().contains(member.address())", "false"),
 					"replacedMemberThatReturnsTooLateConsents", "STORY"),
