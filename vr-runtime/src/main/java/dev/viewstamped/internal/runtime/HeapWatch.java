@@ -48,6 +48,8 @@ public final class HeapWatch {
 
 	private boolean collected;
 
+	private boolean collectedOld;
+
 	private boolean warnedOfCollector;
 
 	private int crowdedCollections;
@@ -92,8 +94,12 @@ public final class HeapWatch {
 	}
 
 	private void checkApplication(Sample sample) {
-		boolean fresh = !this.collected && sample.stateBytes() < this.heap.bytes() / HEAP_PER_SMALL_STATE;
+		// Until its first major cycle, ZGC may count the application as young
+		boolean first = !this.collected
+				|| (this.collector == Collector.ZGC && sample.includedOld() && !this.collectedOld);
+		boolean fresh = first && sample.stateBytes() < this.heap.bytes() / HEAP_PER_SMALL_STATE;
 		this.collected = true;
+		this.collectedOld |= sample.includedOld();
 		this.replacedBytes.addLast(sample.replacedBytes());
 		if (this.replacedBytes.size() > ((this.collector == Collector.G1) ? G1_GARBAGE_COLLECTIONS : 1)) {
 			this.replacedBytes.removeFirst();

@@ -144,6 +144,18 @@ class HeapWatchTests {
 		assertThat(this.watch.warning()).contains("about 100 MB");
 	}
 
+	@Test
+	void applicationThatIsStillYoungWarnsAtTheFirstMajorCycleOfZgc() {
+		this.watch = new HeapWatch(HEAP, Collector.ZGC, this.log);
+		this.interval = Duration.ofSeconds(1);
+		this.uncertainMegabytes = 100;
+		collect(160, false, 0);
+		verifyNoInteractions(this.log);
+		this.uncertainMegabytes = 20;
+		collect(160, true, 0);
+		assertThat(this.watch.warning()).contains("about 140 MB");
+	}
+
 	private void collect(long usedMegabytes, boolean includedOld, long stateMegabytes) {
 		this.watch.onCollection(new HeapWatch.Sample(usedMegabytes << 20, this.uncertainMegabytes << 20, includedOld,
 				stateMegabytes << 20, (stateMegabytes + this.replacedMegabytes) << 20, this.hasSnapshots, 0,
