@@ -114,11 +114,16 @@ class SharedFateVerification extends ShopProcesses {
 		int survivor = primary();
 		List<Integer> backups = backups();
 		ChildProcess.killTogether(backups.stream().map(this::process).toList());
+		// The recovery logs the customer out, so the load pauses until the next login
+		this.serving.clear();
 		for (int host : backups) {
 			kill(host);
 			start(host, NAME, "shop");
 		}
-		backups.forEach(this::serve);
+		this.processes.keySet().forEach(this::awaitReady);
+		await(() -> assertThat(this.customer.send(survivor, "GET", "/me").statusCode()).isIn(302, 401));
+		this.customer.logIn(survivor);
+		this.serving.addAll(this.processes.keySet());
 		this.load.endPhase("Restart of both backups");
 		assertThat(health(survivor).path("recovery").asString()).contains("no survivor held");
 		await(() -> assertThat(members(survivor)).hasSize(3));
