@@ -139,7 +139,7 @@ final class ShopRows {
 	}
 
 	static Row ours(String job) {
-		return ours(job + "/" + OURS, job, "this library with its defaults, which keep all data on three replicas");
+		return ours(job + "/" + OURS, job, "this library in memory mode, with all data on three replicas");
 	}
 
 	private static Row ours(String name, String job, String settings) {
