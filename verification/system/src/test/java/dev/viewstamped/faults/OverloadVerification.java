@@ -151,7 +151,8 @@ class OverloadVerification extends AbstractRegisterVerification {
 
 	@Test
 	void membersPauseWhileAllRequestThreadsAreBusy() throws Exception {
-		startGroup(List.of(members(), "--server.tomcat.threads.max=" + REQUEST_THREADS));
+		startGroup(List.of(members(), "--server.tomcat.threads.max=" + REQUEST_THREADS,
+				"--logging.level.dev.viewstamped.internal.transport=info"));
 		for (int i = 0; i < 3 * 2 * REQUEST_THREADS; i++) {
 			int id = i % 3;
 			this.threads.submit(() -> {
@@ -166,11 +167,15 @@ class OverloadVerification extends AbstractRegisterVerification {
 		pause(1, 2);
 		pause(2, 9);
 		System.out.printf("After the short pauses, all members served within %d ms%n", awaitService().toMillis());
-		assertThat(logs()).contains("was paused").doesNotContain(" is down");
+		assertThat(logs()).contains("was paused", " is up").doesNotContain(" is down");
 		pause(0, 11);
 		pause(1, 11);
 		System.out.printf("After the long pauses, all members served within %d ms%n", awaitService().toMillis());
-		assertThat(logs()).contains("reopening its connections", "so it is busy or paused").doesNotContain("/recovery");
+		assertThat(logs()).contains("reopening its connections").doesNotContain("/recovery");
+		// Virtual threads have no pool, so a new connection never waits for one
+		if (!Boolean.parseBoolean(System.getenv("SPRING_THREADS_VIRTUAL_ENABLED"))) {
+			assertThat(logs()).contains("so it is busy or paused");
+		}
 		this.loaded = false;
 		checkCalls();
 	}
