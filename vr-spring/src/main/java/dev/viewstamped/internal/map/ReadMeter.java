@@ -1,7 +1,11 @@
 package dev.viewstamped.internal.map;
 
 import java.lang.ref.WeakReference;
+import java.util.NavigableSet;
+import java.util.Objects;
+import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 
 import dev.viewstamped.internal.support.HeapGauge;
@@ -37,6 +41,11 @@ final class ReadMeter {
 
 	private static final long YIELD_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
 
+	private static final AtomicLong numbers = new AtomicLong();
+
+	/** The numbers of the calls that are finding out whether they must end. */
+	private static final NavigableSet<Long> suspects = new ConcurrentSkipListSet<>();
+
 	private final HeapGauge heap;
 
 	private long bytes;
@@ -47,6 +56,9 @@ final class ReadMeter {
 
 	/** How full the heap has been during this call, at the least. */
 	private int lowestPercent;
+
+	/** Orders the calls of this JVM by their first check. */
+	private long number;
 
 	private boolean large;
 
@@ -79,6 +91,7 @@ final class ReadMeter {
 			boolean shared = decoded instanceof Number || decoded instanceof Boolean || decoded instanceof Enum;
 			this.sample = new WeakReference<>(shared ? null : decoded);
 			this.lowestPercent = this.heap.estimate();
+			this.number = numbers.incrementAndGet();
 			return true;
 		}
 		WeakReference<Object> previous = this.latest;
@@ -92,17 +105,32 @@ final class ReadMeter {
 		if (this.heap.estimate() + restPercent < this.collectAtPercent) {
 			return true;
 		}
+		suspects.add(this.number);
+		try {
+			return hasRoomAfterCollection(previous, restPercent);
+		}
+		finally {
+			suspects.remove(this.number);
+		}
+	}
+
+	private boolean hasRoomAfterCollection(WeakReference<Object> previous, long restPercent) {
 		int percent = this.heap.collect();
 		boolean keepsGrowing = !previous.refersTo(null);
-		if (percent + (keepsGrowing ? restPercent : 0) >= KEEPING_PERCENT && !this.sample.refersTo(null)) {
+		if (percent + (keepsGrowing ? restPercent : 0) >= KEEPING_PERCENT
+				&& !Objects.requireNonNull(this.sample).refersTo(null)) {
 			return false;
 		}
 		// A call that has found the heap nearly full may take half of the rest
 		this.lowestPercent = Math.min(this.lowestPercent, percent);
 		int maxPercent = Math.max(MAX_PERCENT, (this.lowestPercent + 100) / 2);
 		if (percent >= maxPercent) {
-			// Another call may be the cause, so give it the time to fail
-			LockSupport.parkNanos(YIELD_NANOS);
+			// Another call may be the cause, so give it the time to fail. Earlier calls
+			// go first, or all would fail together
+			do {
+				LockSupport.parkNanos(YIELD_NANOS);
+			}
+			while (suspects.lower(this.number) != null);
 			percent = this.heap.collect();
 		}
 		this.collectAtPercent = Math.min(maxPercent, Math.max(KEEPING_PERCENT, percent) + STEP_PERCENT);

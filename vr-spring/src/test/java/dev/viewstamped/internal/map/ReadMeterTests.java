@@ -4,12 +4,20 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.IntSupplier;
 import java.util.stream.IntStream;
 
 import dev.viewstamped.internal.support.HeapGauge;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.mockito.BDDMockito.given;
+import static org.mockito.Mockito.mock;
 
 /**
  * Tests for {@link ReadMeter}.
@@ -95,6 +103,27 @@ class ReadMeterTests {
 	}
 
 	@Test
+	void sumWaitsForTheEndOfAnEarlierReadThatHasFilledTheHeap() throws Exception {
+		CompletableFuture<Boolean> collecting = new CompletableFuture<>();
+		CompletableFuture<Boolean> collected = new CompletableFuture<>();
+		Future<Boolean> earlier = start(() -> {
+			collecting.complete(true);
+			collected.join();
+			return 86;
+		});
+		collecting.get();
+		Future<Boolean> sum = start(() -> collected.isDone() ? 40 : 86);
+		try {
+			assertThatExceptionOfType(TimeoutException.class).isThrownBy(() -> sum.get(400, TimeUnit.MILLISECONDS));
+		}
+		finally {
+			collected.complete(true);
+		}
+		assertThat(earlier.get()).isFalse();
+		assertThat(sum.get()).isTrue();
+	}
+
+	@Test
 	void largeReadEndsEarlyIfTheRestOfItsMapWouldNotFit() {
 		this.estimate = 45;
 		this.livePercents.add(45);
@@ -116,6 +145,17 @@ class ReadMeterTests {
 		this.estimate = 45;
 		this.mapBytes = 100L * VALUE_BYTES;
 		assertThat(read(100)).isTrue();
+	}
+
+	/** Start a read that finds the heap nearly full at its second check. */
+	private static Future<Boolean> start(IntSupplier collection) {
+		HeapGauge heap = mock(HeapGauge.class);
+		given(heap.maxBytes()).willReturn(1000L * VALUE_BYTES);
+		given(heap.estimate()).willReturn(40, 86);
+		given(heap.collect()).willAnswer((_) -> collection.getAsInt());
+		ReadMeter meter = new ReadMeter(heap);
+		return CompletableFuture.supplyAsync(() -> meter.hasRoom(1L, 0) && meter.hasRoom(2L, 0),
+				Thread.ofPlatform()::start);
 	}
 
 	private boolean read(int values) {
