@@ -324,7 +324,8 @@ class BookingApplicationTests {
 		@Test
 		void undeliverableMailIsParkedAndTheNextOneGoesOut() {
 			String show = announce(10);
-			double parked = cluster.parkedMails();
+			// The gauge has no value until it has been measured
+			double parked = await().atMost(PATIENCE).until(cluster::parkedMails, (count) -> !count.isNaN());
 			buy(signUp(BookingCluster.UNDELIVERABLE_DOMAIN), show, 1);
 			awaitMail(ann, buy(ann, show, 2));
 			await().atMost(PATIENCE).untilAsserted(() -> assertThat(cluster.parkedMails()).isEqualTo(parked + 1));
