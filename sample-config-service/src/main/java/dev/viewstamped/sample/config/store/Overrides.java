@@ -1,6 +1,7 @@
 package dev.viewstamped.sample.config.store;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -135,7 +136,7 @@ public final class Overrides {
 			}
 			Map<String, String> copies = new LinkedHashMap<>();
 			this.keys.forEach((key) -> copies.put(other + key.substring(this.spelling.length()), key));
-			return copies;
+			return Collections.unmodifiableMap(copies);
 		}
 
 	}
