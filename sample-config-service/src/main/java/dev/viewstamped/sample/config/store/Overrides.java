@@ -35,6 +35,8 @@ public final class Overrides {
 	/** The properties and lists that are not overridden, by their names. */
 	private final Map<Object, Winner> winners = new HashMap<>();
 
+	private int sources;
+
 	/**
 	 * Return an object that is equal for all spellings of a key.
 	 */
@@ -47,6 +49,7 @@ public final class Overrides {
 	 * @return its overridden keys, each with a key that overrides it
 	 */
 	public Map<String, String> add(Set<String> keys) {
+		this.sources++;
 		Map<String, String> properties = propertiesOf(keys);
 		Map<String, String> overridden = overridden(properties);
 		properties.forEach((key, property) -> {
@@ -55,7 +58,7 @@ public final class Overrides {
 			this.defined.putIfAbsent(name, winner);
 			this.defined.putIfAbsent(nameOf(key), winner);
 			if (!overridden.containsKey(key)) {
-				this.winners.computeIfAbsent(name, (_) -> new Winner(property)).add(property, key);
+				this.winners.computeIfAbsent(name, (_) -> new Winner(this.sources, property)).add(property, key);
 			}
 		});
 		return overridden;
@@ -71,7 +74,7 @@ public final class Overrides {
 	public Map<String, String> copiesFor(String overridden) {
 		for (String spelling : Stream.concat(Names.beforeEachIndex(overridden), Stream.of(overridden)).toList()) {
 			Winner winner = this.winners.get(nameOf(spelling));
-			if (winner != null) {
+			if (winner != null && winner.source() < this.sources) {
 				return winner.copyAs(spelling);
 			}
 		}
@@ -112,10 +115,10 @@ public final class Overrides {
 		return properties;
 	}
 
-	private record Winner(String spelling, List<String> keys, Set<String> copied) {
+	private record Winner(int source, String spelling, List<String> keys, Set<String> copied) {
 
-		Winner(String spelling) {
-			this(spelling, new ArrayList<>(), new HashSet<>());
+		Winner(int source, String spelling) {
+			this(source, spelling, new ArrayList<>(), new HashSet<>());
 		}
 
 		void add(String property, String key) {

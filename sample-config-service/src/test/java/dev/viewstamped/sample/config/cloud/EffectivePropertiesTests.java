@@ -56,6 +56,12 @@ class EffectivePropertiesTests {
 	}
 
 	@Test
+	void keyIsNotCopiedFromItsOwnSource() {
+		assertThat(merge(Map.of("m.eu[404]", "x"), Map.of("m.EU[404]", "y", "m.eu", "z")))
+			.isEqualTo(Map.of("m.eu[404]", "x", "m.EU[404]", "x", "m.eu", "z"));
+	}
+
+	@Test
 	void overriddenListAddsNoKeyToAnElement() {
 		assertThat(merge(Map.of("a[0].eu", "x"), Map.of("a[0].EU", "y"))).isEqualTo(Map.of("a[0].eu", "x"));
 	}
