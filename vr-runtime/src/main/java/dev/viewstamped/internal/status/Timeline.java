@@ -197,7 +197,8 @@ public final class Timeline {
 			case STALLED -> "The primary, member %s, stepped down because the backups or its disk made no progress.";
 			case LEADERSHIP_TRANSFER -> "Member %s transferred leadership.";
 			case PRIMARY_STOPPING -> "Member %s transferred leadership before it stopped.";
-			case NOT_READY -> "Member %s transferred leadership because its application had not been ready yet.";
+			case NOT_READY ->
+				"Member %s transferred leadership because its application had not been ready yet, or could not read some entries.";
 			case SLOW_SWEEP -> "Member %s transferred leadership because it waited for its temporary disk.";
 			case SLOW_CHECKPOINT -> "Member %s transferred leadership because it waited for its checkpoint.";
 			case SLOW_PROCESS -> "Member %s transferred leadership because its process was slow.";

@@ -16,6 +16,7 @@ import dev.viewstamped.internal.protocol.model.Configuration;
 import dev.viewstamped.internal.protocol.model.Member;
 import dev.viewstamped.internal.protocol.model.MemberKind;
 import dev.viewstamped.internal.protocol.model.Obstacle;
+import dev.viewstamped.internal.protocol.model.StateCheck;
 import dev.viewstamped.internal.protocol.model.Versions;
 import dev.viewstamped.internal.protocol.replica.report.ForcedRecoveryReport;
 import dev.viewstamped.internal.protocol.replica.report.MemberHealth;
@@ -108,7 +109,7 @@ class DrainRuleTests {
 	@Test
 	void backupWaitsForAMemberWhoseDiskHangsAndNamesIt() {
 		PeerReport hanging = new PeerReport(2, -1, -1, 0, false, Build.OLDEST, Status.NORMAL, Role.BACKUP,
-				Obstacle.DISK, MemberHealth.OBSTRUCTED);
+				Obstacle.DISK, MemberHealth.OBSTRUCTED, StateCheck.PASSED);
 		NodeReport report = report(0, group("localhost", 3), Role.BACKUP, Status.NORMAL, 3,
 				List.of(peer(1, 0, false), hanging));
 		assertThat(next(this.rule, report)).isEqualTo(new Step(Kind.WAIT,

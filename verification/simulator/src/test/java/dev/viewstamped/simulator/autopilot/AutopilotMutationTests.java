@@ -26,6 +26,8 @@ class AutopilotMutationTests {
 					"rolloutMovesEachVoteOnce", "STORY"),
 			new Mutation("does not wait for the latest standby", "latestIsUnready &&", "false &&",
 					"rolloutMovesEachVoteOnce", "STORY"),
+			new Mutation("leads with unreadable entries", "|| this.leadershipTransfer.hasCandidateThatReadsMore()", "",
+					"memberThatAloneFindsUnreadableEntriesExecutesNoCommandAfterAFailover", "STORY"),
 			new Mutation("promotes a stopping standby",
 					"!standby.leaving() && !standby.isStopping() && !isDown(standby)", "!isDown(standby)",
 					"stoppingStandbyGetsNoVoteEvenIfAllStop", "STORY"),

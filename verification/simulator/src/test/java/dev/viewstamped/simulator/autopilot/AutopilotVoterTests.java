@@ -184,6 +184,20 @@ class AutopilotVoterTests extends FleetStories {
 	}
 
 	@Test
+	void memberThatAloneFindsUnreadableEntriesExecutesNoCommandAfterAFailover() {
+		this.fleet.run(3, (fleet) -> {
+			Instance held = fleet.member(1);
+			held.process().command((node) -> node.onStateChecked(StateCheck.UNREADABLE));
+			fleet.later(1);
+			fleet.load(200);
+			fleet.member(0).crash();
+			fleet.later(3);
+			expect(held.report().role() == Role.BACKUP, "it has handed over");
+			expect(executedNothingInView1(fleet), "it has executed nothing");
+		});
+	}
+
+	@Test
 	void memberThatIsNeverReadyExecutesNoCommandAfterAFailover() {
 		this.fleet.run(0, (fleet) -> {
 			fleet.template().members = 5;
@@ -197,14 +211,18 @@ class AutopilotVoterTests extends FleetStories {
 			fleet.member(0).crash();
 			fleet.later(3);
 			expect(broken.report().role() == Role.BACKUP, "it has handed over");
-			UUID groupId = fleet.checker().id();
-			expect(fleet.checker()
-				.safety()
-				.canon(groupId)
-				.upTo(Long.MAX_VALUE)
-				.stream()
-				.noneMatch((applied) -> applied.viewstamp().view() == 1), "it has executed nothing");
+			expect(executedNothingInView1(fleet), "it has executed nothing");
 		});
+	}
+
+	private static boolean executedNothingInView1(Fleet fleet) {
+		UUID groupId = fleet.checker().id();
+		return fleet.checker()
+			.safety()
+			.canon(groupId)
+			.upTo(Long.MAX_VALUE)
+			.stream()
+			.noneMatch((applied) -> applied.viewstamp().view() == 1);
 	}
 
 	@Test

@@ -16,6 +16,7 @@ import dev.viewstamped.internal.protocol.model.GroupChange.Phase;
 import dev.viewstamped.internal.protocol.model.Member;
 import dev.viewstamped.internal.protocol.model.MemberKind;
 import dev.viewstamped.internal.protocol.model.Obstacle;
+import dev.viewstamped.internal.protocol.model.StateCheck;
 import dev.viewstamped.internal.protocol.model.Standby;
 import dev.viewstamped.internal.protocol.model.Versions;
 import dev.viewstamped.internal.protocol.replica.report.Condition;
@@ -194,8 +195,9 @@ final class Groups {
 				Obstacle obstacle = this.slowDisks.contains(id) ? Obstacle.DISK : Obstacle.NONE;
 				peers.add(new PeerReport(id, this.lagging.contains(id) ? 5000 : 3, 1,
 						this.silent.contains(id) ? 9000 : 10, this.stopping.contains(id), Build.OLDEST, status,
-						Role.NONE, obstacle, MemberHealth.of(this.silent.contains(id) ? null : status, obstacle,
-								this.lagging.contains(id))));
+						Role.NONE, obstacle,
+						MemberHealth.of(this.silent.contains(id) ? null : status, obstacle, this.lagging.contains(id)),
+						StateCheck.PASSED));
 			}
 		}
 		Configuration configuration = new Configuration(this.epoch, this.members, this.replicationQuorumMax);

@@ -561,7 +561,8 @@ public final class FailureDetector {
 		return new PeerReport(memberId, lag, peer.roundTripNanos,
 				(lastMessageNanos != NEVER) ? this.state.nowNanos() - lastMessageNanos : -1,
 				peer.lifecycle.isStopping(), peer.build, status,
-				(status == Status.NORMAL) ? roleOf(memberId) : Role.NONE, obstacleOf(memberId), health(memberId));
+				(status == Status.NORMAL) ? roleOf(memberId) : Role.NONE, obstacleOf(memberId), health(memberId),
+				peer.stateCheck);
 	}
 
 	public MemberHealth health(int memberId) {

@@ -2,6 +2,7 @@ package dev.viewstamped.internal.protocol.replica.report;
 
 import dev.viewstamped.internal.protocol.model.Build;
 import dev.viewstamped.internal.protocol.model.Obstacle;
+import dev.viewstamped.internal.protocol.model.StateCheck;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,14 +21,15 @@ import org.jspecify.annotations.Nullable;
  * @param role the role that the member last showed
  * @param obstacle why the member does not acknowledge entries, although it is in contact
  * @param health how far the group can rely on the member
+ * @param stateCheck whether the member last reported that its release reads the state
  */
 public record PeerReport(int memberId, long lag, long roundTripNanos, long silentNanos, boolean stopping, Build build,
-		@Nullable Status status, Role role, Obstacle obstacle, MemberHealth health) {
+		@Nullable Status status, Role role, Obstacle obstacle, MemberHealth health, StateCheck stateCheck) {
 
 	public PeerReport(int memberId, long lag, long roundTripNanos, long silentNanos, boolean stopping, Build build,
 			@Nullable Status status, Role role) {
 		this(memberId, lag, roundTripNanos, silentNanos, stopping, build, status, role, Obstacle.NONE,
-				MemberHealth.of(status, Obstacle.NONE, false));
+				MemberHealth.of(status, Obstacle.NONE, false), StateCheck.PASSED);
 	}
 
 	public boolean isObstructed() {

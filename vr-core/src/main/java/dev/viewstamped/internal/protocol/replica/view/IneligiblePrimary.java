@@ -7,10 +7,11 @@ import dev.viewstamped.internal.protocol.replica.report.ViewChangeReport.Reason;
 
 /**
  * Makes a primary whose application has never been ready transfer leadership to an
- * eligible member. View changes and reconfigurations choose the primary by member ID
- * alone, so they may choose an instance whose application fails to start. Such a primary
- * starts the transfer before it executes a command, and waits twice as long after each
- * attempt that fails. Not in the paper.
+ * eligible member, as does one that finds unreadable entries if that member finds none.
+ * View changes and reconfigurations choose the primary by member ID alone, so they may
+ * choose an instance whose application fails to start, or whose rollout is held. Such a
+ * primary starts the transfer before it executes a command, and waits twice as long after
+ * each attempt that fails. Not in the paper.
  */
 public final class IneligiblePrimary {
 
@@ -46,7 +47,8 @@ public final class IneligiblePrimary {
 	 */
 	public void proceed() {
 		boolean needed = this.state.isPrimary()
-				&& this.failureDetector.lifecycle(this.state.self()) == Lifecycle.STARTING;
+				&& (this.failureDetector.lifecycle(this.state.self()) == Lifecycle.STARTING
+						|| this.leadershipTransfer.hasCandidateThatReadsMore());
 		if (!needed || this.leadershipTransfer.candidate() == LeadershipTransfer.NONE) {
 			this.sinceNanos = this.state.nowNanos();
 			this.attempts = needed ? this.attempts : 0;

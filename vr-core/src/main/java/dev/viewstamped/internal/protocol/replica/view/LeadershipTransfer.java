@@ -171,6 +171,9 @@ public final class LeadershipTransfer {
 			return "Member " + backup
 					+ " runs an older release than the primary, and would transfer the leadership back.";
 		}
+		if (readsMore(this.state.self(), backup)) {
+			return "Member " + backup + " finds unreadable entries, and would transfer the leadership back.";
+		}
 		if (this.inProgress) {
 			return "Another transfer is in progress. Wait until it completes.";
 		}
@@ -227,6 +230,17 @@ public final class LeadershipTransfer {
 		int target = candidate();
 		return target != NONE && keepsUp(target) && !this.failureDetector.isStalling(target)
 				&& this.releases.compare(target, this.state.self()) >= 0;
+	}
+
+	/**
+	 * Return whether this replica finds unreadable entries, and its target finds none.
+	 */
+	boolean hasCandidateThatReadsMore() {
+		return findsUnreadable(this.state.self()) && readsMore(candidate(), this.state.self());
+	}
+
+	private boolean readsMore(int member, int other) {
+		return member != NONE && this.failureDetector.stateCheck(member) == StateCheck.PASSED && findsUnreadable(other);
 	}
 
 	/**
