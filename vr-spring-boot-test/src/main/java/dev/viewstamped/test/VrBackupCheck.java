@@ -23,8 +23,6 @@ import dev.viewstamped.internal.map.TypedMap;
 import dev.viewstamped.internal.protocol.state.BackupFile;
 import dev.viewstamped.internal.protocol.state.Cursor;
 import dev.viewstamped.internal.protocol.state.StateMaps;
-import org.apache.commons.logging.Log;
-import org.apache.commons.logging.LogFactory;
 
 import org.springframework.util.Assert;
 
@@ -53,8 +51,6 @@ import org.springframework.util.Assert;
  */
 public final class VrBackupCheck {
 
-	private static final Log logger = LogFactory.getLog(VrBackupCheck.class);
-
 	private static final int MAX_FAILURES_PER_MAP = 20;
 
 	private final Supplier<ReplicaGroup> group;
@@ -65,7 +61,7 @@ public final class VrBackupCheck {
 
 	/**
 	 * Assert that every entry of a backup can be read, and that the application declares
-	 * every map in it. The {@link Report#warnings() warnings} are only logged.
+	 * every map in it.
 	 * @param file the backup
 	 * @param abandonedMaps the names of maps and values that this release no longer
 	 * declares on purpose
@@ -90,7 +86,6 @@ public final class VrBackupCheck {
 							+ "its name as an abandoned map")
 						.formatted(map)));
 		problems.addAll(report.changedIndexes());
-		report.warnings().forEach(logger::warn);
 		if (!problems.isEmpty()) {
 			throw new AssertionError(
 					"This release cannot read all of the backup " + file + ":\n- " + String.join("\n- ", problems));
@@ -116,8 +111,7 @@ public final class VrBackupCheck {
 			throw new UncheckedIOException("Cannot read " + file + ": " + ex.getMessage(), ex);
 		}
 		return new Report(inspection.entries, inspection.unreadable, inspection.failures,
-				List.copyOf(inspection.undeclared), List.copyOf(inspection.changedIndexes),
-				List.copyOf(inspection.warnings));
+				List.copyOf(inspection.undeclared), List.copyOf(inspection.changedIndexes));
 	}
 
 	/**
@@ -131,17 +125,14 @@ public final class VrBackupCheck {
 	 * the application does not declare. Their entries were not checked
 	 * @param changedIndexes a message for each complete index whose function disagrees
 	 * with what is stored
-	 * @param warnings a message for each property that seems to have been renamed without
-	 * an alias
 	 */
 	public record Report(long checkedEntries, long unreadableEntries, List<UnreadableEntry> failures,
-			List<String> undeclaredMaps, List<String> changedIndexes, List<String> warnings) {
+			List<String> undeclaredMaps, List<String> changedIndexes) {
 
 		public Report {
 			failures = List.copyOf(failures);
 			undeclaredMaps = List.copyOf(undeclaredMaps);
 			changedIndexes = List.copyOf(changedIndexes);
-			warnings = List.copyOf(warnings);
 		}
 
 	}
@@ -172,8 +163,6 @@ public final class VrBackupCheck {
 
 		private final Set<String> changedIndexes = new LinkedHashSet<>();
 
-		private final Set<String> warnings = new LinkedHashSet<>();
-
 		private long entries;
 
 		private long unreadable;
@@ -194,9 +183,7 @@ public final class VrBackupCheck {
 		}
 
 		private void read(TypedMap<?, ?> map, StateView state) {
-			EntryCheck<?> check = EntryCheck.ofAll(map, state);
-			check.changedIndexes().forEach(this.changedIndexes::add);
-			check.renamedProperties().forEach(this.warnings::add);
+			EntryCheck.ofAll(map, state).changedIndexes().forEach(this.changedIndexes::add);
 			ExpiryTimes expiry = state.expiry(map);
 			String keyProblem = map.keyProblem(state);
 			long unreadableBefore = this.unreadable;

@@ -70,8 +70,8 @@ class IncompatibleReleaseTests {
 		void reportsWhatWouldBeLost(@Autowired VrBackupCheck check) {
 			Report report = check.inspect(BACKUP);
 			assertThat(first(report, "orders").reason()).contains("its migration 'to-cents' has not run");
-			assertThat(first(report, "vr.timers").reason()).contains("Archive does not read the property 'id'");
-			assertThat(first(report, "vr.outbox").reason()).contains("Placed does not read the property 'id'");
+			assertThat(first(report, "vr.timers").reason()).contains("Archive cannot be read", "@JsonAlias(\"id\")");
+			assertThat(first(report, "vr.outbox").reason()).contains("Placed cannot be read", "@JsonAlias(\"id\")");
 		}
 
 	}

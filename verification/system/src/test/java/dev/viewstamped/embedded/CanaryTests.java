@@ -7,6 +7,7 @@ import java.util.Properties;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 
 import dev.viewstamped.Command;
@@ -57,6 +58,9 @@ class CanaryTests {
 
 	private static volatile Class<?> release;
 
+	/** Whether all releases have the same version. */
+	private static volatile boolean snapshots;
+
 	private final Map<String, Long> answers = new ConcurrentHashMap<>();
 
 	private final AtomicInteger sent = new AtomicInteger();
@@ -65,7 +69,7 @@ class CanaryTests {
 
 	@Test
 	void canaryThatAddsFieldsIsRolledBackUnderLoad() throws InterruptedException {
-		try (EmbeddedVrCluster cluster = start()) {
+		try (EmbeddedVrCluster cluster = start(false)) {
 			VrOperations vr = cluster.replica(0).getBean(VrOperations.class);
 			Thread load = Thread.ofVirtual().start(() -> deposit(vr));
 			deploy(cluster, Added.class);
@@ -88,15 +92,12 @@ class CanaryTests {
 
 	@Test
 	void canaryWithARenamedPropertyStaysUnreadyAndOneWithAChangedIndexRebuildsIt() {
-		try (EmbeddedVrCluster cluster = start()) {
+		try (EmbeddedVrCluster cluster = start(false)) {
 			VrOperations vr = cluster.replica(0).getBean(VrOperations.class);
 			vr.execute(new First.Deposit("Key"));
 			deploy(cluster, Renamed.class);
-			Awaitility.await()
-				.atMost(TIMEOUT)
-				.untilAsserted(() -> assertThat(health(cluster).getDetails().get("reason")).asString()
-					.contains("@JsonAlias(\"cents\")"));
-			assertThat(health(cluster).getStatus()).isEqualTo(Status.OUT_OF_SERVICE);
+			awaitHeld(cluster);
+			assertThat(health(cluster).getDetails().get("reason")).asString().contains("@JsonAlias(\"cents\")");
 			assertThat(vr.execute(new First.Deposit("other")).cents()).isEqualTo(2);
 
 			deploy(cluster, Reindexed.class);
@@ -116,11 +117,62 @@ class CanaryTests {
 		}
 	}
 
-	private static Health health(EmbeddedVrCluster cluster) {
-		return cluster.replica(2).getBean(VrHealthIndicator.class).health();
+	@Test
+	void canaryWithThePrimarysVersionIsHeldAlsoAfterAFailover() {
+		try (EmbeddedVrCluster cluster = start(true)) {
+			VrOperations vr = cluster.replica(1).getBean(VrOperations.class);
+			vr.execute(new First.Deposit("Key"));
+			deploy(cluster, Retyped.class);
+			awaitHeld(cluster);
+
+			// Members become the primary in the order of their IDs
+			cluster.kill(0);
+			release = First.class;
+			cluster.restart(0);
+			Awaitility.await().atMost(TIMEOUT).until(() -> health(cluster, 0).getStatus().equals(Status.UP));
+			assertThat(cluster.primary()).isOne();
+			cluster.kill(1);
+			Awaitility.await().atMost(TIMEOUT).until(() -> cluster.primary() == 0);
+			awaitHeld(cluster);
+			assertThat(cluster.replica(0).getBean(VrOperations.class).execute(new First.Deposit("other")).cents())
+				.isEqualTo(2);
+		}
 	}
 
-	private static EmbeddedVrCluster start() {
+	@Test
+	void entryThatNoInstanceReadsHoldsNone() {
+		try (EmbeddedVrCluster cluster = start(false)) {
+			deploy(cluster, Retyped.class);
+			Awaitility.await().atMost(TIMEOUT).until(() -> cluster.primary() == 2);
+			cluster.replica(2).getBean(VrOperations.class).execute(new Retyped.Open());
+
+			deploy(cluster, First.class);
+			Awaitility.await().atMost(TIMEOUT).untilAsserted(() -> {
+				assertThat(health(cluster).getDetails()).containsKey("entryWarning");
+				assertThat(IntStream.range(0, 3).mapToObj((id) -> health(cluster, id).getStatus()))
+					.containsOnly(Status.UP);
+			});
+		}
+	}
+
+	private static void awaitHeld(EmbeddedVrCluster cluster) {
+		Awaitility.await()
+			.atMost(TIMEOUT)
+			.untilAsserted(() -> assertThat(health(cluster).getDetails().get("reason")).asString()
+				.contains("cannot read", "'cents'"));
+		assertThat(health(cluster).getStatus()).isEqualTo(Status.OUT_OF_SERVICE);
+	}
+
+	private static Health health(EmbeddedVrCluster cluster) {
+		return health(cluster, 2);
+	}
+
+	private static Health health(EmbeddedVrCluster cluster, int member) {
+		return cluster.replica(member).getBean(VrHealthIndicator.class).health();
+	}
+
+	private static EmbeddedVrCluster start(boolean sameVersion) {
+		snapshots = sameVersion;
 		release = First.class;
 		EmbeddedVrCluster cluster = EmbeddedVrCluster.of(Application.class).timeout(TIMEOUT).build();
 		cluster.start();
@@ -159,7 +211,7 @@ class CanaryTests {
 		@Bean
 		BuildProperties build() {
 			Properties entries = new Properties();
-			entries.put("version", (release == First.class) ? "1.0" : "2.0");
+			entries.put("version", (snapshots || release == First.class) ? "1.0" : "2.0");
 			return new BuildProperties(entries);
 		}
 
@@ -262,6 +314,27 @@ class CanaryTests {
 		}
 
 		record Account(long balance) {
+		}
+
+	}
+
+	static class Retyped {
+
+		private final ReplicatedMap<String, Account> accounts;
+
+		Retyped(ReplicatedState state) {
+			this.accounts = state.map("accounts", String.class, Account.class);
+		}
+
+		@ReplicatedCommand
+		void open(Open command) {
+			this.accounts.put("b", new Account("many"));
+		}
+
+		record Account(String cents) {
+		}
+
+		record Open() implements Command<Void> {
 		}
 
 	}

@@ -90,7 +90,7 @@ class ChangedModelVerification {
 	/** A canary that cannot read the entries leaves the commands to the old release. */
 	private void deployUnreadable(String release, String property) throws IOException {
 		start(0, release);
-		awaitHealth(0, 200, property);
+		awaitHealth(0, (this.size == 1) ? 200 : 503, property);
 		assertThat(log(0, release)).content()
 			.contains(property, "does not prefer this release")
 			.doesNotContain("cannot be used");
@@ -111,15 +111,15 @@ class ChangedModelVerification {
 	}
 
 	private void migrateBesideARename() throws IOException {
+		start(0, "recipe-without-alias");
+		awaitHealth(0, (this.size == 1) ? 200 : 503, "@JsonAlias");
 		for (int id = 0; id < this.size; id++) {
-			start(id, "recipe-without-alias");
+			start(id, "recipe-with-alias");
 			awaitHealth(id, 200, "UP");
 		}
 		awaitMigration();
-		start(0, "recipe-without-alias");
-		awaitHealth(0, 200, "@JsonAlias");
-		rollOut("recipe-with-alias");
-		assertThat(log(0, "recipe-with-alias")).content().doesNotContain("ERROR", "ReleaseCheck");
+		assertIntact();
+		assertThat(log(0, "recipe-with-alias")).content().doesNotContain("ERROR", "cannot read");
 	}
 
 	private void awaitMigration() {

@@ -62,7 +62,8 @@ class OrderReleases {
 	@Bean
 	@Profile("recipe-with-alias")
 	Store<Aliased> aliased(ReplicatedState state) {
-		return new Store<>(state, state.map("orders", Integer.class, Aliased.class).requireMigration("strip", 1),
+		return new Store<>(state, state.map("orders", Integer.class, Aliased.class)
+			.migrate("strip", 1, (id, it) -> new Aliased(it.price(), it.email(), it.status(), it.note().strip())),
 				new Aliased(PRICE, MAIL, Status.CANCELED, "note"));
 	}
 

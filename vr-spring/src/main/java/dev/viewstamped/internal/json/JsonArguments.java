@@ -236,8 +236,8 @@ public final class JsonArguments implements PayloadCodec {
 			}
 			try {
 				return this.parameter.unbox((unknown != null)
-						? JsonType.collectingUnknown(this.reader, unknown).readValue(parser) : UnreadProperties
-							.read(mapper, this.reader, (collecting) -> collecting.readValue(parser), json));
+						? JsonType.collectingUnknown(this.reader, unknown).readValue(parser)
+						: new UnreadProperties(mapper, this.reader, false).read((it) -> it.readValue(parser), json));
 			}
 			catch (JacksonException ex) {
 				throw ex.prependPath(Object[].class, this.parameter.name());

@@ -2,7 +2,6 @@ package dev.viewstamped.internal.json;
 
 import java.io.OutputStream;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Supplier;
@@ -16,11 +15,13 @@ import dev.viewstamped.internal.json.direct.DirectCodecs;
 import dev.viewstamped.internal.json.direct.JsonInput;
 import dev.viewstamped.internal.json.direct.JsonOutput;
 import dev.viewstamped.internal.json.mapper.ExactJson;
+import dev.viewstamped.internal.json.mapper.IgnoredNames;
 import dev.viewstamped.internal.json.mapper.UnknownPropertyHandler;
 import dev.viewstamped.internal.protocol.message.QueryReply;
 import dev.viewstamped.internal.spi.codec.SizeLimitException;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonGenerator;
 import tools.jackson.core.JsonParser;
 import tools.jackson.core.JsonToken;
 import tools.jackson.databind.DeserializationContext;
@@ -48,10 +49,22 @@ public final class JsonType implements PayloadCodec {
 
 	private final Supplier<Boolean> untyped;
 
+	private final boolean entries;
+
 	/** Created lazily without a lock, because racing threads build equivalent codecs. */
 	private volatile @Nullable Codecs codecs;
 
 	public JsonType(JsonMapper mapper, JavaType type) {
+		this(mapper, type, false);
+	}
+
+	/**
+	 * Create a codec.
+	 * @param entries whether the values that it stores are those of map entries, which
+	 * record their {@link IgnoredNames}
+	 */
+	JsonType(JsonMapper mapper, JavaType type, boolean entries) {
+		this.entries = entries;
 		this.mapper = mapper;
 		this.type = type;
 		this.untyped = SingletonSupplier.of(() -> new JsonCheck(mapper).findsObjectIn(type))::obtain;
@@ -111,12 +124,12 @@ public final class JsonType implements PayloadCodec {
 	 * @return those bytes, followed by the JSON
 	 */
 	public byte[] write(byte[] prefix, Object value) {
-		return write(prefix, value, maxBytes(Purpose.STORE));
+		return write(prefix, value, Purpose.STORE);
 	}
 
-	private byte[] write(byte[] prefix, Object value, int maxBytes) {
-		JsonOutput out = new JsonOutput(prefix, maxBytes);
-		codecs().writer().writeValue(new OutputStream() {
+	private byte[] write(byte[] prefix, Object value, Purpose purpose) {
+		JsonOutput out = output(prefix, purpose);
+		OutputStream stream = new OutputStream() {
 
 			@Override
 			public void write(int next) {
@@ -128,20 +141,24 @@ public final class JsonType implements PayloadCodec {
 				out.writeRaw(bytes, start, length);
 			}
 
-		}, value);
+		};
+		try (JsonGenerator generator = codecs().writer().createGenerator(stream)) {
+			codecs().writer().writeValue(out.isEntry() ? IgnoredNames.addingTo(generator) : generator, value);
+		}
 		return out.finish();
 	}
 
 	/** A result may be far larger than the heap has room for, so end it early. */
-	private static int maxBytes(Purpose purpose) {
-		return (purpose == Purpose.READ) ? QueryReply.MAX_RESULT_BYTES : JsonOutput.MAX_BYTES;
+	private JsonOutput output(byte[] prefix, Purpose purpose) {
+		return (purpose == Purpose.READ) ? new JsonOutput(prefix, QueryReply.MAX_RESULT_BYTES, false)
+				: new JsonOutput(prefix, JsonOutput.MAX_BYTES, this.entries);
 	}
 
 	@Override
 	public byte[] writeLossless(byte[] prefix, Object value, Purpose purpose) {
 		byte[] json = writeDirect(prefix, value, purpose);
 		return (json != null) ? json : translatingFailures(() -> {
-			byte[] bytes = write(prefix, value, maxBytes(purpose));
+			byte[] bytes = write(prefix, value, purpose);
 			check(value, bytes, prefix.length, purpose);
 			return bytes;
 		});
@@ -197,7 +214,7 @@ public final class JsonType implements PayloadCodec {
 		if (direct == null) {
 			return null;
 		}
-		JsonOutput out = new JsonOutput(prefix, maxBytes(purpose));
+		JsonOutput out = output(prefix, purpose);
 		try {
 			return (compare(value, direct.write(value, out), purpose) == null) ? out.finish() : null;
 		}
@@ -220,7 +237,7 @@ public final class JsonType implements PayloadCodec {
 		if (value == null || direct == null) {
 			return null;
 		}
-		JsonOutput out = new JsonOutput(new byte[0]);
+		JsonOutput out = output(new byte[0], Purpose.STORE);
 		try {
 			direct.write(value, out);
 			return out.finish();
@@ -241,7 +258,7 @@ public final class JsonType implements PayloadCodec {
 	}
 
 	public @Nullable Object readWithJackson(byte[] bytes, int start, int end) {
-		return UnreadProperties.read(this.mapper, reader(), bytes, start, end);
+		return new UnreadProperties(this.mapper, reader(), false).read(bytes, start, end);
 	}
 
 	/**
@@ -265,8 +282,17 @@ public final class JsonType implements PayloadCodec {
 		}
 	}
 
-	List<UnreadProperties.Rename> renamesIn(byte[] json) {
-		return UnreadProperties.renamesIn(this.mapper, reader(), json);
+	/** Return whether JSON is readable only because an unknown property is null. */
+	boolean dependsOnNull(byte[] json) {
+		try {
+			if (readDirect(json, 0, json.length) == null) {
+				new UnreadProperties(this.mapper, reader(), true).read(json, 0, json.length);
+			}
+			return false;
+		}
+		catch (RenamedPropertyException _) {
+			return true;
+		}
 	}
 
 	@Override

@@ -34,7 +34,7 @@ final class JsonValueCodec<V> implements ValueCodec<V> {
 
 	JsonValueCodec(JsonMapper mapper, JavaType type) {
 		this.mapper = mapper;
-		this.type = new JsonType(mapper, type);
+		this.type = new JsonType(mapper, type, true);
 	}
 
 	static <V> ValueCodec<V> checked(Type type, JsonMapper mapper) {
@@ -47,8 +47,9 @@ final class JsonValueCodec<V> implements ValueCodec<V> {
 		return codec;
 	}
 
-	JsonType type() {
-		return this.type;
+	@Override
+	public boolean dependsOnNull(byte[] bytes) {
+		return this.type.dependsOnNull(bytes);
 	}
 
 	@Override
@@ -78,8 +79,8 @@ final class JsonValueCodec<V> implements ValueCodec<V> {
 					: "reading it requires a larger thread stack (-Xss)";
 			throw new IllegalArgumentException(
 					("A stored %s cannot be read: %s. The value is still stored. Make sure that the class can read "
-							+ "the JSON that earlier and later releases write. To change the type of a property, keep it, add one "
-							+ "with a new name, and fill that with migrate()")
+							+ "the JSON that earlier and later releases write. To rename a property, annotate it with @JsonAlias "
+							+ "and its old name. To change its type, keep it, add one with a new name, and fill that with migrate()")
 						.formatted(this.type, reason),
 					ex);
 		}
@@ -122,14 +123,14 @@ final class JsonValueCodec<V> implements ValueCodec<V> {
 			}
 			UnknownProperties properties = UnknownProperties.in(before, this.type.reader(), Omitted.EMPTY);
 			byte[] known = this.type.write(NO_PREFIX, original);
-			byte[] merged = merge(properties, before, known, json);
+			Merged merged = merge(properties, properties.json(), known, json);
 			if (!readsAs(value, merged)) {
 				return addChangedDefaults(properties, merged, value, json);
 			}
 			// A default such as the current time differs in each decoded copy, so only
 			// the snapshot shows that the migration has left it unchanged
-			return (snapshot == null || Arrays.equals(snapshot, known)) ? merged
-					: merge(properties, before, snapshot, json);
+			return (snapshot == null || Arrays.equals(snapshot, known)) ? merged.bytes
+					: merge(properties, properties.json(), snapshot, json).bytes;
 		});
 	}
 
@@ -195,29 +196,29 @@ final class JsonValueCodec<V> implements ValueCodec<V> {
 		if (properties.names().isEmpty() && differInOrder(known, before)) {
 			return json;
 		}
-		byte[] merged = merge(properties, before, known, json);
-		return readsAs(value, merged) ? merged : addChangedDefaults(properties, merged, value, json);
+		Merged merged = merge(properties, properties.json(), known, json);
+		return readsAs(value, merged) ? merged.bytes : addChangedDefaults(properties, merged, value, json);
 	}
 
 	/**
 	 * Add the omitted properties that would be read with another value. A default may
 	 * depend on a property that has changed, for example.
 	 */
-	private byte[] addChangedDefaults(UnknownProperties properties, byte[] merged, V value, byte[] json) {
-		Object read = readOrNull(merged);
+	private byte[] addChangedDefaults(UnknownProperties properties, Merged merged, V value, byte[] json) {
+		Object read = readOrNull(merged.bytes);
 		if (read != null) {
-			byte[] repaired = merge(properties, merged, this.type.write(NO_PREFIX, read), json);
+			Merged repaired = merge(properties, merged.tree, this.type.write(NO_PREFIX, read), json);
 			if (readsAs(value, repaired)) {
-				return repaired;
+				return repaired.bytes;
 			}
 		}
-		byte[] complete = merge(properties.omitting(Omitted.NONE), merged, json, json);
+		byte[] complete = merge(properties.omitting(Omitted.NONE), merged.tree, json, json).bytes;
 		this.type.check(value, complete, 0, Purpose.STORE);
 		return complete;
 	}
 
-	private boolean readsAs(V value, byte[] json) {
-		return this.type.compare(value, readOrNull(json), Purpose.STORE) == null;
+	private boolean readsAs(V value, Merged merged) {
+		return this.type.compare(value, readOrNull(merged.bytes), Purpose.STORE) == null;
 	}
 
 	private @Nullable Object readOrNull(byte[] json) {
@@ -229,11 +230,11 @@ final class JsonValueCodec<V> implements ValueCodec<V> {
 		}
 	}
 
-	private byte[] merge(UnknownProperties properties, byte[] before, byte[] known, byte[] json) {
+	private Merged merge(UnknownProperties properties, JsonNode stored, byte[] known, byte[] json) {
 		JsonNode changed = this.mapper.readTree(json);
-		JsonNode merged = properties.merge(this.mapper.readTree(before), this.mapper.readTree(known), changed);
+		JsonNode merged = properties.merge(stored, this.mapper.readTree(known), changed);
 		// A tree does not keep the form of every number, such as that of -0.0
-		return merged.equals(changed) ? json : this.mapper.writeValueAsBytes(merged);
+		return new Merged(merged, merged.equals(changed) ? json : this.mapper.writeValueAsBytes(merged));
 	}
 
 	/**
@@ -278,6 +279,9 @@ final class JsonValueCodec<V> implements ValueCodec<V> {
 			counts[second[i] & 0xff]--;
 		}
 		return Arrays.stream(counts).allMatch((count) -> count == 0);
+	}
+
+	private record Merged(JsonNode tree, byte[] bytes) {
 	}
 
 }

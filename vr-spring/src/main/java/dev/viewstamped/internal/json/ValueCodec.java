@@ -54,6 +54,14 @@ public sealed interface ValueCodec<V> extends RangeDecoder<V> permits JsonValueC
 		return decode(bytes, 0, bytes.length);
 	}
 
+	/**
+	 * Return whether a readable value would be unreadable if its unknown properties were
+	 * not {@code null}, as they may not be in other entries.
+	 */
+	default boolean dependsOnNull(byte[] bytes) {
+		return false;
+	}
+
 	boolean hasTypeOf(ValueCodec<?> other);
 
 	/**

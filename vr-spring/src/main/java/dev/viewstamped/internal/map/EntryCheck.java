@@ -4,14 +4,11 @@ import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.SplittableRandom;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-import dev.viewstamped.internal.json.RenamedProperties;
 import dev.viewstamped.internal.json.RenamedPropertyException;
 import dev.viewstamped.internal.json.mapper.ExactJson;
 import dev.viewstamped.internal.protocol.model.StateCheck;
@@ -42,8 +39,6 @@ public final class EntryCheck<V> {
 
 	private final Map<MapIndex<?, ?, V>, Long> disagreements = new LinkedHashMap<>();
 
-	private final RenamedProperties renamed = new RenamedProperties();
-
 	private final boolean lacksMigration;
 
 	private final boolean awaitsMigration;
@@ -57,7 +52,15 @@ public final class EntryCheck<V> {
 	/** Where the first unreadable value fails, or an empty string. */
 	private String unreadableProperty = "";
 
-	private @Nullable String suspectedRename;
+	/**
+	 * The message about the last entry that has an unknown and lacks a declared property.
+	 */
+	private @Nullable String rename;
+
+	private final boolean sampling;
+
+	/** Whether a sampled entry suggests that others are unreadable. */
+	private boolean inconclusive;
 
 	private long hidden;
 
@@ -65,6 +68,7 @@ public final class EntryCheck<V> {
 
 	private EntryCheck(TypedMap<?, V> map, StateView state, long stride, byte @Nullable [] included, long maxBytes) {
 		this.map = map;
+		this.sampling = stride > 1;
 		this.state = state;
 		this.lacksMigration = map.missingMigration(state) != null;
 		this.awaitsMigration = Stream.concat(map.migrations().stream(), map.requiredMigrations().stream())
@@ -96,7 +100,7 @@ public final class EntryCheck<V> {
 	}
 
 	/** Check the entries with the given keys, as far as they exist. */
-	static EntryCheck<?> ofKeys(TypedMap<?, ?> map, StateView state, List<byte[]> keys) {
+	public static EntryCheck<?> ofKeys(TypedMap<?, ?> map, StateView state, List<byte[]> keys) {
 		EntryCheck<?> check = new EntryCheck<>(map, state, 1, null, 0);
 		Tree entries = state.tree(map.name());
 		ExpiryTimes expiry = state.expiry(map);
@@ -110,14 +114,15 @@ public final class EntryCheck<V> {
 	}
 
 	/**
-	 * Check some of the entries.
+	 * Check some of the entries, or all if a rename may affect only a few.
 	 * @param included a key to check in any case
 	 */
 	public static EntryCheck<?> ofSample(TypedMap<?, ?> map, StateView state, byte @Nullable [] included) {
 		Tree entries = state.tree(map.name());
-		return new EntryCheck<>(map, state,
+		EntryCheck<?> sample = new EntryCheck<>(map, state,
 				1 + Math.max(entries.size() / SAMPLE_ENTRIES, entries.sizeBytes() / SAMPLE_BYTES), included,
 				Long.MAX_VALUE);
+		return (sample.inconclusive && sample.unreadableKey == null) ? ofAll(map, state) : sample;
 	}
 
 	public String mapName() {
@@ -140,7 +145,7 @@ public final class EntryCheck<V> {
 		catch (IllegalArgumentException ex) {
 			this.unreadableKey = key;
 			if (ex.getCause() instanceof RenamedPropertyException) {
-				this.suspectedRename = ex.getMessage();
+				this.rename = ex.getMessage();
 			}
 			if (this.unreadable++ == 0 && ex.getCause() instanceof JacksonException cause) {
 				this.unreadableProperty = ExactJson.propertyOf(cause);
@@ -151,10 +156,12 @@ public final class EntryCheck<V> {
 			this.hidden++;
 			this.unreadableKey = key;
 		}
+		if (this.sampling && !this.inconclusive) {
+			this.inconclusive = this.map.valueCodec().dependsOnNull(stored);
+		}
 		if (this.awaitsMigration) {
 			return;
 		}
-		this.renamed.add(this.map.valueCodec(), stored);
 		for (MapIndex<?, ?, V> index : this.map.indexes()) {
 			if (index.phase(this.state) == MapStatus.Phase.COMPLETE && !agrees(index, key, value)) {
 				this.disagreements.merge(index, 1L, Long::sum);
@@ -186,16 +193,6 @@ public final class EntryCheck<V> {
 		return this.disagreements.keySet().stream().map(MapIndex::treeName).collect(Collectors.toSet());
 	}
 
-	/** Return the message about entries that a rename has made unreadable, if any. */
-	public @Nullable String suspectedRename() {
-		return (this.suspectedRename != null) ? "This release cannot read entries of '%s', which are still stored. %s"
-			.formatted(this.map.name(), this.suspectedRename) : null;
-	}
-
-	public Stream<String> renamedProperties() {
-		return this.renamed.warnings(this.map.name());
-	}
-
 	/** Return the key of an entry that this release cannot read or find, if any. */
 	public byte @Nullable [] unreadableKey() {
 		return this.unreadableKey;
@@ -208,17 +205,20 @@ public final class EntryCheck<V> {
 
 	/** Return everything that the check has found. */
 	public Stream<String> warnings() {
-		String failures = ("This release cannot read %s of %s checked entries of '%s'%s. They are still stored. Restore the "
-				+ "old type or name, and convert them with migrate(). To see all reasons, check a backup file with VrBackupCheck")
+		return Stream.concat(failures(), changedIndexes());
+	}
+
+	/** Describe the entries that this release cannot read or find. */
+	public Stream<String> failures() {
+		String remedy = (this.rename != null) ? this.rename
+				: "Restore the old type or name, and convert them with migrate(). To see all reasons, check a backup file with VrBackupCheck";
+		String failures = "This release cannot read %s of %s checked entries of '%s'%s. They are still stored. %s"
 			.formatted(this.unreadable, this.checked, this.map.name(), this.unreadableProperty.isEmpty() ? ""
-					: ", for example at the property '%s'".formatted(this.unreadableProperty));
+					: ", for example at the property '%s'".formatted(this.unreadableProperty), remedy);
 		String misses = "This release cannot find %s of %s checked entries of '%s'. %s".formatted(this.hidden,
 				this.checked, this.map.name(), CHANGED_KEY);
-		return Stream
-			.of(Stream
-				.ofNullable((this.unreadable > 0) ? Objects.requireNonNullElse(suspectedRename(), failures) : null),
-					Stream.ofNullable((this.hidden > 0) ? misses : null), renamedProperties(), changedIndexes())
-			.flatMap(Function.identity());
+		return Stream.concat(Stream.ofNullable((this.unreadable > 0) ? failures : null),
+				Stream.ofNullable((this.hidden > 0) ? misses : null));
 	}
 
 }

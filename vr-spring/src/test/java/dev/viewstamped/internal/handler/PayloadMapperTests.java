@@ -86,8 +86,9 @@ class PayloadMapperTests {
 
 	@Test
 	void propertiesThatAreUnknownOrMissingAreAccepted() {
-		Object command = this.mapper.decode(payload("{\"key\":\"k\",\"newer\":[1]}"), commandType(Put.class));
-		assertThat(command).isEqualTo(new Put("k", 0));
+		for (String json : List.of("{\"key\":\"k\"}", "{\"key\":\"k\",\"amount\":0,\"newer\":[1]}")) {
+			assertThat(this.mapper.decode(payload(json), commandType(Put.class))).isEqualTo(new Put("k", 0));
+		}
 	}
 
 	@Test

@@ -164,8 +164,9 @@ class ValueCodecTests {
 	@Test
 	void unknownOrMissingPropertiesAreAccepted() {
 		ValueCodec<Item> codec = codec(Item.class);
-		assertThat(codec.decode(bytes("{\"price\":1.10,\"later\":{\"name\":[1]},\"name\":\"a\"}")))
+		assertThat(codec.decode(bytes("{\"price\":1.10,\"later\":{\"name\":[1]},\"name\":\"a\",\"color\":null}")))
 			.isEqualTo(new Item("a", new BigDecimal("1.10"), null));
+		assertThat(codec.decode(bytes("{\"name\":\"a\"}"))).isEqualTo(new Item("a", null, null));
 	}
 
 	@Test

@@ -6,7 +6,6 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
@@ -48,7 +47,7 @@ public final class ReleaseCheck implements GroupExtension {
 
 	private static final long RETRY_MILLIS = 100;
 
-	private static final long REPEAT_MILLIS = 60_000;
+	private static final int REPEAT_SECONDS = 60;
 
 	private final ServiceStateMachine service;
 
@@ -62,6 +61,8 @@ public final class ReleaseCheck implements GroupExtension {
 
 	private final Supplier<@Nullable ReplicaReport> replica;
 
+	private final ReleaseHold hold;
+
 	private final Worker worker;
 
 	private final Worker follower;
@@ -73,7 +74,7 @@ public final class ReleaseCheck implements GroupExtension {
 
 	private volatile List<String> warnings = List.of();
 
-	/** Why another release than the primary's must not become ready, if it must not. */
+	/** What keeps this instance unready while the {@link ReleaseHold} applies. */
 	private volatile @Nullable String obstacle = UNCHECKED;
 
 	/** The end of the log as this replica became the primary, if it is. */
@@ -82,6 +83,9 @@ public final class ReleaseCheck implements GroupExtension {
 	private List<String> loggedWaits = List.of();
 
 	private boolean hasSkippedMaps;
+
+	/** Whether the next check must not rely on a sample. */
+	private boolean checksAll;
 
 	private @Nullable String loggedRefusal;
 
@@ -96,6 +100,7 @@ public final class ReleaseCheck implements GroupExtension {
 	public ReleaseCheck(ServiceStateMachine service, VrOperations operations, GroupMonitor monitor,
 			Supplier<@Nullable ReplicaReport> replica, Consumer<StateCheck> announcer, GroupThreads threads) {
 		this.replica = replica;
+		this.hold = new ReleaseHold(replica);
 		this.service = service;
 		this.maps = service.maps();
 		this.indexes = new IndexCheck(this.maps, operations);
@@ -168,20 +173,16 @@ public final class ReleaseCheck implements GroupExtension {
 	}
 
 	/**
-	 * Return why this instance must not become ready. A rollout with a renamed property
-	 * stops at its first instance, and no request precedes the check of the indexes.
+	 * Return why this instance must not become ready. A rollout that cannot read the
+	 * entries stops at its first instance, and no request precedes the check of the
+	 * indexes.
 	 */
 	public @Nullable String obstacle() {
 		if (UNCHECKED.equals(this.obstacle) && this.monitor.status().available()
 				&& this.maps.all().stream().anyMatch(IndexCheck::hasIndexes)) {
 			return UNCHECKED;
 		}
-		ReplicaReport report = this.replica.get();
-		boolean differs = report != null && report.peers()
-			.stream()
-			.anyMatch((peer) -> peer.memberId() == report.primary()
-					&& !peer.build().release().equals(report.membership().upgrade().build().release()));
-		return differs ? this.obstacle : null;
+		return this.hold.applies() ? this.obstacle : null;
 	}
 
 	private void run() throws InterruptedException {
@@ -190,11 +191,34 @@ public final class ReleaseCheck implements GroupExtension {
 			this.changed.drainPermits();
 			whenAvailable(this::checkKeys);
 			whenAvailable(this::checkEntries);
-			// A migration may end, and the application may correct the entries
-			boolean repeats = this.hasSkippedMaps || !this.warnings.isEmpty();
-			this.changed.tryAcquire(repeats ? REPEAT_MILLIS : Long.MAX_VALUE, TimeUnit.MILLISECONDS);
+			awaitNextCheck();
 			whenAvailable(() -> reportWaits(readInventory()));
 		}
+	}
+
+	/**
+	 * Members that disagree only because one check is outdated keep an instance unready,
+	 * so each second is an occasion to correct that.
+	 */
+	private void awaitNextCheck() throws InterruptedException {
+		// A migration may end, and the application may correct the entries
+		long seconds = (this.hasSkippedMaps || !this.warnings.isEmpty()) ? REPEAT_SECONDS : Long.MAX_VALUE;
+		while (!this.checksAll && seconds-- > 0 && !this.changed.tryAcquire(1, TimeUnit.SECONDS)) {
+			this.checksAll = this.hold.isContradicted() && this.unreadableKeys.isEmpty();
+			if (!this.unreadableKeys.isEmpty()) {
+				whenAvailable(() -> this.checksAll = this.operations.read(ReadOptions.stale(), this::areCorrected));
+			}
+		}
+	}
+
+	/** Return whether all the entries that were known to be unreadable no longer are. */
+	private boolean areCorrected() {
+		StateView state = this.maps.handlers().forReading(MapStatus.MAP);
+		return this.maps.all().stream().allMatch((map) -> {
+			byte[] key = this.unreadableKeys.get(map.name());
+			return key == null
+					|| (!map.isRefused() && EntryCheck.ofKeys(map, state, List.of(key)).unreadableKey() == null);
+		});
 	}
 
 	private void followEntries() throws InterruptedException {
@@ -244,11 +268,8 @@ public final class ReleaseCheck implements GroupExtension {
 			.<EntryCheck<?>>map(this::check)
 			.toList();
 		this.hasSkippedMaps = checks.stream().anyMatch(EntryCheck::awaitsMigration);
-		this.obstacle = checks.stream()
-			.map(EntryCheck::suspectedRename)
-			.filter(Objects::nonNull)
-			.findFirst()
-			.orElse(null);
+		this.checksAll = false;
+		this.obstacle = checks.stream().flatMap(EntryCheck::failures).findFirst().orElse(null);
 		for (EntryCheck<?> check : checks) {
 			this.unreadableKeys.compute(check.mapName(), (_, _) -> check.unreadableKey());
 			if (check.warnings().findAny().isPresent() && this.loggedMaps.add(check.mapName())) {
@@ -267,8 +288,11 @@ public final class ReleaseCheck implements GroupExtension {
 
 	private EntryCheck<?> check(TypedMap<?, ?> map) {
 		EntryCheck<?> all = this.indexes.runIfDue(map, this.monitor.status().isPrimary());
-		return (all != null) ? all : this.operations.read(ReadOptions.stale(), () -> EntryCheck.ofSample(map,
-				this.maps.handlers().forReading(MapStatus.MAP), this.unreadableKeys.get(map.name())));
+		return (all != null) ? all : this.operations.read(ReadOptions.stale(), () -> {
+			StateView state = this.maps.handlers().forReading(MapStatus.MAP);
+			return this.checksAll ? EntryCheck.ofAll(map, state)
+					: EntryCheck.ofSample(map, state, this.unreadableKeys.get(map.name()));
+		});
 	}
 
 	private static Stream<String> warningsOf(EntryCheck<?> check) {

@@ -33,29 +33,30 @@ public final class JsonOutput extends ByteWriter {
 
 	private final byte[][] spare;
 
+	private final boolean entry;
+
 	private int depth;
 
 	/**
 	 * Start a document.
 	 * @param prefix the bytes that precede the JSON
-	 */
-	public JsonOutput(byte[] prefix) {
-		this(prefix, MAX_BYTES);
-	}
-
-	/**
-	 * Start a document.
 	 * @param maxBytes the size beyond which a write throws {@link SizeLimitException}
+	 * @param entry whether the document is the value of a map entry
 	 */
-	public JsonOutput(byte[] prefix, int maxBytes) {
-		this(SPARE.get(), maxBytes);
+	public JsonOutput(byte[] prefix, int maxBytes, boolean entry) {
+		this(SPARE.get(), maxBytes, entry);
 		writeRaw(prefix);
 	}
 
-	private JsonOutput(byte[][] spare, int maxBytes) {
+	private JsonOutput(byte[][] spare, int maxBytes, boolean entry) {
 		super((spare[0] != null) ? spare[0] : new byte[INITIAL_BYTES], maxBytes, Versions.NEWEST_PROTOCOL);
 		this.spare = spare;
+		this.entry = entry;
 		spare[0] = null;
+	}
+
+	public boolean isEntry() {
+		return this.entry;
 	}
 
 	void open(char bracket) throws NotDirectException {

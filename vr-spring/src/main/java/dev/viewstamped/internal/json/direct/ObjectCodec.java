@@ -17,6 +17,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 import dev.viewstamped.internal.json.check.RoundTripCheck;
+import dev.viewstamped.internal.json.mapper.IgnoredNames;
 import dev.viewstamped.internal.json.mapper.InitializedCollection;
 import dev.viewstamped.internal.json.mapper.NotDirectException;
 import org.jspecify.annotations.Nullable;
@@ -43,6 +44,9 @@ final class ObjectCodec implements DirectCodec {
 
 	private final int arguments;
 
+	/** The property with the class's {@link IgnoredNames}, if it has any. */
+	private final byte @Nullable [] ignored;
+
 	/** The properties, added after construction because the type may be recursive. */
 	private Property[] properties = {};
 
@@ -56,6 +60,8 @@ final class ObjectCodec implements DirectCodec {
 		this.type = type;
 		this.arguments = creator.getParameterCount();
 		this.creator = handle(creator, false).asSpreader(Object[].class, this.arguments).asType(CREATOR);
+		this.ignored = IgnoredNames.of(type).isEmpty() ? null
+				: "\"%s\":%s".formatted(IgnoredNames.PROPERTY, IgnoredNames.of(type)).getBytes(StandardCharsets.UTF_8);
 	}
 
 	/**
@@ -118,6 +124,10 @@ final class ObjectCodec implements DirectCodec {
 			values[i] = property.codec.writeNullable(part, out);
 			immutable &= values[i] == part;
 		}
+		if (this.ignored != null && out.isEntry()) {
+			out.separate();
+			out.writeRaw(this.ignored);
+		}
 		Object read = create(values);
 		return (immutable && retains(read, values)) ? value : read;
 	}
@@ -149,6 +159,9 @@ final class ObjectCodec implements DirectCodec {
 			Property property = this.properties[i];
 			NotDirectException.require(in.separate() && in.take(property.label));
 			values[i] = property.primitive ? property.codec.read(in) : property.codec.readNullable(in);
+		}
+		if (this.ignored != null && in.separate()) {
+			NotDirectException.require(in.take(this.ignored));
 		}
 		// Check for further properties first, so the constructor never gets partial data
 		in.expectClosing();

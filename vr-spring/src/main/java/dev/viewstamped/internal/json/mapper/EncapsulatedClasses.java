@@ -52,6 +52,7 @@ final class EncapsulatedClasses extends ValueDeserializerModifier {
 	@Override
 	public BeanDeserializerBuilder updateBuilder(DeserializationConfig config, BeanDescription.Supplier description,
 			BeanDeserializerBuilder builder) {
+		builder.addIgnorable(IgnoredNames.PROPERTY);
 		if (description.getBeanClass().isRecord()) {
 			return builder;
 		}

@@ -2,9 +2,11 @@ package dev.viewstamped.internal.json.mapper;
 
 import java.util.ArrayDeque;
 import java.util.BitSet;
+import java.util.Collections;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -36,18 +38,23 @@ import org.springframework.util.MultiValueMap;
  * <p>
  * An object with an unknown property gains no property that it lacked and that is
  * unchanged. The unknown property may be its old name, and a stored default would hide
- * the old value from an alias that is added later. Any other object that gains a property
- * gets all that it lacked, so that an earlier release suspects no rename.
+ * the old value from an alias that is added later. Any other object that gains a
+ * property, or other {@link IgnoredNames}, gets all that it lacked. An earlier release
+ * would otherwise find it with an unknown property and without a declared one.
  *
- * @param names the names of all properties that some class did not know
+ * @param json the stored JSON
+ * @param names the names of its properties that their classes did not know, which are
+ * {@linkplain TracedJson compared by identity}
  * @param aliases the aliases of the properties of those classes, by property name
  * @param omitted which properties to omit if they were absent and are unchanged
  */
-public record UnknownProperties(Set<String> names, MultiValueMap<String, String> aliases, Omitted omitted) {
+public record UnknownProperties(JsonNode json, Set<String> names, MultiValueMap<String, String> aliases,
+		Omitted omitted) {
 
 	/** Find the properties of stored JSON that the classes of a reader do not know. */
 	public static UnknownProperties in(byte[] stored, ObjectReader reader, Omitted omitted) {
-		UnknownProperties found = new UnknownProperties(new HashSet<>(), new LinkedMultiValueMap<>(), omitted);
+		UnknownProperties found = new UnknownProperties(new TracedJson(reader.readTree(stored)).root(),
+				Collections.newSetFromMap(new IdentityHashMap<>()), new LinkedMultiValueMap<>(), omitted);
 		Set<ValueDeserializer<?>> classes = new HashSet<>();
 		reader.withHandler(new UnknownPropertyHandler() {
 
@@ -62,18 +69,21 @@ public record UnknownProperties(Set<String> names, MultiValueMap<String, String>
 				}
 			}
 
-		}).readValue(stored);
-		found.names.addAll(SkippedProperties.in(reader.readTree(stored), reader).keySet());
+		}).readValue(found.json);
+		for (String skipped : SkippedProperties.in(found.json, reader).keySet()) {
+			found.json.findParents(skipped)
+				.forEach((object) -> object.propertyNames().stream().filter(skipped::equals).forEach(found.names::add));
+		}
 		return found;
 	}
 
 	public UnknownProperties omitting(Omitted other) {
-		return new UnknownProperties(this.names, this.aliases, other);
+		return new UnknownProperties(this.json, this.names, this.aliases, other);
 	}
 
 	/**
 	 * Merge the unknown properties into the new value.
-	 * @param stored the stored JSON
+	 * @param stored the {@link #json() stored JSON}, or the result of an earlier merge
 	 * @param known the part of the stored JSON that this release understood
 	 * @param changed the new JSON
 	 * @return the new JSON with all unknown properties of {@code stored}
@@ -99,26 +109,57 @@ public record UnknownProperties(Set<String> names, MultiValueMap<String, String>
 				merged.set(name, value);
 			}
 		});
-		boolean hasUnknown = merged.valueStream().anyMatch((value) -> !value.isNull());
+		List<String> nulls = merged.propertyNames().stream().filter((name) -> merged.get(name).isNull()).toList();
+		boolean hasUnknown = merged.size() > nulls.size();
+		boolean keepsIgnored = !merged.isEmpty() && stored.has(IgnoredNames.PROPERTY);
+		JsonNode ignored = changed.path(IgnoredNames.PROPERTY);
 		// A property stored under an alias must be written under its current name
 		List<JsonNode> aliased = stored.propertyNames()
 			.stream()
-			.filter((name) -> !known.has(name) && !this.names.contains(name))
+			.filter((name) -> !known.has(name) && !this.names.contains(name) && !name.equals(IgnoredNames.PROPERTY))
 			.map(stored::get)
 			.toList();
-		boolean gains = !hasUnknown && changed.propertyStream()
-			.anyMatch((it) -> !stored.has(it.getKey()) && !it.getValue().equals(known.get(it.getKey())));
+		boolean gains = !hasUnknown && (!ignored.equals(stored.path(IgnoredNames.PROPERTY)) || changed.propertyStream()
+			.filter((it) -> !stored.has(it.getKey()))
+			.anyMatch((it) -> !it.getValue().equals(known.get(it.getKey())) || !omits(it.getValue(), aliased)));
 		changed.forEachEntry((name, value) -> {
 			boolean absentAndUnchanged = !stored.has(name) && value.equals(known.get(name));
-			boolean omit = (hasUnknown && this.omitted != Omitted.NONE)
-					? this.aliases.getOrDefault(name, List.of()).stream().noneMatch(stored::has)
-					: omits(value, aliased);
-			if (!absentAndUnchanged || !omit || gains) {
+			if (!absentAndUnchanged || gains || this.omitted == Omitted.NONE || hasAlias(stored, name)) {
 				merged.set(name, merge(stored.has(name) ? stored.get(name) : underAlias(value, aliased),
 						known.path(name), value));
 			}
 		});
-		return merged;
+		if (!nulls.isEmpty()
+				&& merged.propertyNames().stream().anyMatch((name) -> known.has(name) && lacks(stored, name))) {
+			// A null may be under the old name of the gained property. The release that
+			// knows only that name must fail, instead of reading the outdated null
+			merged.remove(nulls);
+		}
+		if (keepsIgnored) {
+			return merged.set(IgnoredNames.PROPERTY, withOtherIgnoredNames(ignored, stored, merged));
+		}
+		return ignored.isMissingNode() ? merged : merged.set(IgnoredNames.PROPERTY, ignored);
+	}
+
+	private boolean lacks(JsonNode stored, String name) {
+		return !stored.has(name) && !hasAlias(stored, name) && !IgnoredNames.has(stored, name)
+				&& !name.equals(IgnoredNames.PROPERTY);
+	}
+
+	private boolean hasAlias(JsonNode stored, String name) {
+		return this.aliases.getOrDefault(name, List.of()).stream().anyMatch(stored::has);
+	}
+
+	/**
+	 * The names that another release ignores matter while its properties remain, unless
+	 * this release has written them again.
+	 */
+	private ObjectNode withOtherIgnoredNames(JsonNode own, JsonNode stored, ObjectNode merged) {
+		ObjectNode all = merged.objectNode();
+		stored.path(IgnoredNames.PROPERTY).forEachEntry(all::set);
+		merged.propertyNames().forEach((name) -> all.without(name).remove(this.aliases.getOrDefault(name, List.of())));
+		own.forEachEntry(all::set);
+		return all;
 	}
 
 	/** Return the only object or list that a value can have been read from, if any. */
@@ -133,12 +174,7 @@ public record UnknownProperties(Set<String> names, MultiValueMap<String, String>
 	 */
 	private boolean omits(JsonNode value, List<JsonNode> aliased) {
 		boolean empty = value.isNull() || (isZeroOrFalse(value) && !aliased.contains(value));
-		return this.omitted != Omitted.NONE && (empty || (this.omitted == Omitted.ALL && aliased.isEmpty()));
-	}
-
-	/** Return whether a value is the one that a property without a default has. */
-	public static boolean isEmpty(JsonNode value) {
-		return value.isNull() || isZeroOrFalse(value);
+		return empty || (this.omitted == Omitted.ALL && aliased.isEmpty());
 	}
 
 	private static boolean isZeroOrFalse(JsonNode value) {
@@ -222,8 +258,8 @@ public record UnknownProperties(Set<String> names, MultiValueMap<String, String>
 		NONE,
 
 		/**
-		 * Those that are {@code null}, zero or {@code false}, and all in an object that
-		 * has unknown properties.
+		 * Those of an object that has unknown properties, or in which all of them are
+		 * {@code null}, zero or {@code false}.
 		 */
 		EMPTY,
 

@@ -215,7 +215,6 @@ class ChangedModelTests {
 			.migrate("trim", 1,
 					(id, it) -> new RenamedAccount(it.email(), it.logins(), it.enabled(), it.note().strip())));
 		this.service.settle();
-		assertThat(warnings()).hasSize(3).allMatch((warning) -> warning.contains("[email, enabled, logins]"));
 		ReplicatedMap<Object, Object> map = deploy(1, AliasedAccount.class);
 		assertThat(this.service.query(() -> map.get(1))).isEqualTo(new AliasedAccount("a@b", 3, true, "note"));
 	}
@@ -230,7 +229,6 @@ class ChangedModelTests {
 				return it;
 			}));
 		this.service.settle();
-		assertThat(warnings()).hasSize(3).allMatch((warning) -> warning.contains("[createdAt, email, group]"));
 		assertThat(this.service.query(() -> Objects.requireNonNull(renamed.get(1)).fullName)).isEqualTo("Ann");
 		ReplicatedMap<Object, Object> map = deploy(1, AliasedContact.class);
 		assertThat(this.service.query(() -> map.get(1)))
@@ -272,12 +270,14 @@ class ChangedModelTests {
 	}
 
 	@Test
-	void renamedPropertyIsReportedWhileAnyEntryHasOnlyTheOldName() {
-		store(1, new User("ann", "a@b", List.of()));
-		store(2, new User("bob", "b@b", List.of()));
-		ReplicatedMap<Object, Object> map = deploy(1, RenamedMail.class);
-		this.service.command(() -> map.compute(1, (id, user) -> new RenamedMail("ann", "new@b", List.of())));
-		assertThat(warnings()).singleElement().asString().contains("[email]");
+	void renamedPropertyThatIsRarelySetIsFoundOutsideTheSample() {
+		ReplicatedMap<Object, Object> map = store(0, new Added("ann", "a@b", List.of(), "1"));
+		this.service.command(
+				() -> IntStream.range(1, 8000).forEach((i) -> map.put(i, new Added("bob", "b@b", List.of(), null))));
+		deploy(0, RenamedPhone.class);
+		assertThat(warnings()).singleElement().asString().contains("1 of 8000", "@JsonAlias(\"phone\")");
+		deploy(0, User.class);
+		assertThat(warnings()).isEmpty();
 	}
 
 	@Test
@@ -357,11 +357,11 @@ class ChangedModelTests {
 		assertThat(warnings()).singleElement()
 			.asString()
 			.containsPattern("@JsonAlias\\(\"(mail|item)\"")
-			.containsPattern("['\\[](email|product)['\\]]");
+			.containsPattern("'(email|product)'");
 	}
 
 	@Test
-	void suspectedRenameLeavesTheEntryIntact() {
+	void renameLeavesTheEntryIntact() {
 		store(1, new User("ann", "a@b", List.of(new Line("ann", "tea"))));
 		ReplicatedMap<Object, Object> renamed = deploy(1, RenamedInList.class);
 		assertThat(EntryCheck.ofAll((TypedMap<?, ?>) renamed, this.service.view()).result())
@@ -439,18 +439,6 @@ class ChangedModelTests {
 			.isEqualTo(CommandRejectedException.Reason.INDEX_INCOMPLETE);
 	}
 
-	@Test
-	void renamedPropertyIsStillReportedAfterAnUpdate() {
-		store(1, new User("ann", "a@b", List.of()));
-		store(2, new User("bob", "b@b", List.of()));
-		ReplicatedMap<Object, Object> map = deploy(1, RenamedMail.class);
-		this.service.command(() -> {
-			RenamedMail user = (RenamedMail) Objects.requireNonNull(map.get(1));
-			map.put(1, new RenamedMail("anne", user.email(), user.lines()));
-		});
-		assertThat(warnings()).singleElement().asString().contains("[email]");
-	}
-
 	static Stream<Arguments> ordinaryChanges() {
 		return Stream.of(Arguments.of(new Added("ann", "a@b", List.of(), "1"), User.class),
 				Arguments.of(new Added("ann", "a@b", List.of(), null), NameAndPhone.class),
@@ -487,11 +475,11 @@ class ChangedModelTests {
 	}
 
 	@Test
-	void mapThatAwaitsAMigrationIsSkipped() {
+	void renameIsReportedEvenIfAMigrationWaits() {
 		store(1, new User("ann", "a@b", List.of()));
 		this.service
 			.deploy((state) -> state.map("m", Integer.class, RenamedMail.class).migrate("fill", 1, (id, user) -> user));
-		assertThat(warnings()).isEmpty();
+		assertThat(warnings()).singleElement().asString().contains("@JsonAlias(\"mail\")");
 	}
 
 	@Test
@@ -598,6 +586,7 @@ class ChangedModelTests {
 	record AliasedClient(AliasedAccount login) {
 	}
 
+	@JsonInclude(JsonInclude.Include.NON_DEFAULT)
 	record SummarizedAccount(String email, String note, String summary) {
 
 		SummarizedAccount {
@@ -607,6 +596,7 @@ class ChangedModelTests {
 
 	}
 
+	@JsonInclude(JsonInclude.Include.NON_DEFAULT)
 	static final class PartlyAliasedAccount {
 
 		String email = "none";
@@ -623,6 +613,7 @@ class ChangedModelTests {
 	record Contact(List<String> mail, String role, Instant created, List<String> labels, String name, String note) {
 	}
 
+	@JsonInclude(JsonInclude.Include.NON_DEFAULT)
 	static final class RenamedContact {
 
 		private static final AtomicLong SECONDS = new AtomicLong();
@@ -676,7 +667,6 @@ class ChangedModelTests {
 	}
 
 	@JsonIgnoreProperties(ignoreUnknown = true)
-	@JsonInclude(JsonInclude.Include.NON_NULL)
 	record RenamedLeniently(String name, String email, List<Line> lines) {
 	}
 
@@ -687,6 +677,9 @@ class ChangedModelTests {
 	}
 
 	record Added(String name, String mail, List<Line> lines, @Nullable String phone) {
+	}
+
+	record RenamedPhone(String name, String mail, List<Line> lines, @Nullable String mobile) {
 	}
 
 	record Removed(String name) {

@@ -12,6 +12,7 @@ import java.util.function.Function;
 import java.util.stream.IntStream;
 
 import com.fasterxml.jackson.annotation.JsonAlias;
+import com.fasterxml.jackson.annotation.JsonInclude;
 import dev.viewstamped.CommandFailedException;
 import dev.viewstamped.CommandRejectedException;
 import dev.viewstamped.CommandRejectedException.Reason;
@@ -361,6 +362,7 @@ class MigrationTests {
 	record Original(String mail, @Nullable String note) {
 	}
 
+	@JsonInclude(JsonInclude.Include.NON_DEFAULT)
 	record Tolerant(@JsonAlias("mail") String email, @Nullable String language) {
 
 		Tolerant {

@@ -300,6 +300,21 @@ class ReleaseTableTests {
 		assertThat(deploy(StringItem.class).getAll("untouched", "edited")).containsExactly("a", null);
 	}
 
+	@ParameterizedTest
+	@MethodSource("addedOrRemovedProperties")
+	@Row("Removes one property and adds another")
+	void replacedPropertyMustBeListedAndIsThenRolledBack(Class<?> type, Object value, @Nullable Object absent) {
+		deploy(type).putAll(value, "untouched", "updated");
+		deploy(RenamedItem.class).assertUnreadable("untouched");
+
+		deploy(ReplacingItem.class).putAll("new", "updated", "added");
+
+		Items old = deploy(type);
+		old.editNotes("updated", "added");
+		assertThat(old.getAll("untouched", "updated", "added")).containsExactly(value, absent, absent);
+		assertThat(deploy(ReplacingItem.class).getAll("updated", "added")).containsOnly("new");
+	}
+
 	static Stream<Arguments> widenedTypes() {
 		return Stream.of(Arguments.of(IntItem.class, 2, LongItem.class, 2L, 1L << 31),
 				Arguments.of(LongItem.class, 2L, BigIntegerItem.class, BigInteger.TWO, BigInteger.TWO.pow(63)),
@@ -423,19 +438,8 @@ class ReleaseTableTests {
 
 	@Test
 	@Row("Renames a property")
-	void eachReleaseSeesOnlyItsOwnNameOfAProperty() {
-		deploy(StringItem.class).putAll("old", "edited", "updated");
-
-		Items renamed = deploy(RenamedItem.class);
-		assertThat(renamed.get("edited")).isNull();
-		renamed.editNotes("edited");
-		renamed.putAll("new", "updated", "added");
-
-		Items old = deploy(StringItem.class);
-		assertThat(old.getAll("edited", "updated", "added")).containsExactly("old", "old", null);
-		old.editNotes("edited", "updated", "added");
-
-		assertThat(deploy(RenamedItem.class).getAll("edited", "updated", "added")).containsExactly(null, "new", "new");
+	void eachReleaseReadsOnlyItsOwnNameOfAProperty() {
+		assertEachReleaseReadsOnlyWhatItWrote(StringItem.class, "old", RenamedItem.class, "new");
 	}
 
 	static Stream<Arguments> addedAlternatives() {
@@ -842,6 +846,10 @@ class ReleaseTableTests {
 	}
 
 	record RenamedItem(String note, @Nullable String text) implements Item {
+	}
+
+	@JsonIgnoreProperties("value")
+	record ReplacingItem(String note, String text) implements Item {
 	}
 
 	record RequiredItem(String note, String value) implements Item {

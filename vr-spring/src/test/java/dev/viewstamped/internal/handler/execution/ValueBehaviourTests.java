@@ -21,6 +21,7 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 import com.fasterxml.jackson.annotation.JsonAlias;
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
 import dev.viewstamped.CommandFailedException;
 import dev.viewstamped.Query;
@@ -253,6 +254,7 @@ class ValueBehaviourTests {
 	record Couple(Person first, Person second) {
 	}
 
+	@JsonInclude(JsonInclude.Include.NON_NULL)
 	record Release1(@Nullable String mail, String status) {
 	}
 

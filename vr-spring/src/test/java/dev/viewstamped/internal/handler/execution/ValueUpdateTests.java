@@ -309,6 +309,7 @@ class ValueUpdateTests {
 
 	}
 
+	@JsonInclude(JsonInclude.Include.NON_NULL)
 	record Titled(@Nullable String title) {
 
 	}
@@ -324,6 +325,7 @@ class ValueUpdateTests {
 		@JsonAlias("title")
 		private @Nullable String name;
 
+		@JsonInclude(JsonInclude.Include.NON_DEFAULT)
 		private int count;
 
 		Renamed(String id) {
