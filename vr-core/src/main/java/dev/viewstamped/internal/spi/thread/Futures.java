@@ -76,6 +76,11 @@ public final class Futures {
 			}
 
 		};
+		if (ForkJoinTask.getPool().isTerminating()) {
+			// The pool would refuse every wait with an InterruptedException
+			blocker.block();
+			return future.isDone();
+		}
 		try {
 			ForkJoinPool.managedBlock(blocker);
 		}
