@@ -18,10 +18,13 @@ import dev.viewstamped.internal.web.ConnectionDrain;
 import dev.viewstamped.test.EmbeddedVrCluster;
 import org.apache.catalina.connector.Connector;
 import org.apache.coyote.http11.Http11NioProtocol;
+import org.apache.coyote.http2.Http2Protocol;
 import org.apache.tomcat.util.threads.VirtualThreadExecutor;
 import org.assertj.core.api.AbstractObjectAssert;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.boot.tomcat.TomcatWebServer;
@@ -67,6 +70,19 @@ class TomcatCustomizationTests {
 		assertThat(started.tryAcquire(100, TimeUnit.MILLISECONDS)).isFalse();
 		ended.release(300);
 		started.acquire(100);
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "true, false, 74", "false, true, 54", "true, true, 94" })
+	void limitFitsTheConnector(boolean tls, boolean http2, int measuredKilobytes) {
+		Connector connector = new Connector();
+		Http11NioProtocol protocol = (Http11NioProtocol) connector.getProtocolHandler();
+		protocol.setSSLEnabled(tls);
+		if (http2) {
+			connector.addUpgradeProtocol(new Http2Protocol());
+		}
+		new TomcatLimits(20 << 20, true).customize(connector);
+		assertThat(protocol.getMaxConnections() * measuredKilobytes).isBetween(18 << 10, 20 << 10);
 	}
 
 	@Test

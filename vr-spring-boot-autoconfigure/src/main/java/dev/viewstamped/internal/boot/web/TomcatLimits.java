@@ -5,6 +5,7 @@ import java.util.concurrent.Semaphore;
 import dev.viewstamped.internal.runtime.HeapBudget;
 import org.apache.catalina.connector.Connector;
 import org.apache.coyote.AbstractProtocol;
+import org.apache.coyote.http11.AbstractHttp11Protocol;
 import org.apache.tomcat.util.threads.VirtualThreadExecutor;
 
 import org.springframework.boot.tomcat.TomcatConnectorCustomizer;
@@ -15,9 +16,6 @@ import org.springframework.boot.tomcat.TomcatConnectorCustomizer;
  * has none for the requests on virtual threads.
  */
 public final class TomcatLimits implements TomcatConnectorCustomizer {
-
-	/** The buffers of a connection's socket. */
-	private static final int CONNECTION_BYTES = 20 * 1024;
 
 	/** As many threads as Tomcat's pool has. */
 	private static final int MIN_THREADS = 200;
@@ -42,7 +40,7 @@ public final class TomcatLimits implements TomcatConnectorCustomizer {
 			return;
 		}
 		if (this.limitsConnections) {
-			int connections = (int) Math.min(protocol.getMaxConnections(), this.bytes / CONNECTION_BYTES);
+			int connections = (int) Math.min(protocol.getMaxConnections(), this.bytes / idleBytes(protocol));
 			// The others wait in the operating system, where they take no heap
 			protocol.setAcceptCount(protocol.getAcceptCount() + protocol.getMaxConnections() - connections);
 			protocol.setMaxConnections(connections);
@@ -61,6 +59,15 @@ public final class TomcatLimits implements TomcatConnectorCustomizer {
 				}
 			}));
 		}
+	}
+
+	/** Return the buffers of an idle connection, as measured on Tomcat 11. */
+	private static int idleBytes(AbstractProtocol<?> protocol) {
+		boolean http2 = protocol.findUpgradeProtocols().length > 0;
+		if (protocol instanceof AbstractHttp11Protocol<?> http && http.isSSLEnabled()) {
+			return (http2 ? 96 : 76) * 1024;
+		}
+		return (http2 ? 56 : 20) * 1024;
 	}
 
 }
