@@ -27,7 +27,6 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import reactor.core.publisher.Mono;
 
@@ -37,8 +36,6 @@ import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.boot.cache.autoconfigure.RedisCacheManagerBuilderCustomizer;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
-import org.springframework.boot.test.system.CapturedOutput;
-import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.cache.Cache;
 import org.springframework.cache.CacheManager;
 import org.springframework.context.ApplicationContext;
@@ -178,13 +175,13 @@ class SharedCacheTests extends CacheScenarios {
 	}
 
 	@Test
-	@ExtendWith(OutputCaptureExtension.class)
-	void customizerForRedisIsReported(CapturedOutput output) {
+	void customizerForRedisFailsTheStart() {
 		new ApplicationContextRunner()
 			.withConfiguration(AutoConfigurations.of(VrAutoConfiguration.class, VrCacheAutoConfiguration.class))
 			.withPropertyValues("vr.cache.enabled=true")
 			.withBean(RedisCacheManagerBuilderCustomizer.class, () -> (builder) -> builder.enableStatistics())
-			.run((context) -> assertThat(output).contains("RedisCacheManagerBuilderCustomizer", "are ignored"));
+			.run((context) -> assertThat(context).getFailure()
+				.hasMessageContainingAll("would ignore", "RedisCacheManagerBuilderCustomizer"));
 	}
 
 	@Test

@@ -1,9 +1,9 @@
 package dev.viewstamped.cache.autoconfigure;
 
 import dev.viewstamped.internal.spi.StartupException;
-import org.apache.commons.logging.LogFactory;
 import org.jspecify.annotations.Nullable;
 
+import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.NoSuchBeanDefinitionException;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.diagnostics.AbstractFailureAnalyzer;
@@ -29,32 +29,23 @@ final class DisplacedCacheFailureAnalyzer extends AbstractFailureAnalyzer<NoSuch
 
 	private static final String JCACHE_CUSTOMIZER = "org.springframework.boot.cache.autoconfigure.JCacheManagerCustomizer";
 
-	private static final String REDIS_CUSTOMIZER = "org.springframework.boot.cache.autoconfigure.RedisCacheManagerBuilderCustomizer";
-
 	private final @Nullable Environment environment;
 
 	DisplacedCacheFailureAnalyzer(@Nullable Environment environment) {
 		this.environment = environment;
 	}
 
-	/** Report the settings for JCache and Redis, which are ignored. */
+	/** Refuse the settings for JCache, before a bean needs its cache manager. */
 	static void checkIgnoredSettings(ConfigurableListableBeanFactory beans) {
 		Environment environment = beans.getBean(Environment.class);
-		if (hasBean(beans, REDIS_CUSTOMIZER)
-				|| hasBean(beans, "org.springframework.data.redis.cache.RedisCacheConfiguration")
-				|| environment.containsProperty("spring.cache.redis.time-to-live")) {
-			LogFactory.getLog(VrCacheAutoConfiguration.class)
-				.warn("With 'vr.cache.enabled', a RedisCacheManagerBuilderCustomizer, a RedisCacheConfiguration and 'spring.cache.redis' are ignored. "
-						+ "Remove them, and set 'vr.cache.shared.<name>.time-to-live' for each cache whose values all instances must share");
-		}
-		if (hasBean(beans, JCACHE_CUSTOMIZER) || environment.containsProperty("spring.cache.jcache.config")
+		if (hasBean(beans, JCACHE_CUSTOMIZER, beans.getBeanClassLoader())
+				|| environment.containsProperty("spring.cache.jcache.config")
 				|| environment.containsProperty("spring.cache.jcache.provider")) {
 			throw new StartupException(DESCRIPTION.formatted("JCache"), ACTION);
 		}
 	}
 
-	private static boolean hasBean(ConfigurableListableBeanFactory beans, String type) {
-		ClassLoader loader = beans.getBeanClassLoader();
+	static boolean hasBean(ListableBeanFactory beans, String type, @Nullable ClassLoader loader) {
 		return ClassUtils.isPresent(type, loader)
 				&& beans.getBeanNamesForType(ClassUtils.resolveClassName(type, loader), true, false).length > 0;
 	}

@@ -21,7 +21,6 @@ import dev.viewstamped.internal.spi.StartupException;
 import dev.viewstamped.internal.spi.actuate.MeterContributor;
 import dev.viewstamped.internal.spi.actuate.Meters;
 import io.micrometer.core.instrument.binder.MeterBinder;
-import org.apache.commons.logging.LogFactory;
 
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.SmartInitializingSingleton;
@@ -52,9 +51,10 @@ import org.springframework.util.StringUtils;
 
 /**
  * {@link EnableAutoConfiguration Auto-configuration} for a {@link CacheManager} that
- * keeps values in each instance and replicates their invalidations. It backs off if the
- * application has a cache manager, or selects another type than Caffeine with
- * {@code spring.cache.type}. Spring Boot's settings for Caffeine apply.
+ * keeps values in each instance and replicates their invalidations. Spring Boot's
+ * settings for Caffeine apply. It backs off if caching is turned off, with
+ * {@code spring.cache.type=none} or a {@code NoOpCacheManager}. The start fails if the
+ * application has any other cache manager, or settings for another kind of cache.
  */
 @AutoConfiguration(after = VrAutoConfiguration.class,
 		beforeName = "org.springframework.boot.cache.autoconfigure.CacheAutoConfiguration")
@@ -64,18 +64,19 @@ import org.springframework.util.StringUtils;
 public final class VrCacheAutoConfiguration {
 
 	@Bean
-	SmartInitializingSingleton vrUnusedCacheWarning(GroupContext group, VrCacheProperties properties) {
+	SmartInitializingSingleton vrOtherCacheCheck(GroupContext group, VrCacheProperties properties,
+			ApplicationContext context) {
 		return () -> {
-			if (group.extension(CacheExtension.class).isEmpty()) {
-				if (!properties.shared().isEmpty() && !group.isWitness()) {
-					throw StartupException.ofProperty("vr.cache.shared", properties.shared().keySet(),
-							"these caches would not be shared, because the application has its own CacheManager or sets 'spring.cache.type'",
-							"Remove that, or remove the shared caches.");
-				}
-				LogFactory.getLog(VrCacheAutoConfiguration.class)
-					.warn("'vr.cache.enabled' is ignored, because the application has its own CacheManager or sets "
-							+ "'spring.cache.type'. Remove that for evictions to reach the other instances, and configure the caches with 'spring.cache.caffeine.spec' or a CacheManagerCustomizer<CaffeineCacheManager>");
+			if (group.isWitness()) {
+				return;
 			}
+			boolean active = group.extension(CacheExtension.class).isPresent();
+			if (!active && !properties.shared().isEmpty()) {
+				throw StartupException.ofProperty("vr.cache.shared", properties.shared().keySet(),
+						"these caches would not be shared, because the application has its own CacheManager or sets 'spring.cache.type'",
+						"Remove that, or remove the shared caches.");
+			}
+			new OtherCacheCheck(context).check(active);
 		};
 	}
 

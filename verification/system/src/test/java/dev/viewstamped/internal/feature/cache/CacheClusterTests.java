@@ -40,8 +40,11 @@ import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.cache.CacheManager;
+import org.springframework.cache.annotation.CachingConfigurer;
+import org.springframework.cache.annotation.EnableCaching;
 import org.springframework.cache.caffeine.CaffeineCache;
 import org.springframework.cache.caffeine.CaffeineCacheManager;
+import org.springframework.cache.interceptor.CacheResolver;
 import org.springframework.cache.support.NoOpCacheManager;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -73,6 +76,32 @@ class CacheClusterTests {
 			.run((context) -> assertThat(context).doesNotHaveBean(CacheManager.class));
 		this.enabled.withBean(NoOpCacheManager.class)
 			.run((context) -> assertThat(context).getBean(CacheManager.class).isInstanceOf(NoOpCacheManager.class));
+	}
+
+	static Stream<UnaryOperator<ApplicationContextRunner>> otherCaches() {
+		return Stream.of((runner) -> runner.withBean(CaffeineCacheManager.class),
+				(runner) -> runner.withBean(CaffeineCacheManager.class).withPropertyValues("spring.cache.type=none"),
+				(runner) -> runner.withBean("cacheResolver", CacheResolver.class, () -> (_) -> List.of()),
+				(runner) -> runner.withUserConfiguration(OwnManagerConfigurer.class),
+				(runner) -> runner.withPropertyValues("spring.cache.type=simple"),
+				(runner) -> runner.withPropertyValues("spring.cache.redis.time-to-live=1h"),
+				(runner) -> runner.withPropertyValues("spring.cache.redis.keyPrefix=shop"),
+				(runner) -> runner.withPropertyValues("spring.cache.couchbase.expiration=1h"));
+	}
+
+	@ParameterizedTest
+	@MethodSource("otherCaches")
+	void otherCacheFailsTheStart(UnaryOperator<ApplicationContextRunner> other) {
+		other.apply(this.enabled)
+			.run((context) -> assertThat(context).getFailure().hasMessageContaining("'vr.cache.enabled'"));
+	}
+
+	@Test
+	void witnessMayHaveAnyCache() {
+		ApplicationContextRunner witness = this.enabled.withPropertyValues("vr.mode=witness", "vr.join=localhost:1",
+				"vr.transport.trusted-network=true", "spring.cache.redis.time-to-live=1h");
+		witness.run((context) -> assertThat(context).hasNotFailed());
+		witness.withBean(CaffeineCacheManager.class).run((context) -> assertThat(context).hasNotFailed());
 	}
 
 	static Stream<UnaryOperator<ApplicationContextRunner>> settingsOfSpringBoot() {
@@ -224,6 +253,17 @@ class CacheClusterTests {
 		@Bean
 		Catalog catalog() {
 			return new Catalog(database);
+		}
+
+	}
+
+	@Configuration(proxyBeanMethods = false)
+	@EnableCaching
+	static class OwnManagerConfigurer implements CachingConfigurer {
+
+		@Override
+		public CacheManager cacheManager() {
+			return new CaffeineCacheManager();
 		}
 
 	}
