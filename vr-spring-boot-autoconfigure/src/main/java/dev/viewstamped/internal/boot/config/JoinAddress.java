@@ -1,5 +1,6 @@
 package dev.viewstamped.internal.boot.config;
 
+import java.net.InetAddress;
 import java.util.List;
 import java.util.function.Supplier;
 
@@ -12,7 +13,7 @@ import org.springframework.core.env.Environment;
  * Supplies the address that a new replica advertises when it joins a group:
  * {@code vr.address}, or else its host name and port. If all seed members have loopback
  * addresses, the whole group is on this machine, so the new replica uses the loopback
- * address too.
+ * address too, or the one that it listens on.
  *
  * @param address the configured address
  * @param seeds the known members of the running group
@@ -35,8 +36,13 @@ record JoinAddress(@Nullable String address, List<MemberEntry> seeds, Environmen
 	}
 
 	private String host() {
-		boolean loopback = !this.seeds.isEmpty() && this.seeds.stream().allMatch(MemberEntry::isLoopback);
-		return loopback ? this.seeds.getFirst().uriHost() : this.hostName.get();
+		if (this.seeds.isEmpty() || !this.seeds.stream().allMatch(MemberEntry::isLoopback)) {
+			return this.hostName.get();
+		}
+		MemberEntry seed = this.seeds.getFirst();
+		InetAddress bound = LocalHosts.boundAddress(this.environment);
+		return (bound == null || LocalHosts.hasAddress(seed.host(), bound)) ? seed.uriHost()
+				: new MemberEntry("", LocalHosts.literal(bound), 0).uriHost();
 	}
 
 }

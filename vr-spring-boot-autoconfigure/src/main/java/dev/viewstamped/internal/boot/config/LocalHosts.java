@@ -5,12 +5,17 @@ import java.net.InetAddress;
 import java.net.NetworkInterface;
 import java.net.SocketException;
 import java.net.UnknownHostException;
+import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
 import dev.viewstamped.internal.boot.address.MemberEntry;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.core.env.Environment;
 
 /**
  * Finds this machine's host names and IP addresses, and determines whether a host is
@@ -61,6 +66,22 @@ public final class LocalHosts {
 		}
 	}
 
+	/** Return {@code server.address}, unless the application listens on all addresses. */
+	static @Nullable InetAddress boundAddress(Environment environment) {
+		InetAddress address = Binder.get(environment).bind("server.address", InetAddress.class).orElse(null);
+		return (address != null && !address.isAnyLocalAddress()) ? address : null;
+	}
+
+	/** Return whether a host has an address. Performs a DNS lookup for a name. */
+	static boolean hasAddress(String host, InetAddress address) {
+		try {
+			return List.of(InetAddress.getAllByName(host)).contains(address);
+		}
+		catch (UnknownHostException _) {
+			return false;
+		}
+	}
+
 	public static boolean isLocal(InetAddress address) {
 		try {
 			return address.isLoopbackAddress() || NetworkInterface.getByInetAddress(address) != null;
@@ -89,7 +110,7 @@ public final class LocalHosts {
 		return name.matches("[a-z0-9._-]+") && MemberEntry.isHostName(name);
 	}
 
-	private static String literal(InetAddress address) {
+	static String literal(InetAddress address) {
 		String literal = address.getHostAddress().toLowerCase(Locale.ROOT);
 		int zone = literal.indexOf('%');
 		return (zone < 0) ? literal : literal.substring(0, zone);

@@ -1,8 +1,10 @@
 package dev.viewstamped.internal.boot.config;
 
-import java.util.ArrayList;
+import java.net.InetAddress;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
 
 import dev.viewstamped.internal.boot.address.MemberEntry;
 import dev.viewstamped.internal.spi.StartupException;
@@ -113,16 +115,20 @@ record MemberIdResolver(Environment environment, Set<String> localHosts) {
 		}
 	}
 
+	/** Prefer {@code server.address}. If no entry has it, a proxy may forward to it. */
 	private List<Integer> findLocal(List<MemberEntry> members) {
+		InetAddress bound = LocalHosts.boundAddress(this.environment);
+		List<Integer> found = findHosts(members, (host) -> bound != null && LocalHosts.hasAddress(host, bound));
+		return found.isEmpty() ? findHosts(members, this.localHosts::contains) : found;
+	}
+
+	private List<Integer> findHosts(List<MemberEntry> members, Predicate<String> matches) {
 		int ownPort = port().number();
-		List<Integer> found = new ArrayList<>();
-		for (int i = 0; i < members.size(); i++) {
-			MemberEntry member = members.get(i);
-			if (ownPort > 0 && member.port() == ownPort && this.localHosts.contains(member.canonicalHost())) {
-				found.add(i);
-			}
-		}
-		return found;
+		return IntStream.range(0, members.size())
+			.filter((i) -> ownPort > 0 && members.get(i).port() == ownPort
+					&& matches.test(members.get(i).canonicalHost()))
+			.boxed()
+			.toList();
 	}
 
 	private TransportPort port() {

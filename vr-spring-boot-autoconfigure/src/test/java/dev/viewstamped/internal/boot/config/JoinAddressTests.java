@@ -30,6 +30,14 @@ class JoinAddressTests {
 	}
 
 	@Test
+	void addressOnOneMachineIsTheOneThatTheServerListensOn() {
+		this.environment.setProperty("server.address", "127.0.0.14");
+		assertThat(address(null, "127.0.0.11:9001")).isEqualTo("127.0.0.14:9004");
+		this.environment.setProperty("server.address", "127.0.0.1");
+		assertThat(address(null, "localhost:9001")).isEqualTo("localhost:9004");
+	}
+
+	@Test
 	void addressWhenMembersAreRemoteIsHostName() {
 		assertThat(address(null, "localhost:9001", "host2:9001")).isEqualTo("thishost:9004");
 	}

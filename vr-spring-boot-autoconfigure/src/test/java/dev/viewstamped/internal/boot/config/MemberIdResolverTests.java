@@ -31,6 +31,23 @@ class MemberIdResolverTests {
 	}
 
 	@Test
+	void resolveFindsTheEntryWithTheServerAddress() {
+		this.environment.setProperty("server.address", "127.0.0.12");
+		assertThat(resolve("127.0.0.11:8080,127.0.0.12:8080,127.0.0.12:8081", null, null)).isEqualTo(1);
+		assertThat(resolve("localhost:8080,127.0.0.12:8080", null, null)).isEqualTo(1);
+		this.environment.setProperty("server.address", "127.0.0.1");
+		assertThat(resolve("[fd00::1]:8080,localhost:8080", null, null)).isEqualTo(1);
+	}
+
+	@Test
+	void resolveFindsThisMachineIfNoEntryHasTheServerAddress() {
+		for (String address : List.of("0.0.0.0", "127.0.0.1", "")) {
+			this.environment.setProperty("server.address", address);
+			assertThat(resolve("[fd00::2]:8080,[fd00::1]:8080", null, null)).isEqualTo(1);
+		}
+	}
+
+	@Test
 	void resolveRecognizesEveryFormOfAnIpv6Address() {
 		this.environment.setProperty("server.port", "8080");
 		assertThat(resolve("[fd00::2]:8080,[FD00::1]:8080,[fd00::3]:8080", null, null)).isEqualTo(1);
