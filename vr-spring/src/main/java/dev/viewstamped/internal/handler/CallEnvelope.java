@@ -18,6 +18,7 @@ import dev.viewstamped.internal.spi.HandlerRefusal;
 import dev.viewstamped.internal.spi.codec.ByteReader;
 import dev.viewstamped.internal.spi.codec.ByteWriter;
 import dev.viewstamped.internal.spi.codec.MalformedDataException;
+import dev.viewstamped.internal.spi.log.UserText;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -259,7 +260,7 @@ public final class CallEnvelope implements CallerContext {
 		}
 		if (!this.headers.isEmpty() && !writeField(fields, HEADERS, (out) -> writeMap(out, this.headers))) {
 			throw new IllegalArgumentException("The headers %s have more than %s bytes. Send large values as arguments"
-				.formatted(this.headers.keySet(), MAX_FIELD_BYTES));
+				.formatted(UserText.of(this.headers.keySet()), MAX_FIELD_BYTES));
 		}
 		if (!this.trace.isEmpty()) {
 			writeField(fields, TRACE, (out) -> writeMap(out, this.trace));

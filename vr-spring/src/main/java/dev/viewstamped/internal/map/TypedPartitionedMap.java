@@ -16,6 +16,7 @@ import dev.viewstamped.internal.map.key.KeyRange;
 import dev.viewstamped.internal.map.key.Partition;
 import dev.viewstamped.internal.protocol.state.Cursor;
 import dev.viewstamped.internal.protocol.state.Tree;
+import dev.viewstamped.internal.spi.log.UserText;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -99,7 +100,7 @@ final class TypedPartitionedMap<K, V> extends TypedMap<K, V> implements Partitio
 		}
 		return across(
 				(fromInclusive == null && toExclusive == null) ? "A scan of all entries"
-						: "The range from '%s' to '%s'".formatted(fromInclusive, toExclusive),
+						: "The range from '%s' to '%s'".formatted(UserText.of(fromInclusive), UserText.of(toExclusive)),
 				new KeyRange((fromInclusive != null) ? keyCodec().encodeOrdered(fromInclusive) : KeyRange.MIN_KEY,
 						(toExclusive != null) ? keyCodec().encodeOrdered(toExclusive) : null, false));
 	}
@@ -176,7 +177,7 @@ final class TypedPartitionedMap<K, V> extends TypedMap<K, V> implements Partitio
 
 		@Override
 		public String toString() {
-			return "key '%s' of the partitioned map '%s'".formatted(this.key, this.map);
+			return "key '%s' of the partitioned map '%s'".formatted(UserText.of(this.key), this.map);
 		}
 
 	}

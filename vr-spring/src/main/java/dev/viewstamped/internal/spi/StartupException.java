@@ -1,5 +1,6 @@
 package dev.viewstamped.internal.spi;
 
+import dev.viewstamped.internal.spi.log.UserText;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,7 +38,7 @@ public class StartupException extends IllegalArgumentException {
 	 * @param action the fix, ending with a full stop
 	 */
 	public static StartupException ofProperty(String property, @Nullable Object value, String reason, String action) {
-		String found = (value != null) ? "has the value '" + value + "'" : "is not set";
+		String found = (value != null) ? "has the value '" + UserText.of(value) + "'" : "is not set";
 		return new StartupException("Property '" + property + "' " + found + ": " + reason, action);
 	}
 

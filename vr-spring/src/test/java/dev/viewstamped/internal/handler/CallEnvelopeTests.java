@@ -6,6 +6,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 import dev.viewstamped.CallerPrincipal;
@@ -104,6 +105,16 @@ class CallEnvelopeTests {
 		assertThatIllegalArgumentException()
 			.isThrownBy(() -> payload(CallEnvelope.of(CallerPrincipal.NONE, headers, Map.of())))
 			.withMessageContaining("The headers [photo] have more than 32768 bytes");
+	}
+
+	@Test
+	void refusalQuotesOnlyTheFirstHeaders() {
+		Map<String, String> headers = IntStream.range(0, 100_000)
+			.mapToObj(Integer::toString)
+			.collect(Collectors.toMap((name) -> name, (name) -> name));
+		assertThatIllegalArgumentException()
+			.isThrownBy(() -> payload(CallEnvelope.of(CallerPrincipal.NONE, headers, Map.of())))
+			.satisfies((ex) -> assertThat(ex.getMessage().length()).isLessThan(500));
 	}
 
 	private byte[] payload(CallEnvelope envelope) {

@@ -473,7 +473,7 @@ class NodeSettings {
 
 	private static String checked(String property, String group) {
 		if (group.length() > MAX_GROUP_LENGTH) {
-			throw StartupException.ofProperty(property, group.substring(0, MAX_GROUP_LENGTH) + "…",
+			throw StartupException.ofProperty(property, group,
 					"the name of a replica group must not exceed " + MAX_GROUP_LENGTH + " characters",
 					"Set 'vr.group' to a shorter name, and use the same name on all members and clients.");
 		}

@@ -17,6 +17,7 @@ import dev.viewstamped.internal.feature.lock.ListLocks.ListedLock;
 import dev.viewstamped.internal.spi.actuate.EndpointPart;
 import dev.viewstamped.internal.spi.actuate.JsonObject;
 import dev.viewstamped.internal.spi.actuate.ReadRequest;
+import dev.viewstamped.internal.spi.log.UserText;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.boot.actuate.endpoint.OperationResponseBody;
@@ -92,8 +93,8 @@ final class LockOperations implements EndpointPart, LockRelease {
 
 	@Override
 	public WebEndpointResponse<OperationResponseBody> forceRelease(@Nullable String name, long fencingToken) {
-		String holder = ((name != null) ? "'" + name + "'" : "the lock") + " from the holder with fencing token "
-				+ fencingToken;
+		String holder = ((name != null) ? "'" + UserText.of(name) + "'" : "the lock")
+				+ " from the holder with fencing token " + fencingToken;
 		try {
 			String lock = (name != null) ? name : nameOf(fencingToken);
 			return (lock != null && this.operations.execute(new BreakLock(lock, fencingToken)))

@@ -21,6 +21,7 @@ import dev.viewstamped.internal.spi.actuate.EndpointPart;
 import dev.viewstamped.internal.spi.actuate.JsonObject;
 import dev.viewstamped.internal.spi.actuate.ReadRequest;
 import dev.viewstamped.internal.spi.log.NonBlockingLog;
+import dev.viewstamped.internal.spi.log.UserText;
 import dev.viewstamped.internal.support.Listing;
 import org.apache.commons.logging.Log;
 import tools.jackson.core.JacksonException;
@@ -105,7 +106,7 @@ final class MapsPart implements EndpointPart {
 		catch (JacksonException | IllegalArgumentException _) {
 			return EndpointPart.messageResponse(WebEndpointResponse.STATUS_BAD_REQUEST,
 					"'%s' is not a key of the type %s. Pass a record as JSON with all components, and any other key without quotes"
-						.formatted(key, known.keyCodec().schema().type()));
+						.formatted(UserText.of(key), known.keyCodec().schema().type()));
 		}
 	}
 
@@ -169,7 +170,7 @@ final class MapsPart implements EndpointPart {
 
 	private static WebEndpointResponse<OperationResponseBody> notFound(String map) {
 		return EndpointPart.messageResponse(WebEndpointResponse.STATUS_NOT_FOUND,
-				"There is no map named '%s'".formatted(map));
+				"There is no map named '%s'".formatted(UserText.of(map)));
 	}
 
 }

@@ -8,6 +8,7 @@ import dev.viewstamped.internal.boot.actuate.GroupOperations;
 import dev.viewstamped.internal.spi.actuate.EndpointPart;
 import dev.viewstamped.internal.spi.actuate.JsonObject;
 import dev.viewstamped.internal.spi.actuate.ReadRequest;
+import dev.viewstamped.internal.spi.log.UserText;
 import dev.viewstamped.internal.support.FailedAttempt;
 import dev.viewstamped.internal.support.Listing;
 import dev.viewstamped.internal.support.OperatorOutcome;
@@ -91,7 +92,7 @@ abstract class WorkPart<K> implements EndpointPart {
 			return EndpointPart.messageResponse(WebEndpointResponse.STATUS_BAD_REQUEST,
 					"The path does not end with a value that identifies a listed " + this.noun);
 		}
-		String subject = "The %s %s ".formatted(this.noun, key);
+		String subject = "The %s %s ".formatted(this.noun, UserText.of(key));
 		return switch (this.operations.execute(command.apply(key))) {
 			case DONE -> EndpointPart.messageResponse(WebEndpointResponse.STATUS_OK, subject + done);
 			case NOT_FOUND -> EndpointPart.messageResponse(WebEndpointResponse.STATUS_NOT_FOUND,

@@ -12,6 +12,7 @@ import dev.viewstamped.internal.handler.CallEnvelope;
 import dev.viewstamped.internal.handler.HandlerKind;
 import dev.viewstamped.internal.spi.log.NonBlockingLog;
 import dev.viewstamped.internal.spi.log.ThrottledLog;
+import dev.viewstamped.internal.spi.log.UserText;
 import dev.viewstamped.internal.support.LibraryNames;
 import org.apache.commons.logging.Log;
 import org.jspecify.annotations.Nullable;
@@ -90,7 +91,7 @@ public final class ContextPropagation {
 			interceptor.addHeaders(headers);
 			headers.forEach((name, value) -> Assert.state(name != null && value != null,
 					() -> "%s added the header '%s' with a null name or value. Leave the header out instead"
-						.formatted(interceptor.getClass().getName(), name)));
+						.formatted(interceptor.getClass().getName(), UserText.of(name))));
 		}
 		return Collections.unmodifiableMap(headers);
 	}

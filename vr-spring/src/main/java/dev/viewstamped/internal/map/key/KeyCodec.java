@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.function.Function;
 
 import dev.viewstamped.internal.protocol.state.RangeDecoder;
+import dev.viewstamped.internal.spi.log.UserText;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.util.Assert;
@@ -206,7 +207,7 @@ public final class KeyCodec<K> implements RangeDecoder<K> {
 	private Object unwrap(K key) {
 		if (!this.type.isInstance(key)) {
 			throw new IllegalArgumentException("'%s' is a %s, not a %s. Use the key type that the map was declared with"
-				.formatted(key, key.getClass().getName(), this.type.getName()));
+				.formatted(UserText.of(key), key.getClass().getName(), this.type.getName()));
 		}
 		return (this.underlying == this.type) ? key : UnderlyingKeys.unwrap(key);
 	}

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.zip.CRC32C;
 
+import dev.viewstamped.internal.spi.log.UserText;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.util.Assert;
@@ -57,8 +58,8 @@ public final class Partition {
 			.get((key instanceof Enum<?> constant) ? constant.getDeclaringClass() : key.getClass());
 		if (format instanceof KeyRecord record) {
 			Object first = record.components().isEmpty() ? null : record.access().get(key, 0);
-			Assert.notNull(first,
-					() -> "The first component of %s is its partition key, and must not be null".formatted(key));
+			Assert.notNull(first, () -> "The first component of %s is its partition key, and must not be null"
+				.formatted(UserText.of(key)));
 			return of(first);
 		}
 		KeyOutput out = new KeyOutput(true);

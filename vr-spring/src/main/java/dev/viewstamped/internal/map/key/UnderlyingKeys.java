@@ -4,6 +4,7 @@ import java.lang.reflect.Field;
 
 import dev.viewstamped.internal.json.form.Unboxed;
 import dev.viewstamped.internal.json.form.ValueClass;
+import dev.viewstamped.internal.spi.log.UserText;
 
 import org.springframework.util.Assert;
 import org.springframework.util.ClassUtils;
@@ -48,7 +49,8 @@ final class UnderlyingKeys {
 			return key;
 		}
 		Object underlying = valueClass.unbox(key);
-		Assert.notNull(underlying, () -> "%s cannot be used in a key, because its value is null".formatted(key));
+		Assert.notNull(underlying,
+				() -> "%s cannot be used in a key, because its value is null".formatted(UserText.of(key)));
 		return unwrap(underlying);
 	}
 

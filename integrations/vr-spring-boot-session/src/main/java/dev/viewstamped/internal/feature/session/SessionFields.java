@@ -9,6 +9,7 @@ import java.util.Map;
 import dev.viewstamped.internal.spi.codec.ByteReader;
 import dev.viewstamped.internal.spi.codec.ByteWriter;
 import dev.viewstamped.internal.spi.codec.MalformedDataException;
+import dev.viewstamped.internal.spi.log.UserText;
 import org.jspecify.annotations.NullUnmarked;
 import org.jspecify.annotations.Nullable;
 
@@ -34,7 +35,7 @@ final class SessionFields {
 		byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
 		// Reject text that UTF-8 would alter, because two names could then collide
 		Assert.isTrue(text.equals(new String(bytes, StandardCharsets.UTF_8)),
-				() -> "'%s' contains an unpaired surrogate".formatted(text));
+				() -> "'%s' contains an unpaired surrogate".formatted(UserText.of(text)));
 		out.writeBytes(bytes);
 	}
 
