@@ -1,109 +1,132 @@
 package dev.viewstamped.internal.boot.context;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.lang.classfile.ClassFile;
-import java.lang.classfile.constantpool.MemberRefEntry;
-import java.lang.classfile.constantpool.PoolEntry;
-import java.util.HashSet;
+import java.time.Duration;
 import java.util.List;
-import java.util.Set;
-import java.util.concurrent.locks.LockSupport;
-import java.util.stream.Stream;
+import java.util.UUID;
 
-import dev.viewstamped.CommandContext;
+import dev.viewstamped.GroupCondition;
+import dev.viewstamped.GroupCondition.Code;
+import dev.viewstamped.GroupStatus;
 import dev.viewstamped.LeaderLifecycle;
-import dev.viewstamped.ReplicatedCommand;
+import dev.viewstamped.ReadOptions;
 import dev.viewstamped.ReplicatedEventListener;
+import dev.viewstamped.VrException;
+import dev.viewstamped.internal.feature.timer.TimerOperations.ListTimers;
+import dev.viewstamped.internal.feature.timer.TimerOperations.ListedTimer;
 import dev.viewstamped.internal.group.ReplicaGroup;
 import dev.viewstamped.internal.handler.BeanMethod;
 import dev.viewstamped.internal.spi.CandidateBean;
 import dev.viewstamped.internal.spi.GroupExtension;
+import dev.viewstamped.internal.spi.log.NonBlockingLog;
+import dev.viewstamped.internal.support.LibraryNames;
+import dev.viewstamped.internal.support.Listing;
+import org.apache.commons.logging.Log;
 import org.jspecify.annotations.Nullable;
 
-import org.springframework.util.ClassUtils;
-import org.springframework.util.ReflectionUtils;
-
 /**
- * Keeps the JVM of an application without a web server running if the group has work for
- * it, as a message listener does. All other threads of the library are daemons.
+ * Keeps the JVM of an application without a web server running while the group has work
+ * for it, as a message listener does. A replica with peers always has work, and so does
+ * an application with listeners or a {@link LeaderLifecycle}. A single replica also has
+ * work while timers of the application are pending.
  */
 public final class KeepAlive implements GroupExtension {
 
-	private static final String CONTEXT = "dev/viewstamped/CommandContext";
+	private static final Log logger = NonBlockingLog.of(KeepAlive.class);
+
+	private static final Duration CHECK_INTERVAL = Duration.ofMillis(250);
 
 	private final ReplicaGroup group;
 
-	private boolean needed;
+	/** Whether the work lasts as long as the application. */
+	private boolean lasting;
+
+	private volatile boolean running;
+
+	/** Whether the timers have changed since the latest check began. */
+	private volatile boolean changed;
 
 	private @Nullable Thread thread;
 
 	public KeepAlive(ReplicaGroup group) {
 		this.group = group;
-		this.needed = group.isWitness();
+		// This precedes the reply to a command, so its caller cannot end the JVM first
+		group.service().changes().watch("vr.timers", (_) -> hold());
 	}
 
 	@Override
 	public void register(List<CandidateBean> beans) {
-		this.needed = beans.stream().map(CandidateBean::type).anyMatch(this::hasWork);
-	}
-
-	private boolean hasWork(Class<?> type) {
-		return LeaderLifecycle.class.isAssignableFrom(type)
-				|| !BeanMethod.annotatedMethods(type, ReplicatedEventListener.class).isEmpty()
-				|| (this.group.hasReplica() && usesContext(type)
-						&& Stream
-							.<Class<?>>iterate(type, (each) -> each != Object.class && each != null,
-									Class::getSuperclass)
-							.anyMatch((each) -> schedules(each,
-									ClassUtils.convertClassNameToResourcePath(each.getName()), new HashSet<>())));
-	}
-
-	private static boolean usesContext(Class<?> beanClass) {
-		return !BeanMethod.annotatedMethods(beanClass, ReplicatedCommand.class).isEmpty()
-				|| ReflectionUtils.findField(beanClass, null, CommandContext.class) != null;
-	}
-
-	/**
-	 * Nothing declares a timer, so look for the call in the class file, and in those of
-	 * the classes to which it passes the context.
-	 */
-	private static boolean schedules(Class<?> bean, String className, Set<String> seen) {
-		if (!seen.add(className) || className.startsWith("dev/viewstamped/internal/")) {
-			return false;
-		}
-		try (InputStream file = bean.getResourceAsStream("/" + className + ".class")) {
-			if (file == null) {
-				return false;
-			}
-			for (PoolEntry entry : ClassFile.of().parse(file.readAllBytes()).constantPool()) {
-				if (entry instanceof MemberRefEntry member && (member.owner().name().equalsString(CONTEXT)
-						? member.name().equalsString("schedule") : member.type().stringValue().contains(CONTEXT)
-								&& schedules(bean, member.owner().asInternalName(), seen))) {
-					return true;
-				}
-			}
-			return false;
-		}
-		catch (IOException ex) {
-			throw new UncheckedIOException("Cannot read the class file of " + className, ex);
-		}
+		this.lasting = (this.group.hasReplica() && !this.group.isOnlyReplica()) || beans.stream()
+			.map(CandidateBean::type)
+			.anyMatch((type) -> LeaderLifecycle.class.isAssignableFrom(type)
+					|| !BeanMethod.annotatedMethods(type, ReplicatedEventListener.class).isEmpty());
 	}
 
 	@Override
-	public void start() {
-		if (this.needed) {
-			this.thread = Thread.ofPlatform().name("vr-keep-alive").daemon(false).start(() -> {
-				while (!Thread.currentThread().isInterrupted()) {
-					LockSupport.park();
-				}
-			});
+	public synchronized void start() {
+		this.running = this.lasting || this.group.hasReplica();
+		hold();
+	}
+
+	private synchronized void hold() {
+		this.changed = true;
+		if (this.running && this.thread == null) {
+			this.thread = Thread.ofPlatform().name("vr-keep-alive").daemon(false).start(this::waitForWork);
 		}
 	}
 
+	private void waitForWork() {
+		try {
+			do {
+				Thread.sleep(this.lasting ? Duration.ofDays(1) : CHECK_INTERVAL);
+				this.changed = false;
+			}
+			while (this.running && (this.lasting || mayHaveTimers() || !release()));
+		}
+		catch (InterruptedException _) {
+			logger.debug("The group no longer keeps the JVM running");
+		}
+	}
+
+	private synchronized boolean release() {
+		if (!this.changed) {
+			this.thread = null;
+		}
+		return !this.changed;
+	}
+
+	private boolean mayHaveTimers() {
+		GroupStatus status = this.group.monitor().status();
+		if (!status.available()) {
+			// Any other condition lasts until an operator acts
+			GroupCondition condition = status.condition();
+			return condition == null || condition.code() == Code.RECOVERING || condition.code() == Code.STUCK_LOOP;
+		}
+		try {
+			return hasTimersOfApplication();
+		}
+		catch (VrException ex) {
+			logger.debug("Failed to look for pending timers; retrying", ex);
+			return true;
+		}
+	}
+
+	private boolean hasTimersOfApplication() {
+		UUID from = null;
+		do {
+			Listing<ListedTimer> page = this.group.operations()
+				.query(new ListTimers(false, from, false), ReadOptions.stale());
+			if (page.items().stream().anyMatch((timer) -> !timer.command().startsWith(LibraryNames.PREFIX))) {
+				return true;
+			}
+			from = (page.next() != null) ? UUID.fromString(page.next()) : null;
+		}
+		while (from != null);
+		return false;
+	}
+
 	@Override
-	public void stop() {
+	public synchronized void stop() {
+		this.running = false;
 		if (this.thread != null) {
 			this.thread.interrupt();
 		}
