@@ -4,13 +4,18 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse.BodyHandlers;
+import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
-import java.util.function.Supplier;
+import java.util.concurrent.Future;
+import java.util.function.Function;
 
 import dev.viewstamped.Command;
 import dev.viewstamped.CommandContext;
@@ -19,6 +24,7 @@ import dev.viewstamped.LeaderLifecycle;
 import dev.viewstamped.ReplicatedCommand;
 import dev.viewstamped.ReplicatedEventListener;
 import dev.viewstamped.ReplicatedEventListener.Delivery;
+import dev.viewstamped.ReplicatedLocks;
 import dev.viewstamped.ReplicatedState;
 import dev.viewstamped.ReplicatedValue;
 import dev.viewstamped.VrOperations;
@@ -27,10 +33,12 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
+import org.springframework.beans.factory.DisposableBean;
 import org.springframework.boot.Banner.Mode;
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
@@ -40,7 +48,9 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.event.ContextClosedEvent;
 import org.springframework.context.support.DefaultLifecycleProcessor;
+import org.springframework.context.support.GenericApplicationContext;
 import org.springframework.core.SpringProperties;
+import org.springframework.core.task.AsyncTaskExecutor;
 import org.springframework.scheduling.annotation.Async;
 import org.springframework.scheduling.annotation.EnableAsync;
 import org.springframework.scheduling.annotation.EnableScheduling;
@@ -61,8 +71,12 @@ class ApplicationLifeTests {
 	private static final String AWAITS = "spring.task.execution.shutdown.await-termination=true,spring.task.execution.shutdown.await-termination-period=30s,"
 			+ "spring.task.scheduling.shutdown.await-termination=true,spring.task.scheduling.shutdown.await-termination-period=30s";
 
+	private static final String ACCEPTS = "spring.task.execution.pool.shutdown.accept-tasks-after-context-close=true";
+
+	private static final Set<Thread> threadsOfOtherTests = Thread.getAllStackTraces().keySet();
+
 	@ParameterizedTest
-	@ValueSource(strings = { AWAITS, VIRTUAL + "," + AWAITS })
+	@ValueSource(strings = { AWAITS, ACCEPTS + "," + AWAITS, VIRTUAL + "," + AWAITS })
 	void tasksThatSpringAwaitsCanCallTheGroup(String properties) throws InterruptedException {
 		Tasks tasks;
 		try (ConfigurableApplicationContext context = worker(Counter.class, Tasks.class)
@@ -87,29 +101,91 @@ class ApplicationLifeTests {
 	}
 
 	@ParameterizedTest
-	@ValueSource(classes = { Ticker.class, Delegator.class, Listener.class, Leader.class })
+	@ValueSource(strings = { ACCEPTS, ACCEPTS + "," + AWAITS, ACCEPTS + "," + VIRTUAL })
+	void executorAcceptsTasksAfterTheCloseIfItIsSetTo(String properties) {
+		CompletableFuture<Future<?>> late = new CompletableFuture<>();
+		worker().properties(properties.split(","))
+			.initializers((GenericApplicationContext context) -> context.registerBean(DisposableBean.class, () -> {
+				AsyncTaskExecutor executor = context.getBean("applicationTaskExecutor", AsyncTaskExecutor.class);
+				return () -> late.complete(executor.submit(() -> "done"));
+			}, (definition) -> definition.setDependsOn("applicationTaskExecutor")))
+			.run()
+			.close();
+		assertThat(late).isCompleted();
+	}
+
+	@ParameterizedTest
+	@ValueSource(classes = { Listener.class, Leader.class })
 	void workerWithWorkStaysUp(Class<?> bean) {
-		assertThat(keepsJvmAlive(worker(Counter.class, bean))).isTrue();
+		try (ConfigurableApplicationContext _ = worker(Counter.class, bean).run()) {
+			assertStaysUp();
+		}
+		awaitExit();
 	}
 
 	@Test
-	void batchProgramExits() {
-		assertThat(keepsJvmAlive(worker(Counter.class))).isFalse();
-		assertThat(keepsJvmAlive(worker(Listener.class).properties("spring.main.keep-alive=false"))).isFalse();
+	void workerWithPeersStaysUp() {
+		try (ConfigurableApplicationContext _ = worker(Counter.class)
+			.properties("vr.members=localhost:1,localhost:2,localhost:3", "vr.member-id=0", "vr.transport.port=0",
+					"vr.transport.trusted-network=true", "vr.drain.timeout=0s")
+			.run()) {
+			assertStaysUp();
+		}
+		awaitExit();
 	}
 
-	private static boolean keepsJvmAlive(SpringApplicationBuilder application) {
-		Set<Thread> before = Thread.getAllStackTraces().keySet();
-		Supplier<Boolean> alive = () -> Thread.getAllStackTraces()
+	@Test
+	void workerStaysUpWhileItHasPendingTimers(@TempDir Path directory) {
+		String storage = "vr.storage.directory=" + directory;
+		UUID timer;
+		try (ConfigurableApplicationContext context = worker(Counter.class, Ticker.class, Planner.class)
+			.properties(storage)
+			.run()) {
+			awaitExit();
+			timer = context.getBean(Planner.class).plan();
+			assertStaysUp();
+		}
+		awaitExit();
+		try (ConfigurableApplicationContext context = worker(Counter.class, Ticker.class, Planner.class)
+			.properties(storage)
+			.run()) {
+			assertStaysUp();
+			context.getBean(Planner.class).cancel(timer);
+			awaitExit();
+		}
+	}
+
+	@Test
+	void batchProgramExits() throws InterruptedException {
+		// The lease of a lock is a timer of the library
+		try (ConfigurableApplicationContext context = worker(Counter.class).properties("vr.locks.lease=1h").run();
+				HeldLock _ = context.getBean(ReplicatedLocks.class).lock("batch")) {
+			awaitExit();
+		}
+		try (ConfigurableApplicationContext _ = worker(Listener.class).properties("spring.main.keep-alive=false")
+			.run()) {
+			assertThat(keepsJvmAlive()).isFalse();
+		}
+	}
+
+	private static void assertStaysUp() {
+		Awaitility.await()
+			.pollDelay(Duration.ZERO)
+			.during(Duration.ofSeconds(1))
+			.failFast(() -> !keepsJvmAlive())
+			.until(ApplicationLifeTests::keepsJvmAlive);
+	}
+
+	private static void awaitExit() {
+		Awaitility.await().until(() -> !keepsJvmAlive());
+	}
+
+	private static boolean keepsJvmAlive() {
+		return Thread.getAllStackTraces()
 			.keySet()
 			.stream()
-			.anyMatch((thread) -> !thread.isDaemon() && thread.getName().startsWith("vr-") && !before.contains(thread));
-		try (ConfigurableApplicationContext _ = application.run()) {
-			return alive.get();
-		}
-		finally {
-			Awaitility.await().until(() -> !alive.get());
-		}
+			.anyMatch((thread) -> !thread.isDaemon() && thread.getName().startsWith("vr-")
+					&& !threadsOfOtherTests.contains(thread));
 	}
 
 	@Test
@@ -193,19 +269,25 @@ class ApplicationLifeTests {
 	record Ticked() {
 	}
 
-	record Order() {
+	static class Planner {
 
-		void place(CommandContext context) {
-			context.schedule(context.time(), new Tick(false));
+		private final CommandContext context;
+
+		private final Function<Instant, UUID> schedule;
+
+		Planner(CommandContext context) {
+			this.context = context;
+			this.schedule = (when) -> context.schedule(when, new Tick(false));
 		}
 
-	}
+		@ReplicatedCommand("plan")
+		UUID plan() {
+			return this.schedule.apply(this.context.time().plus(Duration.ofDays(1)));
+		}
 
-	static class Delegator {
-
-		@ReplicatedCommand
-		void tick(Tick command, CommandContext context) {
-			new Order().place(context);
+		@ReplicatedCommand("cancel")
+		void cancel(UUID timer) {
+			this.context.cancel(timer);
 		}
 
 	}
