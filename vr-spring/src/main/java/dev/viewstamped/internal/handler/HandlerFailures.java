@@ -129,7 +129,7 @@ public final class HandlerFailures {
 	private static @Nullable Failure describeOwn(FailedCall call, Throwable failure) {
 		// No switch, which fails for good if the heap is full when the JVM links it
 		if (failure instanceof OutOfMemoryError) {
-			return new Failure("out-of-memory", "The %s ran out of memory".formatted(call));
+			return describeOutOfMemory(call);
 		}
 		if (failure instanceof StackOverflowError) {
 			return new Failure("stack-overflow", "The %s overflowed the stack".formatted(call));
@@ -146,6 +146,14 @@ public final class HandlerFailures {
 					FailureCode.of(failure).message()));
 		}
 		return null;
+	}
+
+	private static Failure describeOutOfMemory(FailedCall call) {
+		return new Failure("out-of-memory", "The %s ran out of memory".formatted(call));
+	}
+
+	public byte[] outOfMemory(FailedCall call) {
+		return encode(call, describeOutOfMemory(call));
 	}
 
 	public byte[] tooLarge(FailedCall call, int changes, int bytes) {

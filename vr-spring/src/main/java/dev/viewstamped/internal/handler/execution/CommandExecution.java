@@ -67,6 +67,8 @@ final class CommandExecution {
 
 	private volatile boolean interrupted;
 
+	private volatile boolean outOfMemory;
+
 	private StackTraceElement @Nullable [] interruptedAt;
 
 	/** The handler's trace ID, kept so that a thread that aborts it can report it. */
@@ -122,12 +124,20 @@ final class CommandExecution {
 	 * Return whether the handler of an appended command has run to its end in time.
 	 */
 	boolean hasFinishedInTime() {
-		return !this.aborted && !this.context.isReplayed() && this.outcome.handlerRefusal() == null
+		return !this.aborted && !this.outOfMemory && !this.context.isReplayed() && this.outcome.handlerRefusal() == null
 				&& !this.outcome.deferred();
 	}
 
 	boolean isAborted() {
 		return this.aborted;
+	}
+
+	boolean isOutOfMemory() {
+		return this.outOfMemory;
+	}
+
+	boolean isScheduled() {
+		return this.origin.isScheduled();
 	}
 
 	boolean isAwaited() {
@@ -188,6 +198,7 @@ final class CommandExecution {
 		catch (Throwable ex) {
 			// Free the unit of work first, in case the failure was an OutOfMemoryError
 			this.work.clear();
+			this.outOfMemory = ex instanceof OutOfMemoryError;
 			if (this.aborted && !(ex instanceof Error)) {
 				// The abort has been reported, and has probably caused this exception
 				scope.failed(ex);
@@ -284,6 +295,15 @@ final class CommandExecution {
 	 */
 	byte[] refuse(HandlerRefusal refusal) {
 		return failureRecord(this.failures.of(failedCall(), refusal), refusal);
+	}
+
+	/**
+	 * Return the payload for the log entry of a timer that must not run again, because an
+	 * aborted attempt has run out of memory.
+	 */
+	byte[] failOutOfMemory() {
+		this.outOfMemory = true;
+		return failureRecord(this.failures.outOfMemory(failedCall()), FailureCause.ERROR);
 	}
 
 	private byte[] refuse(QuotaRefusal refused) {

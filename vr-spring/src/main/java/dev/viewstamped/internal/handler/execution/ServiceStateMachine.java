@@ -378,9 +378,12 @@ public final class ServiceStateMachine implements StateMachine {
 		CommandExecution started = new CommandExecution(origin, call, invocation, admission.transaction(),
 				this.speculative, quota, this.environment);
 		this.execution = started;
+		if (origin.isScheduled() && this.stalled.takeOutOfMemory(started)) {
+			return HandlerResult.of(started.failOutOfMemory());
+		}
 		if (this.stalled.refuses(origin.handler())) {
 			return HandlerResult.of(started.refuse(new HandlerRefusal(
-					"This attempt of the command '%s' is refused, because its handler keeps timing out. Try again later"
+					"This attempt of the command '%s' is refused, because its handler keeps timing out or has run out of memory. Try again later"
 						.formatted(origin.handler().name()),
 					Reason.BUSY)));
 		}
@@ -437,6 +440,9 @@ public final class ServiceStateMachine implements StateMachine {
 		}
 		else if (finished.isAborted()) {
 			this.stalled.onTimedOut(finished);
+		}
+		else if (finished.isOutOfMemory()) {
+			this.stalled.onOutOfMemory(finished);
 		}
 		if (finished.isTransaction()) {
 			this.lastTransactionNumber = opNumber;

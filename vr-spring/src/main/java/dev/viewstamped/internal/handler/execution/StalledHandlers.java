@@ -23,9 +23,10 @@ import org.jspecify.annotations.Nullable;
  * has read.
  * <p>
  * A breaker <em>opens</em> if several different calls time out in a row, or leave runs
- * that do not return. It then refuses the handler's commands. After a delay that doubles,
- * it is <em>half-open</em>, and the next run is a trial. A trial that finishes in time
- * <em>closes</em> it, and one that times out opens it again. Thread-safe.
+ * that do not return. It also opens if a timer or an aborted run ends in an
+ * {@link OutOfMemoryError}. It then refuses the handler's commands. After a delay that
+ * doubles, it is <em>half-open</em>, and the next run is a trial. A trial that finishes
+ * in time <em>closes</em> it, and one that times out opens it again. Thread-safe.
  */
 public final class StalledHandlers {
 
@@ -53,6 +54,9 @@ public final class StalledHandlers {
 	/** The breakers of the handlers that have timed out. */
 	private final Map<Handler, CircuitBreaker> breakers = new ConcurrentHashMap<>();
 
+	/** The timers whose aborted attempt has run out of memory, until they are parked. */
+	private final Set<UUID> timersOutOfMemory = ConcurrentHashMap.newKeySet();
+
 	/** How often a run was aborted, or a breaker has opened or closed. */
 	private long events;
 
@@ -75,6 +79,19 @@ public final class StalledHandlers {
 		this.breakers.computeIfAbsent(run.handler(), CircuitBreaker::new).onTimedOut(run);
 	}
 
+	/** The library's commands only run out of the memory that others have taken. */
+	synchronized void onOutOfMemory(CommandExecution run) {
+		if (!run.handler().isOwn()) {
+			this.breakers.computeIfAbsent(run.handler(), CircuitBreaker::new).onOutOfMemory(run);
+		}
+	}
+
+	/** Return whether an aborted attempt of a timer has run out of memory, only once. */
+	boolean takeOutOfMemory(CommandExecution attempt) {
+		noticeReturned();
+		return !this.timersOutOfMemory.isEmpty() && this.timersOutOfMemory.remove(attempt.callId());
+	}
+
 	void onFinishedInTime(Handler handler) {
 		CircuitBreaker breaker = this.breakers.get(handler);
 		if (breaker != null) {
@@ -84,13 +101,23 @@ public final class StalledHandlers {
 		}
 	}
 
-	private void forgetReturned() {
-		this.aborted.removeIf((run) -> !run.isRunning());
+	/** A run does not report its own end, because it may have no memory left for that. */
+	private void noticeReturned() {
+		if (!this.aborted.isEmpty()) {
+			forgetReturned();
+		}
+	}
+
+	private synchronized void forgetReturned() {
+		List<CommandExecution> returned = this.aborted.stream().filter((run) -> !run.isRunning()).toList();
+		this.aborted.removeAll(returned);
+		returned.stream().filter(CommandExecution::isOutOfMemory).forEach(this::onOutOfMemory);
 		this.breakers.values().forEach((breaker) -> breaker.runs.removeIf((run) -> !run.isRunning()));
 	}
 
 	/** Return whether a handler must not run now. Asking does not use up a trial. */
 	boolean refuses(Handler handler) {
+		noticeReturned();
 		CircuitBreaker breaker = this.breakers.get(handler);
 		if (breaker == null) {
 			return false;
@@ -172,12 +199,16 @@ public final class StalledHandlers {
 
 		private long checks;
 
+		/** Whether the latest failure was a lack of memory. */
+		private boolean outOfMemory;
+
 		CircuitBreaker(Handler handler) {
 			this.handler = handler;
 		}
 
 		void onTimedOut(CommandExecution run) {
 			this.runs.add(run);
+			this.outOfMemory = false;
 			if (!isClosed()) {
 				open(Math.min(2 * this.delayNanos, MAX_DELAY_NANOS));
 				return;
@@ -192,6 +223,18 @@ public final class StalledHandlers {
 			if (this.callsInARow.size() >= FAILURE_THRESHOLD
 					|| (abortedRuns() >= maxAborted && callsStillRunning().size() > 1)) {
 				open(FIRST_DELAY_NANOS);
+				logger.warn(describe());
+			}
+		}
+
+		void onOutOfMemory(CommandExecution run) {
+			if (run.isScheduled() && run.isAborted()) {
+				StalledHandlers.this.timersOutOfMemory.add(run.callId());
+			}
+			// One caller's oversized request must not refuse those of the others
+			if (run.isScheduled() || run.isAborted() || !isClosed()) {
+				this.outOfMemory = true;
+				open(Math.clamp(2 * this.delayNanos, FIRST_DELAY_NANOS, MAX_DELAY_NANOS));
 				logger.warn(describe());
 			}
 		}
@@ -239,6 +282,10 @@ public final class StalledHandlers {
 		}
 
 		String describe() {
+			if (this.outOfMemory) {
+				return "The command '%s' is refused until a trial run finishes in time: %s has run out of memory. Bound what it allocates"
+					.formatted(this.handler.name(), this.handler);
+			}
 			CommandExecution waiting = this.runs.stream().filter(CommandExecution::isRunning).findFirst().orElse(null);
 			boolean restart = lacksThreads() || (waiting != null && this.checks > CHECKS_UNTIL_LASTING);
 			return "The command '%s' is refused until a trial run finishes in time: %s %s. %s%s".formatted(

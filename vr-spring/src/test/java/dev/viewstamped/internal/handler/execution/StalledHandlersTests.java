@@ -12,6 +12,7 @@ import java.util.stream.LongStream;
 
 import dev.viewstamped.Command;
 import dev.viewstamped.CommandContext;
+import dev.viewstamped.CommandFailedException;
 import dev.viewstamped.CommandRejectedException;
 import dev.viewstamped.IdempotencyKey;
 import dev.viewstamped.PartitionKey;
@@ -69,6 +70,9 @@ class StalledHandlersTests {
 	private int fetches;
 
 	private int keyedRuns;
+
+	/** What a run of {@link Fetch} ends with. */
+	private @Nullable Error error;
 
 	@AfterEach
 	void endAllRuns() throws InterruptedException {
@@ -256,6 +260,45 @@ class StalledHandlersTests {
 		endAllRuns();
 		runTimerASecondLater();
 		assertThat(this.fetches).isEqualTo(2);
+	}
+
+	@Test
+	void timerWhoseAbortedRunEndsWithoutMemoryIsParked() throws InterruptedException {
+		this.error = new OutOfMemoryError();
+		execute(new Schedule());
+		hang(this.service.execute(invocationNow(), Timers.runCommand()));
+		endAllRuns();
+		assertRefused(new Fetch());
+		execute(new Other());
+		for (int i = 0; i < 10; i++) {
+			advance(60);
+			this.replica.runTimer(++this.opNumber);
+		}
+		assertThat(this.fetches).isOne();
+		assertThat(this.service.appliedTree("vr.timer.parked").size()).isOne();
+		this.error = null;
+		execute(new Fetch());
+	}
+
+	@Test
+	void timerThatRunsOutOfMemoryInTimeOpensTheBreaker() {
+		this.error = new OutOfMemoryError();
+		execute(new Schedule());
+		runTimerASecondLater();
+		assertThat(this.service.appliedTree("vr.timer.parked").size()).isOne();
+		assertRefused(new Fetch());
+		assertThat(this.stalled.warnings()).singleElement().asString().contains("has run out of memory");
+		advance(2);
+		assertThatExceptionOfType(CommandFailedException.class).isThrownBy(() -> execute(new Fetch()));
+		assertRefused(new Fetch());
+	}
+
+	@Test
+	void callThatRunsOutOfMemoryInTimeFailsAlone() {
+		this.error = new OutOfMemoryError();
+		assertThatExceptionOfType(CommandFailedException.class).isThrownBy(() -> execute(new Fetch()));
+		this.error = null;
+		execute(new Fetch());
 	}
 
 	@Test
@@ -543,6 +586,9 @@ class StalledHandlersTests {
 		void fetch(Fetch command) {
 			StalledHandlersTests.this.fetches++;
 			passGate();
+			if (StalledHandlersTests.this.error != null) {
+				throw StalledHandlersTests.this.error;
+			}
 		}
 
 		@ReplicatedCommand
