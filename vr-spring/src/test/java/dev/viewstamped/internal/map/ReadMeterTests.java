@@ -32,6 +32,8 @@ class ReadMeterTests {
 
 	private long mapBytes;
 
+	private boolean keepsOldGarbage;
+
 	private final Deque<Object> kept = new ArrayDeque<>();
 
 	private final ReadMeter meter = new ReadMeter(new HeapGauge() {
@@ -48,7 +50,18 @@ class ReadMeterTests {
 
 		@Override
 		public int collect() {
+			throw new AssertionError("A full collection stops the heartbeats");
+		}
+
+		@Override
+		public int collectWithoutStall() {
+			System.gc();
 			return ReadMeterTests.this.livePercents.remove();
+		}
+
+		@Override
+		public boolean keepsOldGarbage() {
+			return ReadMeterTests.this.keepsOldGarbage;
 		}
 
 	});
@@ -61,14 +74,14 @@ class ReadMeterTests {
 	@Test
 	void smallReadIsNeverEnded() {
 		this.estimate = 99;
-		assertThat(read(10)).isTrue();
+		assertThat(read(41)).isTrue();
 	}
 
 	@Test
 	void garbageEndsNoRead() {
 		this.estimate = 90;
 		this.livePercents.add(60);
-		assertThat(read(14)).isTrue();
+		assertThat(read(45)).isTrue();
 		assertThat(this.livePercents).isEmpty();
 	}
 
@@ -82,9 +95,31 @@ class ReadMeterTests {
 
 	@Test
 	void readThatKeepsItsValuesEndsBeforeTheHeapIsFull() {
+		this.estimate = 50;
+		assertThat(read(48)).isTrue();
 		this.estimate = 80;
 		this.livePercents.add(78);
-		assertThat(read(14)).isFalse();
+		assertThat(read(3)).isFalse();
+	}
+
+	@Test
+	void readMayKeepHalfOfWhatIsLeftInAHeapThatIsNearlyFull() {
+		this.estimate = 81;
+		this.livePercents.addAll(List.of(81, 89, 90));
+		assertThat(read(48)).isTrue();
+		this.estimate = 90;
+		assertThat(read(3)).isTrue();
+		assertThat(read(3)).isFalse();
+	}
+
+	@Test
+	void readWaitsForOldGarbageToBeFreed() {
+		this.keepsOldGarbage = true;
+		assertThat(read(45, 1L)).isTrue();
+		this.estimate = 86;
+		this.livePercents.addAll(List.of(86, 86, 60));
+		assertThat(read(3, 1L)).isTrue();
+		assertThat(this.livePercents).isEmpty();
 	}
 
 	@Test
@@ -96,7 +131,7 @@ class ReadMeterTests {
 
 	@Test
 	void readThatKeepsOtherObjectsEndsOnceItHasFilledTheHeap() {
-		assertThat(read(14, 1L)).isTrue();
+		assertThat(read(45, 1L)).isTrue();
 		this.estimate = 86;
 		this.livePercents.addAll(List.of(86, 86));
 		assertThat(read(5, 1L)).isFalse();
@@ -152,7 +187,7 @@ class ReadMeterTests {
 		HeapGauge heap = mock(HeapGauge.class);
 		given(heap.maxBytes()).willReturn(1000L * VALUE_BYTES);
 		given(heap.estimate()).willReturn(40, 86);
-		given(heap.collect()).willAnswer((_) -> collection.getAsInt());
+		given(heap.collectWithoutStall()).willAnswer((_) -> collection.getAsInt());
 		ReadMeter meter = new ReadMeter(heap);
 		return CompletableFuture.supplyAsync(() -> meter.hasRoom(1L, 0) && meter.hasRoom(2L, 0),
 				Thread.ofPlatform()::start);
