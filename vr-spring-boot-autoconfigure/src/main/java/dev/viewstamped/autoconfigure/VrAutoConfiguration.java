@@ -53,9 +53,11 @@ import dev.viewstamped.internal.spi.Stage;
 import dev.viewstamped.internal.spi.StartupException;
 import dev.viewstamped.internal.spi.platform.BootstrapGuard;
 import dev.viewstamped.internal.spi.platform.Departure;
+import dev.viewstamped.internal.status.JvmMemory;
 import dev.viewstamped.internal.template.CallValidator;
 import dev.viewstamped.internal.template.CommandObserver;
 import dev.viewstamped.internal.web.ConnectionDrain;
+import org.apache.commons.logging.LogFactory;
 import tools.jackson.databind.json.JsonMapper;
 
 import org.springframework.beans.factory.ObjectProvider;
@@ -197,8 +199,10 @@ public final class VrAutoConfiguration {
 			ObjectProvider<HeapBudget> heap, ObjectProvider<BootstrapGuard> guards, ObjectProvider<Departure> departure,
 			ObjectProvider<CommandObserver> observers, ObjectProvider<BuiltInFeature> features,
 			ObjectProvider<GroupExtension.Factory> extensions) {
-		Launch launch = this.context.getBeanProvider(Launch.class)
-			.getIfAvailable(() -> Launch.of(this.context.getClassLoader()));
+		Launch launch = Launch.of(this.context.getEnvironment(), this.context.getClassLoader());
+		if (this.properties.mode() != VrProperties.Mode.CLIENT) {
+			LogFactory.getLog(Launch.class).info(launch.describe());
+		}
 		FormationSettings formation = new FormationSettings(this.properties, launch, guards.orderedStream().toList(),
 				Clock.systemUTC());
 		GroupSettings settings = new GroupSettingsFactory(formation, connectionDetails, this.context.getEnvironment(),
@@ -228,7 +232,8 @@ public final class VrAutoConfiguration {
 		features.orderedStream().forEach(builder::extension);
 		extensions.orderedStream().forEach((factory) -> builder.extension(factory::create));
 		ReplicaGroup group = builder.build();
-		if (launch == Launch.DEPLOYED && group.hasReplica() && settings.heap().isWholeHeap()) {
+		if (launch.isDeployed() && group.hasReplica() && settings.heap().isWholeHeap()) {
+			OutOfMemoryExit.checkOptions(group, JvmMemory::isEnabled);
 			group.threads().onOutOfMemory(new OutOfMemoryExit());
 		}
 		return group;

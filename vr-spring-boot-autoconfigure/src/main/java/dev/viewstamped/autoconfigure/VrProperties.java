@@ -17,6 +17,10 @@ import org.springframework.util.unit.DataSize;
  * @param mode Whether this application runs one of several replicas or the only one, is
  * only a client of the group, or is a witness (experimental), which is a member that runs
  * none of the application.
+ * @param development Whether the application is in development, where a replica needs no
+ * peers, no storage and no permission to form a group. If unset, that holds for a test
+ * and, except on a cloud platform, for a run from the output folder of a build tool or an
+ * IDE. It always holds for a training run.
  * @param group Name of the replica group. Peers from another group are refused. Defaults
  * to the application name.
  * @param members Comma-separated list of the members of the initial configuration, in
@@ -72,16 +76,16 @@ import org.springframework.util.unit.DataSize;
  */
 @ConfigurationProperties("vr")
 public record VrProperties(@DefaultValue("true") boolean enabled, @DefaultValue("replica") Mode mode,
-		@Nullable String group, @DefaultValue List<String> members, @Nullable String address,
-		@Nullable Integer memberId, @DefaultValue List<String> join, @Nullable Bootstrap bootstrap,
-		@Nullable String bootstrapDate, @Nullable OnStateLoss onStateLoss, @DefaultValue Discovery discovery,
-		@DefaultValue Groups groups, @DefaultValue Witness witness, @DefaultValue Restore restore,
-		@DefaultValue Backup backup, @DefaultValue Embedded embedded, @DefaultValue Storage storage,
-		@DefaultValue Timing timing, @DefaultValue Pipeline pipeline, @DefaultValue Client client,
-		@DefaultValue Checkpoint checkpoint, @DefaultValue Log log, @DefaultValue Limits limits,
-		@DefaultValue Handlers handlers, @DefaultValue Reads reads, @DefaultValue Transport transport,
-		@DefaultValue Drain drain, @DefaultValue Upgrade upgrade, @DefaultValue Application application,
-		@DefaultValue Locks locks, @DefaultValue Idempotency idempotency) {
+		@Nullable Boolean development, @Nullable String group, @DefaultValue List<String> members,
+		@Nullable String address, @Nullable Integer memberId, @DefaultValue List<String> join,
+		@Nullable Bootstrap bootstrap, @Nullable String bootstrapDate, @Nullable OnStateLoss onStateLoss,
+		@DefaultValue Discovery discovery, @DefaultValue Groups groups, @DefaultValue Witness witness,
+		@DefaultValue Restore restore, @DefaultValue Backup backup, @DefaultValue Embedded embedded,
+		@DefaultValue Storage storage, @DefaultValue Timing timing, @DefaultValue Pipeline pipeline,
+		@DefaultValue Client client, @DefaultValue Checkpoint checkpoint, @DefaultValue Log log,
+		@DefaultValue Limits limits, @DefaultValue Handlers handlers, @DefaultValue Reads reads,
+		@DefaultValue Transport transport, @DefaultValue Drain drain, @DefaultValue Upgrade upgrade,
+		@DefaultValue Application application, @DefaultValue Locks locks, @DefaultValue Idempotency idempotency) {
 
 	/**
 	 * What a replica does when the majority of its group has lost its state.

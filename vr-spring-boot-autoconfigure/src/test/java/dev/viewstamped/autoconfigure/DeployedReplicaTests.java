@@ -6,10 +6,11 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
+import java.util.List;
 import java.util.UUID;
 import java.util.stream.Stream;
 
-import dev.viewstamped.internal.boot.config.Launch;
+import dev.viewstamped.internal.boot.context.OutOfMemoryExit;
 import dev.viewstamped.internal.group.ReplicaGroup;
 import dev.viewstamped.internal.spi.StartupException;
 import dev.viewstamped.internal.status.NodeReport;
@@ -21,11 +22,16 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import org.springframework.boot.autoconfigure.AutoConfigurations;
+import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.context.ApplicationContext;
+import org.springframework.context.LifecycleProcessor;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.assertj.core.api.Assumptions.assumeThat;
+import static org.mockito.Mockito.mock;
 
 /**
  * Tests what a deployed replica must be told before it forms or joins a group.
@@ -101,9 +107,51 @@ class DeployedReplicaTests {
 		assertThat(directory).doesNotExist();
 	}
 
+	@Test
+	void embeddedReplicasAreNoPeersOnACloudPlatform() {
+		String[] settings = { "spring.main.cloud-platform=kubernetes", "vr.development=false",
+				"vr.storage.mode=memory" };
+		new ApplicationContextRunner().withConfiguration(AutoConfigurations.of(VrAutoConfiguration.class))
+			.withPropertyValues(settings)
+			.withPropertyValues("vr.embedded.replicas=1")
+			.run((context) -> assertThat(context).getFailure().hasMessageContaining("VR_MODE=single"));
+		for (String embedded : List.of("vr.embedded.replicas=3", "vr.embedded.groups=2")) {
+			SpringApplicationBuilder application = new SpringApplicationBuilder(Object.class).properties(settings)
+				.properties(embedded, "server.port=0");
+			assertThatExceptionOfType(StartupException.class).isThrownBy(() -> application.run().close())
+				.withMessageContainingAll("own data", "VR_DEVELOPMENT=true");
+		}
+	}
+
+	@ParameterizedTest
+	@CsvSource(delimiter = '|', textBlock = """
+			vr.storage.mode=memory vr.join=localhost:1                           | true
+			vr.storage.mode=memory vr.members=a:1,b:1,c:1 vr.member-id=0         | true
+			vr.storage.mode=memory vr.mode=single                                | false
+			vr.storage.mode=memory vr.mode=witness vr.join=localhost:1           | false
+			vr.mode=client vr.members=localhost:1                                | false
+			vr.storage.directory=VOLUME vr.bootstrap=auto vr.join=localhost:1    | false
+			""")
+	void exitOnOutOfMemoryIsRefusedWhereOneCommandCouldLoseTheState(String settings, boolean refused) {
+		deployed(settings + " vr.transport.trusted-network=true vr.transport.port=0 vr.drain.timeout=0s")
+			.withBean("lifecycleProcessor", LifecycleProcessor.class, () -> mock(LifecycleProcessor.class))
+			.run((context) -> {
+				for (String option : List.of("ExitOnOutOfMemoryError", "CrashOnOutOfMemoryError")) {
+					Throwable failure = catchThrowable(
+							() -> OutOfMemoryExit.checkOptions(context.getBean(ReplicaGroup.class), option::equals));
+					if (refused) {
+						assertThat(failure).hasMessageContaining("_JAVA_OPTIONS=-XX:-" + option);
+					}
+					else {
+						assertThat(failure).isNull();
+					}
+				}
+			});
+	}
+
 	private ApplicationContextRunner deployed(String settings) {
 		return new ApplicationContextRunner().withConfiguration(AutoConfigurations.of(VrAutoConfiguration.class))
-			.withBean(Launch.class, () -> Launch.DEPLOYED)
+			.withPropertyValues("vr.development=false")
 			.withPropertyValues(Stream.of(settings.split(" "))
 				.map((it) -> it.replace("VOLUME", this.volume.toString()).replace("TODAY", TODAY))
 				.toArray(String[]::new));

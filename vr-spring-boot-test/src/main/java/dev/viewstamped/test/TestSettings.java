@@ -23,6 +23,7 @@ final class TestSettings implements DisposableBean {
 	 */
 	Map<String, Object> properties() {
 		Map<String, Object> properties = new LinkedHashMap<>();
+		properties.put("vr.development", true);
 		properties.put("vr.mode", "replica");
 		properties.put("vr.witness.keep", "state");
 		properties.put("vr.members", "");

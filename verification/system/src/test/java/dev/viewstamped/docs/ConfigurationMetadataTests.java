@@ -27,15 +27,15 @@ class ConfigurationMetadataTests {
 			"vr.application.release", "vr.limits.state-size", "vr.idempotency.max-size", "vr.idempotency.scope-headers",
 			"vr.console.home-url", "vr.console.notice", "vr.groups.first", "vr.kubernetes.bootstrap-marker",
 			"vr.discovery.dns", "vr.discovery.min-instances", "vr.discovery.location", "vr.on-state-loss",
-			"vr.transport.port", "vr.cache.shared", "vr.bootstrap", "vr.bootstrap-date");
+			"vr.transport.port", "vr.cache.shared", "vr.bootstrap", "vr.bootstrap-date", "vr.development");
 
-	private static final Set<String> CONTRACT = Set.of("vr.enabled", "vr.mode", "vr.group", "vr.members", "vr.address",
-			"vr.member-id", "vr.join", "vr.bootstrap", "vr.bootstrap-date", "vr.witness.keep", "vr.restore.from",
-			"vr.restore.reset-time", "vr.restore.salvage", "vr.on-state-loss", "vr.embedded.replicas",
-			"vr.backup.directory", "vr.backup.interval", "vr.backup.retain", "vr.storage.mode", "vr.storage.directory",
-			"vr.timing.heartbeat-interval", "vr.timing.view-change-timeout", "vr.timing.request-timeout",
-			"vr.pipeline.max-requests", "vr.pipeline.max-batch", "vr.client.window", "vr.client.max-sessions",
-			"vr.client.secret", "vr.client.accepted-secret", "vr.transport.accepted-secret",
+	private static final Set<String> CONTRACT = Set.of("vr.enabled", "vr.mode", "vr.development", "vr.group",
+			"vr.members", "vr.address", "vr.member-id", "vr.join", "vr.bootstrap", "vr.bootstrap-date",
+			"vr.witness.keep", "vr.restore.from", "vr.restore.reset-time", "vr.restore.salvage", "vr.on-state-loss",
+			"vr.embedded.replicas", "vr.backup.directory", "vr.backup.interval", "vr.backup.retain", "vr.storage.mode",
+			"vr.storage.directory", "vr.timing.heartbeat-interval", "vr.timing.view-change-timeout",
+			"vr.timing.request-timeout", "vr.pipeline.max-requests", "vr.pipeline.max-batch", "vr.client.window",
+			"vr.client.max-sessions", "vr.client.secret", "vr.client.accepted-secret", "vr.transport.accepted-secret",
 			"vr.transport.trusted-network", "vr.checkpoint.interval", "vr.log.max-entries", "vr.log.max-size",
 			"vr.limits.command-size", "vr.limits.command-time", "vr.limits.state-size",
 			"vr.limits.state-shares.sessions", "vr.limits.state-shares.outbox", "vr.limits.state-shares.timers",

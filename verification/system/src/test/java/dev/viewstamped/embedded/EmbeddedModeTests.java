@@ -9,10 +9,12 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 import dev.viewstamped.FreePorts;
 import dev.viewstamped.autoconfigure.VrConnectionDetails;
+import dev.viewstamped.internal.boot.config.Launch;
 import dev.viewstamped.internal.embedded.EmbeddedReplicas;
 import dev.viewstamped.internal.spi.StartupException;
 import org.awaitility.Awaitility;
@@ -193,6 +195,18 @@ class EmbeddedModeTests {
 		assertThatExceptionOfType(StartupException.class)
 			.isThrownBy(() -> application().run("--vr.embedded.groups=2", "--vr.groups.number=1"))
 			.withMessageContaining("'vr.embedded.groups' is 2, and embedded groups are numbered from 0");
+	}
+
+	@Test
+	void allMembersOfATestAreInDevelopmentOnACloudPlatform() {
+		try (ConfigurableApplicationContext context = application().run("--spring.main.cloud-platform=heroku")) {
+			assertThat(CompletableFuture
+				.supplyAsync(() -> members(context).stream()
+					.skip(1)
+					.map((member) -> Launch.of(member.getEnvironment(), member.getClassLoader()))
+					.toList(), Thread.ofVirtual()::start)
+				.join()).containsExactly(Launch.DEVELOPMENT, Launch.DEVELOPMENT);
+		}
 	}
 
 	@Test

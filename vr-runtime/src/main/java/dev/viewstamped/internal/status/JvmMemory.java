@@ -5,6 +5,7 @@ import java.lang.management.ManagementFactory;
 import com.sun.management.HotSpotDiagnosticMXBean;
 import com.sun.management.OperatingSystemMXBean;
 import com.sun.management.VMOption;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The heap of a JVM, and the memory in which its whole process must fit.
@@ -38,23 +39,36 @@ public record JvmMemory(long heapBytes, long containerBytes) {
 		return this.containerBytes > 0 && this.heapBytes > maxHeapBytes();
 	}
 
+	/** Return the effective value of a boolean option of this JVM. */
+	public static boolean isEnabled(String name) {
+		VMOption option = option(name);
+		return option != null && Boolean.parseBoolean(option.getValue());
+	}
+
 	private static long findContainerBytes() {
 		if (ModuleLayer.boot().findModule("jdk.management").isEmpty()
 				|| !(ManagementFactory.getOperatingSystemMXBean() instanceof OperatingSystemMXBean system)) {
 			return 0;
 		}
 		// The option stands in for a limit that the JVM cannot see
+		VMOption limit = option("MaxRAM");
+		return (limit != null && limit.getOrigin() != VMOption.Origin.DEFAULT
+				&& limit.getOrigin() != VMOption.Origin.ERGONOMIC)
+						? Math.min(system.getTotalMemorySize(), Long.parseLong(limit.getValue()))
+						: system.getTotalMemorySize();
+	}
+
+	private static @Nullable VMOption option(String name) {
+		if (ModuleLayer.boot().findModule("jdk.management").isEmpty()) {
+			return null;
+		}
 		HotSpotDiagnosticMXBean options = ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class);
 		try {
-			VMOption limit = (options != null) ? options.getVMOption("MaxRAM") : null;
-			return (limit != null && limit.getOrigin() != VMOption.Origin.DEFAULT
-					&& limit.getOrigin() != VMOption.Origin.ERGONOMIC)
-							? Math.min(system.getTotalMemorySize(), Long.parseLong(limit.getValue()))
-							: system.getTotalMemorySize();
+			return (options != null) ? options.getVMOption(name) : null;
 		}
 		catch (IllegalArgumentException _) {
 			// This JVM has no such option
-			return system.getTotalMemorySize();
+			return null;
 		}
 	}
 

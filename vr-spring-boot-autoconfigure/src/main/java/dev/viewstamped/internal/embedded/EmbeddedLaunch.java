@@ -9,6 +9,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 
+import dev.viewstamped.internal.boot.config.Launch;
+
 import org.springframework.boot.Banner;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.WebApplicationType;
@@ -43,6 +45,8 @@ final class EmbeddedLaunch {
 
 	private final ConfigurableEnvironment environment;
 
+	private final Launch verdict;
+
 	private final List<PropertySource<?>> propertySources = new ArrayList<>();
 
 	/**
@@ -57,6 +61,7 @@ final class EmbeddedLaunch {
 		this.application = application;
 		this.args = args;
 		this.environment = environment;
+		this.verdict = Launch.of(environment, application.getClassLoader());
 		environment.getPropertySources().forEach(this.propertySources::add);
 	}
 
@@ -135,6 +140,8 @@ final class EmbeddedLaunch {
 		else if (managementPort > 0) {
 			properties.put(MANAGEMENT_PORT, managementPort + position);
 		}
+		// The other members start on threads that show no test
+		properties.put(Launch.PROPERTY, !this.verdict.isDeployed());
 		properties.put("spring.jmx.enabled", "false");
 		properties.putAll(NO_DEVTOOLS);
 		properties.put("spring.main.banner-mode", "off");

@@ -7,6 +7,7 @@ import java.util.stream.IntStream;
 import dev.viewstamped.internal.boot.config.Launch;
 import dev.viewstamped.internal.boot.config.StorageChoice;
 import dev.viewstamped.internal.boot.config.VrPropertiesCheck;
+import dev.viewstamped.internal.diagnostics.SettingText;
 import dev.viewstamped.internal.spi.StartupException;
 import dev.viewstamped.internal.spi.boot.OnFullReplicaCondition;
 import org.apache.commons.logging.Log;
@@ -55,14 +56,23 @@ class EmbeddedModeListener implements ApplicationListener<ApplicationContextInit
 		if (size == 1 && groups == 1) {
 			return;
 		}
+		String property = (size > 1) ? "vr.embedded.replicas=" + size : "vr.embedded.groups=" + groups;
 		if (!WEB_SERVER_PRESENT || !(context instanceof WebServerApplicationContext)
 				|| !(context instanceof GenericApplicationContext first)) {
-			String property = (size > 1) ? "vr.embedded.replicas=" + size : "vr.embedded.groups=" + groups;
 			this.logger.warn("Ignoring '" + property + "' because this application has no embedded "
 					+ "web server, which embedded mode requires");
 			return;
 		}
-		if (!StorageChoice.isNamed(binder) && Launch.of(context.getClassLoader()) == Launch.DEPLOYED) {
+		Launch launch = Launch.of(context.getEnvironment(), context.getClassLoader());
+		if (launch == Launch.CLOUD_PLATFORM) {
+			throw new StartupException(
+					"This application sets '%s' on a cloud platform, so each instance would have its own data"
+						.formatted(property),
+					"Remove it. To run several instances, set %s. To run only one, set %s. For a trial, set %s."
+						.formatted(SettingText.of("vr.discovery.dns", "<a name that resolves to all instances>"),
+								SettingText.of("vr.mode", "single"), SettingText.of(Launch.PROPERTY, true)));
+		}
+		if (!StorageChoice.isNamed(binder) && launch.isDeployed()) {
 			throw StorageChoice.notNamed();
 		}
 		becomeFirstMember(event, first, groups, size);

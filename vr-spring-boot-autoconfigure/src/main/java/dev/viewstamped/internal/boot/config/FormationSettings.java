@@ -37,12 +37,13 @@ public record FormationSettings(VrProperties properties, Launch launch, List<Boo
 			throw StartupException.ofProperty("vr.mode", "single", "this application also names its peers",
 					"Remove either 'vr.mode', or 'vr.discovery.dns', 'vr.members', 'vr.join' and any bean that replaces them.");
 		}
-		if (this.launch == Launch.DEVELOPMENT) {
+		if (!this.launch.isDeployed()) {
 			return;
 		}
 		StorageChoice storage = StorageChoice.of(this.properties.storage());
 		boolean namesStorage = this.properties.storage().mode() != null || storage.explicit();
-		if (!hasPeers && !single && this.properties.embedded().replicas() != 1 && !storage.holdsGroup()) {
+		boolean embedded = this.properties.embedded().replicas() == 1 && this.launch != Launch.CLOUD_PLATFORM;
+		if (!hasPeers && !single && !embedded && !storage.holdsGroup()) {
 			String next = storage.durable() ? ConditionText.CHECK_MOUNT : "An empty value counts as unset";
 			throw new StartupException(
 					"This application does not say how its replica finds the others, so each instance would have its own data",
@@ -62,7 +63,7 @@ public record FormationSettings(VrProperties properties, Launch launch, List<Boo
 	 */
 	@Nullable String missingVolume() {
 		StorageChoice storage = StorageChoice.of(this.properties.storage());
-		boolean matters = this.launch == Launch.DEPLOYED && this.properties.bootstrap() != VrProperties.Bootstrap.AUTO;
+		boolean matters = this.launch.isDeployed() && this.properties.bootstrap() != VrProperties.Bootstrap.AUTO;
 		return (matters && storage.durable() && !storage.holdsGroup()) ? storage.whyEphemeral() : null;
 	}
 
@@ -82,8 +83,7 @@ public record FormationSettings(VrProperties properties, Launch launch, List<Boo
 		Path backup = this.properties.restore().from();
 		boolean startsEmptyInMemory = !StorageChoice.of(this.properties.storage()).durable()
 				&& (backup == null || backup.toString().isBlank());
-		boolean permitted = startsEmptyInMemory || this.launch == Launch.DEVELOPMENT
-				|| this.properties.mode() == Mode.WITNESS;
+		boolean permitted = startsEmptyInMemory || !this.launch.isDeployed() || this.properties.mode() == Mode.WITNESS;
 		for (BootstrapGuard guard : this.guards) {
 			permitted = guard.permitsBootstrap(permitted);
 		}

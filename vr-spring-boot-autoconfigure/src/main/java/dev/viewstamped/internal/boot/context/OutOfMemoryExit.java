@@ -1,7 +1,11 @@
 package dev.viewstamped.internal.boot.context;
 
-import java.lang.management.ManagementFactory;
+import java.util.List;
+import java.util.function.Predicate;
 
+import dev.viewstamped.internal.group.GroupSettings.LocalReplica;
+import dev.viewstamped.internal.group.ReplicaGroup;
+import dev.viewstamped.internal.spi.StartupException;
 import dev.viewstamped.internal.spi.log.NonBlockingLog;
 import org.apache.commons.logging.Log;
 
@@ -16,9 +20,9 @@ public final class OutOfMemoryExit implements Runnable {
 
 	private static final Log logger = NonBlockingLog.of(OutOfMemoryExit.class);
 
-	private static final String OPTION = "-XX:+ExitOnOutOfMemoryError";
+	private static final List<String> OPTIONS = List.of("ExitOnOutOfMemoryError", "CrashOnOutOfMemoryError");
 
-	/** The status with which that option exits. */
+	/** The status with which the first option exits. */
 	private static final int STATUS = 3;
 
 	private final Runtime runtime = Runtime.getRuntime();
@@ -26,10 +30,28 @@ public final class OutOfMemoryExit implements Runnable {
 	public OutOfMemoryExit() {
 		// Catching this error must not ask the class loader, which would need memory
 		ClassUtils.resolveClassName(OutOfMemoryError.class.getName(), getClass().getClassLoader());
-		if (ManagementFactory.getRuntimeMXBean().getInputArguments().contains(OPTION)) {
-			logger.warn("Remove " + OPTION + ", with which one oversized command ends every replica in turn. "
-					+ "This process exits by itself if its heap really runs out");
+	}
+
+	/**
+	 * Object to a JVM that ends at any {@link OutOfMemoryError}, if it runs handlers.
+	 * @param enabled returns the effective value of a JVM option
+	 * @throws StartupException if a group of several replicas would lose its state
+	 */
+	public static void checkOptions(ReplicaGroup group, Predicate<String> enabled) {
+		String option = OPTIONS.stream().filter(enabled).findFirst().orElse(null);
+		LocalReplica replica = group.settings().replica();
+		if (option == null || replica == null || group.isWitness()) {
+			return;
 		}
+		String problem = "With -XX:+%s, one oversized command ends every replica in turn".formatted(option);
+		// The JVM reads this variable last, after JAVA_TOOL_OPTIONS and the command line
+		String action = ("Remove the option. If a buildpack or the image adds it, set the environment variable "
+				+ "_JAVA_OPTIONS=-XX:-%s. This process exits by itself if its heap really runs out.")
+			.formatted(option);
+		if (replica.storage() == null && !group.isOnlyReplica()) {
+			throw new StartupException(problem + ", and a group in memory mode then loses its state", action);
+		}
+		logger.warn(problem + ". " + action);
 	}
 
 	/** Exit without a message, which would need memory and could block. */

@@ -7,10 +7,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
 
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+
+import org.springframework.boot.test.util.TestPropertyValues;
+import org.springframework.mock.env.MockEnvironment;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -19,32 +21,52 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 class LaunchTests {
 
+	private final MockEnvironment environment = new MockEnvironment();
+
+	@TempDir
+	private Path root;
+
 	@ParameterizedTest
 	@CsvSource(delimiter = '|', textBlock = """
-			shop/target/classes                     | DEVELOPMENT
-			my shop/target/test-classes             | DEVELOPMENT
-			shop/build/classes/java/main            | DEVELOPMENT
-			shop/build/classes/kotlin/main          | DEVELOPMENT
-			shop/out/production/classes             | DEVELOPMENT
-			shop/bin/main                           | DEVELOPMENT
-			app/classes                             | DEPLOYED
-			build/classes                           | DEPLOYED
-			workspace/BOOT-INF/classes              | DEPLOYED
-			shop/target/extracted/BOOT-INF/classes  | DEPLOYED
-			tomcat/webapps/shop/WEB-INF/classes     | DEPLOYED
-			opt/shop/bin                            | DEPLOYED
+			shop/target/classes                     | OUTPUT_FOLDER
+			my shop/target/test-classes             | OUTPUT_FOLDER
+			shop/build/classes/java/main            | OUTPUT_FOLDER
+			shop/build/classes/kotlin/main          | OUTPUT_FOLDER
+			shop/out/production/classes             | OUTPUT_FOLDER
+			shop/bin/main                           | OUTPUT_FOLDER
+			app/classes                             | PACKAGED
+			build/classes                           | PACKAGED
+			workspace/BOOT-INF/classes              | PACKAGED
+			shop/target/extracted/BOOT-INF/classes  | PACKAGED
+			tomcat/webapps/shop/WEB-INF/classes     | PACKAGED
+			opt/shop/bin                            | PACKAGED
 			""")
-	void classPathDecidesOutsideATest(String folder, Launch launch, @TempDir Path root) throws IOException {
-		URL[] classPath = { Files.createDirectories(root.resolve(folder)).toUri().toURL() };
-		try (URLClassLoader loader = new URLClassLoader(classPath, null)) {
-			assertThat(CompletableFuture.supplyAsync(() -> Launch.of(loader), Thread.ofVirtual()::start).join())
-				.isEqualTo(launch);
-		}
+	void classPathDecidesOutsideATest(String folder, Launch launch) throws IOException {
+		assertThat(outsideATest(folder)).isEqualTo(launch);
 	}
 
-	@Test
-	void testNeedsNoOutputFolder() {
-		assertThat(Launch.of(ClassLoader.getPlatformClassLoader())).isEqualTo(Launch.DEVELOPMENT);
+	@ParameterizedTest
+	@CsvSource(delimiter = '|', textBlock = """
+			DYNO=web.1                                      | CLOUD_PLATFORM | TEST
+			spring.main.cloud-platform=kubernetes           | CLOUD_PLATFORM | TEST
+			spring.main.cloud-platform=none                 | OUTPUT_FOLDER  | TEST
+			DYNO=web.1 vr.development=                      | CLOUD_PLATFORM | TEST
+			DYNO=web.1 vr.development=true                  | DEVELOPMENT    | DEVELOPMENT
+			DYNO=web.1 vr.development=false                 | CLOUD_PLATFORM | CLOUD_PLATFORM
+			vr.development=false                            | DEPLOYED       | DEPLOYED
+			""")
+	void propertyAndPlatformPrecedeTheClassPath(String settings, Launch outside, Launch inside) throws IOException {
+		TestPropertyValues.of(settings.split(" ")).applyTo(this.environment);
+		assertThat(outsideATest("shop/target/classes")).isEqualTo(outside);
+		assertThat(Launch.of(this.environment, ClassLoader.getPlatformClassLoader())).isEqualTo(inside);
+	}
+
+	private Launch outsideATest(String folder) throws IOException {
+		URL[] classPath = { Files.createDirectories(this.root.resolve(folder)).toUri().toURL() };
+		try (URLClassLoader loader = new URLClassLoader(classPath, null)) {
+			return CompletableFuture.supplyAsync(() -> Launch.of(this.environment, loader), Thread.ofVirtual()::start)
+				.join();
+		}
 	}
 
 }
