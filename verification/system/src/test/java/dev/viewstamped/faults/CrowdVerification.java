@@ -6,6 +6,7 @@ import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -22,6 +23,7 @@ import dev.viewstamped.faults.harness.GroupDriver;
 import dev.viewstamped.faults.harness.LocalGroup;
 import dev.viewstamped.faults.harness.Program;
 import dev.viewstamped.manifests.JvmOptionsTests;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.JsonNode;
@@ -51,17 +53,15 @@ class CrowdVerification {
 				GroupDriver driver = new GroupDriver(group)) {
 			driver.awaitAllNormal();
 			int primary = driver.awaitPrimary();
-			while (GroupDriver.describe(primary, "")
-				.at("/state/areas/application/sizeBytes")
-				.asLong() < (long) stateMegabytes << 20) {
-				IntStream.range(0, 10).forEach((_) -> get(primary, "/do/add"));
-			}
+			fill(primary, stateMegabytes);
 			int backup = (primary + 1) % LocalGroup.MEMBERS;
+			JsonNode view = GroupDriver.describe(primary, "").required("view");
 			for (String query : List.of("all", "page", "read")) {
 				assertThat(timed(backup, "/do/" + query).body()).contains("pages");
 			}
 			assertThat(timed(backup, "/do/lines").status()).as("a query that keeps derived objects").isEqualTo(503);
 			assertThat(timed(backup, "/total").status()).isEqualTo(200);
+			assertThat(GroupDriver.describe(primary, "").required("view")).isEqualTo(view);
 			assertThat(timed(backup, "/do/allocate").body()).contains("ran out of memory");
 			assertThat(get(backup, "/do/allocate-later").status()).isEqualTo(200);
 
@@ -79,6 +79,55 @@ class CrowdVerification {
 
 			Thread.ofVirtual().start(() -> get(backup, "/do/leak"));
 			assertThat(group.process(backup).awaitExit(GroupDriver.TIMEOUT)).as("exit code after a leak").isEqualTo(3);
+		}
+	}
+
+	@Test
+	void readsInANearlyFullHeapCauseNoFullCollection() throws Exception {
+		List<String> options = new ArrayList<>(List.of(JvmOptionsTests.documentedLine("G1GC").split(" ")));
+		options.add("-Xlog:gc");
+		try (LocalGroup group = new LocalGroup(StarterPrograms.deployed(CrowdedApplication.class, options), "full-heap",
+				LocalGroup.MEMBERS, "--vr.storage.mode=memory", "--management.endpoints.web.exposure.include=vr");
+				GroupDriver driver = new GroupDriver(group)) {
+			driver.awaitAllNormal();
+			fill(driver.awaitPrimary(), 40);
+			int primary = driver.awaitPrimary();
+			get(primary, "/do/ballast");
+			driver.awaitAllNormal();
+			JsonNode view = GroupDriver.describe(primary, "").required("view");
+			int logged = group.process(primary).readLog().length();
+			assertThat(timed(primary, "/do/some").status()).isEqualTo(200);
+			assertThat(timed(primary, "/do/sum").status()).isEqualTo(200);
+			assertThat(timed(primary, "/do/read").body()).contains("pages");
+			assertThat(timed(primary, "/do/some").status()).isEqualTo(200);
+			assertThat(timed(primary, "/do/sum").status()).isEqualTo(200);
+			assertThat(group.process(primary).readLog().substring(logged)).doesNotContain("System.gc()");
+			assertThat(GroupDriver.describe(primary, "").required("view")).isEqualTo(view);
+		}
+	}
+
+	@Test
+	void optionOfABuildpackFailsTheStartUntilItIsSwitchedOff() throws Exception {
+		Program program = StarterPrograms.deployed(CrowdedApplication.class, List.of("-Xmx256m"));
+		String tool = "-XX:-ExitOnOutOfMemoryError -XX:+ExitOnOutOfMemoryError";
+		Program remedied = program
+			.with(Map.of("JAVA_TOOL_OPTIONS", tool, "_JAVA_OPTIONS", "-XX:-ExitOnOutOfMemoryError"));
+		try (LocalGroup group = new LocalGroup(remedied, "buildpack", LocalGroup.MEMBERS, "--vr.storage.mode=memory",
+				"--management.endpoints.web.exposure.include=vr"); GroupDriver driver = new GroupDriver(group)) {
+			driver.awaitAllNormal();
+			assertThat(group.process(0).readLog()).contains("counts as deployed").doesNotContain("oversized command");
+			group.process(0).kill();
+			group.restart(0, program.with(Map.of("JAVA_TOOL_OPTIONS", tool)));
+			assertThat(group.process(0).awaitExit(GroupDriver.TIMEOUT)).isOne();
+			assertThat(group.process(0).readLog()).contains("then loses its state");
+		}
+	}
+
+	private static void fill(int replica, int megabytes) throws Exception {
+		while (GroupDriver.describe(replica, "")
+			.at("/state/areas/application/sizeBytes")
+			.asLong() < (long) megabytes << 20) {
+			IntStream.range(0, 10).forEach((_) -> get(replica, "/do/add"));
 		}
 	}
 

@@ -77,6 +77,11 @@ class CrowdedApplication {
 			return this.orders.values().toList();
 		}
 
+		/** Return about 2 MB. */
+		List<Order> some() {
+			return this.orders.values().limit(3000).toList();
+		}
+
 		@ReplicatedQuery("orders.page")
 		CursorPage<Order> page() {
 			return this.orders.range(null, null).page(null, Integer.MAX_VALUE);
@@ -140,6 +145,9 @@ class CrowdedApplication {
 				case "page" -> this.orders.page();
 				case "lines" -> this.orders.countLines();
 				case "read" -> this.vr.read(this.orders::all);
+				case "some" -> this.vr.read(this.orders::some);
+				case "sum" -> this.vr.read(this.orders::total);
+				case "ballast" -> fillHeap();
 				case "allocate" -> this.vr.execute(new Allocate());
 				case "allocate-later" -> this.orders.allocateLater();
 				default -> {
@@ -149,6 +157,16 @@ class CrowdedApplication {
 				}
 			}
 			return "";
+		}
+
+		/** Make 81 % of the heap live. */
+		private void fillHeap() {
+			System.gc();
+			Runtime jvm = Runtime.getRuntime();
+			long bytes = jvm.maxMemory() / 100 * 81 - (jvm.totalMemory() - jvm.freeMemory());
+			for (; bytes > 0; bytes -= 1040) {
+				this.leaked.add(new byte[1000]);
+			}
 		}
 
 		@GetMapping("/total")
