@@ -54,8 +54,8 @@ public @interface ReplicatedEventListener {
 	 * The ID under which pending events are stored for this method with
 	 * {@link Delivery#ONE_INSTANCE} delivery. It must be the same in all releases. A
 	 * release that has no listener with this ID retains the pending events.
-	 * @return the ID, at most 200 characters long; defaults to the simple class name and
-	 * the method name, such as {@code Mailer.send}
+	 * @return the ID, at most 200 characters long. With that delivery, the application
+	 * fails to start without one
 	 */
 	String id() default "";
 

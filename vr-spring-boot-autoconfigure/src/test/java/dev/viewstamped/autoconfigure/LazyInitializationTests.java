@@ -126,7 +126,7 @@ class LazyInitializationTests {
 	static class OutboxMailer extends PlainMailer {
 
 		@Override
-		@ReplicatedEventListener(delivery = Delivery.ONE_INSTANCE)
+		@ReplicatedEventListener(delivery = Delivery.ONE_INSTANCE, id = "OutboxMailer.on")
 		public void on(Placed event) {
 			super.on(event);
 		}

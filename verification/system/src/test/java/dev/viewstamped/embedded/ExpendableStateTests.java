@@ -85,7 +85,7 @@ class ExpendableStateTests {
 
 	static class Mailer {
 
-		@ReplicatedEventListener(delivery = Delivery.ONE_INSTANCE)
+		@ReplicatedEventListener(delivery = Delivery.ONE_INSTANCE, id = "Mailer.on")
 		void on(Greeted event) {
 		}
 

@@ -145,7 +145,7 @@ class FullStateTests {
 			return this.documents.size();
 		}
 
-		@ReplicatedEventListener(delivery = Delivery.ONE_INSTANCE)
+		@ReplicatedEventListener(delivery = Delivery.ONE_INSTANCE, id = "Archive.announce")
 		void announce(Removed event) {
 			this.announced.add(event.key());
 		}

@@ -495,7 +495,7 @@ class GrowingApplicationTests {
 
 		final Queue<String> sent = new ConcurrentLinkedQueue<>();
 
-		@ReplicatedEventListener(delivery = Delivery.ONE_INSTANCE, maxAttempts = 1)
+		@ReplicatedEventListener(delivery = Delivery.ONE_INSTANCE, id = "Mailer.send", maxAttempts = 1)
 		void send(Stocked event, EventContext context) {
 			Assert.state(!event.item().startsWith(UNDELIVERABLE), "No such address");
 			this.sent.add("%s in %s at %s".formatted(event.item(), context.group(), context.opNumber()));

@@ -148,7 +148,7 @@ class LedgerApplication {
 
 		final List<String> sent = new CopyOnWriteArrayList<>();
 
-		@ReplicatedEventListener(delivery = Delivery.ONE_INSTANCE)
+		@ReplicatedEventListener(delivery = Delivery.ONE_INSTANCE, id = "Receipts.send")
 		void send(Deposited event) {
 			this.sent.add(event.account());
 		}

@@ -356,7 +356,7 @@ class ReplicaGroupTests {
 			this.expired.add(event.item());
 		}
 
-		@ReplicatedEventListener(delivery = Delivery.ONE_INSTANCE)
+		@ReplicatedEventListener(delivery = Delivery.ONE_INSTANCE, id = "Shop.onOneInstance")
 		void onOneInstance(Expired event) {
 			this.refunded.add(event.item());
 		}

@@ -126,6 +126,12 @@ final class ListenerMethod {
 			throw invalid("its 'concurrency' is " + concurrency(),
 					"Use 1 to %s, and name an 'orderingKey' for more than 1".formatted(MAX_CONCURRENCY));
 		}
+		if (isForOneInstance() && id().isEmpty()) {
+			throw invalid("it has no 'id', under which ONE_INSTANCE delivery stores its pending events",
+					("Add id = \"%s.%s\" to the annotation, and keep it when you rename the class or the method. "
+							+ "Any events that are already pending have that ID")
+						.formatted(this.method.owner().type().getSimpleName(), this.method.method().getName()));
+		}
 		if (id().length() > MAX_ID_LENGTH) {
 			throw invalid(
 					"its ID has %s characters, but at most %s are allowed".formatted(id().length(), MAX_ID_LENGTH),
@@ -170,8 +176,7 @@ final class ListenerMethod {
 	}
 
 	String id() {
-		return !this.annotation.id().isEmpty() ? this.annotation.id()
-				: this.method.owner().type().getSimpleName() + "." + this.method.method().getName();
+		return this.annotation.id();
 	}
 
 	ResolvableType type() {

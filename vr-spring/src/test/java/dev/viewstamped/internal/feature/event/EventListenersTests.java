@@ -194,6 +194,7 @@ class EventListenersTests {
 					WrongMap       | There is no replicated map named 'stok'. Use one of the maps that beans have declared: [stock,
 					WrongTypes     | The changes of 'stock' are not assignable to dev.viewstamped.MapChange<java.lang.String, java.lang.String>
 					ChangeOnce     | is only available for events that a command publishes. Call CommandContext.publish
+					WithoutId      | Add id = "WithoutId.on" to the annotation, and keep it
 					NoAttempts     | its 'maxAttempts' is 0
 					NoRetries      | only ONE_INSTANCE delivery is retried
 					AsyncMethod    | it is annotated with @Async, so the call would return before the work is done
@@ -281,6 +282,14 @@ class EventListenersTests {
 
 	static class Mailer {
 
+		@ReplicatedEventListener(delivery = Delivery.ONE_INSTANCE, id = "Mailer.on")
+		void on(Ordered event) {
+		}
+
+	}
+
+	static class WithoutId {
+
 		@ReplicatedEventListener(delivery = Delivery.ONE_INSTANCE)
 		void on(Ordered event) {
 		}
@@ -289,7 +298,7 @@ class EventListenersTests {
 
 	static class NoAttempts {
 
-		@ReplicatedEventListener(delivery = Delivery.ONE_INSTANCE, maxAttempts = 0)
+		@ReplicatedEventListener(delivery = Delivery.ONE_INSTANCE, id = "NoAttempts.on", maxAttempts = 0)
 		void on(Ordered event) {
 		}
 
@@ -338,7 +347,7 @@ class EventListenersTests {
 	static class AsyncMethod {
 
 		@Async
-		@ReplicatedEventListener(delivery = Delivery.ONE_INSTANCE)
+		@ReplicatedEventListener(delivery = Delivery.ONE_INSTANCE, id = "AsyncMethod.on")
 		void on(String event) {
 		}
 

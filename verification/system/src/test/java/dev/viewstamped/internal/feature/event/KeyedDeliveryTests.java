@@ -296,7 +296,8 @@ class KeyedDeliveryTests {
 
 	static class Keyed {
 
-		@ReplicatedEventListener(delivery = Delivery.ONE_INSTANCE, orderingKey = "tenant", concurrency = 4)
+		@ReplicatedEventListener(delivery = Delivery.ONE_INSTANCE, id = "Keyed.on", orderingKey = "tenant",
+				concurrency = 4)
 		void on(Posted event) {
 			receiver.accept(event);
 			RECEIVED.add(event);
@@ -306,7 +307,7 @@ class KeyedDeliveryTests {
 
 	static class Serial {
 
-		@ReplicatedEventListener(delivery = Delivery.ONE_INSTANCE, orderingKey = "tenant")
+		@ReplicatedEventListener(delivery = Delivery.ONE_INSTANCE, id = "Serial.on", orderingKey = "tenant")
 		void on(Posted event) {
 			receiver.accept(event);
 			FAILURES_BEFORE.set(FAILURES.get());
@@ -317,7 +318,8 @@ class KeyedDeliveryTests {
 
 	static class Parking {
 
-		@ReplicatedEventListener(delivery = Delivery.ONE_INSTANCE, orderingKey = "tenant", maxAttempts = 2)
+		@ReplicatedEventListener(delivery = Delivery.ONE_INSTANCE, id = "Parking.on", orderingKey = "tenant",
+				maxAttempts = 2)
 		void on(Posted event) {
 			receiver.accept(event);
 			RECEIVED.add(event);
@@ -327,7 +329,7 @@ class KeyedDeliveryTests {
 
 	static class Misspelled {
 
-		@ReplicatedEventListener(delivery = Delivery.ONE_INSTANCE, orderingKey = "tennant")
+		@ReplicatedEventListener(delivery = Delivery.ONE_INSTANCE, id = "Misspelled.on", orderingKey = "tennant")
 		void on(Posted event) {
 		}
 
@@ -335,7 +337,7 @@ class KeyedDeliveryTests {
 
 	static class Unkeyed {
 
-		@ReplicatedEventListener(delivery = Delivery.ONE_INSTANCE, concurrency = 2)
+		@ReplicatedEventListener(delivery = Delivery.ONE_INSTANCE, id = "Unkeyed.on", concurrency = 2)
 		void on(Posted event) {
 		}
 
@@ -343,7 +345,7 @@ class KeyedDeliveryTests {
 
 	static class Incomparable {
 
-		@ReplicatedEventListener(delivery = Delivery.ONE_INSTANCE, orderingKey = "signature")
+		@ReplicatedEventListener(delivery = Delivery.ONE_INSTANCE, id = "Incomparable.on", orderingKey = "signature")
 		void on(Signed event) {
 		}
 

@@ -122,7 +122,7 @@ class NamesTests {
 			this.everyInstance.add("audited " + event);
 		}
 
-		@ReplicatedEventListener(delivery = Delivery.ONE_INSTANCE)
+		@ReplicatedEventListener(delivery = Delivery.ONE_INSTANCE, id = "Listeners.deliver")
 		void deliver(Audited event) {
 			this.outbox.add(event);
 		}

@@ -150,7 +150,7 @@ class PlannedStopTests {
 			command.states().forEach((state) -> context.publish(new OrderChanged(state)));
 		}
 
-		@ReplicatedEventListener(delivery = Delivery.ONE_INSTANCE)
+		@ReplicatedEventListener(delivery = Delivery.ONE_INSTANCE, id = "Application.on")
 		void on(OrderChanged event) throws InterruptedException {
 			calls.add("begin " + event.state());
 			if (event.state().equals("paid")) {

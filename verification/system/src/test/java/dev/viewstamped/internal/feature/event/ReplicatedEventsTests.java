@@ -203,7 +203,7 @@ class ReplicatedEventsTests {
 
 		static final Map<UUID, String> mails = new ConcurrentHashMap<>();
 
-		@ReplicatedEventListener(delivery = Delivery.ONE_INSTANCE)
+		@ReplicatedEventListener(delivery = Delivery.ONE_INSTANCE, id = "Mailer.send")
 		void send(Taken event, EventContext context) {
 			mails.put(context.id(), event.item());
 		}

@@ -163,7 +163,7 @@ public class ReplicatedApi {
 			this.jobs.heard(change.after());
 		}
 
-		@ReplicatedEventListener(delivery = Delivery.ONE_INSTANCE)
+		@ReplicatedEventListener(delivery = Delivery.ONE_INSTANCE, id = "Listeners.deliver")
 		void deliver(Enqueued event) {
 			this.jobs.heard(event.id());
 		}
