@@ -69,14 +69,18 @@ public interface CommandContext extends CallerContext {
 	 * clock, and typically fires within milliseconds of it. The command's result is
 	 * discarded.
 	 * <p>
+	 * A timer for a time in the past is due at once, and takes its place in that order,
+	 * so a series of timers catches up before later ones fire. Times before 1970 count as
+	 * 1970. If a timer schedules another for its own due time or an earlier one, the new
+	 * timer is due just as far after it, but no later than now.
+	 * <p>
 	 * If the handler of the scheduled command throws an exception or times out, its
 	 * changes are discarded and the primary logs a warning. The timer is retried as
 	 * {@link ReplicatedCommand#timerAttempts()} allows, and then parked for an operator.
 	 * Later timers do not wait for it. If the primary runs a release that has no handler
 	 * for the command, or cannot deserialize it, the timer remains pending without
 	 * delaying other timers.
-	 * @param when the time at which to execute the command, rounded up to microseconds; a
-	 * time in the past means as soon as possible
+	 * @param when the time at which to execute the command, rounded up to microseconds
 	 * @param command the command, which is serialized during this call
 	 * @return the timer's ID, for use with {@link #cancel}
 	 * @throws IllegalArgumentException if this application has no handler for the

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.LongConsumer;
 
 import dev.viewstamped.CommandRejectedException;
@@ -105,6 +106,9 @@ final class TimerSelector {
 
 	private final WaitingTimers waiting = new WaitingTimers();
 
+	/** The first timer that was scheduled for a past time since the latest search. */
+	private final AtomicReference<@Nullable UUID> overdue = new AtomicReference<>();
+
 	/** When the scan for due timers last restarted from the head of the queue. */
 	private long rewoundNanos;
 
@@ -136,6 +140,10 @@ final class TimerSelector {
 		this.viewStartNanos = Math.min(this.viewStartNanos, nowNanos);
 		if (nowNanos >= this.stallCheckNanos) {
 			checkStall();
+		}
+		UUID added = this.overdue.getAndSet(null);
+		if (added != null) {
+			resumeAt(added);
 		}
 		Tree queue = this.service.headTree(this.timers.name());
 		if (nowNanos >= this.rescanNanos && isPassComplete(queue)) {
@@ -349,6 +357,14 @@ final class TimerSelector {
 		if (this.waiting.firstReady() != null) {
 			this.onNextChanged.run();
 		}
+	}
+
+	/**
+	 * Make the next search find a new timer that may precede skipped ones, even if its
+	 * entry has not been applied by then. May be called on any thread.
+	 */
+	void onOverdue(UUID timer) {
+		this.overdue.updateAndGet((first) -> (first == null || timer.compareTo(first) < 0) ? timer : first);
 	}
 
 	private void resumeAt(UUID position) {

@@ -1,5 +1,6 @@
 package dev.viewstamped.internal.feature.timer;
 
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
@@ -130,9 +131,29 @@ public final class Timers implements CommandScheduler {
 
 	@Override
 	public UUID schedule(CallContext context, int number, Instant when, Command<?> command) {
-		Instant now = context.time();
-		return this.queue.schedule(when.isAfter(now) ? when : now, context.offsetOpNumber(), number, command,
-				context.cause());
+		boolean overdue = when.isBefore(context.time());
+		UUID timer = this.queue.schedule(overdue ? overdueTime(when, context) : when, context.offsetOpNumber(), number,
+				command, context.cause());
+		if (overdue) {
+			this.selector.onOverdue(timer);
+		}
+		return timer;
+	}
+
+	/**
+	 * Return when a timer for a past time is due. It keeps that time, so that a series
+	 * catches up in order. A timer can only schedule behind itself, though. A time before
+	 * its own is mirrored, so the distance doubles with each run of a series that does
+	 * not advance, until other timers get their turn.
+	 */
+	private static Instant overdueTime(Instant when, CallContext context) {
+		Instant due = when.isBefore(Instant.EPOCH) ? Instant.EPOCH : when;
+		Instant running = context.isScheduled() ? TimerQueue.due(context.uniqueId()) : null;
+		if (running == null || due.isAfter(running)) {
+			return due;
+		}
+		Instant mirrored = running.plus(Duration.between(due, running)).plusNanos(1);
+		return mirrored.isBefore(context.time()) ? mirrored : context.time();
 	}
 
 	@Override

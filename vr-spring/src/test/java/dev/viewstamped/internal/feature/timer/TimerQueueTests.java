@@ -205,12 +205,12 @@ class TimerQueueTests {
 			this.group.execute(new Note("quick"));
 		}
 		runTimers(1);
-		schedule(0, new Note("before"));
+		schedule(42, new Note("before"));
 		assertThat(timerAt(43).work()).isNull();
 		this.group.makePrimary(0);
 		assertThat(timerAt(43).work()).isNotNull();
 		runTimers(1);
-		schedule(0, new Note("since"));
+		schedule(44, new Note("since"));
 		assertThat(timerAt(45).work()).isNull();
 	}
 
