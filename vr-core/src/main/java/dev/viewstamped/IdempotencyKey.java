@@ -20,8 +20,10 @@ import java.lang.annotation.Target;
  * <p>
  * The key must be a {@code String} or a {@code UUID}. If it is declared as
  * {@code @Nullable}, {@code null} means that the call has no key. It also applies when
- * another handler calls the method through its proxy, unless it is the running command's
- * own key. It is an ordinary argument when the command runs as a timer.
+ * another handler calls the method through its proxy. A command may pass its own key to
+ * the same method several times, as a batch does for its items. All of these calls then
+ * run, and the first is remembered. The key is an ordinary argument when the command runs
+ * as a timer.
  * <p>
  * In each of the following cases, the handler has not run:
  * <ul>

@@ -33,7 +33,7 @@ class NestedKeyTests {
 		.withUserConfiguration(Payments.class, Refunds.class, Checkout.class);
 
 	@Test
-	void innerKeyIsHonoredUnlessItIsTheOuterOneOrATimerRunsIt() {
+	void innerKeyIsHonoredUnlessItIsPassedOnAgainOrATimerRunsIt() {
 		this.runner.run((context) -> {
 			Checkout checkout = context.getBean(Checkout.class);
 			Payments payments = context.getBean(Payments.class);
@@ -54,6 +54,25 @@ class NestedKeyTests {
 
 			checkout.buyLater("a");
 			Awaitility.await().until(() -> payments.total() == 25);
+		});
+	}
+
+	@Test
+	void innerKeyThatEqualsTheOuterOneIsRemembered() {
+		this.runner.run((context) -> {
+			Checkout checkout = context.getBean(Checkout.class);
+			Payments payments = context.getBean(Payments.class);
+			checkout.batch("17", List.of("16", "17", "18"));
+			assertThat(payments.pay("17", 5)).as("a retry of an item").isEqualTo(10);
+			assertThat(payments.total()).isEqualTo(15);
+
+			payments.pay("20", 5);
+			checkout.batch("20", List.of("20", "20", "21"));
+			assertThat(payments.total()).as("an item that was paid before").isEqualTo(25);
+
+			checkout.batch("30", List.of("30", "31", "30", "31"));
+			assertThat(payments.total()).as("only the own key is passed on again").isEqualTo(40);
+			assertThat(payments.pay("30", 5)).isEqualTo(30);
 		});
 	}
 
@@ -181,6 +200,11 @@ class NestedKeyTests {
 		long buyTwice(@IdempotencyKey String key) {
 			this.payments.pay(key, 5);
 			return this.payments.pay(key, 5);
+		}
+
+		@ReplicatedCommand("batch")
+		void batch(@IdempotencyKey String key, List<String> items) {
+			items.forEach((item) -> this.payments.pay(item, 5));
 		}
 
 		@ReplicatedCommand("refund")

@@ -6,10 +6,12 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicLong;
@@ -112,8 +114,9 @@ public final class IdempotencyStore implements Deduplicator {
 			checkNoKeyIsIgnored(handler, context);
 			return invoke(handler, message, context);
 		}
-		context.runningKeys().add(key);
-		return once(handler.signature(), message, key, retentionOf(declaration, context.envelope()),
+		KeyedCall keyed = new KeyedCall(handler.name(), key, new HashSet<>());
+		context.keyedCalls().add(keyed);
+		return once(handler.signature(), message, keyed, retentionOf(declaration, context.envelope()),
 				context.work().scope().footprint().first(), context, (id) -> {
 					context.identifyBy(id);
 					return invoke(handler, message, context);
@@ -125,14 +128,15 @@ public final class IdempotencyStore implements Deduplicator {
 			CallableOp<@Nullable Object, Throwable> call) throws Throwable {
 		KeyDeclaration declaration = Objects.requireNonNull(inner.type().key());
 		String key = (declaration.accessor().apply(message) != null) ? declaration.keyIn(inner.name(), message) : null;
-		if (key == null || !context.runningKeys().add(key)) {
+		KeyedCall keyed = (key != null) ? begin(inner.name(), key, context.keyedCalls()) : null;
+		if (keyed == null) {
 			return call.call();
 		}
 		Footprint own = inner.type().partitions().footprintOf(inner.name(), message);
 		Partition owner = (own.partitions().isEmpty() ? context.work().scope().footprint() : own).first();
 		List<@Nullable Object> returned = new ArrayList<>(1);
 		try {
-			byte[] reply = once(inner, message, key, orDefault(declaration.retention()), owner, context, (_) -> {
+			byte[] reply = once(inner, message, keyed, orDefault(declaration.retention()), owner, context, (_) -> {
 				returned.add(call.call());
 				return this.mapper.encodeResult(inner.type(), inner.toResult(returned.getFirst()));
 			}, () -> {
@@ -140,8 +144,27 @@ public final class IdempotencyStore implements Deduplicator {
 			return returned.isEmpty() ? replay(inner, reply) : returned.getFirst();
 		}
 		finally {
-			context.runningKeys().remove(key);
+			context.keyedCalls().removeLast();
 		}
+	}
+
+	/**
+	 * Add a call to the running ones.
+	 * @return the call, or {@code null} if it is already running, as is the outermost one
+	 * when it passes its own proxy
+	 */
+	private static @Nullable KeyedCall begin(String command, String key, List<KeyedCall> running) {
+		Set<UUID> remembered = new HashSet<>();
+		for (KeyedCall outer : running) {
+			if (outer.key().equals(key)) {
+				if (outer.command().equals(command)) {
+					return null;
+				}
+				remembered = outer.remembered();
+			}
+		}
+		running.add(new KeyedCall(command, key, remembered));
+		return running.getLast();
 	}
 
 	private @Nullable Object replay(HandlerSignature inner, byte[] reply) {
@@ -156,16 +179,20 @@ public final class IdempotencyStore implements Deduplicator {
 	}
 
 	/** Return the remembered reply to a call, or else make the call and remember it. */
-	private byte[] once(HandlerSignature handler, Object message, String key, Duration retention,
+	private byte[] once(HandlerSignature handler, Object message, KeyedCall keyed, Duration retention,
 			@Nullable Partition owner, CallContext context, FirstCall firstCall, Runnable onReplay) throws Throwable {
 		UnitOfWork work = context.work();
-		UUID id = idOf(handler.name(), key, Objects.requireNonNull(handler.type().key()), context, owner);
+		UUID id = idOf(handler.name(), keyed.key(), Objects.requireNonNull(handler.type().key()), context, owner);
 		StateView view = (owner != null) ? work.scope().viewOf(owner, PARTITIONED_MAP, work) : work;
 		RememberedCall first = this.calls.handlers()
 			.read(view,
 					() -> Optional.ofNullable((owner != null) ? this.partitionedCalls.get(new PartitionedId(owner, id))
 							: this.calls.get(id)))
 			.orElse(null);
+		if (first != null && keyed.remembered().contains(id)) {
+			// A batch passes its own key to another item
+			return firstCall.make(id);
+		}
 		if (first != null) {
 			checkArguments(first, handler, message);
 			onReplay.run();
@@ -176,6 +203,7 @@ public final class IdempotencyStore implements Deduplicator {
 		// Compute the fingerprint first, because the handler may modify its arguments
 		byte[] fingerprint = this.fingerprints.of(handler.type().message(), message);
 		byte[] reply = firstCall.make(id);
+		keyed.remembered().add(id);
 		RememberedCall call = new RememberedCall(fingerprint, reply);
 		return this.calls.handlers().read(view, () -> {
 			if (owner != null) {

@@ -2,10 +2,10 @@ package dev.viewstamped.internal.handler.execution;
 
 import java.lang.ScopedValue.CallableOp;
 import java.time.Instant;
-import java.util.HashSet;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.UUID;
 import java.util.function.Consumer;
 
@@ -62,7 +62,7 @@ public final class CallContext implements InternalCommandContext, JobContext {
 	/** The ID derived from the call's idempotency key, if it has one. */
 	private @Nullable UUID keyedId;
 
-	private @Nullable Set<String> runningKeys;
+	private @Nullable List<Deduplicator.KeyedCall> keyedCalls;
 
 	private boolean replayed;
 
@@ -246,12 +246,12 @@ public final class CallContext implements InternalCommandContext, JobContext {
 		return this.replayed;
 	}
 
-	/** Return the idempotency keys of the calls that are running in this command. */
-	public Set<String> runningKeys() {
-		if (this.runningKeys == null) {
-			this.runningKeys = new HashSet<>();
+	/** Return the calls with a key that are running in this command, outermost first. */
+	public List<Deduplicator.KeyedCall> keyedCalls() {
+		if (this.keyedCalls == null) {
+			this.keyedCalls = new ArrayList<>(2);
 		}
-		return this.runningKeys;
+		return this.keyedCalls;
 	}
 
 	/**
