@@ -50,6 +50,10 @@ public final class HeldEntries {
 		this.maxBytes = newMaxBytes;
 	}
 
+	long entries() {
+		return this.entries;
+	}
+
 	/**
 	 * Count an entry.
 	 * @param encodedBytes the size of its key, and of the values that it keeps as bytes

@@ -92,6 +92,7 @@ final class ManagedMap<V> {
 
 	void read(byte[] key, ManagedValue<V> value) {
 		this.values.put(key, value);
+		this.view.shared().hold(value.value());
 		accessed(key, value);
 	}
 
@@ -115,6 +116,7 @@ final class ManagedMap<V> {
 		if (!entry.isSet()) {
 			this.view.held().addValue(value, this.map.valueCodec(), entry.wasRead());
 		}
+		this.view.shared().put(this.map, key, entry, value);
 		entry.set(value, origin);
 		this.size++;
 		this.emptyRanges.added(key);
@@ -122,7 +124,9 @@ final class ManagedMap<V> {
 	}
 
 	void remove(byte[] key) {
-		detach(key, () -> this.stored.contains(key) ? NOT_COPIED : null).remove();
+		ManagedValue<V> entry = detach(key, () -> this.stored.contains(key) ? NOT_COPIED : null);
+		this.view.shared().release(entry);
+		entry.remove();
 	}
 
 	/**

@@ -38,6 +38,8 @@ public final class UnitOfWork extends StateView {
 
 	private final HeldEntries held = new HeldEntries();
 
+	private final SharedValues shared = new SharedValues(this);
+
 	private @Nullable PendingTrees trees;
 
 	private @Nullable MigrationsOfWrites migrationsOfWrites;
@@ -151,12 +153,17 @@ public final class UnitOfWork extends StateView {
 		return call().held;
 	}
 
+	SharedValues shared() {
+		return call().shared;
+	}
+
 	/**
 	 * Discard everything that the command has read and changed.
 	 */
 	public void clear() {
 		this.maps.clear();
 		this.held.clear();
+		this.shared.clear();
 		this.origins = null;
 		this.trees = null;
 		this.remotes.forEach(UnitOfWork::clear);
@@ -188,12 +195,21 @@ public final class UnitOfWork extends StateView {
 		return this.maps;
 	}
 
+	List<ManagedMap<?>> mapsInAllGroups() {
+		return this.remotes.isEmpty() ? this.maps
+				: Stream.concat(this.maps.stream(), this.remotes.stream().flatMap((remote) -> remote.maps.stream()))
+					.toList();
+	}
+
 	/**
 	 * Migrate the values written to keys that a background migration has already passed.
 	 * Must be called on the handler's thread, after the handler has returned.
 	 */
 	public void migrateWrites() {
 		if (this.migrationsOfWrites != null && !this.readOnly) {
+			// What a migration changes in a shared value is not the handler's mistake
+			this.shared.check();
+			this.shared.clear();
 			this.migrationsOfWrites.run();
 		}
 	}
@@ -216,6 +232,7 @@ public final class UnitOfWork extends StateView {
 	 * Add the command's changes to the write set. May be called more than once.
 	 * @throws LossyValueException if a value would not survive a JSON round trip
 	 * @throws UniqueIndexViolationException if the changes violate a unique index
+	 * @throws IllegalStateException if an object has changed under several keys
 	 */
 	public void addTo(WriteSetWriter record) {
 		if (this.readOnly) {
@@ -226,6 +243,7 @@ public final class UnitOfWork extends StateView {
 		this.trees = (direct != null) ? direct.copy() : null;
 		try {
 			held().temporarily(() -> this.maps.forEach((map) -> map.addTo(record, this::trees)));
+			shared().check();
 			if (this.trees != null) {
 				this.trees.addTo(record);
 			}
