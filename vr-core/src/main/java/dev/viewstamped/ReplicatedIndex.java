@@ -84,10 +84,13 @@ public interface ReplicatedIndex<I, K, V> {
 	}
 
 	/**
-	 * Select the entries whose indexed value is within the given bounds.
+	 * Select the entries whose indexed value is within the given bounds. A {@code null}
+	 * component sorts first.
 	 * @param fromInclusive the lower bound, or {@code null} for none
 	 * @param toExclusive the upper bound, or {@code null} for none
 	 * @return the range, ordered by indexed value
+	 * @throws IllegalArgumentException if the bounds are reversed only because a
+	 * component of the upper one is {@code null}
 	 */
 	EntryRange<K, V> range(@Nullable I fromInclusive, @Nullable I toExclusive);
 

@@ -25,6 +25,10 @@ import org.jspecify.annotations.Nullable;
  * further call to {@code put}. If the handler throws an exception, all changes are
  * discarded. Modifying a value within a query has no effect on the map.
  * <p>
+ * If a command leaves one object under two keys, in any maps, and has modified it since
+ * it came under the second, the command fails with an {@link IllegalStateException}. Put
+ * a copy instead.
+ * <p>
  * Declare a map's indexes, time to live and migrations during bean creation, directly
  * after creating the map. Those methods throw {@link IllegalStateException} once the
  * replica has started.
@@ -206,10 +210,13 @@ public interface ReplicatedMap<K, V> {
 	}
 
 	/**
-	 * Select the entries whose key is within the given bounds.
+	 * Select the entries whose key is within the given bounds. A {@code BigDecimal} in a
+	 * bound compares by number, whatever its scale. A {@code null} component sorts first.
 	 * @param fromInclusive the lower bound, or {@code null} for none
 	 * @param toExclusive the upper bound, or {@code null} for none
 	 * @return the range, ordered by key
+	 * @throws IllegalArgumentException if the bounds are reversed only because a
+	 * component of the upper one is {@code null}
 	 */
 	EntryRange<K, V> range(@Nullable K fromInclusive, @Nullable K toExclusive);
 

@@ -39,9 +39,9 @@ final class EntryScan<V> {
 	}
 
 	/**
-	 * Skip the entries whose encoded key does not match.
+	 * Skip the entries whose encoded key does not match, if there is a test.
 	 */
-	EntryScan<V> filter(Predicate<byte[]> matches) {
+	EntryScan<V> filter(@Nullable Predicate<byte[]> matches) {
 		this.filter = matches;
 		return this;
 	}

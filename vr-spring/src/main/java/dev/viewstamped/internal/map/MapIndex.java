@@ -167,8 +167,12 @@ public final class MapIndex<I, K, V> implements ReplicatedIndex<I, K, V> {
 
 	@Override
 	public EntryRange<K, V> range(@Nullable I fromInclusive, @Nullable I toExclusive) {
-		return select(IndexTree.between((fromInclusive != null) ? encode(fromInclusive) : KeyRange.MIN_KEY,
-				(toExclusive != null) ? encode(toExclusive) : null));
+		byte[] from = (fromInclusive != null) ? encode(fromInclusive) : KeyRange.MIN_KEY;
+		byte[] to = (toExclusive != null) ? encode(toExclusive) : null;
+		if (to != null && Arrays.compareUnsigned(from, to) > 0) {
+			this.codec.checkOrder(fromInclusive, toExclusive);
+		}
+		return select(IndexTree.between(from, to));
 	}
 
 	@Override

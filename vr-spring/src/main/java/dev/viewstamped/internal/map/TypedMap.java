@@ -16,6 +16,7 @@ import dev.viewstamped.EntryRange;
 import dev.viewstamped.ReplicatedIndex;
 import dev.viewstamped.ReplicatedMap;
 import dev.viewstamped.internal.json.ValueCodec;
+import dev.viewstamped.internal.map.key.KeyBounds;
 import dev.viewstamped.internal.map.key.KeyCodec;
 import dev.viewstamped.internal.map.key.KeyRange;
 import dev.viewstamped.internal.map.key.Partition;
@@ -264,32 +265,32 @@ public sealed class TypedMap<K, V> implements ReplicatedMap<K, V> permits TypedP
 
 	@Override
 	public @Nullable V get(K key) {
-		byte[] encoded = encode("key", key);
+		byte[] encoded = encode(key);
 		return forReading(key, encoded).get(this, encoded);
 	}
 
 	@Override
 	public boolean containsKey(K key) {
-		byte[] encoded = encode("key", key);
+		byte[] encoded = encode(key);
 		return forReading(key, encoded).contains(this, encoded);
 	}
 
 	@Override
 	public void put(K key, V value) {
-		byte[] encoded = encode("key", key);
+		byte[] encoded = encode(key);
 		forWriting(key, encoded).put(this, encoded, requireValue(value), this.defaultTimeToLive);
 	}
 
 	@Override
 	public void put(K key, V value, Duration timeToLive) {
-		byte[] encoded = encode("key", key);
+		byte[] encoded = encode(key);
 		forWriting(key, encoded).put(this, encoded, requireValue(value), requirePositive(timeToLive));
 	}
 
 	@Override
 	public void putUntil(K key, V value, @Nullable Instant expiry) {
 		requireValue(value);
-		byte[] encoded = encode("key", key);
+		byte[] encoded = encode(key);
 		UnitOfWork work = forWriting(key, encoded);
 		Duration remaining = (expiry != null) ? Duration.between(Instant.ofEpochSecond(0, work.timeNanos()), expiry)
 				: null;
@@ -303,7 +304,7 @@ public sealed class TypedMap<K, V> implements ReplicatedMap<K, V> permits TypedP
 
 	@Override
 	public @Nullable Instant expiresAt(K key) {
-		byte[] encoded = encode("key", key);
+		byte[] encoded = encode(key);
 		StateView view = forReading(key, encoded);
 		long nanos = view.contains(this, encoded) ? view.expiryNanos(this, encoded) : ExpiryTimes.NEVER;
 		return (nanos != ExpiryTimes.NEVER) ? Instant.ofEpochSecond(0, nanos) : null;
@@ -312,7 +313,7 @@ public sealed class TypedMap<K, V> implements ReplicatedMap<K, V> permits TypedP
 	@Override
 	public @Nullable V putIfAbsent(K key, V value) {
 		requireValue(value);
-		byte[] encoded = encode("key", key);
+		byte[] encoded = encode(key);
 		V current = forWriting(key, encoded).get(this, encoded);
 		if (current == null) {
 			put(key, value);
@@ -322,7 +323,7 @@ public sealed class TypedMap<K, V> implements ReplicatedMap<K, V> permits TypedP
 
 	@Override
 	public @Nullable V compute(K key, BiFunction<? super K, ? super @Nullable V, ? extends @Nullable V> function) {
-		byte[] encoded = encode("key", key);
+		byte[] encoded = encode(key);
 		UnitOfWork work = forWriting(key, encoded);
 		V value = function.apply(key, work.get(this, encoded));
 		if (value == null) {
@@ -339,7 +340,7 @@ public sealed class TypedMap<K, V> implements ReplicatedMap<K, V> permits TypedP
 
 	@Override
 	public void remove(K key) {
-		byte[] encoded = encode("key", key);
+		byte[] encoded = encode(key);
 		forWriting(key, encoded).remove(this, encoded);
 	}
 
@@ -355,16 +356,24 @@ public sealed class TypedMap<K, V> implements ReplicatedMap<K, V> permits TypedP
 
 	@Override
 	public EntryRange<K, V> range(@Nullable K fromInclusive, @Nullable K toExclusive) {
-		return select(new KeyRange((fromInclusive != null) ? encode("fromInclusive", fromInclusive) : KeyRange.MIN_KEY,
-				(toExclusive != null) ? encode("toExclusive", toExclusive) : null, false));
+		KeyBounds bounds = bounds(fromInclusive, toExclusive);
+		return new SelectedRange<>(this, bounds.range(),
+				(view, range) -> view.scan(this, range).filter(bounds.filter()));
+	}
+
+	final KeyBounds bounds(@Nullable K fromInclusive, @Nullable K toExclusive) {
+		try {
+			return this.keyCodec.between(fromInclusive, toExclusive);
+		}
+		catch (IllegalArgumentException ex) {
+			throw new IllegalArgumentException("Invalid range of map '%s': %s".formatted(this.name, ex.getMessage()),
+					ex);
+		}
 	}
 
 	@Override
 	public EntryRange<K, V> startingWith(@Nullable Object... components) {
-		return select(KeyRange.startingWith(this.keyCodec.encodePrefix(components, false)));
-	}
-
-	private EntryRange<K, V> select(KeyRange keys) {
+		KeyRange keys = KeyRange.startingWith(this.keyCodec.encodePrefix(components, false));
 		return new SelectedRange<>(this, keys, (view, range) -> view.scan(this, range));
 	}
 
@@ -438,18 +447,14 @@ public sealed class TypedMap<K, V> implements ReplicatedMap<K, V> permits TypedP
 		return timeToLive;
 	}
 
-	private K requireKey(String parameter, K key) {
-		return Objects.requireNonNull(key, () -> "'%s' must not be null in map '%s'".formatted(parameter, this.name));
-	}
-
-	final byte[] encode(String parameter, K key) {
-		requireKey(parameter, key);
+	private byte[] encode(K key) {
+		Objects.requireNonNull(key, () -> "'key' must not be null in map '%s'".formatted(this.name));
 		try {
 			return this.keyCodec.encode(key);
 		}
 		catch (IllegalArgumentException ex) {
 			throw new IllegalArgumentException(
-					"'%s' cannot be a key of map '%s': %s".formatted(parameter, this.name, ex.getMessage()), ex);
+					"'key' cannot be a key of map '%s': %s".formatted(this.name, ex.getMessage()), ex);
 		}
 	}
 

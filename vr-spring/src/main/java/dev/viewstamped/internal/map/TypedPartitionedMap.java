@@ -6,11 +6,13 @@ import java.util.BitSet;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.BiFunction;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 import dev.viewstamped.EntryRange;
 import dev.viewstamped.PartitionedMap;
 import dev.viewstamped.internal.json.ValueCodec;
+import dev.viewstamped.internal.map.key.KeyBounds;
 import dev.viewstamped.internal.map.key.KeyCodec;
 import dev.viewstamped.internal.map.key.KeyRange;
 import dev.viewstamped.internal.map.key.Partition;
@@ -86,23 +88,22 @@ final class TypedPartitionedMap<K, V> extends TypedMap<K, V> implements Partitio
 
 	@Override
 	public Stream<Map.Entry<K, V>> partition(Object key) {
-		return within(key, KeyRange.startingWith(partitionOf(key).prefix())).entries();
+		return within(key, KeyRange.startingWith(partitionOf(key).prefix()), null).entries();
 	}
 
 	@Override
 	public EntryRange<K, V> range(@Nullable K fromInclusive, @Nullable K toExclusive) {
+		KeyBounds bounds = bounds(fromInclusive, toExclusive);
 		if (fromInclusive != null && toExclusive != null) {
-			KeyRange keys = new KeyRange(encode("fromInclusive", fromInclusive), encode("toExclusive", toExclusive),
-					false);
-			if (Partition.of(fromInclusive).equals(Partition.of(toExclusive))) {
-				return within(fromInclusive, keys);
+			Partition partition = partitionOf(fromInclusive);
+			if (partition.equals(partitionOf(toExclusive))) {
+				return within(fromInclusive, keyCodec().storedRange(partition, bounds.range()), bounds.filter());
 			}
 		}
 		return across(
 				(fromInclusive == null && toExclusive == null) ? "A scan of all entries"
 						: "The range from '%s' to '%s'".formatted(UserText.of(fromInclusive), UserText.of(toExclusive)),
-				new KeyRange((fromInclusive != null) ? keyCodec().encodeOrdered(fromInclusive) : KeyRange.MIN_KEY,
-						(toExclusive != null) ? keyCodec().encodeOrdered(toExclusive) : null, false));
+				bounds.range(), bounds.filter());
 	}
 
 	@Override
@@ -110,22 +111,24 @@ final class TypedPartitionedMap<K, V> extends TypedMap<K, V> implements Partitio
 		byte[] prefix = keyCodec().encodePrefix(components, false);
 		Object first = (components.length > 0) ? components[0] : null;
 		if (first == null || !keyCodec().isRecord()) {
-			return across("The prefix " + Arrays.toString(components), KeyRange.startingWith(prefix));
+			return across("The prefix " + Arrays.toString(components), KeyRange.startingWith(prefix), null);
 		}
-		return within(first, KeyRange.startingWith(keyCodec().storedPrefix(first, prefix)));
+		return within(first, KeyRange.startingWith(keyCodec().storedPrefix(first, prefix)), null);
 	}
 
-	private EntryRange<K, V> within(Object key, KeyRange keys) {
-		return new SelectedRange<>(this, keys, (view, range) -> viewOf(view, key, keys.from()).scan(this, range));
+	private EntryRange<K, V> within(Object key, KeyRange keys, @Nullable Predicate<byte[]> filter) {
+		return new SelectedRange<>(this, keys,
+				(view, range) -> viewOf(view, key, keys.from()).scan(this, range).filter(filter));
 	}
 
-	private EntryRange<K, V> across(String operation, KeyRange ordered) {
+	private EntryRange<K, V> across(String operation, KeyRange ordered, @Nullable Predicate<byte[]> filter) {
 		boolean bounded = ordered.from().length > 0 || ordered.to() != null;
 		return new SelectedRange<>(this, KeyRange.ALL, (view, range) -> {
 			BitSet slots = view.scope().slots(operation, this);
 			return view.scan(this, clip(range, slots))
 				.filter((key) -> slots.get(Partition.slotOf(key))
-						&& (!bounded || ordered.contains(keyCodec().ordered(key))));
+						&& (!bounded || ordered.contains(keyCodec().ordered(key)))
+						&& (filter == null || filter.test(key)));
 		});
 	}
 
@@ -133,11 +136,8 @@ final class TypedPartitionedMap<K, V> extends TypedMap<K, V> implements Partitio
 	 * Limit a range to the keys from the first of the slots to the last.
 	 */
 	private static KeyRange clip(KeyRange range, BitSet slots) {
-		byte[] start = Partition.slotPrefix(slots.nextSetBit(0));
-		byte[] end = Partition.slotPrefix(slots.length());
-		byte[] from = (Arrays.compareUnsigned(range.from(), start) > 0) ? range.from() : start;
-		byte[] to = (range.to() != null && Arrays.compareUnsigned(range.to(), end) < 0) ? range.to() : end;
-		return new KeyRange(from, (Arrays.compareUnsigned(from, to) < 0) ? to : from, range.descending());
+		return range.within(
+				new KeyRange(Partition.slotPrefix(slots.nextSetBit(0)), Partition.slotPrefix(slots.length()), false));
 	}
 
 	Partition partitionOf(Object key) {

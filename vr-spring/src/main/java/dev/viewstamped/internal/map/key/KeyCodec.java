@@ -5,8 +5,10 @@ import java.nio.BufferUnderflowException;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Function;
 
+import dev.viewstamped.internal.map.key.KeyBounds.Bound;
 import dev.viewstamped.internal.protocol.state.RangeDecoder;
 import dev.viewstamped.internal.spi.log.UserText;
 import org.jspecify.annotations.Nullable;
@@ -143,11 +145,50 @@ public final class KeyCodec<K> implements RangeDecoder<K> {
 	}
 
 	/**
+	 * Encode the bounds of a range of keys.
+	 * @throws IllegalArgumentException in the cases of {@link #encode} and
+	 * {@link #checkOrder}
+	 */
+	public KeyBounds between(@Nullable K fromInclusive, @Nullable K toExclusive) {
+		Bound from = (fromInclusive != null) ? bound(fromInclusive) : null;
+		Bound to = (toExclusive != null) ? bound(toExclusive) : null;
+		if (from != null && to != null && Arrays.compareUnsigned(from.number(), to.number()) > 0) {
+			checkOrder(fromInclusive, toExclusive);
+		}
+		return KeyBounds.of(this, from, to);
+	}
+
+	private Bound bound(K key) {
+		if (this.underlying == String.class && this.partitioned == null) {
+			byte[] encoded = encode(key);
+			return new Bound(encoded, encoded);
+		}
+		KeyOutput out = new KeyOutput(false);
+		return new Bound(write(key, out), out.beforeFirstScale());
+	}
+
+	/**
+	 * Check that the upper bound of a range has no {@code null} component that was meant
+	 * as an open end.
+	 * @throws IllegalArgumentException if only such a component reverses the range
+	 */
+	public void checkOrder(@Nullable K from, @Nullable K to) {
+		RecordComponent open = (from != null && to != null && this.format instanceof KeyRecord record)
+				? record.reversingNull(unwrap(from), unwrap(to)) : null;
+		if (open != null) {
+			throw new IllegalArgumentException(("The range from '%s' to '%s' is empty, because null sorts first. "
+					+ "In the upper bound, set '%s' to its greatest value, such as Instant.MAX or Long.MAX_VALUE, "
+					+ "or raise the component before it to its next value")
+				.formatted(UserText.of(from), UserText.of(to), open.getName()));
+		}
+	}
+
+	/**
 	 * Encode a key of a partitioned map so that it sorts by its value, unlike the stored
 	 * form, which sorts by slot first.
 	 * @return bytes that can be compared with those of {@link #ordered(byte[])}
 	 */
-	public byte[] encodeOrdered(K key) {
+	byte[] encodeOrdered(K key) {
 		return write(key, new KeyOutput(true));
 	}
 
@@ -167,6 +208,15 @@ public final class KeyCodec<K> implements RangeDecoder<K> {
 	 */
 	public byte[] storedPrefix(Object first, byte[] prefix) {
 		return partitionedKeys().toStored(Partition.of(first), prefix);
+	}
+
+	/**
+	 * Convert the range of {@link #between} to the stored keys of one partition.
+	 */
+	public KeyRange storedRange(Partition partition, KeyRange ordered) {
+		return new KeyRange(partitionedKeys().toStored(partition, ordered.from()),
+				partitionedKeys().toStored(partition, Objects.requireNonNull(ordered.to())), false)
+			.within(KeyRange.startingWith(partition.prefix()));
 	}
 
 	/**

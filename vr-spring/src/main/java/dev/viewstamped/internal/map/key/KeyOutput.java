@@ -3,6 +3,7 @@ package dev.viewstamped.internal.map.key;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import java.util.UUID;
 
 import dev.viewstamped.internal.spi.codec.ByteWriter;
@@ -34,6 +35,11 @@ final class KeyOutput {
 	private final ByteWriter out = new ByteWriter(EXPECTED_BYTES);
 
 	private final boolean scales;
+
+	/**
+	 * Where the scale of the first {@code BigDecimal} belongs, or -1 if there is none.
+	 */
+	private int firstScale = -1;
 
 	/**
 	 * Create an output.
@@ -141,9 +147,20 @@ final class KeyOutput {
 			}
 			writeByte(sign * END_OF_DIGITS);
 		}
+		if (this.firstScale < 0) {
+			this.firstScale = this.out.position();
+		}
 		if (this.scales) {
 			writeNumber(value.scale());
 		}
+	}
+
+	/**
+	 * Return the bytes before the first scale, which are the same with and without
+	 * scales.
+	 */
+	byte[] beforeFirstScale() {
+		return (this.firstScale >= 0) ? Arrays.copyOf(toByteArray(), this.firstScale) : toByteArray();
 	}
 
 	byte[] toByteArray() {

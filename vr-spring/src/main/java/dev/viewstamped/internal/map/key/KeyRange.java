@@ -59,6 +59,17 @@ public record KeyRange(byte[] from, byte @Nullable [] to, boolean descending) {
 				&& (this.to == null || Arrays.compareUnsigned(key, this.to) < 0);
 	}
 
+	/**
+	 * Return the part of this range that is also in another.
+	 */
+	public KeyRange within(KeyRange other) {
+		byte[] start = (Arrays.compareUnsigned(this.from, other.from) > 0) ? this.from : other.from;
+		byte[] end = (other.to == null || (this.to != null && Arrays.compareUnsigned(this.to, other.to) < 0)) ? this.to
+				: other.to;
+		return new KeyRange(start, (end == null || Arrays.compareUnsigned(start, end) < 0) ? end : start,
+				this.descending);
+	}
+
 	public KeyRange inDescendingOrder() {
 		return new KeyRange(this.from, this.to, true);
 	}

@@ -70,6 +70,32 @@ record KeyRecord(RecordAccess access, List<RecordComponent> declared,
 		}
 	}
 
+	/**
+	 * Return the first component in which two records differ, if it is {@code null} in
+	 * the second. Decimals compare by number.
+	 */
+	@Nullable RecordComponent reversingNull(Object from, Object to) {
+		for (int i = 0; i < this.components.size(); i++) {
+			Object lower = this.access.get(from, i);
+			Object upper = this.access.get(to, i);
+			if (Arrays.equals(withoutScales(i, lower), withoutScales(i, upper))) {
+				continue;
+			}
+			if (upper == null) {
+				return this.declared.get(i);
+			}
+			return (lower != null && this.components.get(i) instanceof KeyRecord nested)
+					? nested.reversingNull(UnderlyingKeys.unwrap(lower), UnderlyingKeys.unwrap(upper)) : null;
+		}
+		return null;
+	}
+
+	private byte[] withoutScales(int index, @Nullable Object part) {
+		KeyOutput out = new KeyOutput(false);
+		writeComponent(index, part, out);
+		return out.toByteArray();
+	}
+
 	private void writeComponent(int index, @Nullable Object part, KeyOutput out) {
 		out.writeByte((part != null) ? 1 : 0);
 		if (part != null) {
