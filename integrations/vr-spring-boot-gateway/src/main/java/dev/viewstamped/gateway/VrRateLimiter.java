@@ -6,7 +6,8 @@ import org.springframework.cloud.gateway.filter.ratelimit.RateLimiter;
  * The gateway's rate limiter that keeps its buckets in the replica group. A route in Java
  * names this type in place of {@code RedisRateLimiter}, as in
  * {@code rateLimiter(VrRateLimiter.class, (limit) -> limit.setReplenishRate(1))}. An
- * invalid limit throws an {@link IllegalArgumentException} when the route is built.
+ * invalid limit, or a second one for the same route, throws an
+ * {@link IllegalArgumentException} when the route is built.
  */
 public interface VrRateLimiter extends RateLimiter<VrRateLimiter.Config> {
 

@@ -23,15 +23,20 @@ import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 import org.springframework.boot.context.properties.source.MapConfigurationPropertySource;
 import org.springframework.cloud.gateway.event.FilterArgsEvent;
+import org.springframework.cloud.gateway.event.PredicateArgsEvent;
+import org.springframework.cloud.gateway.event.RefreshRoutesEvent;
+import org.springframework.cloud.gateway.event.RefreshRoutesResultEvent;
 import org.springframework.cloud.gateway.filter.ratelimit.RateLimiter;
+import org.springframework.context.ApplicationEvent;
 import org.springframework.context.ApplicationListener;
+import org.springframework.core.Ordered;
 import org.springframework.util.Assert;
 
 /**
  * A {@link RateLimiter} with the arguments, the headers and the decisions of the
  * gateway's {@code RedisRateLimiter}, whose buckets are in the replicated state.
  */
-public final class ReplicatedRateLimiter implements VrRateLimiter, ApplicationListener<FilterArgsEvent> {
+public final class ReplicatedRateLimiter implements VrRateLimiter, ApplicationListener<ApplicationEvent>, Ordered {
 
 	private static final Log logger = NonBlockingLog.of(ReplicatedRateLimiter.class);
 
@@ -48,10 +53,24 @@ public final class ReplicatedRateLimiter implements VrRateLimiter, ApplicationLi
 		@Override
 		public Config put(String routeId, Config config) {
 			check(routeId, limitOf(config), get(routeId));
+			if (ReplicatedRateLimiter.this.loading) {
+				checkOnlyLimit(routeId, config);
+			}
 			return super.put(routeId, config);
 		}
 
 	};
+
+	/** The limits from the properties, by route. */
+	private final Map<String, Config> configured;
+
+	/** The routes that have received a limit since they began to be loaded. */
+	private final Map<String, Loaded> loaded = new ConcurrentHashMap<>();
+
+	/**
+	 * Whether routes are being loaded. In between, the application may replace a limit.
+	 */
+	private volatile boolean loading = true;
 
 	private final BucketClient buckets;
 
@@ -60,22 +79,68 @@ public final class ReplicatedRateLimiter implements VrRateLimiter, ApplicationLi
 	public ReplicatedRateLimiter(BucketClient buckets, Binder properties) {
 		this.buckets = buckets;
 		this.headers = properties.bindOrCreate(PREFIX, Headers.class);
-		properties.bind(PREFIX + ".config", Bindable.mapOf(String.class, Config.class))
-			.ifBound((limits) -> limits.forEach(this.routes::put));
+		this.configured = properties.bind(PREFIX + ".config", Bindable.mapOf(String.class, Config.class))
+			.orElseGet(Map::of);
+		this.configured.forEach(this.routes::put);
 	}
 
-	/** Read the arguments of a route's filter, whenever the gateway loads the route. */
+	/** Precede the listeners that load the routes. */
 	@Override
-	public void onApplicationEvent(FilterArgsEvent event) {
-		if (event.getArgs().keySet().stream().anyMatch((key) -> key.startsWith(NAME + "."))) {
-			this.routes.put(event.getRouteId(),
-					new Binder(new MapConfigurationPropertySource(event.getArgs())).bindOrCreate(NAME, Config.class));
+	public int getOrder() {
+		return HIGHEST_PRECEDENCE;
+	}
+
+	/**
+	 * Follow the gateway as it loads each route, first its predicates and then its
+	 * filters.
+	 */
+	@Override
+	public void onApplicationEvent(ApplicationEvent event) {
+		switch (event) {
+			case RefreshRoutesEvent _ -> {
+				this.loaded.clear();
+				this.loading = true;
+			}
+			case PredicateArgsEvent predicate -> this.loaded.remove(predicate.getRouteId());
+			case FilterArgsEvent filter -> readArguments(filter.getRouteId(), filter.getArgs());
+			case RefreshRoutesResultEvent _ -> this.loading = false;
+			default -> {
+			}
 		}
 	}
 
+	private void readArguments(String routeId, Map<String, Object> arguments) {
+		if (arguments.keySet().stream().anyMatch((key) -> key.startsWith(NAME + "."))) {
+			// Requests load the routes again after a refresh that has failed
+			this.loading = true;
+			this.routes.put(routeId,
+					new Binder(new MapConfigurationPropertySource(arguments)).bindOrCreate(NAME, Config.class));
+		}
+	}
+
+	/**
+	 * Refuse a route's second limit. Filters pass only the ID of their route, so it would
+	 * replace the first for all of them.
+	 */
+	private void checkOnlyLimit(String routeId, Config config) {
+		Loaded first = this.loaded.computeIfAbsent(routeId,
+				(_) -> new Loaded(limitOf(this.configured.getOrDefault(routeId, config)), this.routes.get(routeId)));
+		if (!first.limit().equals(limitOf(config))) {
+			// The gateway keeps serving the route as it was before
+			this.routes.compute(routeId, (_, _) -> first.replaced());
+			throw new IllegalArgumentException(("The route '%s' has two rate limits, of which only one would apply: "
+					+ "%s, and %s. Keep one among its filters, the default filters and '%s.config'")
+				.formatted(routeId, describe(first.limit()), describe(limitOf(config)), PREFIX));
+		}
+	}
+
+	private static String describe(Limit limit) {
+		return "replenishRate %s, burstCapacity %s and requestedTokens %s".formatted(limit.rate(), limit.capacity(),
+				limit.cost());
+	}
+
 	private static void check(String routeId, Limit limit, @Nullable Config previous) {
-		String values = "replenishRate %s, burstCapacity %s and requestedTokens %s".formatted(limit.rate(),
-				limit.capacity(), limit.cost());
+		String values = describe(limit);
 		Assert.isTrue(
 				limit.rate() >= 1 && limit.cost() >= 1 && limit.capacity() >= 0 && limit.capacity() <= MAX_CAPACITY,
 				() -> "The route '%s' has the %s. Set a replenishRate and requestedTokens of at least 1, and a burstCapacity from 0 to %s"
@@ -128,6 +193,10 @@ public final class ReplicatedRateLimiter implements VrRateLimiter, ApplicationLi
 	@Override
 	public Config newConfig() {
 		return new Config();
+	}
+
+	/** A route's first limit in this load, and what it had before. */
+	private record Loaded(Limit limit, @Nullable Config replaced) {
 	}
 
 	record Headers(@DefaultValue("true") boolean includeHeaders,
