@@ -105,6 +105,25 @@ class AutopilotContinuityTests extends DefaultSettingsStories {
 		});
 	}
 
+	@Test
+	void operatorsRecoveryFromAnIncompleteLogEndsAllSessions() {
+		this.fleet.template().expendable = false;
+		this.fleet.template().usesFeatures = true;
+		this.fleet.run(3, (fleet) -> {
+			GroupChecker first = logIn();
+			Instance survivor = fleet.member(2);
+			fleet.isolate(survivor);
+			fleet.later(20);
+			List.of(fleet.member(0), fleet.member(1)).forEach(this::crashAndRestart);
+			fleet.heal();
+			fleet.later(20);
+			survivor.recover(Set.of());
+			fleet.settle();
+			expect(!Objects.requireNonNull(survivor.report().recovered()).automatic(), "the operator has forced it");
+			expect(!fleet.continuity().isAnyoneLoggedIn(survivor, first), "nobody is logged in");
+		});
+	}
+
 	/**
 	 * A proxy or a firewall closes the connections at the start of the partition.
 	 */

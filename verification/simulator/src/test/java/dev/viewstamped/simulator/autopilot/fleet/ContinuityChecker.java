@@ -58,7 +58,7 @@ public final class ContinuityChecker {
 	 * Record that the founders of a group have reported it as new and empty.
 	 */
 	void onFormed(GroupChecker group) {
-		this.origins.putIfAbsent(group, new Origin(null, true, false, false));
+		this.origins.putIfAbsent(group, new Origin(null, true, false));
 	}
 
 	/**
@@ -67,7 +67,7 @@ public final class ContinuityChecker {
 	void onRecovered(ForcedRecoveryOutcome.Recovered outcome) {
 		String text = ForcedRecoveryText.of(outcome);
 		this.origins.put(this.fleet.group(outcome.groupId()), new Origin(this.fleet.group(outcome.predecessor()),
-				!outcome.complete(), text.contains("have continued as a group of their own"), !outcome.automatic()));
+				!outcome.complete(), text.contains("have continued as a group of their own")));
 		if (!outcome.complete()) {
 			this.fleet.note("LOSS_REPORTED");
 		}
@@ -101,8 +101,7 @@ public final class ContinuityChecker {
 
 	private void checkSessions(GroupChecker group, Features features) {
 		for (Acknowledged logout : this.logouts) {
-			check(logout.group() == group || !features.hasSession(logout.subject())
-					|| isReported(logout.group(), group, Origin::byOperator), "S35-SESSION-ENDED",
+			check(logout.group() == group || !features.hasSession(logout.subject()), "S35-SESSION-ENDED",
 					"session %s is logged in again", logout.subject());
 		}
 		for (Acknowledged login : this.logins) {
@@ -232,10 +231,8 @@ public final class ContinuityChecker {
 	 * @param reportsLoss whether it may lack acknowledged writes
 	 * @param warnsOfSibling whether it may lack those of its predecessor's other
 	 * successor
-	 * @param byOperator whether an operator has asked for it, and has been told so
 	 */
-	private record Origin(@Nullable GroupChecker predecessor, boolean reportsLoss, boolean warnsOfSibling,
-			boolean byOperator) {
+	private record Origin(@Nullable GroupChecker predecessor, boolean reportsLoss, boolean warnsOfSibling) {
 	}
 
 	/**

@@ -189,8 +189,8 @@ final class Survivor {
 
 	/**
 	 * Determine whether the survivor's log may lack commands, and for how long the group
-	 * may have run without the survivor. Unless the log is complete, an automatic
-	 * recovery ends all HTTP sessions, because a lost command may be a logout.
+	 * may have run without the survivor. Unless the log is complete, the recovery ends
+	 * all HTTP sessions, because a lost command may be a logout.
 	 */
 	Succession succession(SuccessorElection election, SurvivingState surviving, long wallClockNanos) {
 		boolean mayHaveSuccessor = !election.haveLogs(this.contact.supported());
@@ -200,7 +200,7 @@ final class Survivor {
 		}
 		long nanos = this.contact.knowsAgeOfLog() ? this.contact.outOfContactNanos(mayHaveSuccessor)
 				: Math.max(0, wallClockNanos - surviving.timestampNanos());
-		return new Succession(position, false, nanos, election.proposal().automatic());
+		return new Succession(position, false, nanos, true);
 	}
 
 }
