@@ -42,7 +42,8 @@ public interface ReplicatedLocks {
 	 * @throws InterruptedException if the thread is interrupted on entry or while
 	 * waiting; the lock is not acquired
 	 * @throws ReplicaUnavailableException if the application is shutting down
-	 * @throws CommandRejectedException if another lock would exceed the state quota
+	 * @throws CommandRejectedException if another lock would exceed the state quota, or
+	 * if too many HTTP requests of this instance wait
 	 */
 	HeldLock lock(String name) throws InterruptedException;
 
@@ -58,7 +59,8 @@ public interface ReplicatedLocks {
 	 * waiting; the lock is not acquired
 	 * @throws ReplicaUnavailableException if the group did not respond in time; the lock
 	 * is not acquired, and no orphaned lock remains
-	 * @throws CommandRejectedException if another lock would exceed the state quota
+	 * @throws CommandRejectedException if another lock would exceed the state quota, or
+	 * if too many HTTP requests of this instance wait
 	 */
 	@Nullable HeldLock tryLock(String name, Duration wait) throws InterruptedException;
 
@@ -78,7 +80,8 @@ public interface ReplicatedLocks {
 	 * @throws ReplicaUnavailableException if the group did not respond in time; the lock
 	 * is not acquired, and the request is withdrawn as soon as the group responds. If the
 	 * process terminates before then, the lock may remain taken until its lease expires
-	 * @throws CommandRejectedException if another lock would exceed the state quota
+	 * @throws CommandRejectedException if another lock would exceed the state quota, or
+	 * if too many HTTP requests of this instance wait
 	 */
 	@Nullable HeldLock tryLock(String name, Duration wait, Duration lease) throws InterruptedException;
 

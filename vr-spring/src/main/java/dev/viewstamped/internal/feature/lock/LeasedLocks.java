@@ -27,6 +27,7 @@ import dev.viewstamped.internal.spi.log.UserText;
 import dev.viewstamped.internal.spi.thread.Futures;
 import dev.viewstamped.internal.template.RequestThreads;
 import dev.viewstamped.internal.template.VrTemplate;
+import dev.viewstamped.internal.template.WaitingRequests;
 import org.apache.commons.logging.Log;
 import org.jspecify.annotations.Nullable;
 
@@ -67,6 +68,8 @@ final class LeasedLocks implements ReplicatedLocks {
 
 	private final BooleanSupplier available;
 
+	private final WaitingRequests allowance;
+
 	private final LockWaiters waiters = new LockWaiters();
 
 	/**
@@ -83,6 +86,8 @@ final class LeasedLocks implements ReplicatedLocks {
 		this.requests = requests;
 		this.operations = operations;
 		this.time = time;
+		this.allowance = (operations instanceof VrTemplate template) ? template.waitingRequests()
+				: new WaitingRequests();
 	}
 
 	@Override
@@ -129,11 +134,24 @@ final class LeasedLocks implements ReplicatedLocks {
 		if (cached != null) {
 			return cached;
 		}
-		RequestThreads.Wait wait = (this.operations instanceof VrTemplate template)
-				? template.waitingRequests().enter("vr.lock.claim") : RequestThreads.Wait.UNCOUNTED;
-		long endNanos = this.time.monotonicNanos() + waitNanos;
 		Deadline deadline = (waitNanos > 0 && waitNanos < FOREVER) ? Deadline.after(waitNanos + GRACE_NANOS, this.time)
 				: Deadline.none(this.time);
+		RequestThreads.Wait wait = (waitNanos > 0) ? this.allowance.enterLockWait() : this.allowance.enterLockAttempt();
+		if (wait != null) {
+			return acquire(name, waitNanos, explicitLease, deadline, wait);
+		}
+		// There is no room to wait, but a lock without waiters may be free
+		HeldLock free = this.waiters.hasAny(name) ? null
+				: acquire(name, 0, explicitLease, deadline, this.allowance.enterLockAttempt());
+		if (free == null) {
+			throw this.allowance.lockRefusal(name);
+		}
+		return free;
+	}
+
+	private @Nullable HeldLock acquire(String name, long waitNanos, @Nullable Duration explicitLease, Deadline deadline,
+			RequestThreads.Wait wait) throws InterruptedException {
+		long endNanos = this.time.monotonicNanos() + waitNanos;
 		try (Turn turn = new Turn(waitNanos)) {
 			return acquireFromGroup(name, explicitLease, endNanos, deadline, turn);
 		}
@@ -266,6 +284,8 @@ final class LeasedLocks implements ReplicatedLocks {
 			Deadline deadline) throws InterruptedException {
 		LockResponse latest = claimed;
 		long confirmedNanos = this.time.monotonicNanos();
+		// Whether a notification may have been missed, until a query has made up for it
+		boolean missed = false;
 		while (latest.isWaiting() && request.session().isOpen() && this.requests.isRunning()) {
 			long remainingNanos = remainingNanos(endNanos);
 			if (deadline.hasExpired() || (remainingNanos <= 0
@@ -277,14 +297,15 @@ final class LeasedLocks implements ReplicatedLocks {
 			// Only the first waiter asks the group, and not even that one while the local
 			// replica reports the changes
 			boolean first = this.waiters.isFirst(place);
-			boolean asks = remainingNanos <= 0 || (first && !(listening && this.available.getAsBoolean()));
+			boolean asks = missed || remainingNanos <= 0 || (first && !(listening && this.available.getAsBoolean()));
 			LockResponse notified = (listening || !asks)
 					? request.awaitChange((first || asks) ? waitNanos : remainingNanos) : null;
 			if (notified != null) {
 				latest = notified.isWaiting() ? latest : notified;
 				continue;
 			}
-			if (!asks && !request.takeRestored() && remainingNanos(endNanos) > 0) {
+			missed |= request.takeRestored();
+			if (!asks && !missed && remainingNanos(endNanos) > 0) {
 				continue;
 			}
 			// The queried replica may be cut off from the group, so read linearizably
@@ -297,6 +318,7 @@ final class LeasedLocks implements ReplicatedLocks {
 						linearizable ? ReadOptions.linearizable() : ReadOptions.stale());
 				boolean stale = found.opNumber() < place.opNumber();
 				latest = stale ? latest : found.value();
+				missed &= stale;
 				confirmedNanos = linearizable ? this.time.monotonicNanos()
 						: stale ? confirmedNanos - RESPONSE_NANOS : confirmedNanos;
 			}

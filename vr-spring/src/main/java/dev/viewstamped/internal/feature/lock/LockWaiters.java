@@ -18,6 +18,10 @@ final class LockWaiters {
 		this.waiting.put(place, request);
 	}
 
+	boolean hasAny(String lock) {
+		return !isFirst(new QueueKey(lock, Long.MAX_VALUE));
+	}
+
 	boolean isFirst(QueueKey place) {
 		QueueKey before = this.waiting.lowerKey(place);
 		return before == null || !before.lock().equals(place.lock());

@@ -7,6 +7,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 
 import dev.viewstamped.HeldLock;
+import dev.viewstamped.ReplicaUnavailableException;
 import dev.viewstamped.internal.feature.lock.LockCommands.ClaimLock;
 import dev.viewstamped.internal.feature.lock.LockCommands.FindClaim;
 import dev.viewstamped.internal.feature.lock.LockCommands.RenewSession;
@@ -14,6 +15,7 @@ import dev.viewstamped.internal.handler.execution.ServiceReplica;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 
 /**
  * Tests for how a process learns of changes to its locks when no local replica notifies
@@ -54,6 +56,25 @@ class LockWatcherTests {
 		this.world.pass(A_WHILE);
 		assertThat(used.isHeld()).isFalse();
 		assertThat(this.world.query(new FindClaim(waiting, 0)).isGranted()).isTrue();
+	}
+
+	@Test
+	void waiterLearnsOfAGrantWithinAFetchedStateAlthoughItsQueryFails() throws Exception {
+		LockWorld.Process fetching = this.world.new Process(1,
+				new ServiceReplica((state) -> new LockTable(state, LockWorld.LEASE)).service().changes());
+		HeldLock held = this.client.locks.lock("stock");
+		fetching.beforeReply = (command) -> {
+			if (command instanceof ClaimLock) {
+				forceRelease(held);
+				fetching.requests.watcher().onRestore();
+			}
+		};
+		fetching.onStaleRead = () -> {
+			fetching.onStaleRead = null;
+			throw new ReplicaUnavailableException("No answer");
+		};
+		LeasedLocks locks = new LeasedLocks(fetching.requests, fetching, () -> true, fetching.time);
+		assertThat(assertTimeoutPreemptively(Duration.ofSeconds(20), () -> locks.lock("stock")).isHeld()).isTrue();
 	}
 
 	@Test
