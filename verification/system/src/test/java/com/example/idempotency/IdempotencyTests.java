@@ -132,10 +132,10 @@ class IdempotencyTests {
 	}
 
 	@Test
-	void keyIsAnOrdinaryArgumentOfAJoinedCall() {
+	void firstJoinedCallWithTheOuterKeyIsRemembered() {
 		SecurityContextHolder.getContext().setAuthentication(new TestingAuthenticationToken("fay", "", "ROLE_CLERK"));
 		assertThat(bean(Counter.class).topUpTwice("joined", "fay")).isEqualTo(2);
-		assertThat(bean(Wallets.class).topUp("joined", "fay", 1)).isEqualTo(3);
+		assertThat(bean(Wallets.class).topUp("joined", "fay", 1)).isEqualTo(1);
 	}
 
 	@Test
