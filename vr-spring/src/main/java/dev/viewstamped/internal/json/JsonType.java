@@ -19,6 +19,7 @@ import dev.viewstamped.internal.json.mapper.IgnoredNames;
 import dev.viewstamped.internal.json.mapper.UnknownPropertyHandler;
 import dev.viewstamped.internal.protocol.message.QueryReply;
 import dev.viewstamped.internal.spi.codec.SizeLimitException;
+import dev.viewstamped.internal.spi.log.UserText;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonGenerator;
@@ -320,7 +321,7 @@ public final class JsonType implements PayloadCodec {
 		return lost.isEmpty() ? null
 				: ("%s does not know the stored properties %s. They may belong to a nested object. Deploy a release that "
 						+ "reads them, for example with @JsonAlias, or that names them in @JsonIgnoreProperties")
-					.formatted(simpleName(), lost);
+					.formatted(simpleName(), UserText.of(lost));
 	}
 
 	private Set<String> writtenButNotRead(Object value) {

@@ -3,6 +3,7 @@ package dev.viewstamped.internal.json;
 import java.util.Collection;
 import java.util.stream.Collectors;
 
+import dev.viewstamped.internal.spi.log.UserText;
 import tools.jackson.databind.DatabindException;
 
 /**
@@ -25,7 +26,7 @@ public final class RenamedPropertyException extends DatabindException {
 	}
 
 	private static String join(Collection<String> names, String format, String separator) {
-		return names.stream().map(format::formatted).collect(Collectors.joining(separator));
+		return names.stream().map(UserText::of).map(format::formatted).collect(Collectors.joining(separator));
 	}
 
 }

@@ -170,6 +170,15 @@ class ValueCodecTests {
 	}
 
 	@Test
+	void messageShortensWhatItQuotes() {
+		String text = "x".repeat(100_000);
+		for (String json : List.of("{\"color\":\"%s\"}", "{\"price\":\"%s\"}", "{\"%s\":1}")) {
+			assertThatIllegalArgumentException().isThrownBy(() -> codec(Item.class).decode(bytes(json.formatted(text))))
+				.satisfies((ex) -> assertThat(ex.getMessage()).hasSizeLessThan(3000));
+		}
+	}
+
+	@Test
 	void unreadableValueIsReportedWithPath() {
 		assertThatIllegalArgumentException()
 			.isThrownBy(() -> codec(Cart.class).decode(bytes("{\"items\":[{},{\"color\":\"PINK\"}]}")))

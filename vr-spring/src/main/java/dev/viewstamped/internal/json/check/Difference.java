@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Set;
 
 import dev.viewstamped.internal.json.form.ValueClass;
+import dev.viewstamped.internal.spi.log.UserText;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.util.StringUtils;
@@ -85,7 +86,7 @@ public record Difference(String path, String problem, String remedy) {
 	@Override
 	public String toString() {
 		String subject = this.path.isEmpty() ? "it" : this.path.startsWith(".") ? this.path.substring(1) : this.path;
-		return "%s %s. %s".formatted(subject, this.problem, this.remedy);
+		return "%s %s. %s".formatted(UserText.of(subject), this.problem, this.remedy);
 	}
 
 }

@@ -17,6 +17,7 @@ import dev.viewstamped.internal.json.check.ForeignClasses;
 import dev.viewstamped.internal.json.check.JsonCheck;
 import dev.viewstamped.internal.json.check.UnstorableClasses;
 import dev.viewstamped.internal.json.form.ConversionModule;
+import dev.viewstamped.internal.spi.log.UserText;
 import dev.viewstamped.internal.support.FrameworkClasses;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.StreamReadConstraints;
@@ -44,6 +45,7 @@ import tools.jackson.databind.introspect.DefaultAccessorNamingStrategy;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.module.SimpleModule;
 
+import org.springframework.util.StringUtils;
 import org.springframework.util.function.SingletonSupplier;
 
 /**
@@ -61,6 +63,8 @@ public final class ExactJson {
 	 * never be lowered.
 	 */
 	public static final int MAX_DEPTH = 500;
+
+	private static final int MAX_MESSAGE_LENGTH = 2000;
 
 	/** This module would give Kotlin's classes another form than they have without it. */
 	private static final String KOTLIN_MODULE = "tools.jackson.module.kotlin.KotlinModule";
@@ -187,7 +191,7 @@ public final class ExactJson {
 				path.append(path.isEmpty() ? "" : ".").append(step.getPropertyName());
 			}
 		}
-		return path.toString();
+		return UserText.of(path);
 	}
 
 	/**
@@ -204,7 +208,9 @@ public final class ExactJson {
 
 	public static String describe(JacksonException ex) {
 		String path = pathOf(ex);
-		return path.isEmpty() ? ex.getOriginalMessage() : path + ": " + ex.getOriginalMessage();
+		// Jackson quotes some values in full
+		String message = StringUtils.truncate(ex.getOriginalMessage(), MAX_MESSAGE_LENGTH);
+		return path.isEmpty() ? message : path + ": " + message;
 	}
 
 	/**
