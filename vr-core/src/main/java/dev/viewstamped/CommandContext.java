@@ -72,7 +72,8 @@ public interface CommandContext extends CallerContext {
 	 * A timer for a time in the past is due at once, and takes its place in that order,
 	 * so a series of timers catches up before later ones fire. Times before 1970 count as
 	 * 1970. If a timer schedules another for its own due time or an earlier one, the new
-	 * timer is due just as far after it, but no later than now.
+	 * timer is due just as far after it, but no later than now. A series that would need
+	 * more than a million runs to catch up also loses its place.
 	 * <p>
 	 * If the handler of the scheduled command throws an exception or times out, its
 	 * changes are discarded and the primary logs a warning. The timer is retried as

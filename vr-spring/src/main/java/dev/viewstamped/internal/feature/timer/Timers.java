@@ -1,6 +1,5 @@
 package dev.viewstamped.internal.feature.timer;
 
-import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
@@ -46,6 +45,8 @@ import org.jspecify.annotations.Nullable;
 public final class Timers implements CommandScheduler {
 
 	private static final String RUN = "vr.timer.run";
+
+	private final OverdueTimes overdueTimes = new OverdueTimes();
 
 	private final ServiceStateMachine service;
 
@@ -132,28 +133,12 @@ public final class Timers implements CommandScheduler {
 	@Override
 	public UUID schedule(CallContext context, int number, Instant when, Command<?> command) {
 		boolean overdue = when.isBefore(context.time());
-		UUID timer = this.queue.schedule(overdue ? overdueTime(when, context) : when, context.offsetOpNumber(), number,
-				command, context.cause());
+		UUID timer = this.queue.schedule(overdue ? this.overdueTimes.dueTime(when, context) : when,
+				context.offsetOpNumber(), number, command, context.cause());
 		if (overdue) {
 			this.selector.onOverdue(timer);
 		}
 		return timer;
-	}
-
-	/**
-	 * Return when a timer for a past time is due. It keeps that time, so that a series
-	 * catches up in order. A timer can only schedule behind itself, though. A time before
-	 * its own is mirrored, so the distance doubles with each run of a series that does
-	 * not advance, until other timers get their turn.
-	 */
-	private static Instant overdueTime(Instant when, CallContext context) {
-		Instant due = when.isBefore(Instant.EPOCH) ? Instant.EPOCH : when;
-		Instant running = context.isScheduled() ? TimerQueue.due(context.uniqueId()) : null;
-		if (running == null || due.isAfter(running)) {
-			return due;
-		}
-		Instant mirrored = running.plus(Duration.between(due, running)).plusNanos(1);
-		return mirrored.isBefore(context.time()) ? mirrored : context.time();
 	}
 
 	@Override

@@ -72,6 +72,25 @@ class OverdueTimersTests {
 	}
 
 	@Test
+	void seriesThatWouldNeedMillionsOfRunsToCatchUpLetsOthersRun() {
+		run(new Tick(Instant.EPOCH));
+		run(new Plan(START, "other"));
+		runTimers(60);
+		assertThat(this.runs).containsExactly("other");
+	}
+
+	@Test
+	void seriesThatKeepsItsDistanceFromTheClockLetsOthersRun() {
+		run(new Trail());
+		run(new Plan(START, "other"));
+		for (int i = 1; i <= 5; i++) {
+			setTime(START.plusSeconds(i));
+			runTimers(1);
+		}
+		assertThat(this.runs).containsExactly("other");
+	}
+
+	@Test
 	void timerBeforeASkippedOneIsFoundBeforeItsEntryIsApplied() {
 		ServiceReplica earlier = new ServiceReplica((_) -> new Discontinued());
 		earlier.clockOffsetNanos = this.replica.clockOffsetNanos;
@@ -122,6 +141,12 @@ class OverdueTimersTests {
 	record Pong(long second, int nano) implements Command<Void> {
 	}
 
+	record Tick(Instant due) implements Command<Void> {
+	}
+
+	record Trail() implements Command<Void> {
+	}
+
 	record Remind() implements Command<Void> {
 	}
 
@@ -160,6 +185,16 @@ class OverdueTimersTests {
 		@ReplicatedCommand
 		void note(Note command) {
 			this.runs.add(command.text());
+		}
+
+		@ReplicatedCommand
+		void tick(Tick command, CommandContext context) {
+			context.schedule(command.due(), new Tick(command.due().plusSeconds(1)));
+		}
+
+		@ReplicatedCommand
+		void trail(Trail command, CommandContext context) {
+			context.schedule(context.time().minusSeconds(60), command);
 		}
 
 		@ReplicatedCommand
