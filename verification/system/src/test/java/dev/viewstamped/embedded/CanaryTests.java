@@ -14,6 +14,7 @@ import dev.viewstamped.Command;
 import dev.viewstamped.CommandContext;
 import dev.viewstamped.CommandFailedException;
 import dev.viewstamped.CommandRejectedException;
+import dev.viewstamped.GroupMonitor;
 import dev.viewstamped.IdempotencyKey;
 import dev.viewstamped.ReplicatedCommand;
 import dev.viewstamped.ReplicatedEventListener;
@@ -24,6 +25,7 @@ import dev.viewstamped.ReplicatedQuery;
 import dev.viewstamped.ReplicatedState;
 import dev.viewstamped.VrException;
 import dev.viewstamped.VrOperations;
+import dev.viewstamped.internal.boot.actuate.CatchUpReadiness;
 import dev.viewstamped.internal.boot.actuate.VrHealthIndicator;
 import dev.viewstamped.test.EmbeddedVrCluster;
 import org.awaitility.Awaitility;
@@ -132,7 +134,11 @@ class CanaryTests {
 			Awaitility.await().atMost(TIMEOUT).until(() -> health(cluster, 0).getStatus().equals(Status.UP));
 			assertThat(cluster.primary()).isOne();
 			cluster.kill(1);
-			Awaitility.await().atMost(TIMEOUT).until(() -> cluster.primary() == 0);
+			Awaitility.await().atMost(TIMEOUT).pollInterval(Duration.ofMillis(1)).until(() -> {
+				assertThat(cluster.replica(2).getBean(CatchUpReadiness.class).health().getStatus())
+					.isEqualTo(Status.OUT_OF_SERVICE);
+				return cluster.replica(0).getBean(GroupMonitor.class).status().isPrimary();
+			});
 			awaitHeld(cluster);
 			assertThat(cluster.replica(0).getBean(VrOperations.class).execute(new First.Deposit("other")).cents())
 				.isEqualTo(2);

@@ -100,7 +100,7 @@ public final class EntryCheck<V> {
 	}
 
 	/** Check the entries with the given keys, as far as they exist. */
-	public static EntryCheck<?> ofKeys(TypedMap<?, ?> map, StateView state, List<byte[]> keys) {
+	static EntryCheck<?> ofKeys(TypedMap<?, ?> map, StateView state, List<byte[]> keys) {
 		EntryCheck<?> check = new EntryCheck<>(map, state, 1, null, 0);
 		Tree entries = state.tree(map.name());
 		ExpiryTimes expiry = state.expiry(map);

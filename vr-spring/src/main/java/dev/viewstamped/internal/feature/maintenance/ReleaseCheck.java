@@ -196,29 +196,12 @@ public final class ReleaseCheck implements GroupExtension {
 		}
 	}
 
-	/**
-	 * Members that disagree only because one check is outdated keep an instance unready,
-	 * so each second is an occasion to correct that.
-	 */
 	private void awaitNextCheck() throws InterruptedException {
 		// A migration may end, and the application may correct the entries
 		long seconds = (this.hasSkippedMaps || !this.warnings.isEmpty()) ? REPEAT_SECONDS : Long.MAX_VALUE;
 		while (!this.checksAll && seconds-- > 0 && !this.changed.tryAcquire(1, TimeUnit.SECONDS)) {
-			this.checksAll = this.hold.isContradicted() && this.unreadableKeys.isEmpty();
-			if (!this.unreadableKeys.isEmpty()) {
-				whenAvailable(() -> this.checksAll = this.operations.read(ReadOptions.stale(), this::areCorrected));
-			}
+			this.checksAll = this.unreadableKeys.isEmpty() && this.hold.isContradicted();
 		}
-	}
-
-	/** Return whether all the entries that were known to be unreadable no longer are. */
-	private boolean areCorrected() {
-		StateView state = this.maps.handlers().forReading(MapStatus.MAP);
-		return this.maps.all().stream().allMatch((map) -> {
-			byte[] key = this.unreadableKeys.get(map.name());
-			return key == null
-					|| (!map.isRefused() && EntryCheck.ofKeys(map, state, List.of(key)).unreadableKey() == null);
-		});
 	}
 
 	private void followEntries() throws InterruptedException {
@@ -297,7 +280,7 @@ public final class ReleaseCheck implements GroupExtension {
 
 	private static Stream<String> warningsOf(EntryCheck<?> check) {
 		return Stream.concat(check.warnings(), Stream.ofNullable((check.result() == StateCheck.UNREADABLE)
-				? "Because of these entries, the group does not prefer this release as its primary to one that reads them, and does not raise the application level by itself"
+				? "Because of these entries, a starting instance stays unready beside a primary that reads them, unless its release is older. The group does not prefer this release as its primary, and does not raise the application level by itself"
 				: null));
 	}
 
