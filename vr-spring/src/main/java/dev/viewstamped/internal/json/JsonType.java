@@ -144,7 +144,8 @@ public final class JsonType implements PayloadCodec {
 
 		};
 		try (JsonGenerator generator = codecs().writer().createGenerator(stream)) {
-			codecs().writer().writeValue(out.isEntry() ? IgnoredNames.addingTo(generator) : generator, value);
+			codecs().writer()
+				.writeValue(out.isEntry() ? IgnoredNames.addingTo(generator, this.mapper) : generator, value);
 		}
 		return out.finish();
 	}

@@ -118,7 +118,7 @@ final class JsonValueCodec<V> implements ValueCodec<V> {
 		V original = decode(before);
 		byte[] json = encode(value);
 		return this.type.translatingFailures(() -> {
-			if (original.getClass() != value.getClass()) {
+			if (!isOfSameKind(original, value)) {
 				return json;
 			}
 			UnknownProperties properties = UnknownProperties.in(before, this.type.reader(), Omitted.EMPTY);
@@ -147,9 +147,12 @@ final class JsonValueCodec<V> implements ValueCodec<V> {
 			this.type.check(value, json, 0, Purpose.STORE);
 			// Carry over the stored JSON properties that this release does not know,
 			// unless the new value has another class
-			boolean sameClass = original.getClass() == value.getClass();
-			return sameClass ? withUnknownProperties(before, known, value, json) : json;
+			return isOfSameKind(original, value) ? withUnknownProperties(before, known, value, json) : json;
 		});
+	}
+
+	private boolean isOfSameKind(V original, V value) {
+		return original.getClass() == value.getClass() || this.type.type().isContainerType();
 	}
 
 	/**

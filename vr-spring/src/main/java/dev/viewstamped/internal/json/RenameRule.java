@@ -9,7 +9,9 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import dev.viewstamped.internal.json.check.JsonCheck;
 import dev.viewstamped.internal.json.mapper.IgnoredNames;
+import dev.viewstamped.internal.json.mapper.UnknownProperties;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
@@ -32,7 +34,7 @@ final class RenameRule {
 	/** The objects that the value would be written as, or none if that fails. */
 	private final Supplier<List<JsonNode>> written;
 
-	private final Map<String, Boolean> computed = new HashMap<>();
+	private final Map<List<Object>, Boolean> computed = new HashMap<>();
 
 	private final Map<SettableBeanProperty, Boolean> omitted = new HashMap<>();
 
@@ -59,14 +61,26 @@ final class RenameRule {
 			.toList();
 	}
 
-	/** Return whether the value yields an unknown property again, so nothing is lost. */
-	boolean isComputed(String unknown) {
-		return this.computed.computeIfAbsent(unknown,
-				(_) -> valuesOf(unknown, this.written.get()).equals(valuesOf(unknown, this.stored)));
+	/**
+	 * Return whether a class computes a property that it does not read. The result may
+	 * vary, as with the time. It must not become empty, as does a getter that keeps the
+	 * old name of an absent property.
+	 */
+	boolean isComputed(Class<?> type, String unknown) {
+		return this.computed.computeIfAbsent(List.of(type, unknown), (_) -> {
+			List<JsonNode> before = valuesOf(unknown, this.stored);
+			List<JsonNode> after = valuesOf(unknown, this.written.get());
+			return after.equals(before)
+					|| (JsonCheck.writes(this.mapper, type, unknown) && countFilled(after) >= countFilled(before));
+		});
 	}
 
-	private static List<String> valuesOf(String name, List<JsonNode> objects) {
-		return objects.stream().filter((it) -> it.has(name)).map((it) -> it.get(name).toString()).sorted().toList();
+	private static List<JsonNode> valuesOf(String name, List<JsonNode> objects) {
+		return objects.stream().filter((it) -> it.has(name)).map((it) -> it.get(name)).toList();
+	}
+
+	private static long countFilled(List<JsonNode> values) {
+		return values.stream().filter((it) -> !it.isNull() && !UnknownProperties.isZeroOrFalse(it)).count();
 	}
 
 	private boolean lacks(JsonNode object, SettableBeanProperty property) {
@@ -109,12 +123,10 @@ final class RenameRule {
 		}
 	}
 
-	@SuppressWarnings("ReferenceEquality")
 	private static List<JsonNode> objectsIn(JsonNode root) {
 		List<JsonNode> containers = new ArrayList<>(List.of(root));
 		for (int i = 0; i < containers.size(); i++) {
-			JsonNode ignored = containers.get(i).get(IgnoredNames.PROPERTY);
-			containers.get(i).valueStream().filter((it) -> it.isContainer() && it != ignored).forEach(containers::add);
+			containers.get(i).valueStream().filter(JsonNode::isContainer).forEach(containers::add);
 		}
 		return containers.stream().filter(JsonNode::isObject).toList();
 	}

@@ -1,9 +1,12 @@
 package dev.viewstamped.internal.json;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.IdentityHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -34,6 +37,24 @@ final class UnreadProperties extends UnknownPropertyHandler {
 
 	private static final int MAX_QUOTED_NAMES = 20;
 
+	/** What each class unwraps. */
+	private static final ClassValue<Set<Part>> PARTS = new ClassValue<>() {
+
+		@Override
+		protected Set<Part> computeValue(Class<?> type) {
+			Set<Part> parts = new LinkedHashSet<>();
+			ReflectionUtils.doWithFields(type,
+					(it) -> parts.add(new Part(it.getType(), it.getAnnotation(JsonUnwrapped.class))),
+					(it) -> it.isAnnotationPresent(JsonUnwrapped.class));
+			ReflectionUtils.doWithMethods(type,
+					(it) -> parts.add(new Part(it.getReturnType(), it.getAnnotation(JsonUnwrapped.class))),
+					(it) -> it.isAnnotationPresent(JsonUnwrapped.class) && it.getParameterCount() == 0);
+			parts.removeIf((part) -> part.type() == type);
+			return parts;
+		}
+
+	};
+
 	private final JsonMapper mapper;
 
 	private final ObjectReader reader;
@@ -42,7 +63,7 @@ final class UnreadProperties extends UnknownPropertyHandler {
 
 	private final List<Unread> unread = new ArrayList<>();
 
-	private final Map<ValueDeserializer<?>, List<SettableBeanProperty>> declared = new IdentityHashMap<>();
+	private final IdentityHashMap<ValueDeserializer<?>, List<SettableBeanProperty>> declared = new IdentityHashMap<>();
 
 	/** Whether a class with an unwrapped property has skipped one. */
 	private boolean unwrapped;
@@ -93,7 +114,7 @@ final class UnreadProperties extends UnknownPropertyHandler {
 		if ((this.countsNulls || !parser.hasToken(JsonToken.VALUE_NULL))
 				&& deserializer instanceof BeanDeserializerBase bean) {
 			this.unread.add(new Unread(bean.handledType(), name, this.declared.computeIfAbsent(bean, (_) -> {
-				List<SettableBeanProperty> properties = new ArrayList<>();
+				List<SettableBeanProperty> properties = unwrappedBy(bean.handledType());
 				bean.properties().forEachRemaining(properties::add);
 				return properties;
 			})));
@@ -111,20 +132,21 @@ final class UnreadProperties extends UnknownPropertyHandler {
 		this.unread.clear();
 		this.reader.withHandler(this).readValue(traced.root());
 		if (this.unwrapped) {
-			SkippedProperties.in(traced.root(), this.reader).forEach((name, type) -> {
+			Map<Class<?>, List<SettableBeanProperty>> flattened = new HashMap<>();
+			SkippedProperties.in(traced, this.reader).forEach((name, type) -> {
 				if (this.countsNulls || traced.ownerOf(name).hasNonNull(name)) {
-					this.unread.add(new Unread(type, name, flattened(type)));
+					this.unread.add(new Unread(type, name, flattened.computeIfAbsent(type, this::flattened)));
 				}
 			});
 		}
 		for (Unread found : this.unread) {
 			JsonNode object = traced.ownerOf(found.name());
 			List<String> absent = rule.absentFrom(object, found.declared());
-			if (!absent.isEmpty() && !rule.isComputed(found.name())) {
+			if (!absent.isEmpty() && !rule.isComputed(found.type(), found.name())) {
 				throw new RenamedPropertyException(found.type(),
 						this.unread.stream()
 							.map(Unread::name)
-							.filter((name) -> traced.ownerOf(name) == object && !rule.isComputed(name))
+							.filter((name) -> traced.ownerOf(name) == object && !rule.isComputed(found.type(), name))
 							.limit(MAX_QUOTED_NAMES)
 							.toList(),
 						absent);
@@ -134,13 +156,21 @@ final class UnreadProperties extends UnknownPropertyHandler {
 
 	/** Return the properties of a class, and those that it unwraps. */
 	private List<SettableBeanProperty> flattened(Class<?> type) {
-		List<SettableBeanProperty> declared = new ArrayList<>(JsonCheck.propertiesOf(this.mapper, type));
-		ReflectionUtils.doWithFields(type, (field) -> {
-			JsonUnwrapped unwrapped = field.getAnnotation(JsonUnwrapped.class);
-			flattened(field.getType()).forEach((property) -> declared
-				.add(property.withSimpleName(unwrapped.prefix() + property.getName() + unwrapped.suffix())));
-		}, (field) -> field.isAnnotationPresent(JsonUnwrapped.class) && field.getType() != type);
+		List<SettableBeanProperty> declared = unwrappedBy(type);
+		declared.addAll(JsonCheck.propertiesOf(this.mapper, type));
 		return declared;
+	}
+
+	private List<SettableBeanProperty> unwrappedBy(Class<?> type) {
+		List<SettableBeanProperty> declared = new ArrayList<>();
+		for (Part part : PARTS.get(type)) {
+			flattened(part.type()).forEach((property) -> declared.add(property
+				.withSimpleName(part.unwrapped().prefix() + property.getName() + part.unwrapped().suffix())));
+		}
+		return declared;
+	}
+
+	private record Part(Class<?> type, JsonUnwrapped unwrapped) {
 	}
 
 	private record Unread(Class<?> type, String name, List<SettableBeanProperty> declared) {

@@ -14,6 +14,7 @@ import java.util.stream.Stream;
 import com.fasterxml.jackson.annotation.JsonAlias;
 import com.fasterxml.jackson.annotation.JsonAnyGetter;
 import com.fasterxml.jackson.annotation.JsonAnySetter;
+import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonProperty;
@@ -27,6 +28,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.core.type.TypeReference;
 import tools.jackson.databind.annotation.JsonDeserialize;
 import tools.jackson.databind.annotation.JsonPOJOBuilder;
 import tools.jackson.databind.json.JsonMapper;
@@ -56,14 +58,18 @@ class RenameRuleTests {
 	}
 
 	static Stream<Arguments> renames() {
-		return Stream.concat(Stream
-			.of(Account.class, AccountBean.class, DecimalAccount.class, FlatAccount.class, CompatibleAccount.class,
-					NullableBalance.class, OptionalBalance.class, EmptyBalance.class, DefaultBalance.class,
-					ListedBalance.class, DatedBalance.class, NestedBalance.class, BuiltAccount.class)
-			.map((type) -> Arguments.of(type, CENTS)),
+		return Stream.concat(
+				Stream
+					.of(Account.class, AccountBean.class, DecimalAccount.class, FlatAccount.class,
+							CompatibleAccount.class, NullableBalance.class, OptionalBalance.class, EmptyBalance.class,
+							DefaultBalance.class, ListedBalance.class, DatedBalance.class, NestedBalance.class,
+							BuiltAccount.class, FlatBean.class, FlatGetter.class, MovedCents.class)
+					.map((type) -> Arguments.of(type, CENTS)),
 				Stream.of(
 						Arguments.of(Bank.class,
 								"{\"cents\":5000,\"accounts\":[{\"id\":\"b\",\"balance\":0}," + CENTS + "]}"),
+						Arguments.of(FlatAccount[].class, "[{\"id\":\"b\",\"cents\":null}," + CENTS + "]"),
+						Arguments.of(Ledger.class, "{\"accounts\":{\"@ignored\":" + CENTS + "}}"),
 						Arguments.of(Ledger.class, "{\"accounts\":{\"cents\":" + CENTS + "}}"),
 						Arguments.of(Account.class, "{\"cents\":{\"balance\":5000},\"id\":\"a\"}"),
 						Arguments.of(Holding.class, "{\"@type\":\"Cash\",\"cents\":5000}"),
@@ -98,9 +104,10 @@ class RenameRuleTests {
 		assertThat(decode(type, "{\"id\":\"a\",\"cents\":null}")).isInstanceOf(type);
 	}
 
-	@Test
-	void computedPropertyIsNoOldNameOfAnAddedOne() {
-		assertThat(decode(Person.class, "{\"first\":\"Ann\",\"display\":\"Dear Ann\"}"))
+	@ParameterizedTest
+	@ValueSource(strings = { "Dear Ann", "Hello Ann" })
+	void computedPropertyIsNoOldNameOfAnAddedOne(String display) {
+		assertThat(decode(Person.class, "{\"first\":\"Ann\",\"display\":\"%s\"}".formatted(display)))
 			.isEqualTo(new Person("Ann", null));
 	}
 
@@ -181,6 +188,16 @@ class RenameRuleTests {
 	@Test
 	void classThatTakesAnyNameRecordsNone() {
 		assertThat(codec(Open.class).encode(new Open())).asString().isEqualTo("{}");
+		assertThat(codec(Delegating.class).encode(new Delegating(Map.of("id", "a")))).asString()
+			.isEqualTo("{\"id\":\"a\"}");
+	}
+
+	@Test
+	void listKeepsUnknownPropertiesInAnotherKindOfList() {
+		ValueCodec<List<Removed>> codec = ValueCodec.of(new TypeReference<List<Removed>>() {
+		}.getType(), this.mapper);
+		assertThat(codec.replace(bytes("[" + CENTS + "]"), List.of(new Removed("a"), new Removed("b")))).asString()
+			.contains("5000");
 	}
 
 	private Object decode(Class<?> type, String json) {
@@ -211,6 +228,48 @@ class RenameRuleTests {
 	}
 
 	record FlatAccount(String id, @JsonUnwrapped Balance money) {
+	}
+
+	static class FlatBean {
+
+		String id;
+
+		@JsonUnwrapped
+		Balance money;
+
+	}
+
+	static class FlatGetter {
+
+		String id;
+
+		Balance money;
+
+		@JsonUnwrapped
+		Balance getMoney() {
+			return this.money;
+		}
+
+	}
+
+	static class MovedCents {
+
+		String id;
+
+		Coin balance = new Coin(100, 0);
+
+	}
+
+	@JsonIgnoreProperties("fax")
+	static class Delegating {
+
+		final String id;
+
+		@JsonCreator(mode = JsonCreator.Mode.DELEGATING)
+		Delegating(Map<String, String> properties) {
+			this.id = properties.get("id");
+		}
+
 	}
 
 	record Balance(long balance) {

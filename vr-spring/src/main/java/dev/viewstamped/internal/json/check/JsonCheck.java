@@ -123,6 +123,23 @@ public final class JsonCheck {
 		return properties;
 	}
 
+	/** Return whether Jackson itself matches the properties of a class by their names. */
+	public static boolean isReadByName(JsonMapper mapper, Class<?> type) {
+		return mapper._deserializationContext()
+			.findNonContextualValueDeserializer(mapper.constructType(type)) instanceof BeanDeserializerBase bean
+				&& !bean.getValueInstantiator().canCreateUsingDelegate();
+	}
+
+	/** Return whether Jackson writes a property for a class. */
+	public static boolean writes(JsonMapper mapper, Class<?> type, String property) {
+		Set<String> names = new HashSet<>();
+		mapper._serializationContext()
+			.findValueSerializer(type)
+			.properties()
+			.forEachRemaining((it) -> names.add(it.getName()));
+		return names.contains(property);
+	}
+
 	/** Return the suggested fix for a failure of Jackson. */
 	public static String remedyFor(Exception failure) {
 		String message = String.valueOf(failure.getMessage());

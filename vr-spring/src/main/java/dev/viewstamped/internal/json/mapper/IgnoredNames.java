@@ -5,9 +5,11 @@ import java.util.concurrent.atomic.AtomicBoolean;
 
 import com.fasterxml.jackson.annotation.JsonAnyGetter;
 import com.fasterxml.jackson.annotation.JsonIgnoreProperties;
+import dev.viewstamped.internal.json.check.JsonCheck;
 import tools.jackson.core.JsonGenerator;
 import tools.jackson.core.util.JsonGeneratorDelegate;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -67,13 +69,14 @@ public final class IgnoredNames {
 	}
 
 	/** Return a generator that ends each object with the record of its class. */
-	public static JsonGenerator addingTo(JsonGenerator generator) {
+	public static JsonGenerator addingTo(JsonGenerator generator, JsonMapper mapper) {
 		return new JsonGeneratorDelegate(generator, false) {
 
 			@Override
 			public JsonGenerator writeEndObject() {
 				Object value = currentValue();
-				if (value != null && !of(value.getClass()).isEmpty()) {
+				if (value != null && !of(value.getClass()).isEmpty()
+						&& JsonCheck.isReadByName(mapper, value.getClass())) {
 					this.delegate.writeName(PROPERTY).writeStartObject();
 					of(value.getClass()).propertyNames().forEach(this.delegate::writeNullProperty);
 					this.delegate.writeEndObject();

@@ -1,7 +1,7 @@
 package dev.viewstamped.internal.json.mapper;
 
-import java.util.LinkedHashMap;
-import java.util.Map;
+import java.util.IdentityHashMap;
+import java.util.Set;
 
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonParser;
@@ -29,8 +29,8 @@ public final class SkippedProperties {
 		return reader.with(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES);
 	}
 
-	/** Return their names, each with the class that does not know it. */
-	public static Map<String, Class<?>> in(JsonNode json, ObjectReader reader) {
+	/** Return each occurrence of their names, with the class that does not know it. */
+	public static IdentityHashMap<String, Class<?>> in(TracedJson json, ObjectReader reader) {
 		ObjectReader failing = failing(reader).withHandler(new UnknownPropertyHandler() {
 
 			@Override
@@ -40,19 +40,28 @@ public final class SkippedProperties {
 			}
 
 		});
-		Map<String, Class<?>> skipped = new LinkedHashMap<>();
-		JsonNode rest = json.deepCopy();
+		IdentityHashMap<String, Class<?>> skipped = new IdentityHashMap<>();
+		JsonNode rest = json.root().deepCopy();
 		while (true) {
 			try {
 				failing.readValue(rest);
 				return skipped;
 			}
 			catch (UnrecognizedPropertyException ex) {
-				if (skipped.put(ex.getPropertyName(), ex.getReferringClass()) != null) {
+				String name = ex.getPropertyName();
+				if (skipped.put(name, ex.getReferringClass()) != null) {
 					return skipped;
 				}
-				rest.findParents(ex.getPropertyName())
-					.forEach((object) -> ((ObjectNode) object).remove(ex.getPropertyName()));
+				// One read covers all objects with the same properties, as those of a
+				// list
+				Set<String> shape = Set.copyOf(json.ownerOf(name).propertyNames());
+				for (JsonNode object : rest.findParents(name)) {
+					String own = object.propertyNames().stream().filter(name::equals).findFirst().orElseThrow();
+					if (shape.equals(Set.copyOf(json.ownerOf(own).propertyNames()))) {
+						skipped.put(own, ex.getReferringClass());
+						((ObjectNode) object).remove(name);
+					}
+				}
 			}
 			catch (JacksonException _) {
 				// Another class needs a property with a name that was removed

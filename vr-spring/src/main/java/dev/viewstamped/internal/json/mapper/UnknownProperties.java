@@ -53,7 +53,8 @@ public record UnknownProperties(JsonNode json, Set<String> names, MultiValueMap<
 
 	/** Find the properties of stored JSON that the classes of a reader do not know. */
 	public static UnknownProperties in(byte[] stored, ObjectReader reader, Omitted omitted) {
-		UnknownProperties found = new UnknownProperties(new TracedJson(reader.readTree(stored)).root(),
+		TracedJson traced = new TracedJson(reader.readTree(stored));
+		UnknownProperties found = new UnknownProperties(traced.root(),
 				Collections.newSetFromMap(new IdentityHashMap<>()), new LinkedMultiValueMap<>(), omitted);
 		Set<ValueDeserializer<?>> classes = new HashSet<>();
 		reader.withHandler(new UnknownPropertyHandler() {
@@ -70,10 +71,7 @@ public record UnknownProperties(JsonNode json, Set<String> names, MultiValueMap<
 			}
 
 		}).readValue(found.json);
-		for (String skipped : SkippedProperties.in(found.json, reader).keySet()) {
-			found.json.findParents(skipped)
-				.forEach((object) -> object.propertyNames().stream().filter(skipped::equals).forEach(found.names::add));
-		}
+		found.names.addAll(SkippedProperties.in(traced, reader).keySet());
 		return found;
 	}
 
@@ -177,7 +175,7 @@ public record UnknownProperties(JsonNode json, Set<String> names, MultiValueMap<
 		return empty || (this.omitted == Omitted.ALL && aliased.isEmpty());
 	}
 
-	private static boolean isZeroOrFalse(JsonNode value) {
+	public static boolean isZeroOrFalse(JsonNode value) {
 		return value.isNumber() ? value.decimalValue().signum() == 0 : value.isBoolean() && !value.booleanValue();
 	}
 
