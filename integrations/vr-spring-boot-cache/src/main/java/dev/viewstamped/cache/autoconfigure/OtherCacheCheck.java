@@ -50,8 +50,8 @@ record OtherCacheCheck(ApplicationContext context) {
 
 	private @Nullable String findDisplacingCache() {
 		String type = this.context.getEnvironment().getProperty("spring.cache.type", "");
-		if (!type.matches("(?i)(caffeine|none)?")) {
-			return "'spring.cache.type=%s'".formatted(type);
+		if (!type.matches("(?i)(caffeine)?")) {
+			return type.equalsIgnoreCase("none") ? null : "'spring.cache.type=%s'".formatted(type);
 		}
 		return this.context.containsBean("cacheResolver") ? "the bean 'cacheResolver'" : describe(managerBeans());
 	}

@@ -80,7 +80,6 @@ class CacheClusterTests {
 
 	static Stream<UnaryOperator<ApplicationContextRunner>> otherCaches() {
 		return Stream.of((runner) -> runner.withBean(CaffeineCacheManager.class),
-				(runner) -> runner.withBean(CaffeineCacheManager.class).withPropertyValues("spring.cache.type=none"),
 				(runner) -> runner.withBean("cacheResolver", CacheResolver.class, () -> (_) -> List.of()),
 				(runner) -> runner.withUserConfiguration(OwnManagerConfigurer.class),
 				(runner) -> runner.withPropertyValues("spring.cache.type=simple"),
@@ -94,6 +93,13 @@ class CacheClusterTests {
 	void otherCacheFailsTheStart(UnaryOperator<ApplicationContextRunner> other) {
 		other.apply(this.enabled)
 			.run((context) -> assertThat(context).getFailure().hasMessageContaining("'vr.cache.enabled'"));
+	}
+
+	@Test
+	void typeNoneAllowsAnyCache() {
+		this.enabled.withBean(CaffeineCacheManager.class)
+			.withPropertyValues("spring.cache.type=none", "spring.cache.redis.time-to-live=1h")
+			.run((context) -> assertThat(context).hasNotFailed());
 	}
 
 	@Test
