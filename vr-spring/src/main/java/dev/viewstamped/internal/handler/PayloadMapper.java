@@ -211,7 +211,7 @@ public final class PayloadMapper implements ValueMappers {
 		return message;
 	}
 
-	/** A suspected rename does not count, because {@link #lossInCommand} reports it. */
+	/** A renamed property does not count, because {@link #lossInCommand} reports it. */
 	public boolean canDecode(byte[] payload, MessageType type) {
 		try {
 			decode(payload, type);

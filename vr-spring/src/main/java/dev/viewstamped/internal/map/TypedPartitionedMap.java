@@ -111,7 +111,8 @@ final class TypedPartitionedMap<K, V> extends TypedMap<K, V> implements Partitio
 		byte[] prefix = keyCodec().encodePrefix(components, false);
 		Object first = (components.length > 0) ? components[0] : null;
 		if (first == null || !keyCodec().isRecord()) {
-			return across("The prefix " + Arrays.toString(components), KeyRange.startingWith(prefix), null);
+			return across("The prefix " + UserText.of(Arrays.toString(components)), KeyRange.startingWith(prefix),
+					null);
 		}
 		return within(first, KeyRange.startingWith(keyCodec().storedPrefix(first, prefix)), null);
 	}

@@ -103,8 +103,10 @@ public final class StalledHandlers {
 
 	/** A run does not report its own end, because it may have no memory left for that. */
 	private void noticeReturned() {
-		if (!this.aborted.isEmpty()) {
-			forgetReturned();
+		for (CommandExecution run : this.aborted) {
+			if (!run.isRunning()) {
+				forgetReturned();
+			}
 		}
 	}
 

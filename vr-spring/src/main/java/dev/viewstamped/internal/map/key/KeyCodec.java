@@ -283,7 +283,7 @@ public final class KeyCodec<K> implements RangeDecoder<K> {
 				|| !(UnderlyingKeys.unwrap(only) instanceof String string)) {
 			throw new IllegalArgumentException(("%s is not a prefix of a %s. Pass the leading components of a record, "
 					+ "or the start of a string")
-				.formatted(Arrays.toString(components), this.type.getName()));
+				.formatted(UserText.of(Arrays.toString(components)), this.type.getName()));
 		}
 		if (!indexed && this.partitioned == null) {
 			return KeyOutput.utf8(string);
