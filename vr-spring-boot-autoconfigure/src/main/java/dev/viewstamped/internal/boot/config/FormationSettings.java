@@ -46,7 +46,8 @@ public record FormationSettings(VrProperties properties, Launch launch, List<Boo
 		if (!hasPeers && !single && !embedded && !storage.holdsGroup()) {
 			String next = storage.durable() ? ConditionText.CHECK_MOUNT : "An empty value counts as unset";
 			throw new StartupException(
-					"This application does not say how its replica finds the others, so each instance would have its own data",
+					"This application does not say how its replica finds the others, so each instance would have its own data. "
+							+ this.launch.describe(),
 					"To run several instances, set %s, or %s. To run only one, set %s. %s.".formatted(
 							SettingText.of("vr.discovery.dns", "<a name that resolves to all instances>"),
 							SettingText.of("vr.members", "<host:port of each>"), SettingText.of("vr.mode", "single"),

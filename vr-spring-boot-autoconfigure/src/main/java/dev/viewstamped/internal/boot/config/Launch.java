@@ -14,7 +14,7 @@ import org.springframework.core.env.Environment;
  */
 public enum Launch {
 
-	DEVELOPMENT(false, "'vr.development' is true"),
+	DEVELOPMENT(false, "'vr.development' is true, which a test or the first embedded replica may have passed on"),
 
 	TRAINING_RUN(false, "it is a training run"),
 
