@@ -114,7 +114,7 @@ class CallEnvelopeTests {
 			.collect(Collectors.toMap((name) -> name, (name) -> name));
 		assertThatIllegalArgumentException()
 			.isThrownBy(() -> payload(CallEnvelope.of(CallerPrincipal.NONE, headers, Map.of())))
-			.satisfies((ex) -> assertThat(ex.getMessage().length()).isLessThan(500));
+			.satisfies((ex) -> assertThat(String.valueOf(ex.getMessage()).length()).isLessThan(500));
 	}
 
 	private byte[] payload(CallEnvelope envelope) {
