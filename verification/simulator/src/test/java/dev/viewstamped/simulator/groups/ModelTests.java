@@ -21,6 +21,9 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 class ModelTests {
 
+	/** Refuses an entry in an old form, before the model could see it misread. */
+	private static final String RENAME_RULE = "if (!absent.isEmpty() &&";
+
 	/** Faults that the library has had where two features meet. */
 	static final List<Mutation> MUTATIONS = List.of(
 			new Mutation("gives an enum constant its Java name in an index",
@@ -32,11 +35,11 @@ class ModelTests {
 						.and("return known != null && known.contains(index.treeName());", "return false;"),
 					1),
 			new Mutation("does not migrate what a command writes behind a migration",
-					NaiveRule.replace("this.work.migrateWrites();", ""), 1),
+					NaiveRule.replace("this.work.migrateWrites();", "").and(RENAME_RULE, "if (false &&"), 1),
 			new Mutation("takes a permutation of the bytes for an unchanged value", NaiveRule.replace(
 					"if (this.migrated) {",
-					"if (this.migrated && !java.util.Arrays.equals(new String(before).chars().sorted().toArray(), new String(codec.encode(current)).chars().sorted().toArray())) {"),
-					1),
+					"if (this.migrated && !java.util.Arrays.equals(new String(before).chars().sorted().toArray(), new String(codec.encode(current)).chars().sorted().toArray())) {")
+				.and(RENAME_RULE, "if (false &&"), 1),
 			new Mutation("judges the entries of another group by its own clock",
 					NaiveRule.replace("excerpt::map), this.grant.timeNanos());", "excerpt::map), local.timeNanos());"),
 					1),
@@ -44,8 +47,10 @@ class ModelTests {
 					NaiveRule.replace("decodes ? this.mapper.lossInCommand(command, handler.type()) : null,", "null,"),
 					1),
 			new Mutation("serves a map that lacks a deleted migration",
-					NaiveRule.replace("return this.function == null && !isComplete(view)",
-							"return false && !isComplete(view)"),
+					NaiveRule
+						.replace("return this.function == null && !isComplete(view)",
+								"return false && !isComplete(view)")
+						.and(RENAME_RULE, "if (false &&"),
 					1),
 			new Mutation("serves linearizable reads at the time of the last entry",
 					NaiveRule.replace("return this.stateMachine.nextExpiryNanos() <= timeNanos;", "return false;"), 1),
