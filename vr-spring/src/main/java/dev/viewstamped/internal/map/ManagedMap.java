@@ -106,9 +106,10 @@ final class ManagedMap<V> {
 	 * Set a value.
 	 * @param origin the bytes from which the value was decoded, if the command read it
 	 * from another entry
+	 * @param mutable whether the value could be changed in place
 	 * @return the entry
 	 */
-	ManagedValue<V> put(byte[] key, V value, byte @Nullable [] origin) {
+	ManagedValue<V> put(byte[] key, V value, byte @Nullable [] origin, boolean mutable) {
 		// Load the old value only if an index update needs it, because loading may mean a
 		// request to another group
 		ManagedValue<V> entry = detach(key,
@@ -116,7 +117,7 @@ final class ManagedMap<V> {
 		if (!entry.isSet()) {
 			this.view.held().addValue(value, this.map.valueCodec(), entry.wasRead());
 		}
-		this.view.shared().put(this.map, key, entry, value);
+		this.view.shared().put(this.map, key, entry, value, mutable);
 		entry.set(value, origin);
 		this.size++;
 		this.emptyRanges.added(key);

@@ -47,13 +47,16 @@ final class SharedValues {
 		}
 	}
 
-	/** Record that an entry is about to receive an object. */
+	/**
+	 * Record that an entry is about to receive an object.
+	 * @param mutable whether the object could be changed in place
+	 */
 	@SuppressWarnings("ReferenceEquality")
-	<V> void put(TypedMap<?, V> map, byte[] key, ManagedValue<V> entry, V value) {
+	<V> void put(TypedMap<?, V> map, byte[] key, ManagedValue<V> entry, V value, boolean mutable) {
 		if (entry.value() == value) {
 			return;
 		}
-		boolean shared = !map.valueCodec().isImmutable(value) && isHeld(value);
+		boolean shared = mutable && isHeld(value);
 		release(entry);
 		hold(value);
 		if (shared) {
@@ -114,11 +117,6 @@ final class SharedValues {
 					.formatted(share.value().getClass().getName(), first, share.place()));
 			}
 		}
-	}
-
-	void clear() {
-		this.counts = null;
-		this.shares = null;
 	}
 
 	private record Place(TypedMap<?, ?> map, byte[] key) {

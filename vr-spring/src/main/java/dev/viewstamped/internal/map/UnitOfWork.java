@@ -38,7 +38,7 @@ public final class UnitOfWork extends StateView {
 
 	private final HeldEntries held = new HeldEntries();
 
-	private final SharedValues shared = new SharedValues(this);
+	private SharedValues shared = new SharedValues(this);
 
 	private @Nullable PendingTrees trees;
 
@@ -163,7 +163,7 @@ public final class UnitOfWork extends StateView {
 	public void clear() {
 		this.maps.clear();
 		this.held.clear();
-		this.shared.clear();
+		this.shared = new SharedValues(this);
 		this.origins = null;
 		this.trees = null;
 		this.remotes.forEach(UnitOfWork::clear);
@@ -209,7 +209,7 @@ public final class UnitOfWork extends StateView {
 		if (this.migrationsOfWrites != null && !this.readOnly) {
 			// What a migration changes in a shared value is not the handler's mistake
 			this.shared.check();
-			this.shared.clear();
+			this.shared = new SharedValues(this);
 			this.migrationsOfWrites.run();
 		}
 	}
@@ -355,11 +355,12 @@ public final class UnitOfWork extends StateView {
 	 * Set a value without changing the expiry time.
 	 */
 	<V> ManagedValue<V> replace(TypedMap<?, V> map, byte[] key, V value) {
-		call().hasMutableValues |= !map.valueCodec().isImmutable(value);
+		boolean mutable = !map.valueCodec().isImmutable(value);
+		call().hasMutableValues |= mutable;
 		Map<Object, Origin> known = call().origins;
 		Origin origin = (known != null) ? known.get(value) : null;
 		byte[] source = (origin != null && origin.codec.hasTypeOf(map.valueCodec())) ? origin.bytes : null;
-		ManagedValue<V> entry = managed(map).put(key, value, source);
+		ManagedValue<V> entry = managed(map).put(key, value, source, mutable);
 		// If the value was read from another entry, do not reuse that entry's JSON, which
 		// may still have the property names from before a migration
 		if (source != null && source != entry.stored() && !map.migrations().isEmpty()) {

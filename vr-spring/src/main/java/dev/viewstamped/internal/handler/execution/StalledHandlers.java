@@ -103,10 +103,8 @@ public final class StalledHandlers {
 
 	/** A run does not report its own end, because it may have no memory left for that. */
 	private void noticeReturned() {
-		for (CommandExecution run : this.aborted) {
-			if (!run.isRunning()) {
-				forgetReturned();
-			}
+		if (!this.aborted.isEmpty() && !this.aborted.stream().allMatch(CommandExecution::isRunning)) {
+			forgetReturned();
 		}
 	}
 

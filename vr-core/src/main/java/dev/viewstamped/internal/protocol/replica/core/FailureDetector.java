@@ -268,12 +268,12 @@ public final class FailureDetector {
 	 * work, because this replica may be the one that is cut off.
 	 */
 	private boolean isWaitShared() {
-		List<Integer> members = this.state.configuration().members().stream().map(Member::memberId).toList();
-		if (members.stream().noneMatch((id) -> obstacleOf(id).isWait())) {
+		List<Member> members = this.state.configuration().members();
+		if (members.stream().noneMatch((member) -> obstacleOf(member.memberId()).isWait())) {
 			this.noWaitNanos = this.state.nowNanos();
 			return false;
 		}
-		List<Integer> working = members.stream().filter((id) -> !obstacleOf(id).isWait() && !isAbsent(id)).toList();
+		List<Integer> working = members.stream().map(Member::memberId).filter((id) -> !obstacleOf(id).isWait() && !isAbsent(id)).toList();
 		Quorums quorums = this.state.quorums();
 		// This replica is of no use to a view whose other members it cannot hear
 		boolean hearsAny = working.stream().anyMatch((id) -> id != this.state.self() && isInContact(id));
