@@ -19,7 +19,7 @@ record DirectoryFormat(int number, int protocol, String release, @Nullable Direc
 	static final DirectoryFormat FIRST = new DirectoryFormat(1, Versions.OLDEST_PROTOCOL, "0.2.0", null);
 
 	/** The newest format that this release reads. */
-	static final DirectoryFormat NEWEST = FIRST;
+	static final DirectoryFormat NEWEST = new DirectoryFormat(2, 2, "0.2.0", FIRST);
 
 	/**
 	 * Return the directory format to write under a protocol version, chosen from this

@@ -104,12 +104,13 @@ class ConnectionVersionTests {
 			eventually().untilAsserted(() -> assertThat(node.transport.connections()).singleElement()
 				.isEqualTo(new ConnectionReport(node == first ? 1 : 0,
 						"localhost:" + (node == first ? second : first).port, false,
-						"handshake refused: Protocol version 1 is not compatible with this group, which uses version "
-								+ NEWEST + ". Run the same release as the other members, or a later one")));
+						"handshake refused: Protocol version " + (NEWEST - 1)
+								+ " is not compatible with this group, which uses version " + NEWEST
+								+ ". Run the same release as the other members, or a later one")));
 		}
 		assertThat(first.transport.condition()).isNull();
 		Condition outdated = new Condition.ConnectionRefused(Code.OUTDATED,
-				"Protocol version 1 is not compatible with this group, which uses version " + NEWEST
+				"Protocol version " + (NEWEST - 1) + " is not compatible with this group, which uses version " + NEWEST
 						+ ". Run the same release as the other members, or a later one");
 		eventually().until(() -> outdated.equals(second.transport.condition()));
 	}
@@ -122,8 +123,8 @@ class ConnectionVersionTests {
 		assertThatExceptionOfType(CompletionException.class)
 			.isThrownBy(() -> connect(first, role, OLD).outcome().join())
 			.havingCause()
-			.withMessageContaining(
-					"Protocol version 1 is not compatible with this group, which uses version " + NEWEST);
+			.withMessageContaining("Protocol version " + (NEWEST - 1)
+					+ " is not compatible with this group, which uses version " + NEWEST);
 	}
 
 	@Test

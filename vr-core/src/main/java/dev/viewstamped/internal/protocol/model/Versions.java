@@ -16,7 +16,7 @@ public record Versions(int protocol, int level) {
 	public static final int OLDEST_PROTOCOL = 1;
 
 	/** The newest protocol version that this build supports. */
-	public static final int NEWEST_PROTOCOL = 1;
+	public static final int NEWEST_PROTOCOL = 2;
 
 	/** The feature level that a witness reports, so that it never blocks an upgrade. */
 	public static final int EVERY_LEVEL = Integer.MAX_VALUE;

@@ -24,7 +24,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 class UpgradeTests {
 
-	private static final Versions NEWER = new Versions(Versions.NEWEST_PROTOCOL, 1);
+	private static final Versions NEWER = new Versions(Versions.OLDEST_PROTOCOL, 1);
 
 	private final ChangingGroup group = ChangingGroup.ofThree();
 
@@ -105,7 +105,7 @@ class UpgradeTests {
 		replace(0, 1, 2, 0);
 		this.group.runUntil(() -> this.group.report(0).membership().versions().equals(NEWER));
 		this.group.write(3);
-		this.group.begin(2, new UpgradeOptions(new Build(new Versions(Versions.NEWEST_PROTOCOL, 0), ""), 0));
+		this.group.begin(2, new UpgradeOptions(new Build(new Versions(Versions.OLDEST_PROTOCOL, 0), ""), 0));
 		this.group.runUntil(() -> this.group.report(2).status() == Status.STOPPED);
 		Condition condition = Objects.requireNonNull(this.group.report(2).condition());
 		assertThat(condition.code()).isEqualTo(Code.OUTDATED);
