@@ -15,6 +15,12 @@ import java.lang.annotation.Target;
  * {@link CommandContext#publish}. The method may take the {@link EventContext} as a
  * second parameter.
  * <li>{@link EventsMissed}: a notification that the bean may have missed events.
+ * <li>With {@link Delivery#ONE_INSTANCE}, a {@code List} of changes or events: up to 500
+ * at a time. For events, a second parameter may be a {@code List<EventContext>} in the
+ * same order. If the method throws, it receives smaller lists, and only the failure of a
+ * single element counts as an attempt.
+ * <li>{@link FeedEvent}: the announcements for the method that has the same
+ * {@link #id()}.
  * </ul>
  * <p>
  * The listener methods of one bean are called one at a time, in log order, so they need
@@ -36,16 +42,20 @@ import java.lang.annotation.Target;
 public @interface ReplicatedEventListener {
 
 	/**
-	 * The name of the replicated map to listen to.
-	 * @return the map name; must be empty if the method does not take a {@link MapChange}
+	 * The name of the replicated map to listen to. With {@link Delivery#ONE_INSTANCE},
+	 * the method gets a durable <em>feed</em>: each change is stored in the commit that
+	 * makes it, and arrives at least once, in order for each key. The application then
+	 * fails to start if the map is partitioned.
+	 * @return the map name; must be empty unless the method takes changes or a
+	 * {@link FeedEvent}
 	 */
 	String map() default "";
 
 	/**
 	 * Which application instances receive each event. There is no default, because only
 	 * {@link Delivery#ONE_INSTANCE} never misses an event, and only
-	 * {@link Delivery#EVERY_INSTANCE} reaches all instances. A method that takes a
-	 * {@link MapChange} or {@link EventsMissed} needs the latter.
+	 * {@link Delivery#EVERY_INSTANCE} reaches all instances. A method that takes
+	 * {@link EventsMissed} needs the latter.
 	 * @return the delivery mode
 	 */
 	Delivery delivery();
@@ -76,16 +86,27 @@ public @interface ReplicatedEventListener {
 	 * the order. An event then waits only for earlier events whose property is equal, so
 	 * other keys go on beside one that fails. All {@code null} values are one key.
 	 * @return the name of a record component, getter property or field of the event
-	 * class; by default, all events keep their order
+	 * class; by default, all events keep their order. Must be empty for the changes of a
+	 * map, which are ordered by the map's key
 	 */
 	String orderingKey() default "";
 
 	/**
 	 * How many events with different {@linkplain #orderingKey() ordering keys} are
 	 * delivered at once. Above 1, the method must be thread-safe.
-	 * @return the number of threads, from 1 to 1000; more than 1 needs an ordering key
+	 * @return the number of threads, from 1 to 1000; more than 1 needs an ordering key or
+	 * a map
 	 */
 	int concurrency() default 1;
+
+	/**
+	 * Whether a feed begins with the entries that its {@linkplain #map() map} already
+	 * has. They arrive in batches while commands go on, with the cause
+	 * {@link MapChange.Cause#EXISTING}, and never after a newer change of their key. They
+	 * are delivered again after each {@linkplain FeedEvent.Kind#GAP gap}.
+	 * @return {@code true} to deliver them; needs a map and {@link Delivery#ONE_INSTANCE}
+	 */
+	boolean includeExisting() default false;
 
 	/**
 	 * Determines which application instances receive an event.

@@ -29,7 +29,7 @@ public record ExpiryTimes(Tree tree, long nowNanos, ToLongFunction<byte[]> locke
 
 	private static final KeyRange POSITIONS = IndexTree.between(KeyRange.MIN_KEY, null);
 
-	ExpiryTimes(Tree tree, long nowNanos) {
+	public ExpiryTimes(Tree tree, long nowNanos) {
 		this(tree, nowNanos, (_) -> NEVER);
 	}
 

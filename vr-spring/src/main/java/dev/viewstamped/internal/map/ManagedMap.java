@@ -189,15 +189,16 @@ final class ManagedMap<V> {
 	 * expiry times and status.
 	 * @param trees lazily supplies the collector for the derived changes, which most
 	 * commands do not have
+	 * @param observer receives the changes, if anything does
 	 * @throws LossyValueException if a value would not survive a JSON round trip
 	 */
-	void addTo(WriteSetWriter record, Supplier<PendingTrees> trees) {
+	void addTo(WriteSetWriter record, Supplier<PendingTrees> trees, @Nullable EntryObserver observer) {
 		boolean indexed = !this.map.indexes().isEmpty() || !this.map.status(this.view).indexes().isEmpty();
 		List<IndexUpdate.Change<V>> changes = new ArrayList<>(0);
 		int changesBefore = record.changes();
 		this.values.forEach((key, value) -> {
 			byte[] before = (value.stored() == NOT_COPIED) ? this.stored.get(key) : value.stored();
-			boolean changed = record.change(this.map.name(), key, before, encode(key, value));
+			boolean changed = addChange(record, key, before, encode(key, value), observer);
 			this.view.held().checkEncoded(record);
 			long expiryNanos = value.expiryNanos();
 			if (expiryNanos != ManagedValue.SAME_EXPIRY && expiryNanos != this.expiry.timeOf(key)) {
@@ -225,6 +226,29 @@ final class ManagedMap<V> {
 				PartitionedMaps.update(trees.get(), this.map.name(), this.map.partitionOffset());
 			}
 		}
+	}
+
+	/** An entry that has expired is removed first, so that listeners see its expiry. */
+	private boolean addChange(WriteSetWriter record, byte[] key, byte @Nullable [] before, byte @Nullable [] after,
+			@Nullable EntryObserver observer) {
+		String name = this.map.name();
+		if (this.map.isOfLibrary() || this.view.isRemote()) {
+			return record.change(name, key, before, after);
+		}
+		boolean expired = before != null && this.expiry.isExpired(key);
+		if (expired && after != null) {
+			record.renew(name, key, Objects.requireNonNull(before), after);
+		}
+		else if (!record.change(name, key, before, after)) {
+			return false;
+		}
+		if (observer != null && expired) {
+			observer.onChange(name, key, before, null, true);
+		}
+		if (observer != null && (!expired || after != null)) {
+			observer.onChange(name, key, expired ? null : before, after, false);
+		}
+		return true;
 	}
 
 	/**

@@ -55,7 +55,12 @@ public final class PendingTrees {
 	 * The map's indexes are not updated, so they must already be marked as stale.
 	 */
 	public void removeEntry(String map, byte[] key) {
-		tree(map).change(key, tree(map).get(key), null);
+		byte[] before = tree(map).get(key);
+		tree(map).change(key, before, null);
+		EntryObserver observer = this.view.observer();
+		if (observer != null) {
+			observer.onChange(map, key, before, null, false);
+		}
 		new IndexTree(tree(ExpiryTimes.treeName(map))).set(key, List.of());
 	}
 

@@ -6,7 +6,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.TreeSet;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -110,7 +109,7 @@ public final class ReplicatedMaps implements ReplicatedState {
 		if (known == null) {
 			throw new StartupException("There is no replicated map named '%s'".formatted(name),
 					"Use one of the maps that beans have declared: %s."
-						.formatted(new TreeSet<>(this.declared.keySet())));
+						.formatted(this.ofApplication.stream().map(TypedMap::name).sorted().toList()));
 		}
 		if (!change.isAssignableFrom(known.change())) {
 			throw new StartupException("The changes of '%s' are not assignable to %s".formatted(name, change),

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 import dev.viewstamped.internal.json.ValueCodec;
@@ -45,6 +46,8 @@ public final class UnitOfWork extends StateView {
 	private @Nullable MigrationsOfWrites migrationsOfWrites;
 
 	private @Nullable Runnable onWritten;
+
+	private Supplier<@Nullable EntryObserver> observers = () -> null;
 
 	private List<UnitOfWork> remotes = List.of();
 
@@ -229,6 +232,19 @@ public final class UnitOfWork extends StateView {
 	}
 
 	/**
+	 * Have the changes to the application's maps observed.
+	 * @param newObservers supplies an observer for each write set, if any is needed
+	 */
+	public void observeWith(Supplier<@Nullable EntryObserver> newObservers) {
+		this.observers = newObservers;
+	}
+
+	/** Return a new observer of this command's changes, if they need one. */
+	public @Nullable EntryObserver observer() {
+		return this.observers.get();
+	}
+
+	/**
 	 * Add the command's changes to the write set. May be called more than once.
 	 * @throws LossyValueException if a value would not survive a JSON round trip
 	 * @throws UniqueIndexViolationException if the changes violate a unique index
@@ -242,7 +258,8 @@ public final class UnitOfWork extends StateView {
 		PendingTrees direct = this.trees;
 		this.trees = (direct != null) ? direct.copy() : null;
 		try {
-			held().temporarily(() -> this.maps.forEach((map) -> map.addTo(record, this::trees)));
+			EntryObserver observer = observer();
+			held().temporarily(() -> this.maps.forEach((map) -> map.addTo(record, this::trees, observer)));
 			shared().check();
 			if (this.trees != null) {
 				this.trees.addTo(record);

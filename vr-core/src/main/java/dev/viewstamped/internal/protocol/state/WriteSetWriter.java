@@ -88,6 +88,17 @@ public final class WriteSetWriter {
 	}
 
 	/**
+	 * Record the removal of an expired value, and then a new value for its key. That
+	 * frees no space, so it does not count as a removal for the quota.
+	 */
+	public void renew(String mapName, byte[] key, byte[] expired, byte[] value) {
+		boolean removedBefore = this.removesEntries;
+		remove(mapName, key, expired);
+		this.removesEntries = removedBefore;
+		put(mapName, key, value, null);
+	}
+
+	/**
 	 * Record a new value or a removal, unless nothing changes.
 	 * @param before the previous value, or {@code null} if there was none
 	 * @param after the new value, or {@code null} if there is none

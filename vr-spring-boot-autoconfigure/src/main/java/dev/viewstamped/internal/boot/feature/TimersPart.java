@@ -67,7 +67,7 @@ final class TimersPart extends WorkPart<UUID> {
 	}
 
 	@Override
-	JsonObject count(VrOperations operations) {
+	JsonObject count(VrOperations operations, ReadRequest request) {
 		return JsonObject.of(operations.query(new CountTimers()));
 	}
 

@@ -45,7 +45,7 @@ abstract class WorkPart<K> implements EndpointPart {
 	 */
 	abstract K parse(String key);
 
-	abstract JsonObject count(VrOperations operations);
+	abstract JsonObject count(VrOperations operations, ReadRequest request);
 
 	abstract Listing<JsonObject> list(VrOperations operations, boolean parked, @Nullable K from, ReadRequest request);
 
@@ -55,7 +55,7 @@ abstract class WorkPart<K> implements EndpointPart {
 
 	@Override
 	public WebEndpointResponse<OperationResponseBody> read(ReadRequest request) {
-		return new WebEndpointResponse<>(count(this.operations));
+		return new WebEndpointResponse<>(count(this.operations, request));
 	}
 
 	@Override

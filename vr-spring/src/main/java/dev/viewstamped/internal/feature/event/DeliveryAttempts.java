@@ -1,18 +1,22 @@
 package dev.viewstamped.internal.feature.event;
 
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 
-import dev.viewstamped.EventContext;
+import dev.viewstamped.ReadOptions;
 import dev.viewstamped.VrException;
 import dev.viewstamped.VrOperations;
+import dev.viewstamped.internal.feature.event.Lanes.Batch;
+import dev.viewstamped.internal.feature.event.Lanes.Entry;
 import dev.viewstamped.internal.feature.event.Outbox.Consequence;
 import dev.viewstamped.internal.feature.event.Outbox.Failed;
 import dev.viewstamped.internal.feature.event.Outbox.Key;
@@ -24,29 +28,33 @@ import dev.viewstamped.internal.spi.log.NonBlockingLog;
 import dev.viewstamped.internal.spi.log.ThrottledLog;
 import dev.viewstamped.internal.support.FailedAttempt;
 import org.apache.commons.logging.Log;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Makes the attempts to deliver the events of the {@link Outbox} to one listener, and
- * records those that fail. Thread-safe.
+ * Makes the attempts to deliver the batches of one listener's {@link Lanes}, and records
+ * those that fail. Thread-safe.
  */
 final class DeliveryAttempts {
 
 	private static final Log logger = NonBlockingLog.of(OutboxDelivery.class);
 
-	static final long INITIAL_BACKOFF_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+	private static final long INITIAL_BACKOFF_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
 	private static final long MAX_BACKOFF_NANOS = TimeUnit.MINUTES.toNanos(1);
+
+	/** The time after which a batch of separate calls makes way for other lanes. */
+	private static final long TURN_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
 	/** How long an attempt may take before it is reported. */
 	static final Duration LONG_ATTEMPT = Duration.ofSeconds(10);
 
 	private final ThrottledLog throttled = new ThrottledLog(logger, System::nanoTime);
 
-	private final ListenerMethod listener;
+	private final OutboxListener listener;
 
-	private final int group;
+	private final Lanes lanes;
 
-	private final EventPublisher publisher;
+	private final Outbox outbox;
 
 	private final ContextPropagation propagation;
 
@@ -56,27 +64,23 @@ final class DeliveryAttempts {
 
 	private final AtomicLong failures = new AtomicLong();
 
-	/** The attempts in progress that have not been reported. */
+	/** The attempts in progress that have not been interrupted. */
 	private final Set<Attempt> running = ConcurrentHashMap.newKeySet();
 
 	private volatile boolean stopped;
 
-	DeliveryAttempts(ListenerMethod listener, int group, EventPublisher publisher, ContextPropagation propagation,
-			VrOperations operations, LongSupplier nanoTime) {
+	DeliveryAttempts(OutboxListener listener, Outbox outbox, ContextPropagation propagation, VrOperations operations,
+			LongSupplier nanoTime) {
 		this.listener = listener;
-		this.group = group;
-		this.publisher = publisher;
+		this.lanes = new Lanes(listener.id(), listener.method().concurrency(), listener.method().takesList());
+		this.outbox = outbox;
 		this.propagation = propagation;
 		this.operations = operations;
 		this.nanoTime = nanoTime;
 	}
 
-	/**
-	 * Deserialize an event for the listener.
-	 * @throws IllegalArgumentException if this release cannot read the event
-	 */
-	Object decode(StoredEvent stored) {
-		return this.publisher.read(this.listener.eventClass(), stored.event());
+	Lanes lanes() {
+		return this.lanes;
 	}
 
 	Number failures() {
@@ -87,26 +91,92 @@ final class DeliveryAttempts {
 		this.stopped = true;
 	}
 
+	/** Interrupt the attempts in progress, whose failure then does not count. */
+	void interrupt() {
+		for (Attempt attempt : this.running) {
+			if (this.running.remove(attempt)) {
+				attempt.thread().interrupt();
+			}
+		}
+	}
+
 	/**
-	 * Make one attempt to deliver an event.
+	 * Deliver the events of a batch, up to the first that fails, and finish it.
 	 * @param mayDeliver whether this instance is still in charge
-	 * @return when the next attempt is due, or nothing if the listener succeeded
+	 * @param onProgress called whenever the lanes have changed
 	 */
-	OptionalLong make(Next event, BooleanSupplier mayDeliver) throws InterruptedException {
-		StoredEvent stored = event.kept();
-		CallScope scope = this.propagation.follow("outbox", this.listener.id(), stored.cause());
-		Attempt attempt = new Attempt(event.key(), Thread.currentThread(), this.nanoTime.getAsLong());
+	void deliver(Batch batch, BooleanSupplier mayDeliver, Runnable onProgress) {
 		try {
-			Object value = decode(stored);
+			List<Fetched> events = fetch(batch);
+			int step = this.listener.method().takesList() ? events.size() : 1;
+			long startNanos = this.nanoTime.getAsLong();
+			for (int i = 0; i < events.size() && this.lanes.isCurrent(batch) && mayDeliver.getAsBoolean(); i += step) {
+				if (!attempt(batch, events.subList(i, i + step), mayDeliver)
+						|| this.nanoTime.getAsLong() - startNanos >= TURN_NANOS) {
+					break;
+				}
+				onProgress.run();
+			}
+		}
+		catch (VrException ex) {
+			logger.debug("Failed to read the events for " + this.listener + "; retrying", ex);
+			Thread.interrupted();
+			LockSupport.parkNanos(OutboxDelivery.RETRY_NANOS);
+		}
+		finally {
+			this.lanes.finish(batch);
+			onProgress.run();
+		}
+	}
+
+	/**
+	 * Read the events of a batch. One that has left the outbox also leaves its lane, once
+	 * it is the first there. Until then, the batch ends before it.
+	 */
+	private List<Fetched> fetch(Batch batch) {
+		List<@Nullable StoredEvent> stored = this.operations.read(ReadOptions.stale(),
+				() -> this.outbox.find(batch.entries().stream().map(Entry::event).toList()));
+		List<Fetched> events = new ArrayList<>(stored.size());
+		for (int i = 0; i < stored.size(); i++) {
+			Entry entry = batch.entries().get(i);
+			StoredEvent event = stored.get(i);
+			if (event != null) {
+				events.add(new Fetched(entry, new Next(entry.event(), event)));
+			}
+			else if (!this.lanes.remove(entry)) {
+				break;
+			}
+		}
+		return events;
+	}
+
+	/** Call the listener once, and return whether that has succeeded. */
+	private boolean attempt(Batch batch, List<Fetched> events, BooleanSupplier mayDeliver) {
+		Fetched first = events.getFirst();
+		CallScope scope = this.propagation.follow("outbox", this.listener.id(), first.event().kept().cause());
+		Attempt attempt = new Attempt(first.entry().event(), Thread.currentThread(), this.nanoTime.getAsLong(),
+				new AtomicBoolean());
+		try {
 			this.running.add(attempt);
-			this.listener.invoke(value, new EventContext(stored.opNumber(event.key()), stored.id(), this.group));
-			return OptionalLong.empty();
+			this.listener.invoke(events.stream().map(Fetched::event).toList());
+			this.lanes.onDelivered(events.stream().map(Fetched::entry).toList());
+			return true;
 		}
 		catch (Throwable ex) {
-			this.running.remove(attempt);
+			boolean interrupted = !this.running.remove(attempt);
 			Throwable failure = describable(ex);
 			scope.failed(failure);
-			return OptionalLong.of(onFailure(event, failure, mayDeliver));
+			this.failures.incrementAndGet();
+			if (events.size() > 1) {
+				this.throttled.warn(Batch.class, "%s failed to handle a list of %s events. It now gets smaller lists"
+					.formatted(this.listener, events.size()), failure);
+				this.lanes.split(batch);
+			}
+			else {
+				// An interrupt or a shutdown may have caused the failure
+				onFailure(first, failure, !interrupted && !this.stopped, mayDeliver);
+			}
+			return false;
 		}
 		finally {
 			this.running.remove(attempt);
@@ -118,9 +188,9 @@ final class DeliveryAttempts {
 	 * Warn, once, of an attempt that has not returned for a long time.
 	 */
 	void reportLongAttempts() {
-		for (Attempt attempt : List.copyOf(this.running)) {
+		for (Attempt attempt : this.running) {
 			long nanos = this.nanoTime.getAsLong() - attempt.startNanos();
-			if (nanos >= LONG_ATTEMPT.toNanos() && this.running.remove(attempt)) {
+			if (nanos >= LONG_ATTEMPT.toNanos() && !attempt.reported().getAndSet(true)) {
 				RuntimeException where = new RuntimeException("Stack trace of the listener");
 				where.setStackTrace(attempt.thread().getStackTrace());
 				this.throttled.warn(Attempt.class,
@@ -147,42 +217,42 @@ final class DeliveryAttempts {
 		}
 	}
 
-	private long onFailure(Next event, Throwable failure, BooleanSupplier mayDeliver) throws InterruptedException {
-		this.failures.incrementAndGet();
+	private void onFailure(Fetched failed, Throwable failure, boolean counts, BooleanSupplier mayDeliver) {
+		Next event = failed.event();
 		int attempt = event.kept().usedAttempts() + 1;
-		boolean last = attempt >= this.listener.maxAttempts();
+		boolean last = attempt >= this.listener.method().maxAttempts();
 		long backoffNanos = Math.min(INITIAL_BACKOFF_NANOS << Math.min(attempt - 1, Short.SIZE), MAX_BACKOFF_NANOS);
-		long retryNanos = this.nanoTime.getAsLong() + backoffNanos;
+		this.lanes.onFailed(failed.entry(), this.nanoTime.getAsLong() + backoffNanos);
 		String outlook = last ? "It has no attempts left"
 				: "It will be retried in %s ms, and later events%s wait for it".formatted(
-						TimeUnit.NANOSECONDS.toMillis(backoffNanos),
-						(this.listener.orderingKey() != null) ? " with its key" : "");
+						TimeUnit.NANOSECONDS.toMillis(backoffNanos), this.listener.hasKeys() ? " with its key" : "");
 		this.throttled.error(failure.getClass(), "%s failed to handle an event of op %s in attempt %s. %s"
 			.formatted(this.listener, event.kept().opNumber(event.key()), attempt, outlook), failure);
-		// Do not count the attempt during a shutdown, which may have caused the failure
-		if (!this.stopped) {
-			record(new Failed(event.key(), attempt, last, failure.getClass().getName(),
-					FailedAttempt.abbreviate(failure.getMessage())), mayDeliver);
+		Consequence consequence = counts ? record(new Failed(event.key(), attempt, last, failure.getClass().getName(),
+				FailedAttempt.abbreviate(failure.getMessage())), mayDeliver) : Consequence.WAITING;
+		report(event.key(), consequence);
+		if (consequence == Consequence.PARKED || consequence == Consequence.GONE) {
+			this.lanes.remove(failed.entry());
 		}
-		return retryNanos;
 	}
 
 	/**
 	 * Record a failed attempt. No further attempt is made until that has succeeded, so
 	 * that each is counted.
 	 */
-	private void record(Failed attempt, BooleanSupplier mayDeliver) throws InterruptedException {
+	private Consequence record(Failed attempt, BooleanSupplier mayDeliver) {
 		do {
 			try {
-				report(attempt.key(), this.operations.execute(attempt));
-				return;
+				return this.operations.execute(attempt);
 			}
 			catch (VrException ex) {
 				logger.debug("The failure of " + this.listener + " has not been recorded yet", ex);
-				TimeUnit.NANOSECONDS.sleep(INITIAL_BACKOFF_NANOS);
+				Thread.interrupted();
+				LockSupport.parkNanos(INITIAL_BACKOFF_NANOS);
 			}
 		}
 		while (mayDeliver.getAsBoolean());
+		return Consequence.WAITING;
 	}
 
 	private void report(Key event, Consequence consequence) {
@@ -199,7 +269,10 @@ final class DeliveryAttempts {
 		}
 	}
 
-	private record Attempt(Key event, Thread thread, long startNanos) {
+	private record Fetched(Entry entry, Next event) {
+	}
+
+	private record Attempt(Key event, Thread thread, long startNanos, AtomicBoolean reported) {
 	}
 
 }

@@ -43,6 +43,8 @@ public final class EventExtension implements GroupExtension {
 
 	private final EventListeners listeners;
 
+	private final @Nullable OutboxListeners outbox;
+
 	private final ChangePollers pollers;
 
 	private final Duration stopTimeout;
@@ -73,18 +75,16 @@ public final class EventExtension implements GroupExtension {
 		RecentChanges recent = new RecentChanges(maps, changes, settings.heap().changeBufferBytes(), System::nanoTime);
 		this.handlers.add(recent);
 		this.handlers.add(new RemoteSubscriptions(maps, changes, recent));
-		Outbox outbox = (settings.replica() != null) ? new Outbox(maps, settings.maxParked()) : null;
-		this.listeners = new EventListeners(maps, service, EventPublisher.plugInto(service), recent, outbox,
-				calls.routed(), locks, () -> !this.paused && node.monitor().status().isPrimary(), threads);
+		EventPublisher publisher = EventPublisher.plugInto(service);
+		this.outbox = (settings.replica() != null) ? new OutboxListeners(service, publisher, settings.maxParked(),
+				calls.routed(), locks, () -> !this.paused && node.monitor().status().isPrimary(), threads) : null;
+		this.listeners = new EventListeners(maps, publisher, recent, this.outbox, threads);
 		this.pollers = new ChangePollers(calls, maps, recent, threads, settings.replica() == null);
 		this.node = node;
 		this.serving = serving;
 		this.stopTimeout = stopTimeout;
-		if (outbox != null) {
-			service.plugins().addBacklog(outbox.events().name());
-			service.plugins().addBacklog(outbox.parked().name());
-			this.handlers.add(outbox);
-			this.handlers.add(new OutboxOperations(outbox));
+		if (this.outbox != null) {
+			this.handlers.addAll(this.outbox.handlers());
 			node.monitor().addListener(this::statusChanged);
 		}
 	}
@@ -97,20 +97,25 @@ public final class EventExtension implements GroupExtension {
 		StateArea outbox = new StateArea(2, "outbox", outboxPercent, Reserve.ON_REMOVAL, false, StateArea.REJECTED,
 				"Fix the listener that is failing or falling behind, retry or discard parked events");
 		// The latest published event may be that of a new session, with its ID
-		return List.of(new Maps(OutboxShare.MAP, outbox, true), new Maps(EventPublisher.MAP, null, true, true));
+		Maps published = new Maps(EventPublisher.MAP, null, true, true);
+		// Like a login, the claim to be intact must not survive a return to an earlier
+		// state
+		Maps intactFeeds = new Maps(Feeds.INTACT, null, false, true);
+		return List.of(new Maps(OutboxShare.MAP, outbox, true), published, intactFeeds,
+				new Maps(Feeds.PROGRESS, null, true));
 	}
 
 	private void statusChanged(GroupEvent event) {
-		if (!this.serving.getAsBoolean()) {
+		if (this.outbox == null || !this.serving.getAsBoolean()) {
 			return;
 		}
 		this.listeners.replicaDetached(isDetached(this.node.report().replica()));
 		if (event instanceof GroupEvent.RoleChanged) {
-			this.listeners.wakeDeliveries();
+			this.outbox.onStatusChanged();
 		}
 		if (event instanceof GroupEvent.AvailabilityChanged && event.current().available() && !this.outboxChecked) {
 			this.outboxChecked = true;
-			this.listeners.checkOutbox();
+			this.outbox.checkOutbox();
 		}
 	}
 
@@ -145,8 +150,8 @@ public final class EventExtension implements GroupExtension {
 		if (this.listenerConsumers != null) {
 			this.listenerConsumers.add(consumer);
 		}
-		else {
-			this.listeners.forEachOutboxListener(consumer);
+		else if (this.outbox != null) {
+			this.outbox.forEach(consumer);
 		}
 	}
 
@@ -157,8 +162,8 @@ public final class EventExtension implements GroupExtension {
 	 * @throws IllegalArgumentException if it cannot
 	 */
 	public void checkReadable(Object key, Object value) {
-		if (key instanceof Outbox.Key position && value instanceof Outbox.StoredEvent stored) {
-			this.listeners.checkReadable(position, stored);
+		if (this.outbox != null && key instanceof Outbox.Key position && value instanceof Outbox.StoredEvent stored) {
+			this.outbox.checkReadable(position, stored);
 		}
 	}
 
@@ -166,7 +171,9 @@ public final class EventExtension implements GroupExtension {
 	 * Retry the deliveries that have failed now, instead of after their back-off.
 	 */
 	public void retryDeliveries() {
-		this.listeners.retryDeliveries();
+		if (this.outbox != null) {
+			this.outbox.retryNow();
+		}
 	}
 
 	/**
@@ -186,14 +193,15 @@ public final class EventExtension implements GroupExtension {
 	public void register(List<CandidateBean> beans) {
 		this.listeners.register(beans);
 		synchronized (this) {
-			Objects.requireNonNull(this.listenerConsumers).forEach(this.listeners::forEachOutboxListener);
+			List<BiConsumer<String, Number>> waiting = Objects.requireNonNull(this.listenerConsumers);
 			this.listenerConsumers = null;
+			waiting.forEach(this::forEachOutboxListener);
 		}
 	}
 
 	@Override
 	public boolean isExpendable() {
-		return !this.listeners.usesOutbox();
+		return this.outbox == null || !this.outbox.isUsed();
 	}
 
 	@Override
@@ -208,6 +216,9 @@ public final class EventExtension implements GroupExtension {
 	public void setPaused(boolean paused) {
 		this.paused = paused;
 		this.listeners.setPaused(paused);
+		if (this.outbox != null) {
+			this.outbox.onStatusChanged();
+		}
 	}
 
 	@Override

@@ -5,11 +5,14 @@ import java.lang.invoke.MethodHandles;
 import java.lang.invoke.MethodType;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
+import java.lang.reflect.WildcardType;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
 import dev.viewstamped.EventContext;
 import dev.viewstamped.EventsMissed;
+import dev.viewstamped.FeedEvent;
 import dev.viewstamped.MapChange;
 import dev.viewstamped.ReplicatedEventListener;
 import dev.viewstamped.ReplicatedEventListener.Delivery;
@@ -31,7 +34,7 @@ final class ListenerMethod {
 
 	private static final Log logger = NonBlockingLog.of(ListenerMethod.class);
 
-	private static final MethodType INVOCATION = MethodType.methodType(void.class, Object.class, EventContext.class);
+	private static final MethodType INVOCATION = MethodType.methodType(void.class, Object.class, Object.class);
 
 	private static final int MAX_ID_LENGTH = 200;
 
@@ -43,6 +46,9 @@ final class ListenerMethod {
 
 	private final ReplicatedEventListener annotation;
 
+	private final boolean takesList;
+
+	/** The type of an event, also if the method takes a list of them. */
 	private final ResolvableType type;
 
 	private final Class<?> eventClass;
@@ -64,51 +70,91 @@ final class ListenerMethod {
 		method.checkSynchronous();
 		checkParameters(method.method());
 		method.checkNotUnboxed(Object.class);
-		this.type = ResolvableType.forMethodParameter(method.method(), 0, method.owner().type());
+		this.takesList = parameter(0).toClass() == List.class;
+		this.type = elementOf(parameter(0));
 		this.eventClass = this.type.toClass();
+		checkContext();
+		checkMap();
 		checkAnnotation();
 		this.orderingKey = found.orderingKey().isEmpty() ? null
 				: OrderingKey.of(this.eventClass, found.orderingKey(), method);
 		MethodHandle handle = method.bind();
-		this.invocation = ((handle.type().parameterCount() == 1)
-				? MethodHandles.dropArguments(handle, 1, EventContext.class) : handle)
+		this.invocation = ((handle.type().parameterCount() == 1) ? MethodHandles.dropArguments(handle, 1, Object.class)
+				: handle)
 			.asType(INVOCATION);
 	}
 
+	private ResolvableType parameter(int index) {
+		return ResolvableType.forMethodParameter(this.method.method(), index, this.method.owner().type());
+	}
+
+	/** Kotlin compiles a list of an open type to one of a wildcard. */
+	private ResolvableType elementOf(ResolvableType parameter) {
+		ResolvableType element = this.takesList ? parameter.getGeneric(0) : parameter;
+		return (element.getType() instanceof WildcardType wildcard)
+				? ResolvableType.forType(wildcard.getUpperBounds()[0], parameter) : element;
+	}
+
 	private void checkParameters(Method declared) {
-		Class<?>[] parameters = declared.getParameterTypes();
-		boolean takesEvent = parameters.length == 1
-				|| (parameters.length == 2 && parameters[1] == EventContext.class && !isBuiltIn(parameters[0]));
-		if (!takesEvent || (declared.getModifiers() & (Modifier.PRIVATE | Modifier.STATIC)) != 0) {
-			throw invalid("it is private or static, or its parameters are not an event and an optional EventContext",
-					"Declare it like 'void on(OrderPlaced event)', where OrderPlaced is a record that a command "
-							+ "publishes, or like 'void on(MapChange<String, Integer> change)' with the "
-							+ "map's name in the annotation");
+		if (declared.getParameterCount() < 1 || declared.getParameterCount() > 2
+				|| (declared.getModifiers() & (Modifier.PRIVATE | Modifier.STATIC)) != 0) {
+			throw invalidParameters();
 		}
 		if (declared.getReturnType() != void.class) {
 			throw invalid("it returns a value, which would be ignored", "Change its return type to void");
 		}
 	}
 
-	private static boolean isBuiltIn(Class<?> type) {
-		return type == MapChange.class || type == EventsMissed.class;
+	private void checkContext() {
+		if (this.method.method().getParameterCount() == 2 && (isOfMap() || eventClass() == EventsMissed.class
+				|| (parameter(1).toClass() == List.class) != this.takesList
+				|| elementOf(parameter(1)).toClass() != EventContext.class)) {
+			throw invalidParameters();
+		}
 	}
 
-	private void checkAnnotation() {
-		boolean takesChange = eventClass() == MapChange.class;
-		if (takesChange && map().isEmpty()) {
-			throw invalid("it takes a MapChange but does not specify a map",
+	private StartupException invalidParameters() {
+		return invalid("it is private or static, or its parameters are not an event and an optional EventContext",
+				"Declare it like 'void on(OrderPlaced event)', where OrderPlaced is a record that a command "
+						+ "publishes, or like 'void on(MapChange<String, Integer> change)' with the "
+						+ "map's name in the annotation. A List of events goes with a List<EventContext>");
+	}
+
+	private boolean isOfMap() {
+		return eventClass() == MapChange.class || takesAnnouncements();
+	}
+
+	private void checkMap() {
+		if (isOfMap() && map().isEmpty()) {
+			throw invalid("it takes a %s but does not specify a map".formatted(eventClass().getSimpleName()),
 					"Name the map, as in @ReplicatedEventListener(map = \"stock\", delivery = EVERY_INSTANCE)");
 		}
-		if (!takesChange && !map().isEmpty()) {
+		if (!isOfMap() && !map().isEmpty()) {
 			throw invalid("it listens to changes of the map '%s' but takes a %s".formatted(map(), this.type),
 					"Change the parameter to a MapChange<K, V> with the map's types, or remove "
 							+ "'map' from the annotation");
 		}
-		if (isForOneInstance() && isBuiltIn(eventClass())) {
-			throw invalid("ONE_INSTANCE delivery is only available for events that a command publishes",
-					"Call CommandContext.publish in the commands that "
-							+ "change the map, and listen to that event instead");
+		if (isOfMap() && !this.annotation.orderingKey().isEmpty()) {
+			throw invalid("it has an 'orderingKey', but the changes of a map are ordered by the map's key",
+					"Remove 'orderingKey'");
+		}
+		if (includesExisting() && (eventClass() != MapChange.class || !isForOneInstance())) {
+			throw invalid("it has 'includeExisting', which is only for a map's changes with ONE_INSTANCE delivery",
+					"Use that delivery and a MapChange parameter, or remove 'includeExisting'");
+		}
+	}
+
+	private void checkAnnotation() {
+		if (isForOneInstance() && eventClass() == EventsMissed.class) {
+			throw invalid("it takes EventsMissed, but ONE_INSTANCE delivery misses no events",
+					"Use EVERY_INSTANCE delivery, or take a FeedEvent to learn of a gap in a map's feed");
+		}
+		if ((this.takesList || takesAnnouncements()) && !isForOneInstance()) {
+			throw invalid("it takes a List or a FeedEvent, which only ONE_INSTANCE delivery has",
+					"Use that delivery, or take a single event or change");
+		}
+		if (this.takesList && takesAnnouncements()) {
+			throw invalid("it takes a List of FeedEvent", "Take a single FeedEvent");
 		}
 		if (maxAttempts() < 1) {
 			throw invalid("its 'maxAttempts' is " + maxAttempts(),
@@ -122,9 +168,11 @@ final class ListenerMethod {
 			throw invalid("it has an 'orderingKey', which only ONE_INSTANCE delivery uses",
 					"Add 'delivery = ONE_INSTANCE', or remove 'orderingKey'");
 		}
-		if (concurrency() < 1 || concurrency() > (this.annotation.orderingKey().isEmpty() ? 1 : MAX_CONCURRENCY)) {
+		boolean hasKeys = isForOneInstance() && (isOfMap() || !this.annotation.orderingKey().isEmpty());
+		if (concurrency() < 1 || concurrency() > (hasKeys ? MAX_CONCURRENCY : 1)) {
 			throw invalid("its 'concurrency' is " + concurrency(),
-					"Use 1 to %s, and name an 'orderingKey' for more than 1".formatted(MAX_CONCURRENCY));
+					"Use 1 to %s. More than 1 needs ONE_INSTANCE delivery, and an 'orderingKey' or a 'map'"
+						.formatted(MAX_CONCURRENCY));
 		}
 		if (isForOneInstance() && id().isEmpty()) {
 			throw invalid("it has no 'id', under which ONE_INSTANCE delivery stores its pending events",
@@ -161,6 +209,18 @@ final class ListenerMethod {
 
 	boolean isForOneInstance() {
 		return this.annotation.delivery() == Delivery.ONE_INSTANCE;
+	}
+
+	boolean takesList() {
+		return this.takesList;
+	}
+
+	boolean takesAnnouncements() {
+		return eventClass() == FeedEvent.class;
+	}
+
+	boolean includesExisting() {
+		return this.annotation.includeExisting();
 	}
 
 	int maxAttempts() {
@@ -203,10 +263,11 @@ final class ListenerMethod {
 
 	/**
 	 * Invoke the listener method.
-	 * @param context the context of a published event, or {@code null} for other
+	 * @param event the event, or a list of them if the method takes one
+	 * @param context the context of each published event, or {@code null} for other
 	 * notifications
 	 */
-	void invoke(Object event, @Nullable EventContext context) throws Throwable {
+	void invoke(Object event, @Nullable Object context) throws Throwable {
 		try {
 			this.invocation.invokeExact(event, context);
 		}

@@ -3,10 +3,10 @@ package dev.viewstamped.internal.feature.event;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Base64;
-import java.util.Iterator;
 import java.util.List;
-import java.util.Map;
 import java.util.UUID;
+import java.util.function.LongSupplier;
+import java.util.function.ToLongBiFunction;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -18,6 +18,13 @@ import dev.viewstamped.ReplicatedQuery;
 import dev.viewstamped.ReplicatedState;
 import dev.viewstamped.internal.handler.execution.CallContext;
 import dev.viewstamped.internal.handler.execution.OutboxShare;
+import dev.viewstamped.internal.map.StateView;
+import dev.viewstamped.internal.map.TypedMap;
+import dev.viewstamped.internal.map.UnitOfWork;
+import dev.viewstamped.internal.map.key.KeyCodec;
+import dev.viewstamped.internal.map.key.KeyRange;
+import dev.viewstamped.internal.protocol.state.Cursor;
+import dev.viewstamped.internal.protocol.state.StateSize;
 import dev.viewstamped.internal.spi.InternalCommandContext;
 import dev.viewstamped.internal.spi.LocalQuery;
 import dev.viewstamped.internal.support.FailedAttempt;
@@ -34,62 +41,87 @@ import org.springframework.util.Assert;
  */
 final class Outbox {
 
-	private static final int MAX_BATCH_SIZE = 100;
+	static final String ACKNOWLEDGE = "vr.outbox.acknowledge";
 
-	/**
-	 * The size at which a batch of events ends, measured in characters of JSON, because
-	 * query results are limited in size.
-	 */
-	private static final int MAX_BATCH_CHARACTERS = 1 << 20;
+	static final String FAILED = "vr.outbox.failed";
+
+	private static final int MAX_PAGE_EVENTS = 1000;
+
+	/** The size at which a page of events ends, because query results are limited. */
+	private static final int MAX_PAGE_BYTES = 1 << 20;
 
 	/** The approximate size of an event in the outbox, without its JSON. */
-	private static final int STORED_EVENT_BYTES = 256;
+	static final int STORED_EVENT_BYTES = 256;
 
 	private static final int MAX_EVENTS_WITHOUT_BACKLOG = 500;
 
-	private final ReplicatedMap<Key, StoredEvent> events;
+	private final TypedMap<Key, StoredEvent> events;
 
-	private final ReplicatedMap<Key, StoredEvent> parked;
+	private final TypedMap<Key, StoredEvent> parked;
 
 	private final int maxParked;
 
 	Outbox(ReplicatedState state, int maxParked) {
-		this.events = state.map(OutboxShare.MAP, Key.class, StoredEvent.class);
-		this.parked = state.map("vr.outbox.parked", Key.class, StoredEvent.class);
+		this.events = (TypedMap<Key, StoredEvent>) state.map(OutboxShare.MAP, Key.class, StoredEvent.class);
+		this.parked = (TypedMap<Key, StoredEvent>) state.map("vr.outbox.parked", Key.class, StoredEvent.class);
 		this.maxParked = maxParked;
 	}
 
-	ReplicatedMap<Key, StoredEvent> parked() {
+	TypedMap<Key, StoredEvent> parked() {
 		return this.parked;
 	}
 
-	ReplicatedMap<Key, StoredEvent> events() {
+	TypedMap<Key, StoredEvent> events() {
 		return this.events;
 	}
 
 	/**
 	 * Store an event that the current command publishes.
 	 * @param listener the ID of the listener to deliver it to
+	 * @param bytesOfKey returns the size of the pending events with its ordering key
 	 */
-	void store(String listener, CallContext command, Publication publication, int index) {
-		Publication.Event event = publication.events().get(index);
-		command.outboxShare().beforeStoring(listener, (maxBytes) -> backlog(listener, maxBytes));
-		this.events.put(new Key(listener, publication.opNumber(), index), new StoredEvent(
-				EventPublisher.idOf(publication, index), event, command.time().toEpochMilli(), command.cause(), null));
+	void store(String listener, CallContext command, Publication publication, int index,
+			ToLongBiFunction<Key, StoredEvent> bytesOfKey) {
+		Key key = new Key(listener, publication.opNumber(), index);
+		StoredEvent event = new StoredEvent(EventPublisher.idOf(publication, index), publication.events().get(index),
+				command.time().toEpochMilli(), command.cause(), null);
+		beforeStoring(listener, command, () -> bytesOfKey.applyAsLong(key, event));
+		this.events.put(key, event);
+	}
+
+	/** Subject a command to the {@link OutboxShare} of a listener and of one key. */
+	void beforeStoring(String listener, CallContext command, LongSupplier bytesOfKey) {
+		command.outboxShare()
+			.beforeStoring(listener, (maxBytes) -> backlog(listener, command.work(), maxBytes), bytesOfKey);
+	}
+
+	/**
+	 * Store a new event, also after the command's handler has returned.
+	 * @return its size in the state
+	 */
+	long append(UnitOfWork work, Key key, StoredEvent event) {
+		byte[] storedKey = this.events.keyCodec().encode(key);
+		byte[] value = this.events.valueCodec().encode(event);
+		work.trees().tree(this.events.name()).change(storedKey, null, value);
+		return sizeOf(storedKey, value);
+	}
+
+	private static long sizeOf(byte[] key, byte[] value) {
+		return (long) StateSize.ENTRY_OVERHEAD_BYTES + key.length + value.length;
 	}
 
 	/**
 	 * Return the events of a listener as a fraction of the given size, or of the number
 	 * that is too large to add up. Counting stops above 1.
 	 */
-	private double backlog(String listener, long maxBytes) {
+	private double backlog(String listener, StateView state, long maxBytes) {
 		double fraction = 0;
 		long bytes = 0;
 		int count = 0;
-		for (ReplicatedMap<Key, StoredEvent> map : List.of(this.events, this.parked)) {
-			Iterator<StoredEvent> stored = map.startingWith(listener).values().iterator();
-			while (fraction <= 1 && stored.hasNext()) {
-				bytes += (long) STORED_EVENT_BYTES + stored.next().event().json().length();
+		for (TypedMap<Key, StoredEvent> map : List.of(this.events, this.parked)) {
+			Cursor cursor = keysAfter(first(listener)).cursor(state.tree(map.name()));
+			while (fraction <= 1 && cursor.next()) {
+				bytes += sizeOf(cursor.key(), cursor.value());
 				count++;
 				fraction = Math.max((double) bytes / maxBytes, (double) count / MAX_EVENTS_WITHOUT_BACKLOG);
 			}
@@ -97,26 +129,48 @@ final class Outbox {
 		return fraction;
 	}
 
-	/**
-	 * Return the next batch of events for a listener.
-	 * @param query the listener and the position after which to start
-	 * @return the events, in publication order
-	 */
+	boolean hasEvents(String listener, StateView state) {
+		return keysAfter(first(listener)).cursor(state.tree(this.events.name())).next();
+	}
+
+	private KeyRange keysAfter(Key position) {
+		KeyCodec<Key> keys = this.events.keyCodec();
+		return new KeyRange(KeyRange.successor(keys.encode(position)), keys.encode(last(position.listener())), false);
+	}
+
+	/** Return the next page of a listener's events, in the order of their publication. */
+	List<Pending> after(Key position) {
+		Cursor cursor = keysAfter(position)
+			.cursor(this.events.handlers().forReading(OutboxShare.MAP).tree(OutboxShare.MAP));
+		List<Pending> page = new ArrayList<>();
+		long bytes = 0;
+		while (page.size() < MAX_PAGE_EVENTS && bytes < MAX_PAGE_BYTES && cursor.next()) {
+			byte[] storedKey = cursor.key();
+			byte[] value = cursor.value();
+			Key key = this.events.keyCodec().decode(storedKey);
+			// The lanes keep the keys, which can share the listener's ID
+			page.add(new Pending(new Key(position.listener(), key.opNumber(), key.index()),
+					this.events.valueCodec().decode(value), sizeOf(storedKey, value)));
+			bytes += page.getLast().bytes();
+		}
+		return page;
+	}
+
+	static boolean isFullPage(List<Pending> page) {
+		return page.size() >= MAX_PAGE_EVENTS || page.stream().mapToLong(Pending::bytes).sum() >= MAX_PAGE_BYTES;
+	}
+
+	/** Return the pending events with the given keys, or {@code null} for each other. */
+	List<@Nullable StoredEvent> find(List<Key> keys) {
+		List<@Nullable StoredEvent> found = new ArrayList<>(keys.size());
+		keys.forEach((key) -> found.add(this.events.get(key)));
+		return found;
+	}
+
+	/** Variant of {@link #after} for a former primary that only supports protocol 1. */
 	@ReplicatedQuery("vr.outbox.next")
 	List<Next> next(FindNext query) {
-		Key after = query.after();
-		Iterator<Map.Entry<Key, StoredEvent>> entries = this.events
-			.range(new Key(after.listener(), after.opNumber(), after.index() + 1), last(after.listener()))
-			.entries()
-			.iterator();
-		List<Next> next = new ArrayList<>();
-		int characters = 0;
-		while (next.size() < MAX_BATCH_SIZE && characters < MAX_BATCH_CHARACTERS && entries.hasNext()) {
-			Map.Entry<Key, StoredEvent> entry = entries.next();
-			next.add(new Next(entry.getKey(), entry.getValue()));
-			characters += entry.getValue().event().json().length();
-		}
-		return next;
+		return after(query.after()).stream().map((event) -> new Next(event.key(), event.stored())).toList();
 	}
 
 	/**
@@ -124,7 +178,7 @@ final class Outbox {
 	 * command is harmless.
 	 * @return what became of the event
 	 */
-	@ReplicatedCommand("vr.outbox.failed")
+	@ReplicatedCommand(FAILED)
 	Consequence failed(Failed command, CommandContext context) {
 		Key key = command.key();
 		StoredEvent event = this.events.get(key);
@@ -164,10 +218,15 @@ final class Outbox {
 	void handled(Handled command) {
 		Key upTo = command.upTo();
 		this.events.range(first(upTo.listener()), new Key(upTo.listener(), upTo.opNumber(), upTo.index() + 1))
-			.entries()
-			.map(Map.Entry::getKey)
+			.keys()
 			.toList()
 			.forEach(this.events::remove);
+	}
+
+	@ReplicatedCommand(ACKNOWLEDGE)
+	void acknowledge(Acknowledge command) {
+		handled(new Handled(command.upTo()));
+		command.laterKeys().forEach(this.events::remove);
 	}
 
 	/**
@@ -191,7 +250,7 @@ final class Outbox {
 	 * @param opNumber the op-number of the command that added the event
 	 * @param index the index of the event among those that the command published
 	 */
-	record Key(String listener, long opNumber, int index) {
+	record Key(String listener, long opNumber, int index) implements Comparable<Key> {
 
 		private static final Pattern TEXT = Pattern.compile("(\\d{1,18})-(\\d{1,9})-([\\w-]+)");
 
@@ -216,8 +275,16 @@ final class Outbox {
 						.encodeToString(this.listener.getBytes(StandardCharsets.UTF_8));
 		}
 
-		boolean isAfter(Key other) {
-			return this.opNumber > other.opNumber || (this.opNumber == other.opNumber && this.index > other.index);
+		/** Return the position right before this one. */
+		Key previous() {
+			return new Key(this.listener, this.opNumber, this.index - 1);
+		}
+
+		/** Compare the positions of two events for the same listener. */
+		@Override
+		public int compareTo(Key other) {
+			return (this.opNumber != other.opNumber) ? Long.compare(this.opNumber, other.opNumber)
+					: Integer.compare(this.index, other.index);
 		}
 
 	}
@@ -303,11 +370,40 @@ final class Outbox {
 
 	}
 
+	record Pending(Key key, StoredEvent stored, long bytes) {
+
+	}
+
 	record FindNext(Key after) implements LocalQuery<List<Next>> {
 
 	}
 
 	record Handled(Key upTo) implements Command<Void> {
+
+	}
+
+	/**
+	 * Command that removes a listener's events up to a position, and some later ones.
+	 *
+	 * @param later those that have overtaken another lane, in the order of their delivery
+	 */
+	record Acknowledge(Key upTo, List<Position> later) implements Command<Void> {
+
+		static Acknowledge of(Key upTo, List<Key> delivered) {
+			return new Acknowledge(upTo,
+					delivered.stream()
+						.filter((event) -> event.compareTo(upTo) > 0)
+						.map((event) -> new Position(event.opNumber(), event.index()))
+						.toList());
+		}
+
+		List<Key> laterKeys() {
+			return this.later.stream().map((it) -> new Key(this.upTo.listener(), it.opNumber(), it.index())).toList();
+		}
+
+		record Position(long opNumber, int index) {
+
+		}
 
 	}
 

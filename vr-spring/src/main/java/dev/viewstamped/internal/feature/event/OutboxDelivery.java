@@ -2,11 +2,11 @@ package dev.viewstamped.internal.feature.event;
 
 import java.time.Duration;
 import java.util.List;
-import java.util.OptionalLong;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 
@@ -17,44 +17,58 @@ import dev.viewstamped.ReadOptions;
 import dev.viewstamped.ReplicatedLocks;
 import dev.viewstamped.VrException;
 import dev.viewstamped.VrOperations;
-import dev.viewstamped.internal.feature.event.Outbox.Failed;
-import dev.viewstamped.internal.feature.event.Outbox.FindNext;
+import dev.viewstamped.internal.feature.event.Lanes.Batch;
+import dev.viewstamped.internal.feature.event.Lanes.Fence;
+import dev.viewstamped.internal.feature.event.Outbox.Acknowledge;
 import dev.viewstamped.internal.feature.event.Outbox.Handled;
 import dev.viewstamped.internal.feature.event.Outbox.Key;
-import dev.viewstamped.internal.feature.event.Outbox.Next;
+import dev.viewstamped.internal.feature.event.Outbox.Pending;
+import dev.viewstamped.internal.feature.event.OutboxOperations.DiscardEvent;
 import dev.viewstamped.internal.spi.log.NonBlockingLog;
 import dev.viewstamped.internal.thread.GroupThreads;
 import org.apache.commons.logging.Log;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Outbox relay that runs on the primary. Delivers the events in the {@link Outbox} to one
- * listener in order, retrying each until it succeeds or is parked.
+ * Outbox relay that runs on the primary. Sorts the events of one listener into
+ * {@link Lanes}, has workers make the {@link DeliveryAttempts}, and acknowledges what
+ * they have delivered. It never calls the listener itself.
  * <p>
  * The primary can change while a listener is running. The relay therefore acquires a
- * distributed lock before it reads events, and holds it until the group has removed the
- * delivered events. The next primary waits for that lock.
+ * distributed lock before it starts a worker, and holds it until the group has removed
+ * the delivered events. The next primary waits for that lock.
  */
 final class OutboxDelivery implements Runnable {
 
 	private static final Log logger = NonBlockingLog.of(OutboxDelivery.class);
 
-	/**
-	 * How soon the primary checks again, in case it could not read the events or take the
-	 * lock.
-	 */
+	/** How soon the relay tries again after it could not reach the group or the lock. */
 	static final long RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
+
+	/** How long a former primary waits for the listener before it releases the lock. */
+	private static final long HANDOVER_NANOS = DeliveryAttempts.LONG_ATTEMPT.toNanos();
+
+	/**
+	 * The least time between two acknowledgements, and for which an idle lock is kept.
+	 */
+	private static final long ACKNOWLEDGE_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
+
+	/** The pause after a round with work, in which the next one collects. */
+	private static final long ROUND_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
 
 	private static final String LOCK_PREFIX = "outbox:";
 
 	private static final Duration LOCK_WAIT = Duration.ofSeconds(1);
 
-	private final ListenerMethod listener;
+	private final OutboxListener listener;
 
 	private final DeliveryAttempts attempts;
 
-	/** Takes over under the lock, if the listener has an ordering key. */
-	private final @Nullable KeyedDelivery keyed;
+	private final Lanes lanes;
+
+	private final @Nullable FeedDriver feed;
+
+	private final Outbox outbox;
 
 	private final VrOperations operations;
 
@@ -62,101 +76,89 @@ final class OutboxDelivery implements Runnable {
 
 	private final BooleanSupplier primary;
 
+	private final ExecutorService workers;
+
 	private final LongSupplier nanoTime;
 
 	private final Signal signal = new Signal();
 
-	private final Key first;
+	/** Counts the reasons for another round. */
+	private final AtomicLong wakes = new AtomicLong();
 
-	/** The last event that the listener handled on this instance. */
-	private volatile Key handled;
+	/** The number of wakes after which nothing was left to do, other than a retry. */
+	private volatile long settledAt = -1;
 
-	/** The last event for which an acknowledgement was sent to the group. */
-	private Key lastSent;
+	private final AtomicBoolean added = new AtomicBoolean(true);
 
-	private CompletableFuture<?> acknowledgement = CompletableFuture.completedFuture(null);
+	private final AtomicBoolean replaced = new AtomicBoolean();
 
-	/**
-	 * Whether the state quota has rejected the listener's lock. Cleared once a lock
-	 * request succeeds, so that each episode is logged once.
-	 */
+	/** Whether the state quota has rejected the lock, so each episode is logged once. */
 	private boolean quotaRejected;
-
-	/** The event whose attempt failed last on this instance. */
-	private @Nullable Key failed;
-
-	/** When the event that failed last may be attempted again. */
-	private long retryNanos;
-
-	/** Whether a pending event has changed, so that the batch must be read again. */
-	private volatile boolean outdated;
-
-	/** Whether the next attempt is to be made without a back-off. */
-	private volatile boolean retryRequested;
-
-	private volatile Activity activity = Activity.IDLE;
-
-	private volatile boolean woken;
 
 	private volatile boolean stopped;
 
-	/** The lock under which the latest events were delivered. */
+	/** The lock under which events are delivered, if any are. */
 	private volatile @Nullable HeldLock heldLock;
 
-	OutboxDelivery(ListenerMethod listener, DeliveryAttempts attempts, Outbox outbox, VrOperations operations,
-			ReplicatedLocks locks, BooleanSupplier primary, GroupThreads threads, LongSupplier nanoTime) {
+	OutboxDelivery(OutboxListener listener, DeliveryAttempts attempts, @Nullable FeedDriver feed, Outbox outbox,
+			VrOperations operations, ReplicatedLocks locks, BooleanSupplier primary, GroupThreads threads,
+			LongSupplier nanoTime) {
 		this.listener = listener;
 		this.attempts = attempts;
-		this.keyed = (listener.orderingKey() != null)
-				? new KeyedDelivery(listener, attempts, outbox, operations, this.signal, threads, nanoTime) : null;
+		this.lanes = attempts.lanes();
+		this.feed = feed;
+		this.outbox = outbox;
 		this.operations = operations;
 		this.locks = locks;
 		this.primary = primary;
+		this.workers = threads.cachedPool("outbox-" + listener.id());
 		this.nanoTime = nanoTime;
-		this.first = Outbox.first(listener.id());
-		this.handled = this.first;
-		this.lastSent = this.first;
+	}
+
+	OutboxListener listener() {
+		return this.listener;
 	}
 
 	DeliveryAttempts attempts() {
 		return this.attempts;
 	}
 
-	boolean accepts(@Nullable Class<?> type) {
-		return this.listener.accepts(type);
+	Lanes lanes() {
+		return this.lanes;
 	}
 
 	/**
-	 * Signal that there may be events to deliver. Can be called from any thread and does
-	 * not block.
+	 * Signal that there may be events to deliver. This method and the other signals can
+	 * be called from any thread.
 	 */
-	void wake() {
-		this.woken = true;
-		if (this.keyed != null) {
-			this.keyed.onAdded();
-		}
-		this.signal.raise();
+	void onAdded() {
+		this.added.set(true);
+		wake();
 	}
 
 	/**
-	 * Signal that a stored event was changed or removed. Can be called from any thread
-	 * and does not block.
+	 * Signal that the feed may have work, or that the role of the replica has changed.
 	 */
-	void changed(Key event) {
-		if (this.keyed != null) {
-			this.keyed.onChanged(event);
+	void onStatusChanged() {
+		if (this.feed != null) {
+			this.feed.checkAgain();
 		}
-		else if (!this.outdated && event.isAfter(this.handled)) {
-			this.outdated = true;
-			this.signal.raise();
-		}
+		onAdded();
+	}
+
+	/** Signal that the state was replaced, and may continue another log. */
+	void onReplaced() {
+		this.replaced.set(true);
+		onStatusChanged();
 	}
 
 	void retryNow() {
-		this.retryRequested = true;
-		if (this.keyed != null) {
-			this.keyed.retryNow();
-		}
+		this.lanes.retryNow();
+		wake();
+	}
+
+	private void wake() {
+		this.wakes.incrementAndGet();
 		this.signal.raise();
 	}
 
@@ -164,25 +166,13 @@ final class OutboxDelivery implements Runnable {
 	 * Return whether the listener has handled all its events, or waits for a retry.
 	 */
 	boolean isSettled() {
-		// Check for an interrupted back-off before reading the activity. The delivery
-		// thread changes the activity first and then clears the interruption, so the
-		// reverse order could see a back-off that has already ended
-		boolean interrupted = isBackoffInterrupted();
-		return switch (this.activity) {
-			case IDLE -> !this.primary.getAsBoolean() || !hasPending();
-			case DELIVERING -> this.keyed != null && this.keyed.isBackingOff();
-			case BACKING_OFF -> !interrupted;
-		};
-	}
-
-	private boolean hasPending() {
-		return !this.operations.query(new FindNext(this.first), ReadOptions.stale()).isEmpty();
+		return this.primary.getAsBoolean() ? this.settledAt == this.wakes.get() : this.heldLock == null;
 	}
 
 	void stop() {
 		this.stopped = true;
 		this.attempts.stop();
-		this.signal.raise();
+		wake();
 	}
 
 	/**
@@ -199,41 +189,61 @@ final class OutboxDelivery implements Runnable {
 
 	@Override
 	public void run() {
-		try {
-			while (!this.stopped) {
-				this.woken = false;
-				long sleepNanos = this.primary.getAsBoolean() ? deliverPending() : Long.MAX_VALUE;
-				this.signal.await(() -> this.woken || this.stopped, sleepNanos);
+		while (!this.stopped) {
+			long seen = this.wakes.get();
+			long sleepNanos = Long.MAX_VALUE;
+			if (this.primary.getAsBoolean()) {
+				sleepNanos = deliverPending(seen);
 			}
+			else {
+				clear();
+			}
+			await(seen, sleepNanos);
 		}
-		catch (InterruptedException ex) {
-			logger.debug("Delivery to " + this.listener + " was aborted by the shutdown", ex);
-		}
+		this.workers.shutdown();
+	}
+
+	private void clear() {
+		this.lanes.clear();
+		this.added.set(true);
+	}
+
+	private void await(long seen, long nanos) {
+		this.signal.await(() -> this.wakes.get() != seen, nanos);
 	}
 
 	/**
 	 * Deliver the pending events, if there are any and the lock is available.
 	 * @return how long to sleep unless woken
 	 */
-	private long deliverPending() throws InterruptedException {
+	private long deliverPending(long seen) {
 		try {
-			if (!hasPending()) {
-				return Long.MAX_VALUE;
+			boolean more = read();
+			if (this.lanes.size() == 0) {
+				this.settledAt = more ? -1 : seen;
+				return more ? 0 : (this.feed != null && this.feed.isUnfinished()) ? RETRY_NANOS : Long.MAX_VALUE;
 			}
 			try (HeldLock lock = this.locks.tryLock(LOCK_PREFIX + this.listener.id(), LOCK_WAIT)) {
 				this.quotaRejected = false;
-				return (lock != null && deliverAndAcknowledge(lock)) ? 0 : RETRY_NANOS;
+				if (lock != null) {
+					deliverUnder(lock);
+				}
 			}
+			return 0;
 		}
 		catch (VrException ex) {
 			logFailure(ex);
-			return RETRY_NANOS;
+			return 0;
+		}
+		catch (InterruptedException ex) {
+			logger.debug("Delivery to " + this.listener + " was aborted by the shutdown", ex);
+			return 0;
 		}
 	}
 
 	/**
-	 * Log a failure. Outages are reported elsewhere, so only a quota rejection, which
-	 * persists, is logged as a warning.
+	 * Log a failure, and pause. Outages are reported elsewhere, so only a quota
+	 * rejection, which persists, is logged as a warning.
 	 */
 	private void logFailure(VrException failure) {
 		if (!this.quotaRejected && failure instanceof CommandRejectedException rejection
@@ -243,130 +253,175 @@ final class OutboxDelivery implements Runnable {
 				.formatted(this.listener, failure.getMessage()));
 		}
 		else {
-			logger.debug("Failed to read the events for " + this.listener + "; retrying", failure);
+			logger.debug("Failed to read or acknowledge the events for " + this.listener + "; retrying", failure);
 		}
+		LockSupport.parkNanos(RETRY_NANOS);
 	}
 
-	private boolean deliverAndAcknowledge(HeldLock lock) throws InterruptedException {
-		this.heldLock = lock;
-		this.handled = this.first;
-		this.lastSent = this.first;
-		this.activity = Activity.DELIVERING;
+	/**
+	 * Sort the next events into the lanes.
+	 * @return whether there may be more
+	 */
+	private boolean read() {
+		if (this.replaced.getAndSet(false)) {
+			clear();
+		}
+		boolean advanced = this.feed != null && this.feed.advance(this.lanes.size());
+		Key end = this.lanes.end();
+		if (end == null || !this.added.getAndSet(false)) {
+			return advanced;
+		}
+		boolean more = true;
 		try {
-			if (this.keyed != null) {
-				return this.keyed.deliverAll(lock, () -> mayDeliver(lock));
-			}
-			// Make the first read linearizable, so that it does not return events that
-			// the previous primary has already delivered and removed
-			this.outdated = true;
-			for (List<Next> events = read(); !events.isEmpty(); events = read()) {
-				for (Next event : events) {
-					awaitBackoff(event, lock);
-					if (!mayDeliver(lock)) {
-						return false;
-					}
-					if (this.outdated || !deliver(event, lock)) {
-						break;
-					}
-					this.handled = event.key();
-					acknowledge();
+			List<Pending> events = this.operations.read(ReadOptions.stale(), () -> this.outbox.after(end));
+			for (Pending event : events) {
+				Object laneKey = this.listener.laneOf(event.key(), event.stored());
+				this.lanes.add(event.key(), event.bytes(), laneKey);
+				if (laneKey == Fence.BARRIER) {
+					return true;
 				}
 			}
-			return this.handled != this.first;
+			more = Outbox.isFullPage(events);
+			return more || advanced;
 		}
 		finally {
-			awaitAcknowledgement(lock);
-			this.activity = Activity.IDLE;
+			this.added.compareAndSet(false, more);
 		}
 	}
 
-	private List<Next> read() {
-		ReadOptions options = this.outdated ? ReadOptions.linearizable() : ReadOptions.stale();
-		this.outdated = false;
-		return this.operations.query(new FindNext(this.handled), options);
-	}
-
-	private boolean mayDeliver(HeldLock lock) {
-		return !this.stopped && this.primary.getAsBoolean() && lock.isHeld();
+	private void deliverUnder(HeldLock lock) {
+		// From now on, local reads miss what an earlier primary has delivered and removed
+		this.operations.read(ReadOptions.linearizable(), () -> null);
+		this.heldLock = lock;
+		this.lanes.setOpen(true);
+		try {
+			long acknowledgedNanos = this.nanoTime.getAsLong() - ACKNOWLEDGE_NANOS;
+			while (mayDeliver()) {
+				long seen = this.wakes.get();
+				long untilAcknowledged = acknowledgedNanos + ACKNOWLEDGE_NANOS - this.nanoTime.getAsLong();
+				if (untilAcknowledged <= 0 && this.lanes.hasUnacknowledged()) {
+					acknowledgedNanos = this.nanoTime.getAsLong();
+					acknowledge();
+				}
+				else if (!deliverRound(seen, untilAcknowledged)) {
+					return;
+				}
+			}
+		}
+		finally {
+			this.lanes.setOpen(false);
+			awaitWorkers(lock);
+			this.heldLock = null;
+		}
 	}
 
 	/**
-	 * Wait until an event that has failed may be attempted again, unless an operator has
-	 * retried it.
+	 * Start the batches that are due, and wait for a reason to look again.
+	 * @return whether the lock is still needed
 	 */
-	private void awaitBackoff(Next event, HeldLock lock) {
-		if (event.kept().usedAttempts() == 0 || !event.key().equals(this.failed)) {
-			return;
+	private boolean deliverRound(long seen, long untilAcknowledged) {
+		boolean more = false;
+		try {
+			more = read();
 		}
-		long leftNanos = this.retryNanos - this.nanoTime.getAsLong();
-		while (leftNanos > 0 && !isBackoffInterrupted() && mayDeliver(lock)) {
-			this.activity = Activity.BACKING_OFF;
+		catch (VrException ex) {
+			logFailure(ex);
+			wake();
+		}
+		for (Batch batch = take(); batch != null; batch = take()) {
+			start(batch);
+		}
+		if (more) {
+			return true;
+		}
+		if (this.lanes.size() == 0 && untilAcknowledged <= 0) {
+			return false;
+		}
+		if (this.lanes.isBusy()) {
+			LockSupport.parkNanos(ROUND_NANOS);
+		}
+		else if (this.lanes.size() > 0) {
+			this.settledAt = seen;
+		}
+		await(seen, (this.lanes.size() == 0 || this.lanes.hasUnacknowledged()) ? untilAcknowledged
+				: this.lanes.nanosUntilRetry(this.nanoTime.getAsLong(), RETRY_NANOS));
+		return true;
+	}
+
+	private @Nullable Batch take() {
+		return this.lanes.take(this.nanoTime.getAsLong());
+	}
+
+	private void start(Batch first) {
+		try {
+			this.workers.execute(() -> {
+				for (Batch batch = first; batch != null; batch = mayDeliver() ? take() : null) {
+					this.attempts.deliver(batch, this::mayDeliver, this::wake);
+				}
+			});
+		}
+		catch (OutOfMemoryError ex) {
+			this.lanes.finish(first);
+			throw ex;
+		}
+	}
+
+	private boolean mayDeliver() {
+		HeldLock lock = this.heldLock;
+		return !this.stopped && lock != null && this.primary.getAsBoolean() && lock.isHeld();
+	}
+
+	/**
+	 * Wait until the running calls have returned, and the group has removed their events.
+	 * A shutdown has its own timeout, after which it interrupts this thread.
+	 */
+	private void awaitWorkers(HeldLock lock) {
+		long startNanos = this.nanoTime.getAsLong();
+		boolean patient = true;
+		while (lock.isHeld()) {
+			long seen = this.wakes.get();
+			if (Thread.interrupted()) {
+				this.attempts.interrupt();
+				patient = false;
+			}
 			acknowledge();
-			this.signal.await(() -> this.stopped || isBackoffInterrupted(), Math.min(leftNanos, RETRY_NANOS));
-			leftNanos = this.retryNanos - this.nanoTime.getAsLong();
+			if (!this.lanes.isBusy()) {
+				return;
+			}
+			if (!(this.stopped && patient) && this.nanoTime.getAsLong() - startNanos >= HANDOVER_NANOS) {
+				logger.warn(this.listener + " has not finished in time for the next primary, and is interrupted. "
+						+ "Its events will be delivered again. Give the calls that it makes a timeout");
+				this.attempts.interrupt();
+				return;
+			}
+			await(seen, RETRY_NANOS);
 		}
-		this.activity = Activity.DELIVERING;
-	}
-
-	private boolean isBackoffInterrupted() {
-		return this.outdated || this.retryRequested;
-	}
-
-	private boolean deliver(Next event, HeldLock lock) throws InterruptedException {
-		this.retryRequested = false;
-		OptionalLong retry = this.attempts.make(event, () -> mayDeliver(lock));
-		if (retry.isPresent()) {
-			this.failed = event.key();
-			this.retryNanos = retry.getAsLong();
-			this.outdated = true;
+		if (this.stopped) {
+			this.attempts.interrupt();
 		}
-		return retry.isEmpty();
 	}
 
-	/**
-	 * Acknowledge the handled events to the group, unless an acknowledgement is in
-	 * flight.
-	 */
 	private void acknowledge() {
-		if (!this.acknowledgement.isDone()) {
-			return;
+		try {
+			this.lanes.acknowledge(this::send);
 		}
-		if (this.acknowledgement.isCompletedExceptionally()) {
-			this.lastSent = this.first;
-		}
-		if (!this.lastSent.equals(this.handled)) {
-			this.lastSent = this.handled;
-			this.acknowledgement = this.operations.submit(new Handled(this.handled));
+		catch (VrException ex) {
+			logFailure(ex);
 		}
 	}
 
-	/**
-	 * Wait until the group has removed all delivered events, or the lock is lost.
-	 */
-	private void awaitAcknowledgement(HeldLock lock) throws InterruptedException {
-		do {
-			try {
-				acknowledge();
-				if (this.handled == this.first) {
-					return;
-				}
-				this.acknowledgement.get(RETRY_NANOS, TimeUnit.NANOSECONDS);
-				if (this.lastSent.equals(this.handled)) {
-					return;
-				}
-			}
-			catch (ExecutionException | TimeoutException ex) {
-				logger.debug("The events that " + this.listener + " handled have not been acknowledged yet", ex);
-				TimeUnit.NANOSECONDS.sleep(DeliveryAttempts.INITIAL_BACKOFF_NANOS);
-			}
+	private void send(Acknowledge command) {
+		try {
+			this.operations.execute(command);
 		}
-		while (lock.isHeld());
-	}
-
-	private enum Activity {
-
-		IDLE, DELIVERING, BACKING_OFF
-
+		catch (CommandRejectedException ex) {
+			if (ex.getReason() != Reason.UNKNOWN_COMMAND) {
+				throw ex;
+			}
+			// The next primary only has the commands of protocol 1
+			this.operations.execute(new Handled(command.upTo()));
+			command.laterKeys().forEach((event) -> this.operations.execute(new DiscardEvent(event.toText())));
+		}
 	}
 
 }

@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
+import java.util.function.Consumer;
 
 import dev.viewstamped.Command;
 import dev.viewstamped.CommandContext;
@@ -35,7 +36,15 @@ public final class OutboxOperations {
 
 	private final ReplicatedMap<Key, StoredEvent> parked;
 
-	OutboxOperations(Outbox outbox) {
+	private final Consumer<String> onDiscarded;
+
+	/**
+	 * Create the handlers.
+	 * @param onDiscarded called with a listener's ID by a command that discards all of
+	 * its events
+	 */
+	OutboxOperations(Outbox outbox, Consumer<String> onDiscarded) {
+		this.onDiscarded = onDiscarded;
 		this.pending = outbox.events();
 		this.parked = outbox.parked();
 	}
@@ -138,6 +147,9 @@ public final class OutboxOperations {
 				.toList();
 			keys.forEach(events::remove);
 			count += keys.size();
+		}
+		if (count > 0) {
+			this.onDiscarded.accept(command.listener());
 		}
 		return count;
 	}

@@ -12,9 +12,10 @@ import dev.viewstamped.EventsMissed;
 import dev.viewstamped.PartitionedMap;
 import dev.viewstamped.ReplicatedMap;
 import dev.viewstamped.ReplicatedQuery;
+import dev.viewstamped.internal.feature.event.FindChangesWithOrigins.PageWithOrigins;
 import dev.viewstamped.internal.handler.execution.ChangeFeed;
 import dev.viewstamped.internal.handler.execution.ChangeListener;
-import dev.viewstamped.internal.handler.execution.EncodedChange;
+import dev.viewstamped.internal.handler.execution.ChangeListener.Change;
 import dev.viewstamped.internal.map.ReplicatedMaps;
 import dev.viewstamped.internal.map.TypedMap;
 import org.jspecify.annotations.Nullable;
@@ -102,7 +103,7 @@ final class RecentChanges {
 		});
 	}
 
-	private void add(ChangeListener.Change<?, ?> change, Observation observation) {
+	private void add(Change<?, ?> change, Observation observation) {
 		long nowNanos = this.nanoTime.getAsLong();
 		this.ring.setShared(this.sharedUntilNanos - nowNanos > 0);
 		if (observation.local || observation.subscribedUntilNanos - nowNanos > 0) {
@@ -134,12 +135,18 @@ final class RecentChanges {
 		return observation.skippedNumber.get();
 	}
 
-	/**
-	 * Find changes for a client-only application.
-	 * @param query the maps and the op-number after which to start
-	 */
 	@ReplicatedQuery("vr.changes")
 	FindChanges.Page find(FindChanges query) {
+		return findWithOrigins(new FindChangesWithOrigins(query)).page();
+	}
+
+	/**
+	 * Find changes for a client-only application.
+	 * @param request the maps and the op-number after which to start
+	 */
+	@ReplicatedQuery("vr.changes.with-origins")
+	PageWithOrigins findWithOrigins(FindChangesWithOrigins request) {
+		FindChanges query = request.query();
 		long upTo = this.feed.appliedNumber();
 		long incomplete = 0;
 		List<String> unknown = new ArrayList<>();
@@ -152,7 +159,7 @@ final class RecentChanges {
 				unknown.add(name);
 			}
 		}
-		List<EncodedChange> changes = new ArrayList<>();
+		List<Change<?, ?>> changes = new ArrayList<>();
 		long last = read(query, upTo, changes);
 		// Ask the ring buffer what it has dropped only after reading from it, because it
 		// may drop changes during the read
@@ -160,9 +167,13 @@ final class RecentChanges {
 		boolean missed = query.after() < incomplete;
 		EventsMissed move = this.ring.lastMove();
 		boolean moved = !missed && move != null && move.opNumber() > query.after() && move.opNumber() <= last;
-		return new FindChanges.Page(missed, missed ? Math.max(upTo, incomplete) : last, missed ? List.of() : changes,
-				unknown.isEmpty() ? null : unknown, partitioned().isEmpty() ? null : partitioned(),
-				moved ? Boolean.TRUE : null);
+		if (missed) {
+			changes.clear();
+		}
+		FindChanges.Page page = new FindChanges.Page(missed, missed ? Math.max(upTo, incomplete) : last,
+				changes.stream().map(Change::encoded).toList(), unknown.isEmpty() ? null : unknown,
+				partitioned().isEmpty() ? null : partitioned(), moved ? Boolean.TRUE : null);
+		return new PageWithOrigins(page, changes.stream().map(Change::origin).toList());
 	}
 
 	private List<String> partitioned() {
@@ -178,7 +189,7 @@ final class RecentChanges {
 	 * Add the next changes to the given list.
 	 * @return the op-number after which the next query should continue
 	 */
-	private long read(FindChanges query, long upTo, List<EncodedChange> changes) {
+	private long read(FindChanges query, long upTo, List<Change<?, ?>> changes) {
 		long end = this.ring.end();
 		long first = end;
 		while (first > this.ring.start() && opNumber(first - 1) > query.after()) {
@@ -193,7 +204,7 @@ final class RecentChanges {
 			}
 			last = next.change().opNumber();
 			if (query.maps().contains(next.change().map())) {
-				changes.add(next.change().encoded());
+				changes.add(next.change());
 				bytes += next.change().bytes();
 			}
 		}

@@ -10,11 +10,14 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 
+import dev.viewstamped.CommandRejectedException;
+import dev.viewstamped.CommandRejectedException.Reason;
 import dev.viewstamped.QueryResult;
 import dev.viewstamped.ReadOptions;
 import dev.viewstamped.ReplicatedMap;
 import dev.viewstamped.VrException;
 import dev.viewstamped.VrOperations;
+import dev.viewstamped.internal.feature.event.FindChangesWithOrigins.PageWithOrigins;
 import dev.viewstamped.internal.feature.event.RemoteSubscriptions.Subscribe;
 import dev.viewstamped.internal.handler.execution.ChangeListener.Change;
 import dev.viewstamped.internal.handler.execution.EncodedChange;
@@ -123,13 +126,11 @@ final class RemoteChanges {
 			// Read causally, because a replica that lags behind the previous one cannot
 			// supply the next changes
 			ReadOptions options = (this.token != null) ? ReadOptions.causalAfter(this.token) : ReadOptions.stale();
-			QueryResult<FindChanges.Page> result = this.operations
-				.queryForResult(new FindChanges(this.observed, this.position, waitMillis), options);
-			this.token = result.token();
+			PageWithOrigins result = fetch(new FindChanges(this.observed, this.position, waitMillis), options);
 			this.failing = false;
 			subscribe();
-			process(result.value());
-			return result.value().isReady();
+			process(result);
+			return result.page().isReady();
 		}
 		catch (VrException ex) {
 			if (!this.failing && !Thread.currentThread().isInterrupted()) {
@@ -150,6 +151,23 @@ final class RemoteChanges {
 		}
 	}
 
+	private PageWithOrigins fetch(FindChanges query, ReadOptions options) {
+		try {
+			return valueOf(this.operations.queryForResult(new FindChangesWithOrigins(query), options));
+		}
+		catch (CommandRejectedException ex) {
+			if (ex.getReason() != Reason.UNKNOWN_COMMAND) {
+				throw ex;
+			}
+			return new PageWithOrigins(valueOf(this.operations.queryForResult(query, options)), List.of());
+		}
+	}
+
+	private <R> R valueOf(QueryResult<R> result) {
+		this.token = result.token();
+		return result.value();
+	}
+
 	private void subscribe() {
 		long nowNanos = this.nanoTime.getAsLong();
 		if (this.subscription == null || this.subscription.isCompletedExceptionally()
@@ -163,7 +181,8 @@ final class RemoteChanges {
 		}
 	}
 
-	private void process(FindChanges.Page page) {
+	private void process(PageWithOrigins result) {
+		FindChanges.Page page = result.page();
 		List<String> before = this.unknown;
 		this.unknown = (page.unknown() != null) ? page.unknown() : List.of();
 		if (!before.containsAll(this.unknown)) {
@@ -179,8 +198,10 @@ final class RemoteChanges {
 			this.ring.restart(page.upTo());
 		}
 		else {
-			for (EncodedChange change : page.changes()) {
-				this.ring.add(Change.of(declarationOf(change.map(), page), this.ring.group(), change));
+			for (int i = 0; i < page.changes().size(); i++) {
+				EncodedChange change = page.changes().get(i);
+				this.ring.add(Change.of(declarationOf(change.map(), page), this.ring.group(), change,
+						result.origins().isEmpty() ? null : result.origins().get(i)));
 			}
 			if (page.moved() != null) {
 				this.ring.slotsMovedAway(page.upTo());

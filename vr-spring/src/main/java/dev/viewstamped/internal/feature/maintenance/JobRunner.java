@@ -173,6 +173,11 @@ final class JobRunner {
 			return known.stopped ? RETRY_NANOS : known.backoffNanos;
 		}
 		catch (CommandRejectedException ex) {
+			if (ex.getReason() == CommandRejectedException.Reason.STATE_FULL && ex.isRetryable()) {
+				// The changes of the batch may not fit into the outbox even when it is
+				// empty
+				known.maxEntries = Math.max(1, known.maxEntries / 2);
+			}
 			boolean isNew = ex.getReason() != CommandRejectedException.Reason.BUSY && known.isNewProblem(ex);
 			if (isNew) {
 				logger.warn("The %s is delayed. %s".formatted(job, ex.getMessage()));

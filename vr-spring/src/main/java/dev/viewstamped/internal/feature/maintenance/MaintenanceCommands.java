@@ -110,15 +110,15 @@ public final class MaintenanceCommands {
 	private static void removeExpired(UnitOfWork work, TypedMap<?, ?> map, Batch batch) {
 		Tree entries = work.tree(map.name());
 		Ownership ownership = work.ownership();
+		// Updating the indexes takes longer for a large value, and a feed stores it
+		boolean countsValues = !map.indexes().isEmpty() || work.observer() != null;
 		work.expiry(map).forEachExpired((key) -> {
 			Partition partition = map.partitionAt(key);
 			if (ownership.isForeign(partition) || ownership.isLocked(partition)) {
 				return true;
 			}
-			// If the map has indexes, count the value's size towards the batch limit,
-			// because updating the indexes takes longer for a large value
-			byte[] indexed = map.indexes().isEmpty() ? null : entries.get(key);
-			boolean added = batch.tryAdd(key.length + ((indexed != null) ? indexed.length : 0));
+			byte[] value = countsValues ? entries.get(key) : null;
+			boolean added = batch.tryAdd(key.length + ((value != null) ? value.length : 0));
 			if (added) {
 				work.remove(map, key);
 			}

@@ -79,7 +79,7 @@ public final class CallContext implements InternalCommandContext, JobContext {
 		this.invocation = invocation;
 		this.work = work;
 		this.quota = quota;
-		this.outboxShare = new OutboxShare(quota);
+		this.outboxShare = new OutboxShare(quota, !origin.handler().isOwn());
 		this.transaction = transaction;
 		this.environment = environment;
 		this.rollback = new RollbackScope(work, () -> {
@@ -123,6 +123,10 @@ public final class CallContext implements InternalCommandContext, JobContext {
 	@Override
 	public @Nullable String cause() {
 		return this.environment.propagation().cause();
+	}
+
+	public String commandName() {
+		return this.origin.handler().name();
 	}
 
 	public CallEnvelope envelope() {
@@ -208,9 +212,8 @@ public final class CallContext implements InternalCommandContext, JobContext {
 
 	private @Nullable QuotaRefusal checkQuota(WriteSetWriter changes, StateQuota limits) {
 		StateGrowth growth = changes.growth(limits.layout());
-		StateQuota.Excess excess = this.exempt ? null : this.outboxShare.check(limits, growth, this.mayUseReserve,
+		return this.exempt ? null : this.outboxShare.check(limits, growth, this.mayUseReserve,
 				this.origin.isScheduled() && !this.origin.handler().isOwn());
-		return (excess != null) ? new QuotaRefusal(limits, growth, excess) : null;
 	}
 
 	@Override
@@ -222,7 +225,7 @@ public final class CallContext implements InternalCommandContext, JobContext {
 		return this.outboxShare;
 	}
 
-	StateQuota quota() {
+	public StateQuota quota() {
 		return this.quota;
 	}
 

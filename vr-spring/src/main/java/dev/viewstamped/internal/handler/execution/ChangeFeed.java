@@ -1,5 +1,6 @@
 package dev.viewstamped.internal.handler.execution;
 
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -10,6 +11,7 @@ import java.util.function.LongConsumer;
 
 import dev.viewstamped.ReplicatedMap;
 import dev.viewstamped.internal.handler.execution.ChangeListener.Change;
+import dev.viewstamped.internal.map.ExpiryTimes;
 import dev.viewstamped.internal.map.Ownership;
 import dev.viewstamped.internal.map.StateView;
 import dev.viewstamped.internal.map.TypedMap;
@@ -48,7 +50,11 @@ public final class ChangeFeed implements ChangeObserver {
 
 	private final int group;
 
-	private boolean moving;
+	/** The name of the command whose changes are being reported. */
+	private String command = "";
+
+	/** The time of the entry that is being applied. */
+	private long entryNanos;
 
 	private long timeNanos;
 
@@ -138,7 +144,15 @@ public final class ChangeFeed implements ChangeObserver {
 	 * @return {@code true} if the application's data has not changed
 	 */
 	public boolean isMoving() {
-		return this.moving;
+		return this.command.equals(Transactions.MOVED_ENTRIES);
+	}
+
+	/**
+	 * Return the name of the command that has made the current change. May be called only
+	 * from within a listener.
+	 */
+	public String command() {
+		return this.command;
 	}
 
 	private static <K, V> TypedMap<K, V> typed(ReplicatedMap<K, V> map) {
@@ -164,7 +178,8 @@ public final class ChangeFeed implements ChangeObserver {
 		return this.awaited.of(List.of(map), key);
 	}
 
-	void beforeApply(long opNumber) {
+	void beforeApply(long opNumber, long timestampNanos) {
+		this.entryNanos = timestampNanos;
 		this.opNumber = opNumber;
 	}
 
@@ -173,7 +188,7 @@ public final class ChangeFeed implements ChangeObserver {
 	 */
 	void applied(WriteSet entry) {
 		if (!this.pendingNotifications.isEmpty()) {
-			this.moving = entry.command().equals(Transactions.MOVED_ENTRIES);
+			this.command = entry.command();
 			this.pendingNotifications.forEach(Runnable::run);
 			this.pendingNotifications.clear();
 		}
@@ -234,7 +249,11 @@ public final class ChangeFeed implements ChangeObserver {
 	@Override
 	public void onChange(String map, byte[] key, byte @Nullable [] before, byte @Nullable [] after) {
 		for (Subscription<?, ?> subscription : this.subscriptions.getOrDefault(map, List.of())) {
-			this.pendingNotifications.add(subscription.changed(this.group, this.opNumber, key, before, after));
+			// An entry's expiry time changes after its value
+			boolean expiry = after == null && !subscription.map().isOfLibrary()
+					&& new ExpiryTimes(this.applied.entries(ExpiryTimes.treeName(map)), this.entryNanos).isExpired(key);
+			EncodedChange change = new EncodedChange(map, this.opNumber, key, before, after);
+			this.pendingNotifications.add(() -> subscription.notify(this.group, change, origin(expiry)));
 		}
 		Consumer<byte[]> watcher = this.watchers.get(map);
 		if (watcher != null) {
@@ -243,12 +262,15 @@ public final class ChangeFeed implements ChangeObserver {
 		this.awaited.changed(map, key);
 	}
 
+	private ChangeOrigin origin(boolean expiry) {
+		return new ChangeOrigin(ChangeOrigin.causeOf(this.command, expiry), Instant.ofEpochSecond(0, this.entryNanos),
+				null, null);
+	}
+
 	private record Subscription<K, V>(TypedMap<K, V> map, ChangeListener<K, V> listener) {
 
-		private Runnable changed(int group, long opNumber, byte[] key, byte @Nullable [] before,
-				byte @Nullable [] after) {
-			Change<K, V> change = new Change<>(this.map, group, opNumber, key, before, after);
-			return () -> this.listener.onChange(change);
+		private void notify(int group, EncodedChange change, ChangeOrigin origin) {
+			this.listener.onChange(Change.of(this.map, group, change, origin));
 		}
 
 	}

@@ -1,5 +1,8 @@
 package dev.viewstamped.internal.handler.execution;
 
+import java.time.Instant;
+import java.util.UUID;
+
 import dev.viewstamped.MapChange;
 import dev.viewstamped.ReplicatedMap;
 import dev.viewstamped.internal.map.StateView;
@@ -40,13 +43,9 @@ public interface ChangeListener<K, V> {
 
 		private final int group;
 
-		private final long opNumber;
+		private final EncodedChange encoded;
 
-		private final byte[] encodedKey;
-
-		private final byte @Nullable [] encodedBefore;
-
-		private final byte @Nullable [] encodedAfter;
+		private final @Nullable ChangeOrigin origin;
 
 		private volatile @Nullable K key;
 
@@ -54,31 +53,62 @@ public interface ChangeListener<K, V> {
 
 		private volatile @Nullable V after;
 
-		Change(TypedMap<K, V> map, int group, long opNumber, byte[] key, byte @Nullable [] before,
-				byte @Nullable [] after) {
+		private Change(TypedMap<K, V> map, int group, EncodedChange encoded, @Nullable ChangeOrigin origin) {
 			this.map = map;
 			this.group = group;
-			this.opNumber = opNumber;
-			this.encodedKey = key;
-			this.encodedBefore = before;
-			this.encodedAfter = after;
+			this.encoded = encoded;
+			this.origin = origin;
 		}
 
 		/**
-		 * Create a change from its serialized form, as received from another process.
+		 * Create a change from its serialized form.
 		 * @param map the local declaration of the map
 		 * @param group the number of the group that made the change
+		 * @param origin its origin, unless it was fetched from a replica that tells none
 		 */
-		public static <K, V> Change<K, V> of(ReplicatedMap<K, V> map, int group, EncodedChange encoded) {
-			return new Change<>((TypedMap<K, V>) map, group, encoded.opNumber(), encoded.key(), encoded.before(),
-					encoded.after());
+		public static <K, V> Change<K, V> of(ReplicatedMap<K, V> map, int group, EncodedChange encoded,
+				@Nullable ChangeOrigin origin) {
+			return new Change<>((TypedMap<K, V>) map, group, encoded, origin);
 		}
 
 		/**
 		 * Return this change in a form that can be sent to another process.
 		 */
 		public EncodedChange encoded() {
-			return new EncodedChange(map(), this.opNumber, this.encodedKey, this.encodedBefore, this.encodedAfter);
+			return this.encoded;
+		}
+
+		public ChangeOrigin origin() {
+			if (this.origin == null) {
+				throw new UnsupportedOperationException("The replica that has sent this change does not tell its "
+						+ "cause, time and ID. Upgrade the library on the replicas first");
+			}
+			return this.origin;
+		}
+
+		@Override
+		public Cause cause() {
+			return origin().cause();
+		}
+
+		@Override
+		public Instant time() {
+			return origin().time();
+		}
+
+		@Override
+		public UUID id() {
+			return origin().idOf(this.group, this.encoded);
+		}
+
+		@Override
+		public @Nullable String command() {
+			return (this.origin != null) ? this.origin.command() : null;
+		}
+
+		@Override
+		public @Nullable String user() {
+			return (this.origin != null) ? this.origin.user() : null;
 		}
 
 		@Override
@@ -93,14 +123,14 @@ public interface ChangeListener<K, V> {
 
 		@Override
 		public long opNumber() {
-			return this.opNumber;
+			return this.encoded.opNumber();
 		}
 
 		@Override
 		public K key() {
 			K cached = this.key;
 			if (cached == null) {
-				cached = this.map.keyCodec().decode(this.encodedKey);
+				cached = this.map.keyCodec().decode(this.encoded.key());
 				this.key = cached;
 			}
 			return cached;
@@ -109,8 +139,8 @@ public interface ChangeListener<K, V> {
 		@Override
 		public @Nullable V before() {
 			V cached = this.before;
-			if (cached == null && this.encodedBefore != null) {
-				cached = StateView.decode(this.map, this.encodedKey, this.encodedBefore);
+			if (cached == null && this.encoded.before() != null) {
+				cached = StateView.decode(this.map, this.encoded.key(), this.encoded.before());
 				this.before = cached;
 			}
 			return cached;
@@ -119,8 +149,8 @@ public interface ChangeListener<K, V> {
 		@Override
 		public @Nullable V after() {
 			V cached = this.after;
-			if (cached == null && this.encodedAfter != null) {
-				cached = StateView.decode(this.map, this.encodedKey, this.encodedAfter);
+			if (cached == null && this.encoded.after() != null) {
+				cached = StateView.decode(this.map, this.encoded.key(), this.encoded.after());
 				this.after = cached;
 			}
 			return cached;
@@ -137,7 +167,7 @@ public interface ChangeListener<K, V> {
 		 * Return whether the key was removed, without decoding a value.
 		 */
 		public boolean isRemoval() {
-			return this.encodedAfter == null;
+			return this.encoded.after() == null;
 		}
 
 		/**
@@ -145,13 +175,13 @@ public interface ChangeListener<K, V> {
 		 * changes.
 		 */
 		public int bytes() {
-			return this.encodedKey.length + ((this.encodedBefore != null) ? this.encodedBefore.length : 0)
-					+ ((this.encodedAfter != null) ? this.encodedAfter.length : 0);
+			return this.encoded.key().length + ((this.encoded.before() != null) ? this.encoded.before().length : 0)
+					+ ((this.encoded.after() != null) ? this.encoded.after().length : 0);
 		}
 
 		@Override
 		public String toString() {
-			return "change of " + this.map + " by op " + this.opNumber;
+			return "change of " + this.map + " by op " + this.encoded.opNumber();
 		}
 
 	}

@@ -97,6 +97,7 @@ final class CommandExecution {
 				invocation.versions());
 		this.work.held().limitTo(environment.maxHeldBytes());
 		this.context = new CallContext(origin, invocation, this.work, quota, transaction, environment);
+		this.work.observeWith(() -> environment.plugins().observerOf(this.context));
 		if (this.handler.type().kind() == HandlerKind.QUERY) {
 			this.work.makeReadOnly();
 		}

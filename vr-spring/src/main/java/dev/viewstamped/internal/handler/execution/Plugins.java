@@ -6,6 +6,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Function;
 
+import dev.viewstamped.internal.map.EntryObserver;
 import dev.viewstamped.internal.protocol.state.Tree;
 import org.jspecify.annotations.Nullable;
 
@@ -27,6 +28,8 @@ public final class Plugins {
 
 	private volatile @Nullable Publisher publisher;
 
+	private volatile @Nullable ChangeCapture capture;
+
 	Plugins() {
 	}
 
@@ -44,6 +47,10 @@ public final class Plugins {
 
 	public void setPublisher(Publisher publisher) {
 		this.publisher = publisher;
+	}
+
+	public void setCapture(ChangeCapture capture) {
+		this.capture = capture;
 	}
 
 	/**
@@ -90,6 +97,11 @@ public final class Plugins {
 
 	Publisher publisher() {
 		return require(this.publisher, Publisher.class);
+	}
+
+	@Nullable EntryObserver observerOf(CallContext command) {
+		ChangeCapture current = this.capture;
+		return (current != null) ? current.open(command) : null;
 	}
 
 	boolean isTrigger(@Nullable String command) {

@@ -3,6 +3,7 @@ package dev.viewstamped.internal.handler.execution;
 import dev.viewstamped.internal.protocol.state.StateArea;
 import dev.viewstamped.internal.protocol.state.StateGrowth;
 import dev.viewstamped.internal.protocol.state.StateQuota;
+import org.jspecify.annotations.Nullable;
 import dev.viewstamped.internal.status.QuotaAdvice;
 
 /**
@@ -11,8 +12,13 @@ import dev.viewstamped.internal.status.QuotaAdvice;
  * @param quota the quota, with the size of the state before the command
  * @param growth the effect that the command would have had
  * @param excess the limit that the command would have exceeded
+ * @param listener the outbox listener, if the limit is that of one of its ordering keys
  */
-public record QuotaRefusal(StateQuota quota, StateGrowth growth, StateQuota.Excess excess) {
+public record QuotaRefusal(StateQuota quota, StateGrowth growth, StateQuota.Excess excess, @Nullable String listener) {
+
+	public QuotaRefusal(StateQuota quota, StateGrowth growth, StateQuota.Excess excess) {
+		this(quota, growth, excess, null);
+	}
 
 	/**
 	 * Return whether the full share holds work, such as events or timers, and therefore
@@ -28,6 +34,12 @@ public record QuotaRefusal(StateQuota quota, StateGrowth growth, StateQuota.Exce
 	 * @param command the name of the command
 	 */
 	public String message(String command) {
+		if (this.listener != null) {
+			return ("The command '%s' was rejected because the pending events of one of its keys take half of the "
+					+ "'outbox' share of the replicated state. Nothing was changed, and other keys are not affected. "
+					+ "Fix the listener '%s' for the key that /actuator/vr/events shows")
+				.formatted(command, this.listener);
+		}
 		StateArea share = this.excess.share();
 		if (share == null) {
 			return ("The command '%s' was rejected because the replicated state is full: it has %s bytes, its quota "

@@ -462,7 +462,7 @@ public final class ServiceStateMachine implements StateMachine {
 	@Override
 	public byte[] apply(Viewstamp viewstamp, long timestampNanos, byte[] payload) {
 		this.snapshots.invalidate();
-		this.changes.beforeApply(viewstamp.opNumber());
+		this.changes.beforeApply(viewstamp.opNumber(), timestampNanos);
 		// Drop the snapshot first, or it would keep every page that the entry replaces
 		this.cachedSnapshot = null;
 		WriteSet writeSet = this.speculative.apply(viewstamp.opNumber(), payload);

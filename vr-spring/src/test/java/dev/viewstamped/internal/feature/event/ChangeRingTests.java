@@ -99,7 +99,7 @@ class ChangeRingTests {
 	}
 
 	private Change<?, ?> change(long opNumber, int bytes) {
-		return Change.of(this.map, 0, new EncodedChange("stock", opNumber, new byte[bytes], null, null));
+		return Change.of(this.map, 0, new EncodedChange("stock", opNumber, new byte[bytes], null, null), null);
 	}
 
 }

@@ -5,6 +5,7 @@ import java.lang.annotation.RetentionPolicy;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
+import java.util.UUID;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
@@ -14,7 +15,9 @@ import java.util.concurrent.TimeUnit;
 
 import dev.viewstamped.CommandRejectedException;
 import dev.viewstamped.CommandRejectedException.Reason;
+import dev.viewstamped.EventContext;
 import dev.viewstamped.EventsMissed;
+import dev.viewstamped.FeedEvent;
 import dev.viewstamped.MapChange;
 import dev.viewstamped.ReplicatedEventListener;
 import dev.viewstamped.ReplicatedEventListener.Delivery;
@@ -77,9 +80,15 @@ class EventListenersTests {
 
 	private volatile boolean primary;
 
-	private final EventListeners listeners = new EventListeners(this.maps, this.service,
-			EventPublisher.plugInto(this.service), this.recent, new Outbox(this.maps, 1), this.operations, this.locks,
-			() -> this.primary, new GroupThreads());
+	private final EventPublisher publisher = EventPublisher.plugInto(this.service);
+
+	private final GroupThreads threads = new GroupThreads();
+
+	private final OutboxListeners outbox = new OutboxListeners(this.service, this.publisher, 1, this.operations,
+			this.locks, () -> this.primary, this.threads);
+
+	private final EventListeners listeners = new EventListeners(this.maps, this.publisher, this.recent, this.outbox,
+			this.threads);
 
 	@AfterEach
 	void stop() {
@@ -156,7 +165,7 @@ class EventListenersTests {
 	@Test
 	void emptyOutboxSleepsUntilItIsWoken() throws InterruptedException {
 		BlockingQueue<Thread> readers = new LinkedBlockingQueue<>();
-		given(this.operations.query(any(), any())).willAnswer((call) -> {
+		given(this.operations.read(any(), any())).willAnswer((call) -> {
 			readers.add(Thread.currentThread());
 			return List.of();
 		});
@@ -165,21 +174,22 @@ class EventListenersTests {
 		Thread relay = readers.take();
 		Awaitility.await().until(() -> relay.getState() == Thread.State.WAITING);
 		readers.clear();
-		this.listeners.wakeDeliveries();
+		this.outbox.onStatusChanged();
 		assertThat(readers.take()).isSameAs(relay);
 	}
 
 	@Test
 	@ExtendWith(OutputCaptureExtension.class)
 	void outboxWarnsOnceWhenTheQuotaRefusesItsLock(CapturedOutput output) throws InterruptedException {
-		given(this.operations.query(any(), any())).willReturn(List.of("pending"));
+		given(this.operations.read(any(), any())).willReturn(
+				List.of(new Outbox.Pending(new Outbox.Key("Mailer.on", 1, 0), new Outbox.StoredEvent(new UUID(0, 0),
+						new Publication.Event("Ordered", "{}", "Ordered"), 0, null, null), 1)));
 		Semaphore attempts = new Semaphore(0);
 		given(this.locks.tryLock(any(), any())).willAnswer((call) -> {
 			attempts.release();
 			throw new CommandRejectedException("The state is full", Reason.STATE_FULL);
 		});
 		this.primary = true;
-		this.listeners.wakeDeliveries();
 		start(new Mailer());
 		attempts.acquire(3);
 		assertThat(output.getAll().lines().filter((line) -> line.contains("The state is full"))).singleElement()
@@ -191,9 +201,14 @@ class EventListenersTests {
 	@CsvSource(delimiter = '|',
 			textBlock = """
 					WithoutMap     | does not specify a map. Name the map
-					WrongMap       | There is no replicated map named 'stok'. Use one of the maps that beans have declared: [stock,
+					WrongMap       | There is no replicated map named 'stok'. Use one of the maps that beans have declared: [carts, stock].
 					WrongTypes     | The changes of 'stock' are not assignable to dev.viewstamped.MapChange<java.lang.String, java.lang.String>
-					ChangeOnce     | is only available for events that a command publishes. Call CommandContext.publish
+					PartitionFeed  | the map 'carts' is partitioned. Its keys can move between groups
+					KeyedFeed      | the changes of a map are ordered by the map's key
+					ExistingEvents | it has 'includeExisting', which is only for a map's changes
+					ListEverywhere | it takes a List or a FeedEvent, which only ONE_INSTANCE delivery has
+					ListAndContext | A List of events goes with a List<EventContext>
+					LoneFeedEvent  | no listener has a feed of the map 'stock' with the ID 'stock.copy'
 					WithoutId      | Add id = "WithoutId.on" to the annotation, and keep it
 					NoAttempts     | its 'maxAttempts' is 0
 					NoRetries      | only ONE_INSTANCE delivery is retried
@@ -205,6 +220,7 @@ class EventListenersTests {
 					""")
 	void invalidListenerIsExplained(String type, String message) throws ReflectiveOperationException {
 		Class<?> beanType = Class.forName(getClass().getName() + "$" + type);
+		this.maps.partitionedMap("carts", String.class, Integer.class);
 		Object bean = beanType.getDeclaredConstructor().newInstance();
 		assertThatExceptionOfType(StartupException.class).isThrownBy(() -> start(bean))
 			.withMessageStartingWith("Method " + beanType.getName() + ".on(")
@@ -224,7 +240,7 @@ class EventListenersTests {
 		this.recent.rings()
 			.own()
 			.add(Change.of(this.stock, 0, new EncodedChange("stock", opNumber, "key".getBytes(StandardCharsets.UTF_8),
-					null, Long.toString(opNumber).getBytes(StandardCharsets.UTF_8))));
+					null, Long.toString(opNumber).getBytes(StandardCharsets.UTF_8)), null));
 	}
 
 	static class Slow {
@@ -336,10 +352,51 @@ class EventListenersTests {
 
 	}
 
-	static class ChangeOnce {
+	static class PartitionFeed {
 
-		@ReplicatedEventListener(map = "stock", delivery = Delivery.ONE_INSTANCE)
+		@ReplicatedEventListener(map = "carts", delivery = Delivery.ONE_INSTANCE, id = "carts.copy")
 		void on(MapChange<String, Integer> change) {
+		}
+
+	}
+
+	static class KeyedFeed {
+
+		@ReplicatedEventListener(map = "stock", delivery = Delivery.ONE_INSTANCE, id = "stock.copy",
+				orderingKey = "key")
+		void on(MapChange<String, Integer> change) {
+		}
+
+	}
+
+	static class ExistingEvents {
+
+		@ReplicatedEventListener(delivery = Delivery.ONE_INSTANCE, id = "orders", includeExisting = true)
+		void on(Ordered event) {
+		}
+
+	}
+
+	static class ListEverywhere {
+
+		@ReplicatedEventListener(delivery = Delivery.EVERY_INSTANCE)
+		void on(List<Ordered> events) {
+		}
+
+	}
+
+	static class ListAndContext {
+
+		@ReplicatedEventListener(delivery = Delivery.ONE_INSTANCE, id = "orders")
+		void on(List<Ordered> events, EventContext context) {
+		}
+
+	}
+
+	static class LoneFeedEvent {
+
+		@ReplicatedEventListener(map = "stock", delivery = Delivery.ONE_INSTANCE, id = "stock.copy")
+		void on(FeedEvent event) {
 		}
 
 	}

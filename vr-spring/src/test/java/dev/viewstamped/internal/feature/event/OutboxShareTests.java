@@ -30,8 +30,9 @@ class OutboxShareTests {
 		replica.events()
 			.observe((command, publication, index) -> outbox.store(
 					publication.events().get(index).json().contains("mails") ? "mails" : "audit", command, publication,
-					index));
-		return List.of(outbox, new OutboxOperations(outbox), new Shop());
+					index, (_, _) -> 0));
+		return List.of(outbox, new OutboxOperations(outbox, (_) -> {
+		}), new Shop());
 	});
 
 	private long opNumber;

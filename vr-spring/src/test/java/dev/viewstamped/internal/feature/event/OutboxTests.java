@@ -30,7 +30,8 @@ class OutboxTests {
 
 	private final ServiceReplica group = ServiceReplica.of((state) -> {
 		Outbox outbox = new Outbox(state, 1);
-		return List.of(outbox, new OutboxOperations(outbox), new Shop(outbox));
+		return List.of(outbox, new OutboxOperations(outbox, (_) -> {
+		}), new Shop(outbox));
 	});
 
 	@Test

@@ -107,7 +107,7 @@ class SubscriberTests {
 
 	private void change(int group, long opNumber) {
 		this.rings.of(group)
-			.add(Change.of(this.stock, group, new EncodedChange("stock", opNumber, new byte[100], null, null)));
+			.add(Change.of(this.stock, group, new EncodedChange("stock", opNumber, new byte[100], null, null), null));
 	}
 
 	private List<String> deliver() {

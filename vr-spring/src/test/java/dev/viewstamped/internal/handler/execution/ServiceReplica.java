@@ -73,6 +73,9 @@ public final class ServiceReplica {
 	/** Whether the group could fail over without this replica. */
 	public boolean mayBlockLoop = true;
 
+	/** The protocol version that the group has agreed on. */
+	public int protocol = Versions.NEWEST_PROTOCOL;
+
 	/** The state quota of the group. */
 	public long quotaBytes = Long.MAX_VALUE;
 
@@ -263,7 +266,7 @@ public final class ServiceReplica {
 
 	public byte[] execute(long opNumber, byte[] command) {
 		byte[] payload = result(this.service.execute(new Invocation(opNumber, opNumber * 1000 + this.clockOffsetNanos,
-				new Invocation.Request(CLIENT, 1, opNumber, false, false), new Versions(Versions.NEWEST_PROTOCOL, 3),
+				new Invocation.Request(CLIENT, 1, opNumber, false, false), new Versions(this.protocol, 3),
 				this.quotaBytes, new QuotaSource(2, QuotaSource.Reason.VOLUME), this.newerElsewhere, this.mayBlockLoop),
 				command));
 		this.awaited = this.service.isAwaited();
@@ -308,7 +311,7 @@ public final class ServiceReplica {
 	 * Tell the service the time and the agreed versions as of an entry.
 	 */
 	public void reach(long opNumber) {
-		this.service.reached(opNumber * 1000 + this.clockOffsetNanos, new Versions(Versions.NEWEST_PROTOCOL, 3));
+		this.service.reached(opNumber * 1000 + this.clockOffsetNanos, new Versions(this.protocol, 3));
 	}
 
 	public byte[] payload(Command<?> command) {

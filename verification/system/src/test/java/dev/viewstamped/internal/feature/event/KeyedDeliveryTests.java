@@ -16,6 +16,8 @@ import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 import dev.viewstamped.CommandContext;
+import dev.viewstamped.CommandRejectedException;
+import dev.viewstamped.EventContext;
 import dev.viewstamped.PartitionKey;
 import dev.viewstamped.PartitionedMap;
 import dev.viewstamped.ReplicatedCommand;
@@ -29,6 +31,10 @@ import dev.viewstamped.internal.feature.event.OutboxOperations.RetryEvent;
 import dev.viewstamped.internal.feature.lock.BreakLock;
 import dev.viewstamped.internal.feature.lock.ListLocks;
 import dev.viewstamped.internal.feature.lock.ListLocks.ListedLock;
+import dev.viewstamped.internal.group.ReplicaGroup;
+import dev.viewstamped.internal.handler.execution.ChangeFeed;
+import dev.viewstamped.internal.protocol.message.OperatorCommand;
+import dev.viewstamped.internal.runtime.VrNode;
 import dev.viewstamped.test.EmbeddedVrCluster;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.BeforeEach;
@@ -38,9 +44,12 @@ import org.junit.jupiter.api.Timeout;
 
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.test.web.servlet.assertj.MockMvcTester;
+import org.springframework.web.context.WebApplicationContext;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 /**
@@ -166,6 +175,91 @@ class KeyedDeliveryTests {
 	}
 
 	@Test
+	void formerPrimaryGivesUpAKeyThatHangs() {
+		CompletableFuture<Void> answer = new CompletableFuture<>();
+		receiver = (event) -> {
+			if (event.tenant() == 0) {
+				answer.join();
+			}
+		};
+		try (EmbeddedVrCluster cluster = start(Keyed.class, 3)) {
+			int primary = cluster.primary();
+			Mailbox mailbox = cluster.replica(primary).getBean(Mailbox.class);
+			mailbox.post(0, 2, 0, 1);
+			awaitReceived(1);
+			cluster.replica(primary)
+				.getBean(VrNode.class)
+				.operate(OperatorCommand.TRANSFER_LEADERSHIP, 0, List.of(), Duration.ofMinutes(1))
+				.join();
+			Awaitility.await().until(() -> cluster.primary() != primary);
+			mailbox.post(1, 2, 1, 2);
+			try {
+				awaitReceived(2);
+			}
+			finally {
+				answer.complete(null);
+			}
+			awaitReceived(3);
+		}
+	}
+
+	@Test
+	void failingKeyIsRefusedAtHalfOfTheShareAndIsShown() {
+		refuse((event) -> event.tenant() == 7);
+		try (EmbeddedVrCluster cluster = EmbeddedVrCluster.of(Application.class, Mailbox.class, Keyed.class)
+			.size(1)
+			.property("vr.limits.state-size", "4MB")
+			.property("management.endpoints.web.exposure.include", "vr")
+			.property("management.endpoint.vr.show-values", "always")
+			.build()) {
+			cluster.start();
+			Mailbox mailbox = cluster.replica(0).getBean(Mailbox.class);
+			assertThatExceptionOfType(CommandRejectedException.class)
+				.isThrownBy(() -> IntStream.range(0, 5000).forEach((number) -> mailbox.post(7, 8, number, number + 1)))
+				.withMessageContaining("one of its keys");
+			mailbox.post(0, 7, 0, 20);
+			awaitReceived(140);
+			assertThat(MockMvcTester.from((WebApplicationContext) cluster.replica(0)).get().uri("/actuator/vr/events"))
+				.bodyJson()
+				.extractingPath("$.listeners[0].largestKey.key")
+				.isEqualTo("7");
+		}
+	}
+
+	@Test
+	void eventsOfOneKeyDoNotWaitForTheirAcknowledgements() {
+		try (EmbeddedVrCluster cluster = start(Keyed.class, 1)) {
+			ChangeFeed log = cluster.replica(0).getBean(ReplicaGroup.class).service().changes();
+			long before = log.appliedNumber();
+			cluster.replica(0).getBean(Mailbox.class).post(0, 1, 0, 200);
+			awaitReceived(200);
+			assertThat(log.appliedNumber() - before).isLessThan(100);
+		}
+	}
+
+	@Test
+	void badEventOfAListIsParkedAlone() {
+		refuse((event) -> event.number() == 77);
+		try (EmbeddedVrCluster cluster = start(Listing.class, 1)) {
+			cluster.replica(0).getBean(Mailbox.class).post(0, 1, 0, 300);
+			awaitReceived(299);
+			assertThat(numbersOf(0)).isSorted();
+			assertThat(cluster.replica(0).getBean(VrOperations.class).query(new ListEvents(true, null, true)).items())
+				.singleElement()
+				.satisfies((parked) -> assertThat(parked.json()).contains("77"));
+		}
+	}
+
+	@Test
+	void oneMethodForASealedTypeKeepsTheOrderOfItsEvents() {
+		try (EmbeddedVrCluster cluster = start(Sealed.class, 1)) {
+			cluster.replica(0).getBean(Mailbox.class).post(0, 3, 0, 20);
+			awaitReceived(60);
+			IntStream.range(0, 3).forEach((tenant) -> assertThat(numbersOf(tenant)).isSorted());
+		}
+	}
+
+	@Test
 	void slowFailuresTakeTurnsWithOtherKeysOnOneThread() {
 		refuse((event) -> {
 			LockSupport.parkNanos((event.tenant() < 30) ? 20_000_000 : 0);
@@ -204,7 +298,7 @@ class KeyedDeliveryTests {
 			cluster.replica(0).getBean(Mailbox.class).post(0, 3000, 0, 1);
 			Awaitility.await().atMost(Duration.ofMinutes(1)).until(() -> FAILURES.get() >= 1500);
 			VrOperations vr = cluster.replica(0).getBean(VrOperations.class);
-			assertThat(tried.size()).isLessThanOrEqualTo(KeyedDelivery.MAX_FAILING + 8);
+			assertThat(tried.size()).isLessThanOrEqualTo(Lanes.MAX_FAILING + 8);
 			refuse((_) -> false);
 			awaitReceived(3000);
 			Awaitility.await().until(() -> vr.query(new CountEvents()).isEmpty());
@@ -250,7 +344,13 @@ class KeyedDeliveryTests {
 
 	}
 
-	record Posted(int tenant, int number) {
+	sealed interface Mail {
+
+		int tenant();
+
+	}
+
+	record Posted(int tenant, int number) implements Mail {
 	}
 
 	record Signed(byte[] signature) {
@@ -323,6 +423,27 @@ class KeyedDeliveryTests {
 		void on(Posted event) {
 			receiver.accept(event);
 			RECEIVED.add(event);
+		}
+
+	}
+
+	static class Listing {
+
+		@ReplicatedEventListener(delivery = Delivery.ONE_INSTANCE, id = "Listing.on", maxAttempts = 1)
+		void on(List<Posted> events, List<EventContext> contexts) {
+			assertThat(contexts).hasSameSizeAs(events).doesNotHaveDuplicates();
+			events.forEach(receiver);
+			RECEIVED.addAll(events);
+		}
+
+	}
+
+	static class Sealed {
+
+		@ReplicatedEventListener(delivery = Delivery.ONE_INSTANCE, id = "Sealed.on", orderingKey = "tenant",
+				concurrency = 2)
+		void on(Mail event) {
+			RECEIVED.add((Posted) event);
 		}
 
 	}

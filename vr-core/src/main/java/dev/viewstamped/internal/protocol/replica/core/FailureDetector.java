@@ -273,7 +273,10 @@ public final class FailureDetector {
 			this.noWaitNanos = this.state.nowNanos();
 			return false;
 		}
-		List<Integer> working = members.stream().map(Member::memberId).filter((id) -> !obstacleOf(id).isWait() && !isAbsent(id)).toList();
+		List<Integer> working = members.stream()
+			.map(Member::memberId)
+			.filter((id) -> !obstacleOf(id).isWait() && !isAbsent(id))
+			.toList();
 		Quorums quorums = this.state.quorums();
 		// This replica is of no use to a view whose other members it cannot hear
 		boolean hearsAny = working.stream().anyMatch((id) -> id != this.state.self() && isInContact(id));
