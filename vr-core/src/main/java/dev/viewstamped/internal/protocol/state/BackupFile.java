@@ -240,16 +240,20 @@ public record BackupFile(BackupHeader header, Checkpoint checkpoint) {
 		try (InputStream in = source.open()) {
 			verify(in);
 		}
-		if (header.versions().protocol() > Versions.NEWEST_PROTOCOL) {
-			throw new InvalidBackupException(("The backup requires protocol %s, but this release supports only up to "
-					+ "protocol %s. Use the release that took the backup, or a later one")
-				.formatted(header.versions().protocol(), Versions.NEWEST_PROTOCOL));
-		}
+		checkProtocol(header);
 		try (InputStream in = source.open()) {
 			if (!readHeader(in, number).equals(header)) {
 				throw new InvalidBackupException("The file was replaced while it was being read. Try again");
 			}
 			return new BackupFile(header, readCheckpoint(header, in));
+		}
+	}
+
+	static void checkProtocol(BackupHeader header) throws InvalidBackupException {
+		if (header.versions().protocol() > Versions.NEWEST_PROTOCOL) {
+			throw new InvalidBackupException(("The backup requires protocol %s, but this release supports only up to "
+					+ "protocol %s. Use the release that took the backup, or a later one")
+				.formatted(header.versions().protocol(), Versions.NEWEST_PROTOCOL));
 		}
 	}
 
@@ -314,7 +318,7 @@ public record BackupFile(BackupHeader header, Checkpoint checkpoint) {
 					.formatted(size - missingBytes, size));
 	}
 
-	private static InvalidBackupException damaged(String reason) {
+	static InvalidBackupException damaged(String reason) {
 		return new InvalidBackupException("The backup is damaged: " + reason + ". Use another file");
 	}
 

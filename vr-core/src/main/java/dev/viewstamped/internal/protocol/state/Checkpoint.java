@@ -35,7 +35,7 @@ public final class Checkpoint {
 	 * digests, so a release that changes the format must avoid being reported as diverged
 	 * by members that run the previous release.
 	 */
-	private static final String FORMAT = "vr checkpoint 1";
+	static final String FORMAT = "vr checkpoint 1";
 
 	private final Viewstamp viewstamp;
 

@@ -23,7 +23,7 @@ public final class Snapshot {
 	 */
 	public static final Snapshot EMPTY = new Snapshot(new TreeMap<>());
 
-	private static final String MAP = "map ";
+	static final String MAP = "map ";
 
 	private static final String SECTION = "section ";
 
