@@ -60,6 +60,18 @@ record KeyScalar<T>(BiConsumer<T, KeyOutput> writer, Function<KeyInput, T> reade
 		return type.isEnum() ? EnumNames.format(type) : KNOWN.get(type);
 	}
 
+	/** Return the format that has the given name in {@link KeySchema#encoding()}. */
+	static @Nullable KeyScalar<?> named(String name) {
+		// All integral types share one format and one name
+		String widest = name.equals("Integer") ? "BigInteger" : name;
+		return KNOWN.keySet()
+			.stream()
+			.filter((type) -> type.getSimpleName().equals(widest))
+			.findAny()
+			.map(KNOWN::get)
+			.orElse(null);
+	}
+
 	@Override
 	public void write(T value, KeyOutput out) {
 		this.writer.accept(value, out);

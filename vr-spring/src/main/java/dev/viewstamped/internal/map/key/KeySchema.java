@@ -25,13 +25,15 @@ public record KeySchema(String type, String encoding, List<String> components, L
 
 	static final KeySchema VALUE = new KeySchema("the one key of a ReplicatedValue", "value", List.of(), List.of());
 
+	static final String PLAIN_STRING = "UTF-8";
+
 	private static final Set<Class<?>> INTEGERS = Set.of(Byte.class, Short.class, Integer.class, Long.class,
 			BigInteger.class);
 
 	static KeySchema of(Class<?> type) {
 		// A string that is the whole key needs no terminator, unlike an enum or a
 		// component
-		return new KeySchema(describe(type), (type == String.class) ? "UTF-8" : encodingOf(type),
+		return new KeySchema(describe(type), (type == String.class) ? PLAIN_STRING : encodingOf(type),
 				paths("", type).toList(), constantsOf(type).toList());
 	}
 
