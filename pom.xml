@@ -39,6 +39,7 @@
 		<module>vr-spring-boot-starter-core</module>
 		<module>vr-spring-boot-starter</module>
 		<module>vr-spring-boot-bom</module>
+		<module>vr-cli</module>
 		<module>sample-booking</module>
 		<module>sample-config-service</module>
 		<module>verification</module>

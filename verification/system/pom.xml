@@ -25,6 +25,14 @@
 			<scope>test</scope>
 		</dependency>
 		<dependency>
+			<!-- Only has the module built first, because the tests of the architecture read its classes. -->
+			<groupId>dev.viewstamped</groupId>
+			<artifactId>vr-cli</artifactId>
+			<version>${project.version}</version>
+			<type>pom</type>
+			<scope>test</scope>
+		</dependency>
+		<dependency>
 			<groupId>dev.viewstamped</groupId>
 			<artifactId>vr-core</artifactId>
 			<version>${project.version}</version>

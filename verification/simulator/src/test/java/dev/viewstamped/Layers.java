@@ -37,6 +37,8 @@ public final class Layers {
 			below("", "reactive"), below("internal.", "template", "group web template.validation", "proxy"),
 			below("internal.feature.", "event timer idempotency maintenance activity certificate backup", "lock",
 					"leader layout"),
+			// vr-cli
+			below("internal.", "cli"),
 			// vr-spring-boot-autoconfigure
 			below("internal.", "embedded.demo spi.actuate boot.address", "spi.boot"),
 			below("internal.boot.", "config diagnostics", "actuate", "web", "console", "context", "feature"),

@@ -22,7 +22,7 @@ public final class SourceTree {
 	public static final List<String> INTEGRATIONS = integrations();
 
 	/** The modules that have production code, from the bottom up. */
-	public static final List<String> LIBRARY = Stream.of(ENGINE, INTEGRATIONS, List.of("vr-spring-boot-test"))
+	public static final List<String> LIBRARY = Stream.of(ENGINE, INTEGRATIONS, List.of("vr-spring-boot-test", "vr-cli"))
 		.flatMap(List::stream)
 		.toList();
 

@@ -52,6 +52,13 @@ class ModuleBoundaryTests {
 	}
 
 	@Test
+	void noModuleUsesTheCommandLine() {
+		assertThat(SourceTree.LIBRARY)
+			.filteredOn((module) -> usedBy(module).anyMatch((type) -> LibraryClasses.moduleOf(type).equals("vr-cli")))
+			.containsExactly("vr-cli");
+	}
+
+	@Test
 	void engineDeclaresNoSuchDependency() {
 		assertThat(SourceTree.ENGINE)
 			.allSatisfy((module) -> assertThat(SourceTree.ROOT.resolve(module).resolve("pom.xml")).content()

@@ -40,7 +40,7 @@ class ReleaseVerification {
 			"vr-spring", "vr-groups", "vr-spring-boot-cache", "vr-spring-boot-gateway", "vr-spring-boot-kubernetes",
 			"vr-spring-boot-lock-adapters", "vr-spring-boot-messaging", "vr-spring-boot-session",
 			"vr-spring-boot-autoconfigure", "vr-spring-boot-starter", "vr-spring-boot-starter-core",
-			"vr-spring-boot-test" })
+			"vr-spring-boot-test", "vr-cli" })
 	void pomHasRequiredMetadata(String artifact) throws Exception {
 		Document pom = DocumentBuilderFactory.newInstance().newDocumentBuilder().parse(file(artifact, ".pom").toFile());
 		XPath path = XPathFactory.newInstance().newXPath();
@@ -56,7 +56,7 @@ class ReleaseVerification {
 	@ValueSource(strings = { "vr-core", "vr-runtime", "vr-spring", "vr-groups", "vr-spring-boot-cache",
 			"vr-spring-boot-gateway", "vr-spring-boot-kubernetes", "vr-spring-boot-lock-adapters",
 			"vr-spring-boot-messaging", "vr-spring-boot-session", "vr-spring-boot-autoconfigure",
-			"vr-spring-boot-starter", "vr-spring-boot-starter-core", "vr-spring-boot-test" })
+			"vr-spring-boot-starter", "vr-spring-boot-starter-core", "vr-spring-boot-test", "vr-cli" })
 	void jarHasSourcesJavadocAndBillOfMaterials(String artifact) throws IOException {
 		for (String suffix : List.of(".jar", "-sources.jar", "-javadoc.jar", "-cyclonedx.json")) {
 			assertThat(file(artifact, suffix)).isNotEmptyFile();
