@@ -12,7 +12,10 @@ import dev.viewstamped.internal.map.key.KeySchema;
 import dev.viewstamped.internal.map.key.RecordedKeys;
 import dev.viewstamped.internal.spi.log.UserText;
 import org.jspecify.annotations.Nullable;
-import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.core.StreamWriteFeature;
+import tools.jackson.core.exc.JacksonIOException;
+import tools.jackson.databind.ObjectWriter;
+import tools.jackson.databind.SequenceWriter;
 
 /**
  * Writes a map as JSON Lines. A value is copied and never parsed, so it keeps its digits.
@@ -20,7 +23,11 @@ import tools.jackson.databind.json.JsonMapper;
 final class JsonLines {
 
 	/** Gives a key the same form that it has within a stored value. */
-	private static final JsonMapper JSON = ExactJson.mapper();
+	private static final ObjectWriter KEY_WRITER = ExactJson.mapper()
+		.writer()
+		.withRootValueSeparator("")
+		.without(StreamWriteFeature.FLUSH_PASSED_TO_STREAM)
+		.without(StreamWriteFeature.AUTO_CLOSE_TARGET);
 
 	private static final byte[] KEY = ascii("{\"key\":");
 
@@ -61,15 +68,20 @@ final class JsonLines {
 	 * @return their number
 	 */
 	long write(OutputStream out, Progress progress) throws IOException {
-		this.map.forEach(progress, (key, value, expiryNanos) -> {
-			out.write(KEY);
-			out.write(JSON.writeValueAsBytes(decode(key)));
-			out.write(VALUE);
-			out.write(onOneLine(value));
-			out.write((expiryNanos == ExpiryTimes.NEVER) ? NO_EXPIRY
-					: ascii(",\"expiresAt\":\"" + Instant.EPOCH.plusNanos(expiryNanos) + "\"}\n"));
-			this.lines++;
-		});
+		try (SequenceWriter keyWriter = KEY_WRITER.writeValues(out)) {
+			this.map.forEach(progress, (key, value, expiryNanos) -> {
+				out.write(KEY);
+				keyWriter.write(decode(key)).flush();
+				out.write(VALUE);
+				out.write(onOneLine(value));
+				out.write((expiryNanos == ExpiryTimes.NEVER) ? NO_EXPIRY
+						: ascii(",\"expiresAt\":\"" + Instant.EPOCH.plusNanos(expiryNanos) + "\"}\n"));
+				this.lines++;
+			});
+		}
+		catch (JacksonIOException ex) {
+			throw new IOException(ex.getOriginalMessage(), ex);
+		}
 		return this.lines;
 	}
 

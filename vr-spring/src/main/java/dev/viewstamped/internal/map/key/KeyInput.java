@@ -73,6 +73,12 @@ final class KeyInput {
 		return new BigInteger(bytes);
 	}
 
+	/** Read a number of any integral type, as a {@code Long} if it is small. */
+	Number readIntegral() {
+		int size = sizeOfNumber(this.in.get(this.in.position()) & 0xff);
+		return (size < Long.BYTES) ? Long.valueOf(readLong()) : readBigInteger();
+	}
+
 	private static int sizeOfNumber(int first) {
 		return (first < KeyOutput.ZERO) ? KeyOutput.ZERO - 1 - first : first - KeyOutput.ZERO;
 	}

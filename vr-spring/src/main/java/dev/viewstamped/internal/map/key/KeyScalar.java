@@ -60,15 +60,16 @@ record KeyScalar<T>(BiConsumer<T, KeyOutput> writer, Function<KeyInput, T> reade
 		return type.isEnum() ? EnumNames.format(type) : KNOWN.get(type);
 	}
 
-	/** Return the format that has the given name in {@link KeySchema#encoding()}. */
-	static @Nullable KeyScalar<?> named(String name) {
-		// All integral types share one format and one name
-		String widest = name.equals("Integer") ? "BigInteger" : name;
-		return KNOWN.keySet()
+	/** Return the reader for a name in {@link KeySchema#encoding()}, if it is known. */
+	static @Nullable Function<KeyInput, ?> readerOf(String name) {
+		if (name.equals("Integer")) {
+			return KeyInput::readIntegral;
+		}
+		return KNOWN.entrySet()
 			.stream()
-			.filter((type) -> type.getSimpleName().equals(widest))
+			.filter((known) -> known.getKey().getSimpleName().equals(name))
 			.findAny()
-			.map(KNOWN::get)
+			.map((known) -> known.getValue().reader())
 			.orElse(null);
 	}
 

@@ -55,9 +55,9 @@ public final class RecordedKeys {
 	private static Function<KeyInput, ?> reader(Deque<String> tokens, Iterator<String> paths) {
 		String token = tokens.remove();
 		if (!token.equals("(")) {
-			KeyScalar<?> scalar = KeyScalar.named(token.equals(KeySchema.PLAIN_STRING) ? "String" : token);
+			Function<KeyInput, ?> scalar = KeyScalar.readerOf(token.equals(KeySchema.PLAIN_STRING) ? "String" : token);
 			Assert.notNull(scalar, () -> "The encoding '%s' is unknown".formatted(token));
-			return scalar.reader();
+			return scalar;
 		}
 		Map<String, Function<KeyInput, ?>> components = new LinkedHashMap<>();
 		while (!tokens.element().equals(")")) {
