@@ -1,10 +1,12 @@
 package dev.viewstamped.internal.cli;
 
+import java.io.Console;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.LongSummaryStatistics;
+import java.util.stream.Stream;
 
 import dev.viewstamped.internal.map.key.KeySchema;
 import org.jspecify.annotations.Nullable;
@@ -36,7 +38,8 @@ public final class VrCommand {
 	public static void main(String[] args) {
 		PrintWriter out = new PrintWriter(System.out, true, System.out.charset());
 		PrintWriter err = new PrintWriter(System.err, true, System.err.charset());
-		System.exit(run(out, err, System.console() != null, args));
+		boolean terminal = Stream.ofNullable(System.console()).anyMatch(Console::isTerminal);
+		System.exit(run(out, err, terminal, args));
 	}
 
 	static int run(PrintWriter out, PrintWriter err, boolean terminal, String... args) {
