@@ -270,7 +270,7 @@ class ArchitectureTests {
 		noClasses().that(not(belongToAnyOf(NonBlockingLog.class, LogQueue.class)))
 			.and()
 			.resideOutsideOfPackages(ROOT + "..autoconfigure", ROOT + ".internal.boot.config",
-					ROOT + ".internal.embedded", ROOT + ".test")
+					ROOT + ".internal.embedded", ROOT + ".internal.cli", ROOT + ".test")
 			.should()
 			.dependOnClassesThat(
 					belongToAnyOf(LogFactory.class, LogAccessor.class, System.Logger.class).or(resideInAnyPackage(
