@@ -90,7 +90,7 @@ jobs:
           - { name: heaps, tests: 'BulkVerification,ContainerVerification' }
           - { name: alerts, tests: AlertVerification, packages: prometheus }
           - { name: overload, tests: OverloadVerification }
-          - { name: keyed-delivery, tests: KeyedDeliveryVerification }
+          - { name: outbox, tests: 'KeyedDeliveryVerification,OutboxUpgradeVerification,PostgresFeedVerification', packages: postgresql }
           - { name: virtual-threads, tests: 'CrowdVerification,OverloadVerification,LockVerification,ScheduleVerification', virtual: true }
           - { name: groups, tests: 'Group*Verification,MapMigrationVerification' }
           - { name: disks, tests: 'DiskFaultVerification,ForcedRecoveryVerification' }

@@ -271,6 +271,11 @@
 					<artifactId>micrometer-registry-prometheus</artifactId>
 					<scope>test</scope>
 				</dependency>
+				<dependency>
+					<groupId>org.postgresql</groupId>
+					<artifactId>postgresql</artifactId>
+					<scope>test</scope>
+				</dependency>
 			</dependencies>
 			<build>
 				<plugins>

@@ -1,17 +1,12 @@
 package dev.viewstamped.faults;
 
-import java.io.File;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.jar.JarFile;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 import dev.viewstamped.ChildProcess;
 import dev.viewstamped.faults.harness.Browser;
@@ -19,8 +14,6 @@ import dev.viewstamped.faults.harness.GroupDriver;
 import dev.viewstamped.faults.harness.LocalGroup;
 import dev.viewstamped.faults.harness.Program;
 import org.junit.jupiter.api.Test;
-
-import org.springframework.util.FileSystemUtils;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -35,8 +28,6 @@ class KeyedDeliveryVerification {
 
 	private static final String RELEASED = "1f1a1515b";
 
-	private static final String MODULES = "vr-(core|runtime|spring|groups|spring-boot-autoconfigure)";
-
 	private final Path receiver = Path.of("target", "keyed-receiver.txt").toAbsolutePath();
 
 	private int rounds;
@@ -46,8 +37,7 @@ class KeyedDeliveryVerification {
 		Files.writeString(this.receiver, "");
 		Program current = new Program(KeyedApplication.class, List.of("-Xmx256m"),
 				StarterPrograms.of(KeyedApplication.class, "256m").classPath());
-		Program released = new Program(KeyedApplication.class, current.jvmOptions(),
-				releasedJars() + File.pathSeparator + withoutTheLibrary(current.classPath()));
+		Program released = EarlierRelease.of(RELEASED, current);
 		try (LocalGroup group = new LocalGroup(released, "keyed-delivery", LocalGroup.MEMBERS,
 				"--vr.storage.mode=durable", "--vr.locks.lease=3s", "--receiver=" + this.receiver,
 				"--management.endpoints.web.exposure.include=vr"); GroupDriver driver = new GroupDriver(group)) {
@@ -117,42 +107,6 @@ class KeyedDeliveryVerification {
 	private void awaitAll(GroupDriver driver) throws Exception {
 		driver.await("all events have arrived",
 				() -> Set.copyOf(Files.readAllLines(this.receiver)).size() == this.rounds * KeyedApplication.KEYS);
-	}
-
-	private static String withoutTheLibrary(String classPath) throws IOException {
-		List<String> entries = new ArrayList<>();
-		for (String entry : classPath.split(File.pathSeparator)) {
-			if (Files.isDirectory(Path.of(entry)) || !isOfTheLibrary(entry)) {
-				entries.add(entry);
-			}
-		}
-		return String.join(File.pathSeparator, entries);
-	}
-
-	private static boolean isOfTheLibrary(String jar) throws IOException {
-		try (JarFile file = new JarFile(jar)) {
-			return file.getEntry("dev/viewstamped/faults/KeyedApplication.class") == null
-					&& file.stream().anyMatch((entry) -> entry.getName().startsWith("dev/viewstamped/"));
-		}
-	}
-
-	private static String releasedJars() throws IOException, InterruptedException {
-		Path source = Path.of("target", "released").toAbsolutePath();
-		FileSystemUtils.deleteRecursively(source);
-		Files.createDirectories(source);
-		Process build = new ProcessBuilder("sh", "-c",
-				"git -C ../../../.. archive %s | tar x && mvn -B -q package -Dmaven.test.skip -Dspring-javaformat.skip -Dcheckstyle.skip -pl vr-groups,vr-spring-boot-autoconfigure -am"
-					.formatted(RELEASED))
-			.directory(source.toFile())
-			.redirectErrorStream(true)
-			.redirectOutput(source.resolve("build.log").toFile())
-			.start();
-		assertThat(build.waitFor()).as("exit code of the build in %s", source).isZero();
-		try (Stream<Path> files = Files.walk(source, 3)) {
-			return files.filter((file) -> file.getFileName().toString().matches(MODULES + "-\\d.*SNAPSHOT\\.jar"))
-				.map(Path::toString)
-				.collect(Collectors.joining(File.pathSeparator));
-		}
 	}
 
 }

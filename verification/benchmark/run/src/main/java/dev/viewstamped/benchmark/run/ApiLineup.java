@@ -36,7 +36,8 @@ final class ApiLineup {
 
 	private ApiLineup(String selected) {
 		writes(0, List.of(1, MANY), "command-method", "keyed", "session-write", "lock", "rate-limit", "put-shared");
-		writes(0, List.of(MANY), "command-record", AT_BACKUP, "evict-shared", "evict-local", "timer", "outbox");
+		writes(0, List.of(MANY), "command-record", AT_BACKUP, "evict-shared", "evict-local", "timer", "outbox", "feed");
+		reads(2000, "events-unkeyed", "events-keyed");
 		writes(2, List.of(MANY), "login");
 		for (int factor : List.of(1, 10)) {
 			writes(10_000 * factor, List.of(1), "text");

@@ -50,6 +50,15 @@ public interface Api {
 	/** Publish an event that one listener must {@link ApiJobs#heard hear}. */
 	void enqueue(String id);
 
+	/**
+	 * Publish many events at once, of which one listener must hear the last.
+	 * @param order {@code unkeyed}, or {@code keyed} if they share an ordering key
+	 */
+	void enqueueAll(String order, int count, String lastId);
+
+	/** Store a text, and in the same commit a record of that for another system. */
+	void putWithFeed(String key, String text);
+
 	SessionRepository<? extends Session> sessions();
 
 	Locks locks();

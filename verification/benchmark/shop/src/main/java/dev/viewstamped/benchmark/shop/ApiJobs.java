@@ -94,6 +94,8 @@ public abstract class ApiJobs {
 			case "timer" -> write((n) -> api.schedule("t" + n));
 			case "listener" -> await((id) -> api.announce(caller, id));
 			case "outbox" -> await(api::enqueue);
+			case "events-unkeyed", "events-keyed" -> await((id) -> api.enqueueAll(variant, size, id));
+			case "feed" -> write((n) -> api.putWithFeed(caller + n % KEYS, SMALL + n));
 			case "lock" -> (n) -> api.locks().whileLocked("lock-" + n, () -> {
 				api.confirm();
 				return true;

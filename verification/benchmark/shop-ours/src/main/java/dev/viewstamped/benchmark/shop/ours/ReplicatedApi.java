@@ -70,7 +70,12 @@ public class ReplicatedApi {
 	record Enqueued(String id) {
 	}
 
+	record EnqueuedFor(String customer, String id) {
+	}
+
 	static class Store {
+
+		private final ReplicatedMap<String, String> followed;
 
 		private final ReplicatedMap<String, String> texts;
 
@@ -85,6 +90,7 @@ public class ReplicatedApi {
 		Store(ReplicatedState state, CommandContext context) {
 			this.texts = state.map("texts", String.class, String.class);
 			this.news = state.map("news", String.class, String.class);
+			this.followed = state.map("followed", String.class, String.class);
 			this.items = state.map("items", Integer.class, Item.class);
 			this.groups = this.items.index("group", Integer.class, Item::group);
 			this.context = context;
@@ -148,6 +154,18 @@ public class ReplicatedApi {
 			this.context.publish(new Enqueued(id));
 		}
 
+		@ReplicatedCommand("api.enqueue-all")
+		void enqueueAll(boolean keyed, int count, String lastId) {
+			IntStream.rangeClosed(1, count)
+				.mapToObj((i) -> (i < count) ? "" : lastId)
+				.forEach((id) -> this.context.publish(keyed ? new EnqueuedFor("ann", id) : new Enqueued(id)));
+		}
+
+		@ReplicatedCommand("api.put-followed")
+		void putFollowed(String key, String text) {
+			this.followed.put(key, text);
+		}
+
 	}
 
 	static class Listeners {
@@ -166,6 +184,17 @@ public class ReplicatedApi {
 		@ReplicatedEventListener(delivery = Delivery.ONE_INSTANCE, id = "Listeners.deliver")
 		void deliver(Enqueued event) {
 			this.jobs.heard(event.id());
+		}
+
+		@ReplicatedEventListener(delivery = Delivery.ONE_INSTANCE, id = "keyed", orderingKey = "customer",
+				concurrency = 8)
+		void deliver(EnqueuedFor event) {
+			this.jobs.heard(event.id());
+		}
+
+		@ReplicatedEventListener(map = "followed", delivery = Delivery.ONE_INSTANCE, id = "feed")
+		void follow(List<MapChange<String, String>> changes) {
+			changes.forEach((change) -> this.jobs.heard(change.after()));
 		}
 
 	}
@@ -242,6 +271,16 @@ public class ReplicatedApi {
 		@Override
 		public void enqueue(String id) {
 			this.store.enqueue(id);
+		}
+
+		@Override
+		public void enqueueAll(String order, int count, String lastId) {
+			this.store.enqueueAll(order.equals("keyed"), count, lastId);
+		}
+
+		@Override
+		public void putWithFeed(String key, String text) {
+			this.store.putFollowed(key, text);
 		}
 
 		@Override

@@ -45,6 +45,11 @@ final class RedisApi implements Api {
 			redis.call('set', KEYS[2], ARGV[1])
 			return 1""", Boolean.class);
 
+	private static final RedisScript<Boolean> PUT_WITH_FEED = RedisScript.of("""
+			redis.call('set', KEYS[1], ARGV[1])
+			redis.call('xadd', KEYS[2], 'maxlen', '~', 10000, '*', 'key', KEYS[1], 'value', ARGV[1])
+			return 1""", Boolean.class);
+
 	private final LettuceConnectionFactory connections;
 
 	private final boolean replicated;
@@ -208,6 +213,19 @@ final class RedisApi implements Api {
 	@Override
 	public void enqueue(String id) {
 		this.redis.opsForList().leftPush("outbox", id);
+		confirm();
+	}
+
+	@Override
+	public void enqueueAll(String order, int count, String lastId) {
+		this.redis.opsForList()
+			.leftPushAll("outbox", IntStream.rangeClosed(1, count).mapToObj((i) -> (i < count) ? "" : lastId).toList());
+		confirm();
+	}
+
+	@Override
+	public void putWithFeed(String key, String text) {
+		this.redis.execute(PUT_WITH_FEED, List.of(key, "feed"), text);
 		confirm();
 	}
 

@@ -1,0 +1,5 @@
+package com.example.data;
+
+public record Order(String customer, long cents) {
+
+}
