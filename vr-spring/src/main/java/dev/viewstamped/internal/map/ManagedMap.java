@@ -232,11 +232,15 @@ final class ManagedMap<V> {
 	private boolean addChange(WriteSetWriter record, byte[] key, byte @Nullable [] before, byte @Nullable [] after,
 			@Nullable EntryObserver observer) {
 		String name = this.map.name();
-		if (this.map.isOfLibrary() || this.view.isRemote()) {
+		if (this.map.isOfLibrary()) {
 			return record.change(name, key, before, after);
 		}
 		boolean expired = before != null && this.expiry.isExpired(key);
-		if (expired && after != null) {
+		if (expired && after != null && this.view.isRemote()) {
+			// Send even an equal value. The group that owns the entry removes it first
+			record.put(name, key, after, before);
+		}
+		else if (expired && after != null) {
 			record.renew(name, key, Objects.requireNonNull(before), after);
 		}
 		else if (!record.change(name, key, before, after)) {

@@ -1,7 +1,9 @@
 package dev.viewstamped.internal.map;
 
 import java.util.Arrays;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 
 import dev.viewstamped.internal.map.key.KeyRange;
 import dev.viewstamped.internal.protocol.state.MergedCursor;
@@ -25,6 +27,9 @@ public final class PendingTree {
 	/** The stored value of each changed key, with {@code null} for new entries. */
 	private final TreeMap<byte[], byte @Nullable []> replaced = new TreeMap<>(Arrays::compareUnsigned);
 
+	/** The changed keys whose stored value has expired. */
+	private final Set<byte[]> expired = new TreeSet<>(Arrays::compareUnsigned);
+
 	private final HeldEntries held;
 
 	PendingTree(String name, Tree stored, HeldEntries held) {
@@ -37,6 +42,7 @@ public final class PendingTree {
 		PendingTree copy = new PendingTree(this.name, this.stored, this.held);
 		copy.changes.putAll(this.changes);
 		copy.replaced.putAll(this.replaced);
+		copy.expired.addAll(this.expired);
 		return copy;
 	}
 
@@ -66,12 +72,24 @@ public final class PendingTree {
 		change(key, get(key), after);
 	}
 
+	void markExpired(byte[] key) {
+		this.expired.add(key);
+	}
+
 	MergedCursor<byte[]> cursor(KeyRange range) {
 		return range.cursor(this.stored, this.changes);
 	}
 
 	void addTo(WriteSetWriter record) {
-		this.changes.forEach((key, after) -> record.change(this.name, key, this.replaced.get(key), after));
+		this.changes.forEach((key, after) -> {
+			byte[] before = this.replaced.get(key);
+			if (before != null && after != null && this.expired.contains(key)) {
+				record.renew(this.name, key, before, after);
+			}
+			else {
+				record.change(this.name, key, before, after);
+			}
+		});
 	}
 
 }

@@ -1,6 +1,7 @@
 package dev.viewstamped.internal.map;
 
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -9,6 +10,8 @@ import java.util.function.UnaryOperator;
 import dev.viewstamped.internal.map.MapStatus.IndexStatus;
 import dev.viewstamped.internal.map.MapStatus.Phase;
 import dev.viewstamped.internal.protocol.state.WriteSetWriter;
+import dev.viewstamped.internal.support.LibraryNames;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A command's changes to the maps that the library maintains for the application's maps:
@@ -16,9 +19,14 @@ import dev.viewstamped.internal.protocol.state.WriteSetWriter;
  */
 public final class PendingTrees {
 
+	/** Values precede their expiry times, from which listeners learn the cause. */
+	private static final Comparator<String> ORDER = Comparator
+		.comparing((String name) -> name.startsWith(LibraryNames.PREFIX))
+		.thenComparing(Comparator.naturalOrder());
+
 	private final UnitOfWork view;
 
-	private final Map<String, PendingTree> trees = new TreeMap<>();
+	private final Map<String, PendingTree> trees = new TreeMap<>(ORDER);
 
 	PendingTrees(UnitOfWork view) {
 		this.view = view;
@@ -62,6 +70,18 @@ public final class PendingTrees {
 			observer.onChange(map, key, before, null, false);
 		}
 		new IndexTree(tree(ExpiryTimes.treeName(map))).set(key, List.of());
+	}
+
+	/**
+	 * Set or remove an entry that another group has written.
+	 * @param lockedNanos the time by which that group has judged whether it had expired
+	 */
+	public void setForeign(String name, byte[] key, byte @Nullable [] value, long lockedNanos) {
+		tree(name).set(key, value);
+		if (!name.startsWith(LibraryNames.PREFIX)
+				&& new ExpiryTimes(this.view.tree(ExpiryTimes.treeName(name)), lockedNanos).isExpired(key)) {
+			tree(name).markExpired(key);
+		}
 	}
 
 	/**

@@ -150,7 +150,8 @@ public final class Participant {
 					: this.order.parkUntil(commit.attempt(), commit.sequence(), command);
 		}
 		RawEntries.decode(commit.changes())
-			.forEach((change) -> command.set(change.tree(), change.key(), change.value()));
+			.forEach((change) -> command.changes()
+				.setForeign(change.tree(), change.key(), change.value(), holder.timeNanos()));
 		commit.indexes().forEach(command.changes()::acceptForeignChanges);
 		Lock lock = Objects.requireNonNull(command.head().lock(commit.attempt()));
 		if (commit.last()) {
