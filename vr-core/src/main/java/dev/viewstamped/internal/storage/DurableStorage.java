@@ -3,6 +3,7 @@ package dev.viewstamped.internal.storage;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
@@ -250,7 +251,20 @@ public final class DurableStorage implements Storage, AutoCloseable {
 		StorageWorker current = this.worker;
 		if (current != null && isWorthWriting(current, CHECKPOINT_DIVISOR)
 				&& current.checkpointWrite().awaitPermit(0)) {
-			offer(checkpoint);
+			offer(checkpoint, false);
+		}
+	}
+
+	@Override
+	public boolean acceptsPurge() {
+		StorageWorker current = this.worker;
+		return current != null && this.hasState && !isStopped() && !current.checkpointWrite().isInProgress();
+	}
+
+	@Override
+	public void purge(Checkpoint checkpoint) {
+		if (Objects.requireNonNull(this.worker).checkpointWrite().awaitPermit(0)) {
+			offer(checkpoint, true);
 		}
 	}
 
@@ -259,9 +273,9 @@ public final class DurableStorage implements Storage, AutoCloseable {
 			.max(this.options.checkpointBytes(), current.latestFileBytes() / divisor);
 	}
 
-	private void offer(Checkpoint checkpoint) {
+	private void offer(Checkpoint checkpoint, boolean purges) {
 		this.bytesAtOffer = this.submittedBytes;
-		this.queue.add(new StorageQueue.Offer(checkpoint));
+		this.queue.add(new StorageQueue.Offer(checkpoint, purges));
 		scheduleWrite();
 	}
 
@@ -284,7 +298,7 @@ public final class DurableStorage implements Storage, AutoCloseable {
 		if (current.checkpointWrite().awaitPermit(timeout.toNanos())
 				&& isWorthWriting(current, SHUTDOWN_CHECKPOINT_DIVISOR) && current.latestFileBytes() <= maxBytes) {
 			state.get().filter((last) -> last.opNumber() > report().checkpointOpNumber()).ifPresent((last) -> {
-				offer(last);
+				offer(last, false);
 				current.checkpointWrite().awaitPermit(endNanos - this.lanes.nanoTime());
 			});
 		}

@@ -116,9 +116,29 @@ final class Journal {
 	 * @throws IOException if an I/O error occurs
 	 */
 	void reserve(long batchBytes) throws IOException {
-		if (this.active.isFresh() || growthBytes(batchBytes) == 0) {
-			return;
+		if (!this.active.isFresh() && growthBytes(batchBytes) > 0) {
+			startNextSegment();
 		}
+	}
+
+	/**
+	 * Start a new segment, so that the entries so far can be dropped, and cut off what
+	 * each earlier segment still holds from a previous use of its file.
+	 * @throws IOException if an I/O error occurs
+	 */
+	void closeSegments() throws IOException {
+		sync();
+		startNextSegment();
+		for (Segment segment : this.full) {
+			String fileName = SegmentHeader.fileName(segment.number());
+			if (this.context.directory().size(fileName) > segment.bytes()) {
+				this.context.directory().trim(fileName, segment.bytes());
+				this.context.directory().sync(fileName);
+			}
+		}
+	}
+
+	private void startNextSegment() throws IOException {
 		Segment done = this.active.segment();
 		SegmentHeader header = this.active.header();
 		this.active = start(new SegmentHeader(header.generation(), done.number() + 1, done.bytes()), false);

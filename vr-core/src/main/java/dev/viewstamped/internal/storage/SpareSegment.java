@@ -83,6 +83,17 @@ final class SpareSegment {
 	}
 
 	/**
+	 * Delete the spare file, if it is available. Runs on the journal's lane.
+	 * @throws IOException if an I/O error occurs
+	 */
+	void discard() throws IOException {
+		if (this.ready.get()) {
+			this.directory.delete(FILE);
+			this.ready.set(false);
+		}
+	}
+
+	/**
 	 * Stop relying on the spare file, which may have been removed.
 	 */
 	void forget() {

@@ -139,8 +139,10 @@ final class StorageQueue {
 	/**
 	 * Offers a checkpoint to be written in the background. The replica does not wait for
 	 * it to become durable.
+	 *
+	 * @param purges whether the obsolete bytes in all files are erased along with it
 	 */
-	record Offer(Checkpoint checkpoint) implements Task {
+	record Offer(Checkpoint checkpoint, boolean purges) implements Task {
 
 		@Override
 		public long bytes() {

@@ -45,7 +45,7 @@ final class StorageWorker {
 
 	private final Housekeeping housekeeping;
 
-	private @Nullable Checkpoint offered;
+	private StorageQueue.@Nullable Offer offered;
 
 	private boolean preparingSpare;
 
@@ -270,14 +270,18 @@ final class StorageWorker {
 	}
 
 	private void writeOffered() {
-		Checkpoint checkpoint = this.offered;
-		if (checkpoint != null) {
+		StorageQueue.Offer offer = this.offered;
+		if (offer != null && offer.checkpoint().opNumber() <= superblock().latestOpNumber()) {
+			// Its file would take the name of a retained one
+			cancelOffer();
+		}
+		else if (offer != null) {
 			// Write the checkpoint file only now that the journal is synced, because a
 			// restart expects the journal to reach at least to the checkpoint
 			this.offered = null;
 			long generation = superblock().generation();
 			long before = this.losses;
-			inBackground(before, () -> writeTemporary(checkpoint, generation, before));
+			inBackground(before, () -> writeTemporary(offer, generation, before));
 		}
 	}
 
@@ -304,7 +308,7 @@ final class StorageWorker {
 			case StorageQueue.Rewrite(var state) -> rewrite(state);
 			case StorageQueue.Offer offer -> {
 				Objects.requireNonNull(journal).repeatStateRecord();
-				this.offered = offer.checkpoint();
+				this.offered = offer;
 			}
 			case StorageQueue.Commit _ -> {
 			}
@@ -346,7 +350,7 @@ final class StorageWorker {
 	}
 
 	/**
-	 * Discard an offered checkpoint, because it does not match the new state.
+	 * Discard an offered checkpoint, because it does not follow the stored state.
 	 */
 	private void cancelOffer() {
 		if (this.offered != null) {
@@ -359,14 +363,27 @@ final class StorageWorker {
 	 * Write a checkpoint to a temporary file, subject to the rate limit. Runs in the
 	 * background lane.
 	 */
-	private void writeTemporary(Checkpoint checkpoint, long generation, long lossesBefore) throws IOException {
+	private void writeTemporary(StorageQueue.Offer offer, long generation, long lossesBefore) throws IOException {
 		CheckpointFile file = this.files.checkpointFiles()
-			.write(checkpoint, generation, this.lanes.currentTimeMillis(), this.housekeeping, this::pace);
+			.write(offer.checkpoint(), generation, this.lanes.currentTimeMillis(), this.housekeeping, this::pace);
 		inBackground(lossesBefore, () -> {
 			boolean replacesPrevious = this.budget.shouldReplacePrevious(file)
 					&& this.files.checkpointFiles().isIntact(file, false);
 			this.files.checkpointFiles().publish(file);
-			this.lanes.execute(Lane.COMMIT, () -> retain(file, replacesPrevious));
+			Runnable retain = () -> retain(file, replacesPrevious, offer.purges());
+			this.lanes.execute(Lane.COMMIT, offer.purges() ? () -> renewSpare(lossesBefore, retain) : retain);
+		});
+	}
+
+	/**
+	 * Replace the spare, which may be a former segment, with a file of zeros.
+	 * @param next runs on the journal's thread afterwards
+	 */
+	private void renewSpare(long lossesBefore, Runnable next) {
+		run(this.context.spare()::discard);
+		inBackground(lossesBefore, () -> {
+			this.context.spare().allocate(this.housekeeping);
+			this.lanes.execute(Lane.COMMIT, next);
 		});
 	}
 
@@ -390,10 +407,15 @@ final class StorageWorker {
 		}
 	}
 
-	private void retain(CheckpointFile file, boolean replacesPrevious) {
+	private void retain(CheckpointFile file, boolean replacesPrevious, boolean purges) {
 		run(() -> {
 			if (this.loss == null) {
-				remove(this.files.register(file));
+				if (purges) {
+					// Do this first, because a restart repeats a purge only until its
+					// checkpoint is registered
+					Objects.requireNonNull(journal()).closeSegments();
+				}
+				remove(this.files.register(file), !purges);
 				if (replacesPrevious && isLatest(file)) {
 					remove(this.files.dropFallback());
 				}
@@ -403,10 +425,19 @@ final class StorageWorker {
 	}
 
 	private void remove(List<String> files) {
+		remove(files, true);
+	}
+
+	private void remove(List<String> files, boolean reusable) {
 		this.obsolete.addAll(files);
 		inBackground(this.losses, () -> {
 			for (String file : files) {
-				this.context.spare().recycle(file, this.housekeeping);
+				if (reusable) {
+					this.context.spare().recycle(file, this.housekeeping);
+				}
+				else {
+					this.housekeeping.delete(file);
+				}
 				this.obsolete.remove(file);
 			}
 		});

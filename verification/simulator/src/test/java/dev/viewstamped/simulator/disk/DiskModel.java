@@ -416,6 +416,18 @@ public final class DiskModel {
 		}
 
 		@Override
+		public boolean acceptsPurge() {
+			return this.storage.acceptsPurge();
+		}
+
+		@Override
+		public void purge(Checkpoint checkpoint) {
+			written(checkpoint);
+			measure(checkpoint, List.of());
+			this.storage.purge(checkpoint);
+		}
+
+		@Override
 		public void commit(long commitNumber) {
 			this.storage.commit(commitNumber);
 		}

@@ -122,7 +122,7 @@ public final class SimulatedWitnesses {
 		CheckpointOptions usual = full.checkpoints();
 		CheckpointOptions bounded = new CheckpointOptions(usual.intervalOps(), usual.intervalBytes(),
 				usual.intervalNanos(), usual.retainedEntries(), usual.retainedBytes(), this.options.maxLogBytes(),
-				usual.maxPageBytes(), usual.smallStateBytes(), usual.comparisonNanos());
+				usual.maxPageBytes(), usual.smallStateBytes(), usual.comparisonNanos(), usual.purgeNanos());
 		return new ReplicaOptions(full.start(), full.timing(), full.limits(), bounded, full.upgrades(), full.advice(),
 				full.backup(), full.kind(), PolicySettings.LISTED, null)
 			.withKind(kind);

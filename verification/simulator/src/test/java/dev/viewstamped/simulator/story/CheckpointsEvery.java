@@ -24,6 +24,8 @@ public final class CheckpointsEvery {
 
 	private long comparisonNanos = Long.MAX_VALUE;
 
+	private long purgeNanos = Long.MAX_VALUE;
+
 	private CheckpointsEvery(int intervalOps) {
 		this.intervalOps = intervalOps;
 	}
@@ -66,9 +68,14 @@ public final class CheckpointsEvery {
 		return this;
 	}
 
+	public CheckpointsEvery purging(long periodNanos) {
+		this.purgeNanos = periodNanos;
+		return this;
+	}
+
 	public CheckpointOptions options() {
 		return new CheckpointOptions(this.intervalOps, this.intervalBytes, 0, this.retainedEntries, this.retainedBytes,
-				this.maxLogBytes, this.pageBytes, this.smallStateBytes, this.comparisonNanos);
+				this.maxLogBytes, this.pageBytes, this.smallStateBytes, this.comparisonNanos, this.purgeNanos);
 	}
 
 }

@@ -179,6 +179,13 @@ public final class Story extends ChangeStory<Story> {
 	}
 
 	/**
+	 * Submit the given command from client 0.
+	 */
+	public Story submit(String command) {
+		return perform(() -> this.last = client().submit(command));
+	}
+
+	/**
 	 * Submit commands from client 0, waiting for each one to succeed.
 	 * @param commands the number of commands
 	 */

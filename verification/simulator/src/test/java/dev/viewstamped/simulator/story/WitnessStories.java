@@ -64,7 +64,11 @@ public final class WitnessStories {
 	 * Make the members with state truncate their logs after every few entries.
 	 */
 	public WitnessStories shortLogs() {
-		this.checkpoints = CheckpointsEvery.ops(2).options();
+		return with(CheckpointsEvery.ops(2));
+	}
+
+	public WitnessStories with(CheckpointsEvery every) {
+		this.checkpoints = every.options();
 		return this;
 	}
 

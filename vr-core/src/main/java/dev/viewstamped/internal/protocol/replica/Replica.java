@@ -280,6 +280,9 @@ public final class Replica {
 		if (canAdvanceTime()) {
 			this.protocols.reads.advanceTime();
 		}
+		if (this.protocols.purgeEntries.isDue() && canAppendWithTime()) {
+			this.protocols.purgeEntries.append();
+		}
 		if (this.protocols.backpressure.mustQueue()) {
 			// Operator requests go first, so that waiting commands cannot starve them
 			this.protocols.operators.proceed();
@@ -318,8 +321,12 @@ public final class Replica {
 	}
 
 	private boolean canAdvanceTime() {
-		return this.protocols.reads.awaitsTime() && this.protocols.requests.acceptsOwnEntry()
-				&& !this.protocols.checkpoints.isLogFull() && this.state.clocks().wallClockNanos() != 0;
+		return this.protocols.reads.awaitsTime() && canAppendWithTime();
+	}
+
+	private boolean canAppendWithTime() {
+		return this.protocols.requests.acceptsOwnEntry() && !this.protocols.checkpoints.isLogFull()
+				&& this.state.clocks().wallClockNanos() != 0;
 	}
 
 	/**

@@ -28,6 +28,7 @@ import dev.viewstamped.internal.protocol.replica.normal.Backpressure;
 import dev.viewstamped.internal.protocol.replica.normal.ClientRequests;
 import dev.viewstamped.internal.protocol.replica.normal.CommandSequencer;
 import dev.viewstamped.internal.protocol.replica.normal.NormalCase;
+import dev.viewstamped.internal.protocol.replica.normal.PurgeEntries;
 import dev.viewstamped.internal.protocol.replica.normal.WriteGate;
 import dev.viewstamped.internal.protocol.replica.port.BackgroundExecutor;
 import dev.viewstamped.internal.protocol.replica.read.ClientReads;
@@ -80,6 +81,8 @@ final class SubProtocols implements Transitions.Listener {
 	final StateServer stateServer;
 
 	final NormalCase normalCase;
+
+	final PurgeEntries purgeEntries;
 
 	final WriteGate writeGate;
 
@@ -151,6 +154,7 @@ final class SubProtocols implements Transitions.Listener {
 				new TransferSources(state, this.failureDetector), background.forShortWork(), this.transitions);
 		this.stateServer = new StateServer(state, this.checkpoints, fetching, background.forQueries());
 		this.normalCase = new NormalCase(state, this.stateTransfer, this.applier, this.checkpoints);
+		this.purgeEntries = new PurgeEntries(state, this.applier, this.normalCase);
 		this.writeGate = new WriteGate(state, this.applier, this.normalCase, this.checkpoints, this.failureDetector);
 		this.backpressure = new Backpressure(state, this.applier, this.writeGate, this::isSequencerBlocked);
 		this.sequencer = new CommandSequencer(state, stateMachine, this.applier, this.normalCase, this.releases,

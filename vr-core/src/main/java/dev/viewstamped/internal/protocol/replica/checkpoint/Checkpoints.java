@@ -64,6 +64,8 @@ public final class Checkpoints {
 
 	private final CheckpointPolicy policy;
 
+	private final PurgeSchedule purges;
+
 	private final LogRetention retention;
 
 	private final DivergenceDetector divergence;
@@ -101,6 +103,7 @@ public final class Checkpoints {
 		this.fetching = fetching;
 		this.schedule = new CheckpointSchedule(state.options().checkpoints());
 		this.policy = new CheckpointPolicy(state);
+		this.purges = new PurgeSchedule(state.options().checkpoints().purgeNanos());
 		this.retention = new LogRetention(state, this.schedule, fetching);
 		this.divergence = new DivergenceDetector(state);
 		this.witnessLog = state.kind().keepsState() ? null : new WitnessLog(state, applier);
@@ -112,6 +115,9 @@ public final class Checkpoints {
 	 * copy-on-write and each checkpoint would slow down the following writes.
 	 */
 	public void onApplied(Entry entry) {
+		if (this.purges.onApplied(entry)) {
+			startPurge(entry.opNumber());
+		}
 		if (this.witnessLog != null) {
 			this.witnessLog.onApplied(entry);
 			return;
@@ -129,10 +135,20 @@ public final class Checkpoints {
 		}
 	}
 
+	private void startPurge(long opNumber) {
+		this.state.durability().requestPurge(opNumber);
+		if (this.witnessLog == null) {
+			// Otherwise a new replica could fetch old entries, and write them to its disk
+			long obsolete = Math.min(this.purges.obsoleteOpNumber(), this.startedOpNumber);
+			this.state.log().truncate(obsolete);
+			onLogTruncated(obsolete);
+		}
+	}
+
 	/**
 	 * Drop the entries that all replicas hold. Take a checkpoint if the storage must
-	 * rewrite its files, for example after losing them, if heavy writing has ended, or if
-	 * the replica is idle and due to compare its digest with other members.
+	 * purge its files or rewrite them, for example after a loss, if heavy writing has
+	 * ended, or if the replica is idle and due to compare its digest with other members.
 	 */
 	public void tick() {
 		boolean checkpointIsLate = isInProgress() && logExceeds(STOPPING_FRACTION);
@@ -149,7 +165,8 @@ public final class Checkpoints {
 			onLogTruncated(this.retention.dropHeldEntries(Math.min(this.startedOpNumber, this.applier.appliedNumber()),
 					this.latest));
 		}
-		if (this.state.durability().awaitsCheckpoint() || this.policy.pollLull()) {
+		boolean purging = this.state.durability().awaitsPurge() && this.applier.hasCaughtUp();
+		if (purging || this.state.durability().awaitsCheckpoint() || this.policy.pollLull()) {
 			take();
 		}
 		else if (this.policy.pollIdle() && this.state.isNormal()) {
@@ -288,6 +305,7 @@ public final class Checkpoints {
 					section.membership());
 			this.schedule.restart(checkpoint.opNumber(), section.timestampNanos(), section.payloadBytes());
 			this.policy.onInstalled(checkpoint, section.timestampNanos());
+			this.purges.onInstalled(checkpoint.opNumber(), section.timestampNanos());
 		}
 		catch (Throwable ex) {
 			this.state.stop(new Condition.Failed(Activity.INSTALL_CHECKPOINT, checkpoint.opNumber(), ex));

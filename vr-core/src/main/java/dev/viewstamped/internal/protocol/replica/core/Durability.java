@@ -56,6 +56,8 @@ public final class Durability {
 
 	private static final long NOT_FLUSHED = Long.MAX_VALUE;
 
+	private static final long NO_PURGE = Long.MAX_VALUE;
+
 	private final ReplicaState state;
 
 	private final Network network;
@@ -78,6 +80,9 @@ public final class Durability {
 
 	/** Whether the storage has lost data and is waiting to be given the whole state. */
 	private boolean needsRewrite;
+
+	/** The op-number that the checkpoint of the next purge must reach. */
+	private long purgeOpNumber = NO_PURGE;
 
 	private @Nullable String loss;
 
@@ -171,6 +176,28 @@ public final class Durability {
 		}
 		if (this.needsRewrite && !this.baseReleased) {
 			rewrite(Objects.requireNonNull(this.written));
+		}
+		purgeIfPossible();
+	}
+
+	/**
+	 * Purge the files as soon as a checkpoint has reached the given op-number.
+	 */
+	public void requestPurge(long opNumber) {
+		this.purgeOpNumber = opNumber;
+	}
+
+	/**
+	 * Return whether a purge has been requested, and the storage is ready for it.
+	 */
+	public boolean awaitsPurge() {
+		return this.purgeOpNumber != NO_PURGE && !this.needsRewrite && this.storage.acceptsPurge();
+	}
+
+	private void purgeIfPossible() {
+		if (this.base != null && this.base.opNumber() >= this.purgeOpNumber && awaitsPurge()) {
+			this.purgeOpNumber = NO_PURGE;
+			this.storage.purge(this.base);
 		}
 	}
 
@@ -349,6 +376,9 @@ public final class Durability {
 		rebase(checkpoint);
 		if (this.needsRewrite) {
 			rewrite(Objects.requireNonNull(this.written));
+		}
+		else if (checkpoint.opNumber() >= this.purgeOpNumber) {
+			purgeIfPossible();
 		}
 		else {
 			this.storage.checkpoint(checkpoint);

@@ -1,6 +1,7 @@
 package dev.viewstamped.internal.protocol.replica.normal;
 
 import java.util.List;
+import java.util.UUID;
 
 import dev.viewstamped.Viewstamp;
 import dev.viewstamped.internal.protocol.message.Commit;
@@ -212,8 +213,12 @@ public final class NormalCase {
 	 * method.
 	 */
 	public void propose(Operation operation, byte[] payload) {
+		propose(operation, MembershipPayload.PRIMARY, 0, 0, payload);
+	}
+
+	void propose(Operation operation, UUID client, long session, long acknowledged, byte[] payload) {
 		Entry entry = new Entry(this.state.epoch(), this.state.view(), this.state.log().opNumber() + 1,
-				nextTimestampNanos(), operation, MembershipPayload.PRIMARY, 0, 0, 0, payload);
+				nextTimestampNanos(), operation, client, session, 0, acknowledged, payload);
 		this.state.durability().append(entry);
 		this.inFlight.add(entry);
 		appended(Prepare.NO_REPLIER);

@@ -19,8 +19,38 @@ package dev.viewstamped.internal.protocol.replica.options;
  * @param smallStateBytes the size up to which a state gets a checkpoint after each
  * interval
  * @param comparisonNanos the period in which members compare their digests at least once
+ * @param purgeNanos the period in which obsolete data is purged from the files. What is
+ * removed is gone after at most {@link #PURGES_TO_ERASE} periods
  */
 public record CheckpointOptions(int intervalOps, long intervalBytes, long intervalNanos, int retainedEntries,
-		long retainedBytes, long maxLogBytes, int maxPageBytes, long smallStateBytes, long comparisonNanos) {
+		long retainedBytes, long maxLogBytes, int maxPageBytes, long smallStateBytes, long comparisonNanos,
+		long purgeNanos) {
+
+	/**
+	 * Erasing takes three purges. One more allows for their duration, and for a purge
+	 * that a restart or a state transfer makes a replica miss.
+	 */
+	public static final int PURGES_TO_ERASE = 4;
+
+	private static final int CHECKS_PER_PURGE = 16;
+
+	private static final long MAX_CHECK_NANOS = 60_000_000_000L;
+
+	/**
+	 * Create settings without purges.
+	 */
+	public CheckpointOptions(int intervalOps, long intervalBytes, long intervalNanos, int retainedEntries,
+			long retainedBytes, long maxLogBytes, int maxPageBytes, long smallStateBytes, long comparisonNanos) {
+		this(intervalOps, intervalBytes, intervalNanos, retainedEntries, retainedBytes, maxLogBytes, maxPageBytes,
+				smallStateBytes, comparisonNanos, Long.MAX_VALUE);
+	}
+
+	/**
+	 * Return how often the primary looks for obsolete data in the state. That is often
+	 * enough for a process that runs much shorter than a period.
+	 */
+	public long purgeCheckNanos() {
+		return Math.min(this.purgeNanos / CHECKS_PER_PURGE, MAX_CHECK_NANOS);
+	}
 
 }

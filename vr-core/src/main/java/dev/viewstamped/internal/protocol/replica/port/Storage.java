@@ -132,6 +132,23 @@ public interface Storage {
 	void checkpoint(Checkpoint checkpoint);
 
 	/**
+	 * Return whether {@link #purge} may be called now.
+	 */
+	default boolean acceptsPurge() {
+		return false;
+	}
+
+	/**
+	 * Write a checkpoint of the current state however short the journal is, and erase
+	 * what the files hold besides the two latest checkpoints and the log since the older
+	 * one. Log entries before that may remain until the next purge. Has no effect if the
+	 * checkpoint is already on disk.
+	 */
+	default void purge(Checkpoint checkpoint) {
+		throw new IllegalStateException("This storage accepts no purge");
+	}
+
+	/**
 	 * Record the commit-number, which is only a hint and triggers no flush. It reaches
 	 * the disk with the next write, and never before the log entries that it covers.
 	 */

@@ -113,6 +113,16 @@ public final class ClientTable {
 		return reply;
 	}
 
+	/**
+	 * Return the sessions that hold results, and have been idle since the given time.
+	 */
+	public List<ClientTableEntry> withResultsBefore(long timestampNanos) {
+		return this.sessions.values()
+			.stream()
+			.filter((session) -> session.replyBytes() > 0 && session.lastTimestampNanos() < timestampNanos)
+			.toList();
+	}
+
 	public ClientTableSnapshot snapshot() {
 		List<SessionSnapshot> snapshots = new ArrayList<>(this.sessions.size());
 		this.sessions.values().forEach((session) -> snapshots.add(session.snapshot()));

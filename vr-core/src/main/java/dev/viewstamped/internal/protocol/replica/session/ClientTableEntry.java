@@ -90,6 +90,17 @@ public final class ClientTableEntry {
 		return this.lastTimestampNanos;
 	}
 
+	/**
+	 * Return the highest number of a request that has been executed or finished.
+	 */
+	public long lastRequestNumber() {
+		return Arrays.stream(this.replies)
+			.filter(Objects::nonNull)
+			.mapToLong(CachedReply::requestNumber)
+			.max()
+			.orElse(this.low);
+	}
+
 	public long replyBytes() {
 		return this.replyBytes;
 	}
