@@ -255,8 +255,12 @@ public record VrProperties(@DefaultValue("true") boolean enabled, @DefaultValue(
 	 * durable mode, unless the mode is set. If unset, durable mode uses './vr-data'. Must
 	 * not be shared with another replica. Embedded replicas each use their own
 	 * subdirectory.
+	 * @param eraseWithin Time within which removed and overwritten data disappears from
+	 * the journal and checkpoints of a running replica. Each replica writes at least four
+	 * checkpoints in that time. Use the same value on all members.
 	 */
-	public record Storage(@Nullable StorageMode mode, @Nullable Path directory) {
+	public record Storage(@Nullable StorageMode mode, @Nullable Path directory,
+			@DefaultValue("1d") Duration eraseWithin) {
 
 	}
 

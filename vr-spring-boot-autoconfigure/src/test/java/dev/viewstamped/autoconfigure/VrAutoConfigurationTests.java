@@ -225,6 +225,8 @@ class VrAutoConfigurationTests {
 					vr.timing.heartbeat-interval=1s | is not shorter than 'vr.timing.view-change-timeout' (1s)
 					vr.timing.view-change-timeout=-1s | the value is not between 1ms and 86400s
 					vr.timing.request-timeout=400d | the value is not between 1ms and 86400s
+					vr.storage.erase-within=19s | the value is not between 20s and
+					vr.storage.erase-within=400000d | the value is not between 20s and
 					vr.pipeline.max-requests=0 | has the value '0': the value is not between 1 and 2147483647
 					vr.pipeline.max-batch=-1 | has the value '-1': the value is not between 1 and
 					vr.client.window=0 | the value is not between 1 and

@@ -7,6 +7,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 
 import dev.viewstamped.internal.feature.backup.BackupFiles;
@@ -36,10 +38,13 @@ class ReferenceFilesTests {
 
 	private static final String TYPES = "types.txt";
 
+	/** The types that the library has had since protocol 2. */
+	private static final Path ADDED_TYPES = RELEASED.resolveSibling("format-2").resolve("added-types.txt");
+
 	/** These hold only numbers, and only after a contended lock or a forced recovery. */
 	private static final List<String> EMPTY_MAPS = List.of("vr.lock.recalled", "vr.lock.resumed", "vr.recovery");
 
-	/** These are new in protocol 2, which has no reference files yet. */
+	/** These are new in protocol 2, which has no reference directory yet. */
 	private static final List<String> NEWER_MAPS = List.of("vr.feeds", "vr.feeds.intact");
 
 	@TempDir
@@ -90,11 +95,12 @@ class ReferenceFilesTests {
 
 	private void restore(Path files) throws IOException {
 		Path backup = files.resolve(BACKUP);
+		Set<String> types = new TreeSet<>(Files.readAllLines(files.resolve(TYPES)));
+		types.addAll(Files.readAllLines(ADDED_TYPES));
 		try (ReferenceState state = new ReferenceState(this.directory.resolve("restored"),
 				Map.of("broken", false, "vr.restore.from", backup.toString()))) {
-			List<String> types = Files.readAllLines(files.resolve(TYPES));
 			assertThat(LibraryTypes.of(state.group())).as("A stored or sent type has changed. See CONTRIBUTING.md")
-				.containsAll(types);
+				.containsExactlyElementsOf(types);
 			Snapshot stored = BackupFiles.read(backup, 0).checkpoint().snapshot();
 			assertThat(mapsWithoutAReference(state, stored, false)).isEqualTo(EMPTY_MAPS);
 			state.assertLoginsHaveEnded();

@@ -374,7 +374,8 @@ class NodeSettings {
 		long maxBytes = kind().keepsState() ? this.heap.logBytes() : this.heap.witnessLogBytes();
 		return new CheckpointOptions(this.properties.checkpoint().interval(), CHECKPOINT_BYTES,
 				CHECKPOINT_PAUSE.toNanos(), log.maxEntries(), retainedBytes, maxBytes, PAGE_BYTES, SMALL_STATE_BYTES,
-				COMPARISON_PERIOD.toNanos());
+				COMPARISON_PERIOD.toNanos(),
+				this.properties.storage().eraseWithin().toNanos() / CheckpointOptions.PURGES_TO_ERASE);
 	}
 
 	/**

@@ -4,6 +4,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.regex.Pattern;
@@ -18,6 +19,7 @@ import dev.viewstamped.internal.boot.address.MemberEntry;
 import dev.viewstamped.internal.group.LinkSettings;
 import dev.viewstamped.internal.protocol.model.Membership;
 import dev.viewstamped.internal.protocol.model.Placement;
+import dev.viewstamped.internal.protocol.replica.options.CheckpointOptions;
 import dev.viewstamped.internal.protocol.replica.options.UpgradeOptions;
 import dev.viewstamped.internal.spi.StartupException;
 import org.jspecify.annotations.Nullable;
@@ -86,6 +88,7 @@ public final class VrPropertiesCheck {
 				"Use a duration such as '20s' that is shorter than the termination grace period of the process, "
 						+ "or '0s' to stop immediately.");
 		checkTiming(this.properties.timing());
+		checkErasure();
 		checkRange("vr.pipeline.max-requests", this.properties.pipeline().maxRequests(), 1, Integer.MAX_VALUE,
 				NUMBER_ACTION);
 		checkRange("vr.pipeline.max-batch", this.properties.pipeline().maxBatch(), 1, Integer.MAX_VALUE, NUMBER_ACTION);
@@ -302,6 +305,17 @@ public final class VrPropertiesCheck {
 							+ format(timing.viewChangeTimeout()) + "), so backups would suspect a healthy primary",
 					"Make the heartbeat interval several times shorter than the view-change timeout.");
 		}
+	}
+
+	/**
+	 * The group keeps a reply for one purge period, which must outlast the retries of its
+	 * call. The default is always allowed.
+	 */
+	private void checkErasure() {
+		Duration least = this.properties.timing().requestTimeout().multipliedBy(CheckpointOptions.PURGES_TO_ERASE);
+		checkRange("vr.storage.erase-within", this.properties.storage().eraseWithin(),
+				Collections.min(List.of(least, MAX_DURATION)), MAX_RETENTION,
+				"Use a duration such as '1d' that is at least four times 'vr.timing.request-timeout'.");
 	}
 
 	private static <T extends Comparable<T>> void checkRange(String property, T value, T min, T max, String action) {

@@ -9,8 +9,10 @@ import dev.viewstamped.internal.boot.actuate.Backlog;
 import dev.viewstamped.internal.boot.config.ShutdownTimeout;
 import dev.viewstamped.internal.feature.event.EventExtension;
 import dev.viewstamped.internal.feature.event.OutboxOperations.EventCounts;
+import dev.viewstamped.internal.feature.event.PublicationEraser;
 import dev.viewstamped.internal.feature.lock.LockExtension;
 import dev.viewstamped.internal.group.BuiltInFeature;
+import dev.viewstamped.internal.group.GroupSettings;
 import dev.viewstamped.internal.group.ReplicaGroup;
 import dev.viewstamped.internal.spi.actuate.EndpointContributor;
 import dev.viewstamped.internal.spi.actuate.MeterContributor;
@@ -40,6 +42,18 @@ public final class EventConfiguration {
 				: new EventExtension(group.service(), group.settings(), group.node(), group.calls(), group.threads(),
 						group::isServing, group.extension(LockExtension.class).orElseThrow().groupLocks(),
 						ShutdownTimeout.of(environment, Duration.ZERO));
+	}
+
+	@Bean
+	@Order(71)
+	BuiltInFeature vrPublicationEraser() {
+		return (group) -> {
+			GroupSettings.LocalReplica replica = group.settings().replica();
+			return (replica == null || group.isWitness()) ? null
+					: new PublicationEraser(group.service().maps(), group.calls().local(),
+							() -> group.monitor().status().isPrimary(),
+							replica.options().checkpoints().purgeCheckNanos(), group.threads());
+		};
 	}
 
 	@Bean
