@@ -380,7 +380,9 @@ final class StorageWorker {
 	 * @param next runs on the journal's thread afterwards
 	 */
 	private void renewSpare(long lossesBefore, Runnable next) {
-		run(this.context.spare()::discard);
+		if (this.losses == lossesBefore) {
+			run(this.context.spare()::discard);
+		}
 		inBackground(lossesBefore, () -> {
 			this.context.spare().allocate(this.housekeeping);
 			this.lanes.execute(Lane.COMMIT, next);

@@ -48,6 +48,8 @@ class PurgeTests {
 
 	private static final String REMAINS = "files with the marker";
 
+	private static final String MISSED = "the checkpoints after the start of a period";
+
 	@Test
 	void quietGroupErasesAndResumesFromEitherCheckpoint() {
 		Story story = storeAndOverwrite(group()).later(THREE_PURGES)
@@ -145,8 +147,14 @@ class PurgeTests {
 			.succeeds()
 			.writes(2)
 			.later(PERIOD / 2.0);
-		for (int purge = 0; purge < 3; purge++) {
-			story.crash(A).later(PERIOD - 2).restart(A).later(2);
+		for (int purge = 0; purge < 4; purge++) {
+			List<String> before = new ArrayList<>();
+			story.happens((cluster) -> before.addAll(checkpoints(cluster, A)))
+				.crash(A)
+				.later(PERIOD - 2)
+				.restart(A)
+				.later(2)
+				.happens((cluster) -> assertThat(checkpoints(cluster, A)).as(MISSED).isNotEqualTo(before));
 		}
 		story.happens((cluster) -> assertErased(cluster, A)).converges();
 	}
@@ -155,7 +163,14 @@ class PurgeTests {
 	@Tag("mutation")
 	void ignoringThePeriodOfTheStoredCheckpointIsCaught() {
 		NaiveRule.replace("this.purges.onInstalled(checkpoint.opNumber(), section.timestampNanos());", "")
-			.isCaughtBy(getClass(), "replicaThatRunsOnlyForPartOfEachPeriodErases", REMAINS);
+			.isCaughtBy(getClass(), "replicaThatRunsOnlyForPartOfEachPeriodErases", MISSED);
+	}
+
+	@Test
+	@Tag("mutation")
+	void waitingForAPeriodAfterEachStartIsCaught() {
+		NaiveRule.replace(">= this.options.purgeCheckNanos()", ">= this.options.purgeNanos()")
+			.isCaughtBy(getClass(), "replicaThatRunsOnlyForPartOfEachPeriodErases", MISSED);
 	}
 
 	@Test
