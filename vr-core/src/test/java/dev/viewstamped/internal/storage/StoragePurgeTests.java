@@ -2,11 +2,16 @@ package dev.viewstamped.internal.storage;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.UUID;
 import java.util.regex.Pattern;
 import java.util.stream.LongStream;
 
+import dev.viewstamped.internal.protocol.model.Entry;
+import dev.viewstamped.internal.protocol.model.Operation;
 import dev.viewstamped.internal.storage.MemoryDirectory.PowerLoss;
 import dev.viewstamped.internal.storage.MemoryDirectory.SimulatedCrash;
 import dev.viewstamped.internal.storage.ScriptedRun.Expected;
@@ -24,6 +29,8 @@ class StoragePurgeTests {
 
 	private static final Pattern COMMAND = Pattern.compile("command (\\d+) of");
 
+	private static final String MARKER = "confidential";
+
 	private final ScriptedRun run = new ScriptedRun(new MemoryDirectory(), Expected.NOTHING);
 
 	/** The number of entries decides which of the reused files are in use. */
@@ -37,6 +44,38 @@ class StoragePurgeTests {
 		long second = purge(this.run);
 		assertThat(storedCommands()).containsExactly(second);
 		assertThat(superblock().checkpoints()).extracting(CheckpointFile::opNumber).containsExactly(second, first);
+	}
+
+	/** The segment of a large entry is long enough to become the spare. */
+	@Test
+	void largeEntryIsErasedFromTheSpare() {
+		this.run.open();
+		this.run.persist(1);
+		appendLargeEntry(MARKER);
+		purge(this.run);
+		purge(this.run);
+		assertThat(filesWith(MARKER)).isEmpty();
+
+		for (String text : List.of(MARKER, "another text")) {
+			appendLargeEntry(text);
+			this.run.checkpoint(this.run.last().log().size());
+			this.run.lanes.runAll();
+		}
+		assertThat(filesWith(MARKER)).containsExactly(SpareSegment.FILE);
+		purge(this.run);
+		assertThat(filesWith(MARKER)).isEmpty();
+	}
+
+	private void appendLargeEntry(String text) {
+		long opNumber = this.run.last().log().size() + 1;
+		this.run.append(new Entry(0, 1, opNumber, 1000 * opNumber, Operation.COMMAND, new UUID(1, 1), 1, opNumber, 0,
+				text.repeat(100).getBytes(StandardCharsets.UTF_8)));
+		this.run.flushAndRun();
+	}
+
+	private List<String> filesWith(String text) {
+		Map<String, String> contents = this.run.directory.contents();
+		return contents.keySet().stream().filter((name) -> contents.getOrDefault(name, "").contains(text)).toList();
 	}
 
 	@Test
