@@ -48,7 +48,7 @@ class ConfigurationMetadataTests {
 			"vr.embedded.groups", "vr.discovery.dns", "vr.discovery.voters", "vr.discovery.min-instances",
 			"vr.discovery.replace-after", "vr.discovery.location", "vr.cache.enabled", "vr.cache.time-to-live",
 			"vr.cache.max-entries", "vr.cache.max-staleness", "vr.cache.shared", "vr.limits.state-shares.caches",
-			"vr.transport.port");
+			"vr.transport.port", "vr.storage.erase-within");
 
 	@Test
 	void everyPropertyHasDescriptionAndDefault() throws IOException {
