@@ -6,8 +6,8 @@ import dev.viewstamped.internal.boot.console.BackupHandlerMapping;
 import dev.viewstamped.internal.boot.console.ConsoleFiles;
 import dev.viewstamped.internal.boot.console.ConsoleHandlerMapping;
 import dev.viewstamped.internal.boot.console.ConsoleSettings;
-import dev.viewstamped.internal.boot.console.CrossSiteWriteInterceptor;
 import dev.viewstamped.internal.boot.console.DemoHandler;
+import dev.viewstamped.internal.boot.console.EndpointInterceptor;
 import dev.viewstamped.internal.boot.console.EndpointWebFilter;
 import dev.viewstamped.internal.boot.console.ExposedEndpoint;
 import dev.viewstamped.internal.boot.console.OpenEndpointWarning;
@@ -69,8 +69,8 @@ class VrManagementContextConfiguration {
 	static class WebMvcConfiguration {
 
 		@Bean
-		MappedInterceptor vrCrossSiteWriteInterceptor(ExposedEndpoint endpoint, CorsEndpointProperties cors) {
-			return new MappedInterceptor(null, new CrossSiteWriteInterceptor(endpoint, cors.toCorsConfiguration()));
+		MappedInterceptor vrEndpointInterceptor(ExposedEndpoint endpoint, CorsEndpointProperties cors) {
+			return new MappedInterceptor(null, new EndpointInterceptor(endpoint, cors.toCorsConfiguration()));
 		}
 
 		@Bean

@@ -1,5 +1,6 @@
 package dev.viewstamped.internal.boot.actuate;
 
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.StringJoiner;
@@ -11,6 +12,7 @@ import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
 
 import org.springframework.boot.actuate.endpoint.web.WebEndpointResponse;
+import org.springframework.util.StringUtils;
 
 /**
  * Converts the values of an Actuator reconfiguration or recovery request to strings,
@@ -24,6 +26,11 @@ import org.springframework.boot.actuate.endpoint.web.WebEndpointResponse;
 public final class ActionBody {
 
 	public static final int MAX_BYTES = 1 << 16;
+
+	public static final String NOT_EMPTY = "The request takes no body, and was not performed";
+
+	/** The converter for a request that takes no body. */
+	public static final ActionBody NONE = new ActionBody(List.of());
 
 	private static final String LIMIT = "replicationQuorumMax";
 
@@ -45,10 +52,21 @@ public final class ActionBody {
 	}
 
 	/**
+	 * Return whether a body is blank or an empty JSON object.
+	 */
+	public static boolean isEmpty(byte[] body) {
+		String text = StringUtils.trimAllWhitespace(new String(body, StandardCharsets.UTF_8));
+		return body.length <= MAX_BYTES && (text.isEmpty() || text.equals("{}"));
+	}
+
+	/**
 	 * Convert the values of a JSON request body to strings.
 	 * @throws RefusedException if it is too large or not valid
 	 */
 	public byte[] convert(byte[] body) {
+		if (this.fields.isEmpty() && !isEmpty(body)) {
+			throw new RefusedException(WebEndpointResponse.STATUS_BAD_REQUEST, NOT_EMPTY);
+		}
 		if (body.length > MAX_BYTES) {
 			throw new RefusedException(WebEndpointResponse.STATUS_BAD_REQUEST,
 					"The body is larger than " + MAX_BYTES + " bytes");
@@ -108,7 +126,7 @@ public final class ActionBody {
 
 		private final int status;
 
-		RefusedException(int status, String message) {
+		public RefusedException(int status, String message) {
 			super(message);
 			this.status = status;
 		}

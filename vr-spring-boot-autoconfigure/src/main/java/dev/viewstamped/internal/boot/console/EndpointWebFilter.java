@@ -7,52 +7,50 @@ import reactor.core.publisher.Mono;
 
 import org.springframework.core.io.buffer.DataBuffer;
 import org.springframework.core.io.buffer.DataBufferUtils;
-import org.springframework.http.HttpMethod;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.MediaType;
 import org.springframework.http.server.reactive.ServerHttpRequest;
 import org.springframework.http.server.reactive.ServerHttpRequestDecorator;
 import org.springframework.http.server.reactive.ServerHttpResponse;
-import org.springframework.util.function.SingletonSupplier;
 import org.springframework.web.cors.CorsConfiguration;
 import org.springframework.web.server.ResponseStatusException;
 import org.springframework.web.server.ServerWebExchange;
 import org.springframework.web.server.WebFilter;
 import org.springframework.web.server.WebFilterChain;
-import org.springframework.web.util.pattern.PathPattern;
-import org.springframework.web.util.pattern.PathPatternParser;
 
 /**
- * Applies the {@link CrossSiteWritePolicy} and the {@link ActionBody} conversion to the
- * {@code vr} endpoint on WebFlux, which has no interceptors. It matches the parsed path
- * as the Actuator's mapping does.
+ * Applies the {@link CrossSiteWritePolicy}, the {@link KnownParameters} and the
+ * {@link ActionBody} conversion to the {@code vr} endpoint on WebFlux, which has no
+ * interceptors. It matches the parsed path as the Actuator's mapping does.
  */
 public final class EndpointWebFilter implements WebFilter {
 
-	private final SingletonSupplier<PathPattern> pattern;
+	private final ExposedEndpoint endpoint;
 
 	private final CrossSiteWritePolicy policy;
 
 	public EndpointWebFilter(ExposedEndpoint endpoint, @Nullable CorsConfiguration cors) {
-		this.pattern = SingletonSupplier
-			.of(() -> PathPatternParser.defaultInstance.parse(endpoint.path() + "/{*rest}"));
+		this.endpoint = endpoint;
 		this.policy = new CrossSiteWritePolicy(cors);
-
 	}
 
 	@Override
 	public Mono<Void> filter(ServerWebExchange exchange, WebFilterChain chain) {
 		ServerHttpRequest request = exchange.getRequest();
-		PathPattern.PathMatchInfo match = this.pattern.obtain()
-			.matchAndExtract(request.getPath().pathWithinApplication());
-		if (match == null) {
+		String path = this.endpoint.pathBelow(request.getPath());
+		if (path == null) {
 			return chain.filter(exchange);
 		}
 		if (this.policy.refuses(request)) {
 			return Mono.error(new ResponseStatusException(HttpStatus.FORBIDDEN, CrossSiteWritePolicy.REFUSAL));
 		}
-		ActionBody body = (request.getMethod() == HttpMethod.POST)
-				? ActionBody.of(match.getUriVariables().getOrDefault("rest", "").replaceFirst("/", "")) : null;
+		String method = request.getMethod().name();
+		String refusal = KnownParameters.refusal(method, path, request.getQueryParams());
+		if (refusal != null) {
+			return refuse(exchange.getResponse(),
+					new ActionBody.RefusedException(HttpStatus.BAD_REQUEST.value(), refusal));
+		}
+		ActionBody body = KnownParameters.takesBody(method, path) ? ActionBody.of(path) : ActionBody.NONE;
 		return (body != null) ? convert(body, exchange, chain) : chain.filter(exchange);
 	}
 
@@ -77,11 +75,13 @@ public final class EndpointWebFilter implements WebFilter {
 
 			};
 			return chain.filter(exchange.mutate().request(request).build());
-		}).onErrorResume(ActionBody.RefusedException.class, (ex) -> {
-			response.setStatusCode(HttpStatus.valueOf(ex.status()));
-			response.getHeaders().setContentType(MediaType.APPLICATION_JSON);
-			return response.writeWith(Mono.just(response.bufferFactory().wrap(ex.toJson())));
-		});
+		}).onErrorResume(ActionBody.RefusedException.class, (ex) -> refuse(response, ex));
+	}
+
+	private static Mono<Void> refuse(ServerHttpResponse response, ActionBody.RefusedException refusal) {
+		response.setStatusCode(HttpStatus.valueOf(refusal.status()));
+		response.getHeaders().setContentType(MediaType.APPLICATION_JSON);
+		return response.writeWith(Mono.just(response.bufferFactory().wrap(refusal.toJson())));
 	}
 
 }

@@ -4,11 +4,16 @@ import java.util.Collection;
 import java.util.Optional;
 import java.util.function.Supplier;
 
+import org.jspecify.annotations.Nullable;
+
 import org.springframework.boot.actuate.endpoint.EndpointId;
 import org.springframework.boot.actuate.endpoint.OperationType;
 import org.springframework.boot.actuate.endpoint.web.EndpointMapping;
 import org.springframework.boot.actuate.endpoint.web.ExposableWebEndpoint;
+import org.springframework.http.server.RequestPath;
 import org.springframework.util.function.SingletonSupplier;
+import org.springframework.web.util.pattern.PathPattern;
+import org.springframework.web.util.pattern.PathPatternParser;
 
 /**
  * Where and how the Actuator exposes the {@code vr} endpoint over the web.
@@ -20,6 +25,9 @@ public final class ExposedEndpoint {
 	private final SingletonSupplier<Optional<ExposableWebEndpoint>> endpoint;
 
 	private final SingletonSupplier<String> path;
+
+	private final SingletonSupplier<PathPattern> pattern = SingletonSupplier
+		.of(() -> PathPatternParser.defaultInstance.parse(path() + "/{*rest}"));
 
 	/**
 	 * Create an instance.
@@ -40,6 +48,15 @@ public final class ExposedEndpoint {
 	 */
 	String path() {
 		return this.path.obtain();
+	}
+
+	/**
+	 * Return the decoded part of a request's path that follows the endpoint's, such as
+	 * {@code maps/orders}, or {@code null} if the request is not for the endpoint.
+	 */
+	@Nullable String pathBelow(RequestPath request) {
+		PathPattern.PathMatchInfo match = this.pattern.obtain().matchAndExtract(request.pathWithinApplication());
+		return (match != null) ? match.getUriVariables().getOrDefault("rest", "").replaceFirst("/", "") : null;
 	}
 
 	/**

@@ -98,7 +98,7 @@ class LockOperationsTests {
 	void incompleteRequestsAreRefused() {
 		assertThat(this.web.delete().uri(LOCKS + "?name=a")).hasStatus(400);
 		assertThat(this.web.delete().uri(LOCKS + "?name=a&fencingToken=b")).hasStatus(400);
-		assertThat(this.web.delete().uri("/actuator/vr/view?name=a&fencingToken=1")).hasStatus(404);
+		assertThat(this.web.delete().uri("/actuator/vr/view?name=a&fencingToken=1")).hasStatus(400);
 	}
 
 }
