@@ -1,16 +1,18 @@
 package dev.viewstamped.autoconfigure;
 
+import dev.viewstamped.internal.boot.actuate.EntryOperations;
 import dev.viewstamped.internal.boot.actuate.VrEndpointWebExtension;
 import dev.viewstamped.internal.boot.actuate.WriteAuthorization;
-import dev.viewstamped.internal.boot.console.BackupHandlerMapping;
 import dev.viewstamped.internal.boot.console.ConsoleFiles;
 import dev.viewstamped.internal.boot.console.ConsoleHandlerMapping;
 import dev.viewstamped.internal.boot.console.ConsoleSettings;
 import dev.viewstamped.internal.boot.console.DemoHandler;
 import dev.viewstamped.internal.boot.console.EndpointInterceptor;
 import dev.viewstamped.internal.boot.console.EndpointWebFilter;
+import dev.viewstamped.internal.boot.console.EntryHandler;
 import dev.viewstamped.internal.boot.console.ExposedEndpoint;
 import dev.viewstamped.internal.boot.console.OpenEndpointWarning;
+import dev.viewstamped.internal.boot.console.ReactiveHandlerMapping;
 import dev.viewstamped.internal.embedded.demo.Demo;
 import dev.viewstamped.internal.group.ReplicaGroup;
 
@@ -58,6 +60,14 @@ class VrManagementContextConfiguration {
 	}
 
 	@Bean
+	EntryOperations vrEntryOperations(ObjectProvider<ReplicaGroup> group, VrEndpointProperties properties,
+			WriteAuthorization authorization) {
+		return new EntryOperations(group::getObject,
+				(user) -> properties.showValues().isShown(user, properties.roles()), properties.allowCorrections(),
+				authorization);
+	}
+
+	@Bean
 	OpenEndpointWarning vrOpenEndpointWarning(ExposedEndpoint endpoint, VrEndpointProperties properties,
 			ApplicationContext context) {
 		return new OpenEndpointWarning(endpoint, properties.roles(), context);
@@ -71,6 +81,11 @@ class VrManagementContextConfiguration {
 		@Bean
 		MappedInterceptor vrEndpointInterceptor(ExposedEndpoint endpoint, CorsEndpointProperties cors) {
 			return new MappedInterceptor(null, new EndpointInterceptor(endpoint, cors.toCorsConfiguration()));
+		}
+
+		@Bean
+		HandlerMapping vrEntryHandlerMapping(ExposedEndpoint endpoint, EntryOperations entries) {
+			return new EntryHandler(endpoint, entries).mapping(ORDER);
 		}
 
 		@Bean
@@ -98,8 +113,9 @@ class VrManagementContextConfiguration {
 
 			@Bean
 			ConsoleHandlerMapping vrConsoleHandlerMapping(ConsoleFiles files, ExposedEndpoint endpoint,
-					VrConsoleProperties properties) {
-				return new ConsoleHandlerMapping(files, new ConsoleSettings(endpoint, properties), ORDER);
+					VrConsoleProperties properties, VrEndpointProperties endpointProperties) {
+				return new ConsoleHandlerMapping(files,
+						new ConsoleSettings(endpoint, properties, endpointProperties.allowCorrections()), ORDER);
 			}
 
 		}
@@ -116,9 +132,9 @@ class VrManagementContextConfiguration {
 		}
 
 		@Bean
-		BackupHandlerMapping vrBackupHandlerMapping(ExposedEndpoint endpoint, WriteAuthorization authorization,
-				ReplicaGroup group) {
-			return new BackupHandlerMapping(endpoint, authorization, group, ORDER);
+		ReactiveHandlerMapping vrReactiveHandlerMapping(ExposedEndpoint endpoint, WriteAuthorization authorization,
+				ReplicaGroup group, EntryOperations entries) {
+			return new ReactiveHandlerMapping(endpoint, authorization, group, entries, ORDER);
 		}
 
 	}

@@ -55,7 +55,8 @@ class SeveralGroupsTests {
 		.size(1)
 		.groups(2)
 		.properties(Map.of("vr.timing.request-timeout", TIMEOUT, "vr.limits.command-time", TIMEOUT,
-				"vr.limits.state-size", "64MB", "management.endpoints.web.exposure.include", "vr"))
+				"vr.limits.state-size", "64MB", "management.endpoints.web.exposure.include", "vr",
+				"management.endpoint.vr.show-values", "always"))
 		.timeout(TIMEOUT)
 		.build();
 
@@ -125,6 +126,23 @@ class SeveralGroupsTests {
 		assertThat(get("/notes").get("message").stringValue()).contains("/groups/{map}/{key}");
 	}
 
+	@Test
+	void listingSaysWhichPartItIsAndLookupNamesTheGroup() {
+		String key = keysIn(1, 2).get(1);
+		bean(Counters.class).count(List.of(key), false);
+		for (String part : List.of("maps", "maps/counts", "indexes", "migrations", "timers", "events/pending")) {
+			assertThat(read(part).path("groupNumber").asInt(-1)).as(part).isZero();
+		}
+		JsonNode listing = read("maps/counts");
+		assertThat(listing.path("partial").asString()).contains("only the entries of group 0");
+		assertThat(listing.findValuesAsString("key")).doesNotContain(key);
+		for (String path : List.of("maps/counts", "entries/counts")) {
+			await().atMost(TIMEOUT)
+				.untilAsserted(() -> assertThat(read(path + "?key=" + key).path("message").asString())
+					.startsWith("Group 1 has this partition"));
+		}
+	}
+
 	private static List<String> keysIn(int group, int count) {
 		return Stream.iterate(0, (number) -> number + 1)
 			.map((number) -> "key" + number)
@@ -134,9 +152,13 @@ class SeveralGroupsTests {
 	}
 
 	private static JsonNode get(String path) {
+		return read("groups" + path);
+	}
+
+	private static JsonNode read(String path) {
 		return RestClient.create()
 			.get()
-			.uri(cluster.baseUrl(0) + "/actuator/vr/groups" + path)
+			.uri(cluster.baseUrl(0) + "/actuator/vr/" + path)
 			.exchangeForRequiredValue((request, response) -> JsonMapper.shared().readTree(response.getBody()));
 	}
 

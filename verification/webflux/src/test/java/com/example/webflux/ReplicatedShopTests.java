@@ -110,6 +110,9 @@ class ReplicatedShopTests extends SessionScenarios {
 		assertThat(backup.headers().firstValue("Content-Disposition")).isPresent();
 		assertThat(backup.body()).startsWith("VRBKDATA").doesNotContain("vr.sessions");
 		assertThat(root.post("/actuator/vr/backup?consistency=eventual").statusCode()).isEqualTo(400);
+		assertThat(root.post("/actuator/vr/upgrade?dry=true").body()).contains("unknown parameter 'dry'");
+		assertThat(root.post("/actuator/vr/upgrade", "{\"dry\":true}").body()).contains("takes no body");
+		assertThat(root.post("/actuator/vr/entries/orders?key=1", "{}").body()).contains("allow-corrections");
 		assertThat(root.post("/actuator/vr/reconfiguration", "{\"member\":[]}").body())
 			.contains("unknown field 'member'");
 		assertThat(

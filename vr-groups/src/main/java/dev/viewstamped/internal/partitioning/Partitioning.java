@@ -187,6 +187,11 @@ public final class Partitioning implements SeveralGroups {
 	}
 
 	@Override
+	public int ownerOf(int slot) {
+		return this.topology.ownerOf(slot);
+	}
+
+	@Override
 	public void addListener(Runnable listener) {
 		this.topology.addListener((_) -> listener.run());
 	}

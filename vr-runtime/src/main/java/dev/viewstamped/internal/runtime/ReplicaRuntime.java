@@ -523,6 +523,11 @@ public final class ReplicaRuntime implements NodeRuntime, AutoCloseable {
 	}
 
 	@Override
+	public void addToTimeline(TimelineEvent.Type type, String message) {
+		this.timeline.add(type, Objects.requireNonNull(report().replica()), message);
+	}
+
+	@Override
 	public GroupMonitor monitor() {
 		return this.status;
 	}

@@ -43,6 +43,12 @@ public interface VrNode {
 	}
 
 	/**
+	 * Add an event to the {@link #timeline()}, unless this is a client.
+	 */
+	default void addToTimeline(TimelineEvent.Type type, String message) {
+	}
+
+	/**
 	 * Return what an operator should know about the storage directory. This reads the
 	 * directory only while it has data that was set aside.
 	 */

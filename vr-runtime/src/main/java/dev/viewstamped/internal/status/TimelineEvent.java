@@ -25,7 +25,7 @@ public record TimelineEvent(Instant time, Type type, long epoch, long view, int 
 	public enum Type {
 
 		STARTED, VIEW_CHANGE, RECONFIGURATION, DECISION, UPGRADE, MEMBER_DOWN, MEMBER_UP, QUORUM_LOST, QUORUM_RESTORED,
-		RECOVERY, OTHER_GROUP, STOPPED
+		RECOVERY, OTHER_GROUP, STOPPED, CORRECTION
 
 	}
 

@@ -61,6 +61,13 @@ public interface SeveralGroups {
 	}
 
 	/**
+	 * Return the number of the group that last reported owning a slot, or else 0.
+	 */
+	default int ownerOf(int slot) {
+		return 0;
+	}
+
+	/**
 	 * Register a listener for changes of the {@link #groups()}.
 	 * @param listener is called on any thread, and must not block
 	 */

@@ -81,6 +81,10 @@ public final class MapIndex<I, K, V> implements ReplicatedIndex<I, K, V> {
 		return this.map;
 	}
 
+	public KeyCodec<I> codec() {
+		return this.codec;
+	}
+
 	public String treeName() {
 		return this.treeName;
 	}

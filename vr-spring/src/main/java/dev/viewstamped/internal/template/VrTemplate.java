@@ -53,6 +53,7 @@ import dev.viewstamped.internal.spi.LocalQuery;
 import dev.viewstamped.internal.spi.LongPoll;
 import dev.viewstamped.internal.spi.NonBlockingThreads;
 import dev.viewstamped.internal.support.LibraryNames;
+import dev.viewstamped.internal.support.OperatorCall;
 import org.jspecify.annotations.NullUnmarked;
 import org.jspecify.annotations.Nullable;
 
@@ -407,7 +408,8 @@ public class VrTemplate implements VrOperations {
 			return refused(call, invalid);
 		}
 		Footprint footprint = call.type().partitions().footprintOf(call.name(), call.message());
-		OutgoingCall outgoing = this.propagation.send(call.kind(), call.name());
+		OutgoingCall outgoing = (call.message() instanceof OperatorCall operator)
+				? OutgoingCall.of(operator.principal()) : this.propagation.send(call.kind(), call.name());
 		byte[] payload = encode(outgoing, call.name(), call.type(), call.message());
 		// A long poll waits for an event, and an essential call ends the waits of others
 		boolean counted = !(call.message() instanceof LongPoll || call.message() instanceof Essential);

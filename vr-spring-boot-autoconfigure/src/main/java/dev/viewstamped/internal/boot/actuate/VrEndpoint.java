@@ -5,6 +5,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -40,6 +41,9 @@ import org.springframework.util.MimeTypeUtils;
 public class VrEndpoint {
 
 	static final String RECONFIGURATION = "reconfiguration";
+
+	/** The parts that show nothing of other groups, and so must name their own. */
+	private static final Set<String> PARTS_OF_OWN_GROUP = Set.of("maps", "indexes", "migrations", "timers", "events");
 
 	private final VrNode node;
 
@@ -105,7 +109,7 @@ public class VrEndpoint {
 	 */
 	@ReadOperation
 	public WebEndpointResponse<OperationResponseBody> part(@Selector String part, @Nullable String from) {
-		return read(part, new ReadRequest(from, null, null, this.showValues.isShown(true)));
+		return read(part, new ReadRequest(from, null, Map.of(), this.showValues.isShown(true)));
 	}
 
 	WebEndpointResponse<OperationResponseBody> read(String part, ReadRequest request) {
@@ -114,7 +118,7 @@ public class VrEndpoint {
 			case "status" -> new WebEndpointResponse<>(describe().only("status", "role", "condition"));
 			case "epoch" -> new WebEndpointResponse<>(description().describeEpoch());
 			case RECONFIGURATION -> this.group.change();
-			default -> call(part, (named) -> named.read(request));
+			default -> withGroupNumber(part, call(part, (named) -> named.read(request)));
 		};
 	}
 
@@ -132,11 +136,21 @@ public class VrEndpoint {
 	@ReadOperation
 	public WebEndpointResponse<OperationResponseBody> item(@Nullable String from, @Nullable Integer size,
 			@Nullable String key, @Selector(match = Selector.Match.ALL_REMAINING) String... path) {
-		return read(path, new ReadRequest(from, size, key, this.showValues.isShown(true)));
+		Map<String, String> selection = (key != null) ? Map.of("key", key) : Map.of();
+		return read(path, new ReadRequest(from, size, selection, this.showValues.isShown(true)));
 	}
 
 	WebEndpointResponse<OperationResponseBody> read(String[] path, ReadRequest request) {
-		return callItem(path, (part, item) -> part.read(item, request));
+		WebEndpointResponse<OperationResponseBody> response = callItem(path, (part, item) -> part.read(item, request));
+		return (path.length > 0) ? withGroupNumber(path[0], response) : response;
+	}
+
+	private WebEndpointResponse<OperationResponseBody> withGroupNumber(String part,
+			WebEndpointResponse<OperationResponseBody> response) {
+		if (PARTS_OF_OWN_GROUP.contains(part) && response.getBody() instanceof JsonObject body) {
+			body.with("groupNumber", this.groupNumber.get());
+		}
+		return response;
 	}
 
 	/**

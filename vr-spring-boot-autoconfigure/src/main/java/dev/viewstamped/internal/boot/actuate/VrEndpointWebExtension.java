@@ -1,5 +1,7 @@
 package dev.viewstamped.internal.boot.actuate;
 
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Set;
 
 import dev.viewstamped.internal.spi.actuate.ReadRequest;
@@ -12,6 +14,7 @@ import org.springframework.boot.actuate.endpoint.annotation.ReadOperation;
 import org.springframework.boot.actuate.endpoint.annotation.Selector;
 import org.springframework.boot.actuate.endpoint.web.WebEndpointResponse;
 import org.springframework.boot.actuate.endpoint.web.annotation.EndpointWebExtension;
+import org.springframework.boot.context.properties.PropertyMapper;
 
 /**
  * {@link EndpointWebExtension @EndpointWebExtension} for the {@link VrEndpoint} that
@@ -42,19 +45,30 @@ public class VrEndpointWebExtension {
 	@ReadOperation
 	public WebEndpointResponse<OperationResponseBody> part(SecurityContext securityContext, @Selector String part,
 			@Nullable String from) {
-		return this.delegate.read(part, request(securityContext, from, null, null));
+		return this.delegate.read(part, request(securityContext, from, null, Map.of()));
 	}
 
 	@ReadOperation
 	public WebEndpointResponse<OperationResponseBody> item(SecurityContext securityContext, @Nullable String from,
-			@Nullable Integer size, @Nullable String key,
-			@Selector(match = Selector.Match.ALL_REMAINING) String... path) {
-		return this.delegate.read(path, request(securityContext, from, size, key));
+			@Nullable Integer size, @Nullable String order, @Nullable String key, @Nullable String prefix,
+			@Nullable String start, @Nullable String end, @Nullable String index, @Nullable String value,
+			@Nullable String partition, @Selector(match = Selector.Match.ALL_REMAINING) String... path) {
+		Map<String, String> selection = new HashMap<>();
+		PropertyMapper map = PropertyMapper.get();
+		map.from(order).to((text) -> selection.put("order", text));
+		map.from(key).to((text) -> selection.put("key", text));
+		map.from(prefix).to((text) -> selection.put("prefix", text));
+		map.from(start).to((text) -> selection.put("start", text));
+		map.from(end).to((text) -> selection.put("end", text));
+		map.from(index).to((text) -> selection.put("index", text));
+		map.from(value).to((text) -> selection.put("value", text));
+		map.from(partition).to((text) -> selection.put("partition", text));
+		return this.delegate.read(path, request(securityContext, from, size, selection));
 	}
 
 	private ReadRequest request(SecurityContext securityContext, @Nullable String from, @Nullable Integer size,
-			@Nullable String key) {
-		return new ReadRequest(from, size, key, this.showValues.isShown(securityContext, this.roles));
+			Map<String, String> selection) {
+		return new ReadRequest(from, size, selection, this.showValues.isShown(securityContext, this.roles));
 	}
 
 }

@@ -31,9 +31,12 @@ public final class ConsoleSettings implements HttpRequestHandler {
 
 	private final VrConsoleProperties properties;
 
-	public ConsoleSettings(ExposedEndpoint endpoint, VrConsoleProperties properties) {
+	private final boolean allowCorrections;
+
+	public ConsoleSettings(ExposedEndpoint endpoint, VrConsoleProperties properties, boolean allowCorrections) {
 		this.endpoint = endpoint;
 		this.properties = properties;
+		this.allowCorrections = allowCorrections;
 	}
 
 	@Override
@@ -42,6 +45,9 @@ public final class ConsoleSettings implements HttpRequestHandler {
 		String servletPath = Objects.requireNonNullElse(ServletRequestPathUtils.getServletPathPrefix(request), "");
 		settings.put("endpoint", request.getContextPath() + servletPath + this.endpoint.path());
 		settings.put("writable", this.endpoint.isWritable());
+		if (this.allowCorrections) {
+			settings.put("allowCorrections", true);
+		}
 		if (SECURITY_PRESENT) {
 			Csrf.addToken(request, settings);
 		}

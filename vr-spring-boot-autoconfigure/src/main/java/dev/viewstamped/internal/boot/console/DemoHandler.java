@@ -1,7 +1,6 @@
 package dev.viewstamped.internal.boot.console;
 
 import java.io.IOException;
-import java.security.Principal;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -22,7 +21,6 @@ import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import org.jspecify.annotations.Nullable;
 
-import org.springframework.boot.actuate.endpoint.SecurityContext;
 import org.springframework.http.HttpHeaders;
 import org.springframework.http.HttpStatus;
 import org.springframework.web.HttpRequestHandler;
@@ -148,20 +146,6 @@ public final class DemoHandler implements HttpRequestHandler {
 	private static Map<String, Object> describe(DemoLoad load) {
 		Duration remaining = load.remaining();
 		return Map.of("running", !remaining.isZero(), "remainingSeconds", (long) Math.ceil(remaining.toNanos() / 1e9));
-	}
-
-	private record RequestUser(HttpServletRequest request) implements SecurityContext {
-
-		@Override
-		public @Nullable Principal getPrincipal() {
-			return this.request.getUserPrincipal();
-		}
-
-		@Override
-		public boolean isUserInRole(String role) {
-			return this.request.isUserInRole(role);
-		}
-
 	}
 
 	/**

@@ -6,6 +6,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 import dev.viewstamped.internal.boot.actuate.ActionBody;
+import dev.viewstamped.internal.boot.actuate.EntryOperations;
 import dev.viewstamped.internal.spi.log.UserText;
 import org.jspecify.annotations.Nullable;
 
@@ -49,8 +50,9 @@ final class KnownParameters {
 				return "The request has the unknown parameter '%s', and was not performed. %s"
 					.formatted(UserText.of(name), remedy(name, known));
 			}
-			if (parameter.getValue().size() > 1 && known.contains(name) && !LISTS.contains(name)) {
-				return "The request has the parameter '%s' more than once, and was not performed".formatted(name);
+			List<String> values = parameter.getValue();
+			if (known.contains(name) && !LISTS.contains(name) && (values.size() != 1 || values.getFirst() == null)) {
+				return "The parameter '%s' must have one value, so the request was not performed".formatted(name);
 			}
 		}
 		return null;
@@ -68,7 +70,7 @@ final class KnownParameters {
 	 * its fields would be ignored too.
 	 */
 	static boolean takesBody(String method, String path) {
-		return method.equals("POST") && (ActionBody.of(path) != null || path.startsWith("entries/"));
+		return method.equals("POST") && (ActionBody.of(path) != null || path.startsWith(EntryOperations.PATH));
 	}
 
 	private static List<String> of(String request) {

@@ -43,7 +43,7 @@ public final class MapConfiguration {
 
 	@Bean
 	EndpointContributor vrMapEndpointParts(ReplicaGroup group, ObjectProvider<VrOperations> operations) {
-		return () -> Map.of("maps", new MapsPart(operations.getObject(), group.maps()), "indexes",
+		return () -> Map.of("maps", new MapsPart(operations.getObject(), group), "indexes",
 				new IndexesPart(operations.getObject(), group.maps()), "migrations",
 				new MigrationsPart(operations.getObject(), group.node()));
 	}

@@ -1,37 +1,33 @@
 package dev.viewstamped.internal.boot.feature;
 
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 
 import dev.viewstamped.ReadOptions;
 import dev.viewstamped.VrOperations;
+import dev.viewstamped.internal.boot.actuate.EntrySearch;
 import dev.viewstamped.internal.boot.actuate.GroupOperations;
 import dev.viewstamped.internal.feature.maintenance.DropCommands.DropMap;
 import dev.viewstamped.internal.feature.maintenance.DropCommands.DropOutcome;
 import dev.viewstamped.internal.feature.maintenance.Inventory.MapSummary;
 import dev.viewstamped.internal.feature.maintenance.Inventory.MapType;
-import dev.viewstamped.internal.feature.maintenance.MapQueries.ListEntries;
 import dev.viewstamped.internal.feature.maintenance.MapQueries.ListedEntry;
+import dev.viewstamped.internal.feature.maintenance.MapQueries.SelectEntries;
 import dev.viewstamped.internal.feature.maintenance.MapQueries.TakeInventory;
+import dev.viewstamped.internal.group.ReplicaGroup;
 import dev.viewstamped.internal.map.ReplicatedMaps;
-import dev.viewstamped.internal.map.TypedMap;
-import dev.viewstamped.internal.map.key.KeyCodec;
 import dev.viewstamped.internal.spi.actuate.EndpointPart;
 import dev.viewstamped.internal.spi.actuate.JsonObject;
 import dev.viewstamped.internal.spi.actuate.ReadRequest;
 import dev.viewstamped.internal.spi.log.NonBlockingLog;
 import dev.viewstamped.internal.spi.log.UserText;
-import dev.viewstamped.internal.support.Listing;
 import org.apache.commons.logging.Log;
-import tools.jackson.core.JacksonException;
-import tools.jackson.databind.DeserializationFeature;
-import tools.jackson.databind.ObjectReader;
-import tools.jackson.databind.json.JsonMapper;
 
 import org.springframework.boot.actuate.endpoint.OperationResponseBody;
 import org.springframework.boot.actuate.endpoint.web.WebEndpointResponse;
-import org.springframework.util.Assert;
 
 /**
  * Implements {@code /actuator/vr/maps}. Reads are stale, so that they also work without a
@@ -47,18 +43,16 @@ final class MapsPart implements EndpointPart {
 
 	private static final int DROP_BATCH_SIZE = 1024;
 
-	private static final int FORBIDDEN = 403;
-
-	private static final ObjectReader RECORD_READER = JsonMapper.shared()
-		.reader(DeserializationFeature.FAIL_ON_MISSING_CREATOR_PROPERTIES);
-
 	private final VrOperations operations;
 
 	private final ReplicatedMaps declared;
 
-	MapsPart(VrOperations operations, ReplicatedMaps declared) {
+	private final EntrySearch search;
+
+	MapsPart(VrOperations operations, ReplicaGroup group) {
 		this.operations = operations;
-		this.declared = declared;
+		this.declared = group.maps();
+		this.search = new EntrySearch(group);
 	}
 
 	@Override
@@ -69,61 +63,27 @@ final class MapsPart implements EndpointPart {
 
 	@Override
 	public WebEndpointResponse<OperationResponseBody> read(String map, ReadRequest request) {
-		if (MapType.of(map, this.declared) == MapType.LIBRARY) {
-			return EndpointPart.messageResponse(FORBIDDEN,
-					"The entries of the library's maps are never shown, because they may contain credentials");
-		}
-		if (request.key() != null) {
-			return lookUp(map, request.key(), request);
-		}
 		int size = Objects.requireNonNullElse(request.size(), DEFAULT_PAGE_SIZE);
 		if (size < 1 || size > MAX_PAGE_SIZE) {
-			return EndpointPart.messageResponse(WebEndpointResponse.STATUS_BAD_REQUEST,
-					"'size' must be between 1 and %s, but is %s".formatted(MAX_PAGE_SIZE, size));
+			return badRequest("'size' must be between 1 and %s, but is %s".formatted(MAX_PAGE_SIZE, size));
 		}
-		ListEntries query = new ListEntries(map, request.from(), size, request.showValues(), null);
-		if (!query.hasValidPosition()) {
-			return EndpointPart.messageResponse(WebEndpointResponse.STATUS_BAD_REQUEST,
-					"'from' is malformed. Use the value of 'next' from the previous page");
+		Map<String, String> criteria = new HashMap<>(request.selection());
+		String order = Objects.requireNonNullElse(criteria.remove("order"), "ascending");
+		if (!order.equals("ascending") && !order.equals("descending")) {
+			return badRequest("'order' must be 'ascending' or 'descending', but is '%s'".formatted(UserText.of(order)));
 		}
-		return list(query, request);
+		SelectEntries query = new SelectEntries(map, criteria, order.equals("descending"), request.from(), size,
+				request.showValues());
+		return this.search.find(query, ReadOptions.stale(),
+				(found) -> new WebEndpointResponse<>(new JsonObject()
+					.with("entries", found.page().items().stream().map((entry) -> describe(entry, request)).toList())
+					.with("next", found.page().next())
+					.with("partial", found.partial() ? this.search.describePart() : null)
+					.with("hint", request.hint())));
 	}
 
-	private WebEndpointResponse<OperationResponseBody> lookUp(String map, String key, ReadRequest request) {
-		if (!request.showValues()) {
-			return EndpointPart.messageResponse(FORBIDDEN,
-					"A lookup would reveal whether the key exists, so it needs management.endpoint.vr.show-values");
-		}
-		TypedMap<?, ?> known = this.declared.find(map);
-		if (known == null) {
-			return EndpointPart.messageResponse(WebEndpointResponse.STATUS_NOT_FOUND,
-					"This instance does not declare a map named '%s', so it does not know the type of its keys"
-						.formatted(map));
-		}
-		try {
-			return list(new ListEntries(map, null, 1, true, encode(key, known.keyCodec().underlying())), request);
-		}
-		catch (JacksonException | IllegalArgumentException _) {
-			return EndpointPart.messageResponse(WebEndpointResponse.STATUS_BAD_REQUEST,
-					"'%s' is not a key of the type %s. Pass a record as JSON with all components, and any other key without quotes"
-						.formatted(UserText.of(key), known.keyCodec().schema().type()));
-		}
-	}
-
-	private static <K> byte[] encode(String text, KeyCodec<K> codec) {
-		K key = codec.isRecord() ? RECORD_READER.forType(codec.type()).readValue(text)
-				: JsonMapper.shared().convertValue(text, codec.type());
-		Assert.notNull(key, "A key must not be null");
-		return codec.encode(key);
-	}
-
-	private WebEndpointResponse<OperationResponseBody> list(ListEntries query, ReadRequest request) {
-		Listing<ListedEntry> page = this.operations.query(query, ReadOptions.stale());
-		return (page == null) ? notFound(query.map())
-				: new WebEndpointResponse<>(new JsonObject()
-					.with("entries", page.items().stream().map((entry) -> describe(entry, request)).toList())
-					.with("next", page.next())
-					.with("hint", request.hint()));
+	private static WebEndpointResponse<OperationResponseBody> badRequest(String message) {
+		return EndpointPart.messageResponse(WebEndpointResponse.STATUS_BAD_REQUEST, message);
 	}
 
 	private static JsonObject describe(ListedEntry entry, ReadRequest request) {

@@ -1,10 +1,16 @@
 package dev.viewstamped.internal.spi.actuate;
 
+import java.util.Map;
+
 import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JsonGenerator;
 import tools.jackson.core.StreamReadConstraints;
 import tools.jackson.core.json.JsonFactory;
 import tools.jackson.databind.DeserializationFeature;
+import tools.jackson.databind.SerializationContext;
 import tools.jackson.databind.json.JsonMapper;
+import tools.jackson.databind.util.RawValue;
+import tools.jackson.databind.util.TokenBuffer;
 
 import org.springframework.boot.actuate.endpoint.SanitizableData;
 
@@ -14,10 +20,11 @@ import org.springframework.boot.actuate.endpoint.SanitizableData;
  * @param from the position at which to start, or {@code null} for the first page
  * @param size the maximum number of entries in a page of a map, or {@code null} for the
  * default
- * @param key the key of the only map entry to return, if any
+ * @param selection the parameters that select the entries of a map, by their names
  * @param showValues whether the caller may see the application's data
  */
-public record ReadRequest(@Nullable String from, @Nullable Integer size, @Nullable String key, boolean showValues) {
+public record ReadRequest(@Nullable String from, @Nullable Integer size, Map<String, String> selection,
+		boolean showValues) {
 
 	private static final JsonMapper MAPPER = JsonMapper
 		.builder(JsonFactory.builder()
@@ -40,8 +47,7 @@ public record ReadRequest(@Nullable String from, @Nullable Integer size, @Nullab
 	 * @param json the value, or {@code null} if it was withheld
 	 */
 	public @Nullable Object json(@Nullable String json) {
-		return (this.showValues && json != null) ? MAPPER.readValue(json, Object.class)
-				: SanitizableData.SANITIZED_VALUE;
+		return (this.showValues && json != null) ? new StoredJson(json) : SanitizableData.SANITIZED_VALUE;
 	}
 
 	/**
@@ -58,6 +64,34 @@ public record ReadRequest(@Nullable String from, @Nullable Integer size, @Nullab
 	public @Nullable String hint() {
 		return this.showValues ? null
 				: "To see the masked data, set management.endpoint.vr.show-values to 'always', or to 'when-authorized' and log in";
+	}
+
+	/**
+	 * JSON that is written as it is. The Actuator's mapper would drop its nulls, and
+	 * change the form of its numbers.
+	 */
+	private static final class StoredJson extends RawValue {
+
+		StoredJson(String json) {
+			super(json);
+		}
+
+		@Override
+		public void serialize(JsonGenerator generator, SerializationContext context) {
+			if (generator instanceof TokenBuffer) {
+				// JMX converts the response to maps, and cannot send raw text in them
+				context.writeValue(generator, MAPPER.readValue(rawValue().toString(), Object.class));
+			}
+			else {
+				super.serialize(generator, context);
+			}
+		}
+
+		@Override
+		public String toString() {
+			return rawValue().toString();
+		}
+
 	}
 
 }

@@ -29,9 +29,14 @@ public final class Http {
 	 * @param headers alternating names and values
 	 */
 	public HttpResponse<String> send(String method, String url, String... headers) {
+		return sendWithBody(method, url, "", headers);
+	}
+
+	public HttpResponse<String> sendWithBody(String method, String url, String body, String... headers) {
 		HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(url))
 			.timeout(Duration.ofSeconds(60))
-			.method(method, HttpRequest.BodyPublishers.noBody());
+			.method(method,
+					body.isEmpty() ? HttpRequest.BodyPublishers.noBody() : HttpRequest.BodyPublishers.ofString(body));
 		for (int i = 0; i < headers.length; i += 2) {
 			request.header(headers[i], headers[i + 1]);
 		}

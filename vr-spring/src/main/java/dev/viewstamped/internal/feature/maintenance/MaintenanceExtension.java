@@ -85,7 +85,8 @@ public final class MaintenanceExtension implements GroupExtension {
 		this.runner = new JobRunner(operations, groupTimeNanos);
 		long timeoutNanos = (replica != null) ? replica.options().limits().commandTimeoutNanos() : Long.MAX_VALUE;
 		MaintenanceCommands commands = new MaintenanceCommands(service.maps(), timeoutNanos, System::nanoTime);
-		this.handlers = List.of(commands, new DropCommands(service.maps(), commands), new MapQueries(service.maps()));
+		this.handlers = List.of(commands, new DropCommands(service.maps(), commands), new MapQueries(service.maps()),
+				new CorrectionCommands(service.maps()));
 	}
 
 	@Override

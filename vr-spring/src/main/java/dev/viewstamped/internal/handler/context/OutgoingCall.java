@@ -1,5 +1,8 @@
 package dev.viewstamped.internal.handler.context;
 
+import java.util.Map;
+
+import dev.viewstamped.CallerPrincipal;
 import dev.viewstamped.internal.handler.CallEnvelope;
 
 /**
@@ -12,5 +15,10 @@ public record OutgoingCall(CallEnvelope envelope, CallScope scope) {
 
 	/** A call of the application that has no user, no headers and no trace. */
 	static final OutgoingCall PLAIN = new OutgoingCall(CallEnvelope.EMPTY, CallScope.NONE);
+
+	/** Return a call that has only a user. */
+	public static OutgoingCall of(CallerPrincipal principal) {
+		return new OutgoingCall(CallEnvelope.of(principal, Map.of(), Map.of()), CallScope.NONE);
+	}
 
 }

@@ -63,9 +63,9 @@ final class MaintainedService {
 			declared.set(release.apply(created.maps()));
 			MaintenanceCommands commands = new MaintenanceCommands(created.maps(), TimeUnit.SECONDS.toNanos(1),
 					() -> this.nanoTime.addAndGet(this.nanosPerEntry));
-			List<Object> beans = new ArrayList<>(
-					List.of(this.lambdas, commands, new DropCommands(created.maps(), commands),
-							new MapQueries(created.maps()), created.timers().operations()));
+			List<Object> beans = new ArrayList<>(List.of(this.lambdas, commands,
+					new DropCommands(created.maps(), commands), new MapQueries(created.maps()),
+					new CorrectionCommands(created.maps()), created.timers().operations()));
 			beans.addAll(List.of(handlers));
 			return beans;
 		});
