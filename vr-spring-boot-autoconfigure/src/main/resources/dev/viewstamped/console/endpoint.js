@@ -1,10 +1,13 @@
 // All of the console's data and actions go through the Actuator endpoint "vr", by way of this module.
 
-import { RequestError, parseJson, request } from './ui.js';
+import { RequestError, exchange, parseJson, request } from './ui.js';
 
 export const READ_ONLY = 'The endpoint is read-only. To allow changes, set management.endpoint.vr.access=unrestricted.';
 
-/** The content of settings.json. It is empty until loadSettings() has succeeded. */
+/**
+ * The content of settings.json. It is empty until loadSettings() has succeeded.
+ * @type {Record<string, any>}
+ */
 export let settings = {};
 
 export async function loadSettings() {
@@ -16,16 +19,30 @@ export function read(path, { query, ...options } = {}) {
 	return request(url(path, query), { redirect: 'manual', ...options }).catch(explain);
 }
 
+/** Reads a path as unparsed text, together with the tag that a write passes as "ifMatch". */
+export async function readTagged(path, query) {
+	const { body, headers } = await exchange(url(path, query), { redirect: 'manual', parse: (text) => text }).catch((error) => {
+		error.body = (error.body && /json/.test(error.headers.get('Content-Type'))) ? parseJson(error.body) : undefined;
+		error.message = error.body?.message ?? error.message;
+		return explain(error);
+	});
+	return { text: body, tag: headers.get('ETag') };
+}
+
 /** Parses a list of the application's data, such that JSON.stringify() writes each number with its stored digits. */
 export function parseStored(text) {
 	return JSON.parse(text, (key, value, { source }) => (typeof value === 'number' && String(value) !== source) ? JSON.rawJSON(source) : value);
 }
 
-/** Sends a write operation. The endpoint waits for up to a minute for the group. */
-export async function write(method, path, { query, json } = {}) {
-	const headers = await csrfHeaders();
+/**
+ * Sends a write operation. The endpoint waits for up to a minute for the group.
+ * @param {{ query?: object, json?: unknown, text?: string, ifMatch?: string }} [options] "text" is a body that is already JSON
+ */
+export async function write(method, path, options = {}) {
+	const { query, json, text: body = JSON.stringify(json), ifMatch } = options;
+	const headers = { ...await csrfHeaders(), ...(body && { 'Content-Type': 'application/json' }), ...(ifMatch && { 'If-Match': ifMatch }) };
 	try {
-		return await request(url(path, query), { method, json, headers, redirect: 'manual', timeoutMillis: 70_000 });
+		return await request(url(path, query), { method, body, headers, redirect: 'manual', timeoutMillis: 70_000 });
 	}
 	catch (error) {
 		if (error.status === 0) {

@@ -28,6 +28,9 @@ const busyButtons = new WeakSet();
 /**
  * A button for a write operation. If "refusal" is set or the endpoint is read-only, it says why it does nothing. It
  * ignores clicks until the promise that onclick() returns has settled.
+ * @param {string} label
+ * @param {() => unknown} onclick
+ * @param {{ style?: string, name?: string, iconName?: string, refusal?: string }} [options]
  */
 export function actionButton(label, onclick, { style = 'small', name, iconName, refusal } = {}) {
 	const reason = settings.writable ? refusal : READ_ONLY;
@@ -134,10 +137,20 @@ export function valuePreview(value, title = 'Value') {
 		: [el('code', `${text.slice(0, PREVIEW_LENGTH)}… `), el('button.small.quiet', { onclick: showAll }, 'Show all')];
 }
 
-/** The footer of a list that has several pages, or nothing if there is only one. */
+/**
+ * The footer of a list that has several pages, or nothing if there is only one. A position leads only forwards, so the
+ * link to a page also holds the positions of the pages before it.
+ */
 export function pager(path, query, next) {
+	const earlier = query.getAll('earlier');
+	const pageAt = (from, before) => {
+		const parameters = [...query].filter(([name]) => name !== 'from' && name !== 'earlier');
+		const position = from ? [['from', from], ...before.map((each) => ['earlier', each])] : [];
+		return `${link(path)}?${new URLSearchParams([...parameters, ...position])}`.replace(/\?$/, '');
+	};
 	return (query.has('from') || next !== undefined) && [
-		el('span', query.has('from') && el('a.button.small', { href: link(path) }, icon('back'), 'First page')),
-		el('span', next !== undefined && el('a.button.small', { href: link(path, { from: next }) }, 'Next page', icon('forward'))),
+		el('span.row', query.has('from') && el('a.button.small', { href: pageAt() }, 'First page'),
+			earlier.length > 0 && el('a.button.small', { href: pageAt(earlier.at(-1), earlier.slice(0, -1)) }, icon('back'), 'Previous page')),
+		el('span', next !== undefined && el('a.button.small', { href: pageAt(next, [...earlier, query.get('from') ?? '']) }, 'Next page', icon('forward'))),
 	];
 }

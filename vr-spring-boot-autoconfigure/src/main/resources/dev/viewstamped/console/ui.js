@@ -186,7 +186,10 @@ export function pageHeader(title, description, ...actions) {
 		el('div', el('h1', title), description && el('p', description)), el('.row', actions));
 }
 
-/** A card. A table or an empty state goes in as it is; wrap other content in el('.card-body'). */
+/**
+ * A card. A table or an empty state goes in as it is; wrap other content in el('.card-body').
+ * @param {Record<string, any>} options
+ */
 export function card({ title, description, actions, footer, key = title }, ...content) {
 	return el('section.card', { key },
 		title && el('header', el('div', el('h2', title), description && el('p', description)), actions && el('.row', actions)),
@@ -392,6 +395,7 @@ export function link(path, query = {}) {
  * Options: title, body, confirm (the button's label; none for a dialog that only informs), cancel, danger, wide,
  * typeToConfirm (a text that the user has to type), action (by default, the result is true), and oncancel (called for
  * the cancel button, but not if the dialog closes otherwise).
+ * @param {Record<string, any>} options
  */
 export function dialog({ title, body, confirm, cancel = confirm ? 'Cancel' : 'Close', danger, wide, typeToConfirm, action = () => true, oncancel }) {
 	const id = `dialog-${++lastId}`;
@@ -529,7 +533,9 @@ export class RequestError extends Error {
 
 	constructor(message, status = 0, body = undefined, headers = new Headers()) {
 		super(message);
-		Object.assign(this, { status, body, headers });
+		this.status = status;
+		this.body = body;
+		this.headers = headers;
 	}
 
 }

@@ -32,7 +32,10 @@ final class ShopGroup implements AutoCloseable {
 
 	private final Path directory;
 
-	ShopGroup(Path directory) {
+	private final List<String> options;
+
+	ShopGroup(Path directory, String... options) {
+		this.options = List.of(options);
 		this.directory = directory;
 		String first = start("--server.port=" + freePorts(3));
 		JsonNode members = Awaitility.await()
@@ -73,6 +76,7 @@ final class ShopGroup implements AutoCloseable {
 
 	private String start(String... arguments) {
 		List<String> all = new ArrayList<>(List.of(arguments));
+		all.addAll(this.options);
 		all.addAll(List.of("--vr.storage.directory=" + this.directory.resolve("data-" + this.contexts.size()),
 				"--vr.backup.directory=" + this.directory.resolve("backups-" + this.contexts.size()),
 				// A busy machine must not cause view changes of its own

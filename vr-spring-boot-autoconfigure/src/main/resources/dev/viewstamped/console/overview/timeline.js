@@ -18,6 +18,7 @@ const TYPES = {
 	'quorum-restored': { iconName: 'check', tone: 'ok' },
 	recovery: { iconName: 'server', tone: 'warn' },
 	'other-group': { iconName: 'server', tone: 'danger' },
+	correction: { iconName: 'edit', tone: 'warn' },
 	stopped: { iconName: 'stop', tone: 'danger' },
 	started: { iconName: 'play', tone: 'neutral' },
 };
