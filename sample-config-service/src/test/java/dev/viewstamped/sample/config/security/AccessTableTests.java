@@ -120,6 +120,7 @@ class AccessTableTests {
 			GET    | /actuator/vr/backups                            | -                             | 200
 			GET    | /actuator/vr/maps                               | -                             | 200
 			GET    | /actuator/vr/maps/audit                         | -                             | 200
+			GET    | /actuator/vr/entries/entries?key=none           | -                             | 404
 			POST   | /actuator/vr/backup                             | -                             | 200
 			POST   | /actuator/vr/backup?consistency=stale           | -                             | 200
 			POST   | /actuator/vr/leadership-transfer                | -                             | 409,422
