@@ -255,6 +255,7 @@ public final class UnitOfWork extends StateView {
 			return;
 		}
 		held().check();
+		record.useProtocol(versions().protocol());
 		PendingTrees direct = this.trees;
 		this.trees = (direct != null) ? direct.copy() : null;
 		try {

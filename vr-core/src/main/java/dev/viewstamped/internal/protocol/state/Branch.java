@@ -82,6 +82,21 @@ final class Branch extends Page {
 		return changed(index, this.children[index].remove(key, owner), owner);
 	}
 
+	/**
+	 * Replace a separator on the path to a key. A branch repeats the separator that its
+	 * parent has for it, so there can be several.
+	 * @param replacement a separator that is no longer, and that divides the same keys
+	 */
+	Branch withSeparator(byte[] key, byte[] separator, byte[] replacement, PageOwner owner) {
+		int index = childFor(key);
+		Branch branch = (this.children[index] instanceof Branch child)
+				? with(index, child.withSeparator(key, separator, replacement, owner), owner) : this;
+		return Arrays.equals(separator(index), separator)
+				? new Branch(PageBytes.splice(bytes(), index, 1, new byte[][] { replacement }, noDigests(1)), null,
+						branch.children.clone(), owner)
+				: branch;
+	}
+
 	private Page changed(int index, Page child, PageOwner owner) {
 		if (child == this.children[index] && !child.isSmall()) {
 			return this;

@@ -1,5 +1,6 @@
 package dev.viewstamped.internal.protocol.state;
 
+import java.util.Arrays;
 import java.util.function.LongConsumer;
 
 import org.jspecify.annotations.Nullable;
@@ -57,6 +58,29 @@ public final class StateMap {
 
 	public void remove(byte[] key) {
 		setRoot(this.root.remove(key, this.owner));
+	}
+
+	/**
+	 * Remove a key, and also what a separator reveals of it. If all removals are of this
+	 * kind, each separator is a prefix of the key that follows it.
+	 */
+	void erase(byte[] key) {
+		remove(key);
+		Page page = this.root;
+		byte[] separator = new byte[0];
+		while (page instanceof Branch branch) {
+			int index = branch.childFor(key);
+			separator = branch.separator(index);
+			page = branch.child(index);
+		}
+		if (separator.length == 0 || page.isEmpty()) {
+			return;
+		}
+		byte[] first = PageBytes.key(((Leaf) page).pack(), 0);
+		int common = Arrays.mismatch(separator, first);
+		if (common >= 0 && common < separator.length) {
+			setRoot(((Branch) this.root).withSeparator(key, separator, Arrays.copyOf(first, common + 1), this.owner));
+		}
 	}
 
 	/**

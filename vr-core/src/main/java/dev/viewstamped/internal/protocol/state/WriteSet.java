@@ -170,17 +170,18 @@ public final class WriteSet {
 			throws MalformedDataException {
 		byte[] key = in.readBytes();
 		return switch (in.readNumber(Integer.MAX_VALUE)) {
-			case WriteSetWriter.REMOVED -> new Change(map, key, null, null, null);
-			case WriteSetWriter.VALUE -> new Change(map, key, in.readBytes(), null, null);
+			case WriteSetWriter.REMOVED -> new Change(map, key, null, null, null, false);
+			case WriteSetWriter.ERASED -> new Change(map, key, null, null, null, true);
+			case WriteSetWriter.VALUE -> new Change(map, key, in.readBytes(), null, null, false);
 			case WriteSetWriter.DELTA -> {
 				ValueDelta delta = readDelta(in);
 				if (maps == null || delta.length() > Page.MAX_LENGTH) {
-					yield new Change(map, key, null, delta, null);
+					yield new Change(map, key, null, delta, null, false);
 				}
 				// Compute a small value from its delta right away, so that the primary
 				// can use one array for both its uncommitted and its applied state
 				byte[] before = maps.apply(map).get(key);
-				yield new Change(map, key, delta.applyTo(before), null, before);
+				yield new Change(map, key, delta.applyTo(before), null, before, false);
 			}
 			default -> throw new MalformedDataException("A change has an unknown type");
 		};
@@ -202,9 +203,10 @@ public final class WriteSet {
 	 * removed.
 	 *
 	 * @param knownBefore the previous value if it has already been read, or {@code null}
+	 * @param erased whether a removal also erases the key from the separators
 	 */
 	private record Change(String map, byte[] key, byte @Nullable [] value, @Nullable ValueDelta delta,
-			byte @Nullable [] knownBefore) {
+			byte @Nullable [] knownBefore, boolean erased) {
 
 		private void report(Tree entries, ChangeObserver observer) {
 			if (!observer.needsValues(this.map)) {
@@ -226,6 +228,9 @@ public final class WriteSet {
 			}
 			else if (this.value != null) {
 				changed.put(this.key, this.value);
+			}
+			else if (this.erased) {
+				changed.erase(this.key);
 			}
 			else {
 				changed.remove(this.key);

@@ -21,6 +21,14 @@ public final class WriteSetWriter {
 	/** The type code of a change that holds only the differing middle of a value. */
 	static final int DELTA = 2;
 
+	/**
+	 * The type code of a removal that also {@linkplain StateMap#erase erases} the key. It
+	 * results in other pages than {@link #REMOVED} does.
+	 */
+	static final int ERASED = 3;
+
+	private static final int FIRST_PROTOCOL_WITH_ERASED = 2;
+
 	/** The minimum value size for which delta encoding is attempted. */
 	private static final int LARGE_VALUE_BYTES = 256;
 
@@ -40,12 +48,19 @@ public final class WriteSetWriter {
 
 	private boolean removesEntries;
 
+	private int removal = REMOVED;
+
 	private @Nullable ChangeObserver observer;
 
 	public WriteSetWriter(String command, byte[] reply) {
 		byte[] name = command.getBytes(StandardCharsets.UTF_8);
 		this.out.writeBytes(name);
 		this.out.writeBytes(reply);
+	}
+
+	/** Let further changes use what the group's protocol version allows. */
+	public void useProtocol(int protocol) {
+		this.removal = (protocol >= FIRST_PROTOCOL_WITH_ERASED) ? ERASED : REMOVED;
 	}
 
 	/**
@@ -84,7 +99,7 @@ public final class WriteSetWriter {
 		// Only removals from application maps let a command exceed the state quota. The
 		// library's maps (vr.*) include indexes, where even an update removes entries
 		this.removesEntries |= !mapName.startsWith("vr.");
-		this.out.writeNumber(REMOVED);
+		this.out.writeNumber(this.removal);
 	}
 
 	/**
