@@ -67,7 +67,7 @@ public interface MapChange<K, V> {
 	 * Return what has made the change.
 	 * @return the cause
 	 * @throws UnsupportedOperationException if this process has fetched the change from a
-	 * replica that still runs version 0.2.0 of the library
+	 * replica that only supports protocol 1
 	 */
 	default Cause cause() {
 		throw new UnsupportedOperationException("The cause of this change is unknown");

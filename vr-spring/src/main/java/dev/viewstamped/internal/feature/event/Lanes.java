@@ -2,6 +2,7 @@ package dev.viewstamped.internal.feature.event;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashMap;
@@ -305,13 +306,15 @@ final class Lanes {
 	 * @param acknowledger removes them from the outbox, or throws
 	 */
 	void acknowledge(Consumer<Acknowledge> acknowledger) {
-		Key upTo;
+		Key reached;
 		List<Key> delivered;
 		synchronized (this) {
-			upTo = this.undelivered.isEmpty() ? this.last : this.undelivered.getFirst().previous();
-			delivered = List.copyOf(this.unacknowledged);
+			reached = this.undelivered.isEmpty() ? this.last : this.undelivered.getFirst().previous();
+			// The batches that were running can have exceeded the limit
+			delivered = this.unacknowledged.stream().limit(MAX_UNACKNOWLEDGED).toList();
 		}
 		if (!delivered.isEmpty()) {
+			Key upTo = Collections.min(List.of(reached, Collections.max(delivered)));
 			acknowledger.accept(Acknowledge.of(upTo, delivered));
 			synchronized (this) {
 				this.unacknowledged.subList(0, delivered.size()).clear();

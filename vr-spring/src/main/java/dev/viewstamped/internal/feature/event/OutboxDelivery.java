@@ -88,7 +88,10 @@ final class OutboxDelivery implements Runnable {
 	/** The number of wakes after which nothing was left to do, other than a retry. */
 	private volatile long settledAt = -1;
 
-	private final AtomicBoolean added = new AtomicBoolean(true);
+	private final AtomicBoolean added = new AtomicBoolean();
+
+	/** Whether the latest read has left events out of the lanes. */
+	private boolean unread = true;
 
 	private final AtomicBoolean replaced = new AtomicBoolean();
 
@@ -205,7 +208,7 @@ final class OutboxDelivery implements Runnable {
 
 	private void clear() {
 		this.lanes.clear();
-		this.added.set(true);
+		this.unread = true;
 	}
 
 	private void await(long seen, long nanos) {
@@ -266,27 +269,27 @@ final class OutboxDelivery implements Runnable {
 		if (this.replaced.getAndSet(false)) {
 			clear();
 		}
-		boolean advanced = this.feed != null && this.feed.advance(this.lanes.size());
 		Key end = this.lanes.end();
-		if (end == null || !this.added.getAndSet(false)) {
+		if (end == null) {
+			return false;
+		}
+		// The lanes tell the feed's backlog only once they have all earlier events
+		boolean advanced = this.feed != null && !this.unread && this.feed.advance(this.lanes.size());
+		if (!this.added.getAndSet(false) && !this.unread) {
 			return advanced;
 		}
-		boolean more = true;
-		try {
-			List<Pending> events = this.operations.read(ReadOptions.stale(), () -> this.outbox.after(end));
-			for (Pending event : events) {
-				Object laneKey = this.listener.laneOf(event.key(), event.stored());
-				this.lanes.add(event.key(), event.bytes(), laneKey);
-				if (laneKey == Fence.BARRIER) {
-					return true;
-				}
+		boolean skippedFeed = this.unread && this.feed != null;
+		this.unread = true;
+		List<Pending> events = this.operations.read(ReadOptions.stale(), () -> this.outbox.after(end));
+		for (Pending event : events) {
+			Object laneKey = this.listener.laneOf(event.key(), event.stored());
+			this.lanes.add(event.key(), event.bytes(), laneKey);
+			if (laneKey == Fence.BARRIER) {
+				return true;
 			}
-			more = Outbox.isFullPage(events);
-			return more || advanced;
 		}
-		finally {
-			this.added.compareAndSet(false, more);
-		}
+		this.unread = Outbox.isFullPage(events);
+		return this.unread || advanced || skippedFeed;
 	}
 
 	private void deliverUnder(HeldLock lock) {
@@ -300,10 +303,11 @@ final class OutboxDelivery implements Runnable {
 				long seen = this.wakes.get();
 				long untilAcknowledged = acknowledgedNanos + ACKNOWLEDGE_NANOS - this.nanoTime.getAsLong();
 				if (untilAcknowledged <= 0 && this.lanes.hasUnacknowledged()) {
-					acknowledgedNanos = this.nanoTime.getAsLong();
 					acknowledge();
+					acknowledgedNanos = this.nanoTime.getAsLong();
+					untilAcknowledged = ACKNOWLEDGE_NANOS;
 				}
-				else if (!deliverRound(seen, untilAcknowledged)) {
+				if (!deliverRound(seen, untilAcknowledged)) {
 					return;
 				}
 			}
@@ -385,7 +389,9 @@ final class OutboxDelivery implements Runnable {
 				patient = false;
 			}
 			acknowledge();
-			if (!this.lanes.isBusy()) {
+			// A call that was given up earlier may still hang, although its event has
+			// gone
+			if (!this.lanes.isBusy() || this.lanes.size() == 0) {
 				return;
 			}
 			if (!(this.stopped && patient) && this.nanoTime.getAsLong() - startNanos >= HANDOVER_NANOS) {
@@ -394,7 +400,7 @@ final class OutboxDelivery implements Runnable {
 				this.attempts.interrupt();
 				return;
 			}
-			await(seen, RETRY_NANOS);
+			await(seen, this.lanes.hasUnacknowledged() ? 0 : RETRY_NANOS);
 		}
 		if (this.stopped) {
 			this.attempts.interrupt();

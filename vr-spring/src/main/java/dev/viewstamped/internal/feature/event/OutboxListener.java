@@ -86,7 +86,8 @@ final class OutboxListener {
 			}
 			Object event = decode(key, stored);
 			if (this.map != null && event instanceof FeedEvent announced) {
-				return (announced.kind() == FeedEvent.Kind.EXISTING_ENDED) ? Fence.AFTER_EARLIER : Fence.BARRIER;
+				boolean precedesLater = this.announcements != null && announced.kind() != FeedEvent.Kind.EXISTING_ENDED;
+				return precedesLater ? Fence.BARRIER : Fence.AFTER_EARLIER;
 			}
 			return Objects.requireNonNull(this.method.orderingKey()).in(event);
 		}

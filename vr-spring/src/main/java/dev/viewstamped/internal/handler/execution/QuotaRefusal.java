@@ -36,7 +36,7 @@ public record QuotaRefusal(StateQuota quota, StateGrowth growth, StateQuota.Exce
 	public String message(String command) {
 		if (this.listener != null) {
 			return ("The command '%s' was rejected because the pending events of one of its keys take half of the "
-					+ "'outbox' share of the replicated state. Nothing was changed, and other keys are not affected. "
+					+ "'outbox' share of the replicated state. Nothing was changed. "
 					+ "Fix the listener '%s' for the key that /actuator/vr/events shows")
 				.formatted(command, this.listener);
 		}

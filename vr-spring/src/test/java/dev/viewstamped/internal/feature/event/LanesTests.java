@@ -61,6 +61,19 @@ class LanesTests {
 	}
 
 	@Test
+	void acknowledgementStaysSmallWhenManyBatchesEndAtOnce() {
+		Lanes lanes = new Lanes("test", 100, true);
+		lanes.setOpen(true);
+		IntStream.rangeClosed(1, 50_000).forEach((i) -> lanes.add(key(i), 1, i));
+		List<Batch> batches = IntStream.range(0, 100).mapToObj((_) -> Objects.requireNonNull(lanes.take(0))).toList();
+		batches.stream().skip(1).forEach((batch) -> lanes.onDelivered(batch.entries()));
+		while (lanes.hasUnacknowledged()) {
+			lanes.acknowledge((command) -> assertThat(command.later().size()).isLessThanOrEqualTo(2000));
+		}
+		assertThat(lanes.size()).isEqualTo(500);
+	}
+
+	@Test
 	void randomSchedulesKeepEachKeysOrderAndLoseNothing() {
 		IntStream.range(0, 300).forEach((seed) -> new Schedule(seed).run());
 	}
