@@ -87,6 +87,7 @@ nav:
           - operations/monitoring.md
           - operations/members.md
           - operations/backups.md
+          - operations/data.md
           - operations/kubernetes-runbook.md
       - Handle trouble:
           - operations/load.md

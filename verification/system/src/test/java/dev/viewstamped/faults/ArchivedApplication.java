@@ -29,8 +29,8 @@ import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RestController;
 
 /**
- * The orders of the manual. With the property {@code archive}, it is a release that copies
- * them to a database.
+ * The orders of the manual. With the property {@code archive}, it is a release that
+ * copies them to a database.
  */
 @Configuration(proxyBeanMethods = false)
 @EnableAutoConfiguration

@@ -50,7 +50,8 @@ class OutboxUpgradeVerification {
 					group.restart(id, next);
 					driver.awaitAllNormal();
 					int replaced = id;
-					driver.await("the events are listed", () -> GroupDriver.describe(replaced, "/events").has("listeners"));
+					driver.await("the events are listed",
+							() -> GroupDriver.describe(replaced, "/events").has("listeners"));
 				}
 				deliverEvents(driver);
 			}

@@ -54,8 +54,8 @@ class PostgresFeedVerification {
 	@Test
 	void tableEqualsTheMapAndHasEveryChange(@TempDir Path directory) throws Exception {
 		postgres("start", directory);
-		try (LocalGroup group = new LocalGroup(new Program(ArchivedApplication.class, List.of("-Xmx1g")), "postgres-feed",
-				LocalGroup.MEMBERS, "--vr.storage.mode=durable", "--database=" + URL,
+		try (LocalGroup group = new LocalGroup(new Program(ArchivedApplication.class, List.of("-Xmx1g")),
+				"postgres-feed", LocalGroup.MEMBERS, "--vr.storage.mode=durable", "--database=" + URL,
 				"--management.endpoints.web.exposure.include=vr"); GroupDriver driver = new GroupDriver(group)) {
 			new ResourceDatabasePopulator(new ClassPathResource("com/example/data/schema.sql")).execute(this.database);
 			this.jdbc.update("insert into orders values (gen_random_uuid(), 'left over', 0, '2020-01-01')");
@@ -88,7 +88,8 @@ class PostgresFeedVerification {
 			}
 			for (int part = 1; part <= 4; part++) {
 				long entries = ENTRIES * part / 5;
-				driver.await("entries have arrived", () -> events().at("/feeds/0/existing/entries").asLong(0) > entries);
+				driver.await("entries have arrived",
+						() -> events().at("/feeds/0/existing/entries").asLong(0) > entries);
 			}
 			driver.await("the feed follows", () -> events().at("/feeds/0/state").asString("").equals("following"));
 			driver.finishLoad();

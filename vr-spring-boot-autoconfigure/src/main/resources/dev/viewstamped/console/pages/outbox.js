@@ -2,6 +2,15 @@ import { isMasked, twoLines, valuePreview } from '../parts.js';
 import { badge, card, el, formatNumber, pageHeader, table, time } from '../ui.js';
 import { workLists } from './work.js';
 
+const FEED_STATES = { waiting: 'Waits for protocol 2', starting: 'Starts', existing: 'Delivers existing entries', following: 'Follows' };
+
+function existingEntries({ existing }) {
+	if (!existing) {
+		return el('span.muted', 'Not requested');
+	}
+	return formatNumber(existing.entries) + (existing.ended ? '' : ` of about ${formatNumber(existing.mapSize)}`);
+}
+
 export default function outbox(page) {
 	const counts = page.poll('events');
 	const lists = workLists(page, {
@@ -24,6 +33,16 @@ export default function outbox(page) {
 				{ label: 'Pending', class: 'num', cell: (listener) => formatNumber(listener.pending) },
 				{ label: 'Oldest pending', class: 'num', cell: ({ oldest }) => oldest ? time(oldest, { relative: true }) : el('span.muted', 'None') },
 				{ label: 'Failed attempts', class: 'num', cell: (listener) => formatNumber(listener.attempts) },
+				{ label: 'Largest key', cell: ({ largestKey }) => largestKey ? twoLines(largestKey.key, `${formatNumber(largestKey.events)} pending`) : el('span.muted', 'None') },
+			],
+		})),
+		counts.data?.feeds.length > 0 && card({ key: 'feeds' }, table({
+			caption: 'Feeds', rows: counts.data.feeds, key: (feed) => feed.id,
+			columns: [
+				{ label: 'Feed', cell: (feed) => el('span.name', feed.id) },
+				{ label: 'Map', cell: (feed) => el('span.name', feed.map) },
+				{ label: 'State', cell: (feed) => FEED_STATES[feed.state] },
+				{ label: 'Existing entries', class: 'num', cell: existingEntries },
 			],
 		})),
 		lists(),

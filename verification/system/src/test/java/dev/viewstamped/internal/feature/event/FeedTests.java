@@ -4,6 +4,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -30,6 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.http.MediaType;
 import org.springframework.security.authentication.TestingAuthenticationToken;
 import org.springframework.security.core.context.SecurityContextHolder;
 import org.springframework.test.web.servlet.assertj.MockMvcTester;
@@ -62,7 +64,9 @@ class FeedTests {
 		return EmbeddedVrCluster.of(Application.class, Notes.class, (listener.length > 0) ? listener[0] : Notes.class)
 			.property("vr.locks.lease", "2s")
 			.property("management.endpoints.web.exposure.include", "vr")
-			.property("management.endpoint.vr.access", "unrestricted");
+			.property("management.endpoint.vr.access", "unrestricted")
+			.property("management.endpoint.vr.show-values", "always")
+			.property("management.endpoint.vr.allow-corrections", true);
 	}
 
 	private static void awaitCopyOf(Notes notes, Kind... announced) {
@@ -114,7 +118,7 @@ class FeedTests {
 	}
 
 	@Test
-	void changeTellsItsUserAndAnOperatorAsksForTheExistingEntries() {
+	void changesTellTheirUserAndAnOperatorAsksForTheExistingEntries() {
 		try (EmbeddedVrCluster cluster = cluster(Copier.class).size(1).build()) {
 			cluster.start();
 			Notes notes = cluster.replica(0).getBean(Notes.class);
@@ -130,11 +134,22 @@ class FeedTests {
 			assertThat(COPY.get(0)).extracting(MapChange::cause, MapChange::command, MapChange::user)
 				.containsExactly(Cause.COMMAND, "notes.put", "ann");
 
+			MockMvcTester web = MockMvcTester.from((WebApplicationContext) cluster.replica(0));
+			String entry = "/actuator/vr/entries/notes?key=0";
+			assertThat(web.post()
+				.uri(entry)
+				.principal(() -> "bob")
+				.header("If-Match",
+						Objects.requireNonNull(web.get().uri(entry).exchange().getResponse().getHeader("ETag")))
+				.contentType(MediaType.APPLICATION_JSON)
+				.content("\"second\"")).hasStatusOk();
+			cluster.clock().advance(Duration.ZERO);
+			assertThat(COPY.get(0)).extracting(MapChange::cause, MapChange::before, MapChange::after, MapChange::user)
+				.containsExactly(Cause.OPERATOR, "first", "second", "bob");
+
 			COPY.clear();
 			ANNOUNCED.clear();
-			assertThat(MockMvcTester.from((WebApplicationContext) cluster.replica(0))
-				.post()
-				.uri("/actuator/vr/events/copy")).hasStatusOk();
+			assertThat(web.post().uri("/actuator/vr/events/copy")).hasStatusOk();
 			awaitCopyOf(notes, Kind.EXISTING_STARTED, Kind.EXISTING_ENDED);
 			assertThat(COPY.get(0)).extracting(MapChange::cause, MapChange::user).containsExactly(Cause.EXISTING, null);
 		}
