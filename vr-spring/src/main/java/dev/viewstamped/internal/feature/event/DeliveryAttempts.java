@@ -93,7 +93,7 @@ final class DeliveryAttempts {
 
 	/** Interrupt the attempts in progress, whose failure then does not count. */
 	void interrupt() {
-		for (Attempt attempt : this.running) {
+		for (Attempt attempt : List.copyOf(this.running)) {
 			if (this.running.remove(attempt)) {
 				attempt.thread().interrupt();
 			}
